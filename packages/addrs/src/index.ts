@@ -1,5 +1,6 @@
 export type { AddressSource } from "./address-steps.js";
 export type { Dialect } from "./dialect.js";
+export { type Feature, type FeatureReleases, featureReleases, hasFeature } from "./dialect-features.js";
 export { type HostnameError, normaliseHostname } from "./hostname.js";
 export {
   compareInstanceKeys,

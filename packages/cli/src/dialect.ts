@@ -26,5 +26,5 @@ export function chooseDialect(evidence: DialectEvidence): Dialect | { readonly u
 }
 
 function dialectNamed(name: string): Dialect | undefined {
-  return name === "terraform" || name === "tofu" ? dialects[name] : undefined;
+  return new Map(Object.entries(dialects)).get(name);
 }

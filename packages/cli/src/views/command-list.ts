@@ -22,7 +22,7 @@ ${list(others)}
 
 Global options (before the subcommand):
   -chdir=DIR      Switch to another working directory first.
-  -dialect=NAME   Speak "terraform" or "tofu": default registry, words and version.
+  -dialect=NAME   Stand in for "terraform" (1.11), "terraform-1.15" or "tofu".
   -help           Show this text, or the help of the named subcommand.
   -install-autocomplete, -uninstall-autocomplete
                   Complete what is typed in your shells (bash, zsh, fish), or no longer.

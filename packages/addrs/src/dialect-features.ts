@@ -1,0 +1,33 @@
+import type { Dialect } from "./dialect.js";
+
+/** The first release (`major.minor`) of each product that has a feature; a product that lacks it is left out. */
+export type FeatureReleases = Readonly<Partial<Record<Dialect["name"], string>>>;
+
+/** What not every dialect has, in alphabetical order. Sources: the changelogs of both products. */
+export const featureReleases = {
+  actions: { terraform: "1.14" },
+  constVariables: { terraform: "1.15", tofu: "1.12" },
+  deprecation: { terraform: "1.15", tofu: "1.10" },
+  enabledArgument: { tofu: "1.11" },
+  encryption: { tofu: "1.7" },
+  languageBlock: { tofu: "1.12" },
+  lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },
+  outputTypes: { terraform: "1.15" },
+  providerForEach: { tofu: "1.9" },
+  queries: { terraform: "1.14" },
+  resourceIdentity: { terraform: "1.12", tofu: "1.12" },
+} as const satisfies Readonly<Record<string, FeatureReleases>>;
+
+export type Feature = keyof typeof featureReleases;
+
+/** Whether the release that `dialect` stands for has `feature`. */
+export function hasFeature(dialect: Pick<Dialect, "name" | "version">, feature: Feature): boolean {
+  const releases: FeatureReleases = featureReleases[feature];
+  const first = releases[dialect.name];
+  return first !== undefined && minorOf(dialect.version) >= minorOf(first);
+}
+
+/** Every release of both products that we speak is a 1.x. */
+function minorOf(version: string): number {
+  return Number.parseInt(version.slice("1.".length), 10);
+}

@@ -1,0 +1,15 @@
+import { spawnSync } from "node:child_process";
+import process from "node:process";
+import { dialects } from "landform/dialects";
+
+/** The executable of the release that the dialect `terraform-1.15` stands for; `terraform` on the PATH is the older one. */
+export const newerTerraform = process.env.LANDFORM_TERRAFORM_1_15 ?? "terraform-1.15";
+
+/** For the titles of tests that compare with it. */
+export const withoutNewerTerraform = "skipped unless terraform-1.15 is on the PATH or LANDFORM_TERRAFORM_1_15 names it";
+
+export function haveNewerTerraform(): boolean {
+  const env = { PATH: process.env.PATH, CHECKPOINT_DISABLE: "1" };
+  const { stdout } = spawnSync(newerTerraform, ["version", "-json"], { env, encoding: "utf8" });
+  return stdout?.includes(`"terraform_version": "${dialects["terraform-1.15"].version}"`) === true;
+}
