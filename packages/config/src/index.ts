@@ -1,26 +1,29 @@
 export type { CheckRule } from "./check-rule.js";
-export type { ConfigFiles } from "./config-files.js";
-export { conversionWords } from "./conversion-words.js";
-export { directoryFromRoot } from "./directory-from-root.js";
 export type {
   EncryptionConfig,
   EncryptionMethodConfig,
   EncryptionTarget,
   KeyProviderConfig,
   RemoteStateEncryption,
-} from "./encryption.js";
-export { type SelectedFiles, selectFiles } from "./file-selection.js";
+} from "./encryption/encryption.js";
+export { mergeEncryption } from "./encryption/merge-encryption.js";
+export { parseEncryption } from "./encryption/parse-encryption.js";
+export { conversionWords } from "./evaluate/conversion-words.js";
 export {
   type ForEachProblem,
   type ForEachRules,
   forEachProblemInTerraform,
   forEachProblemsInTofu,
-} from "./for-each-problems.js";
+} from "./evaluate/for-each-problems.js";
+export type { StaticEvaluator } from "./evaluate/static-evaluator.js";
 export type { InputSource, InputValue, RawInput } from "./inputs/input-value.js";
 export { parseInput, parseInputs } from "./inputs/parse-inputs.js";
 export { type InputContext, markInput, prepareInputValue } from "./inputs/prepare-input-value.js";
 export { isAutoVariablesFile, parseVariablesFile } from "./inputs/variables-file.js";
-export { type InstalledModule, resolveInstalledModules } from "./installed-modules.js";
+export type { ConfigFiles } from "./load/config-files.js";
+export { directoryFromRoot } from "./load/directory-from-root.js";
+export { type SelectedFiles, selectFiles } from "./load/file-selection.js";
+export { type InstalledModule, resolveInstalledModules } from "./load/installed-modules.js";
 export {
   type LoadedConfig,
   type LoadOptions,
@@ -28,8 +31,8 @@ export {
   type ModuleRequest,
   type ResolvedModule,
   type ResolveModule,
-} from "./load-config.js";
-export { mergeEncryption } from "./merge-encryption.js";
+} from "./load/load-config.js";
+export { nodeConfigFiles } from "./load/node-config-files.js";
 export type {
   BackendConfig,
   CheckConfig,
@@ -52,9 +55,6 @@ export type {
   ResourceConfig,
   VersionRequirement,
 } from "./module.js";
-export { nodeConfigFiles } from "./node-config-files.js";
-export { parseEncryption } from "./parse-encryption.js";
-export type { StaticEvaluator } from "./static-evaluator.js";
 export { checkTestProviders } from "./tests/check-test-providers.js";
 export { formatOverrideTarget } from "./tests/format-override-target.js";
 export { type LoadedTests, type LoadTestOptions, loadTestFiles } from "./tests/load-test-files.js";

@@ -1,48 +1,9 @@
-export { getAttribute, hasElement, hasIndex, index, length } from "./access.js";
-export { applyPath } from "./apply-path.js";
-export { absolute, add, divide, modulo, multiply, negate, subtract } from "./arithmetic.js";
-export { callFunction, returnTypeOf } from "./call-function.js";
-export {
-  and,
-  equal,
-  greaterThan,
-  greaterThanOrEqual,
-  lessThan,
-  lessThanOrEqual,
-  not,
-  notEqual,
-  or,
-} from "./comparison.js";
-export { conforms, nonconformance } from "./conformance.js";
-export {
-  boolValue,
-  capsuleValue,
-  dynamicNull,
-  dynamicUnknown,
-  emptyObjectValue,
-  emptyTupleValue,
-  falseValue,
-  intValue,
-  listValue,
-  mapValue,
-  normalizeString,
-  nullValue,
-  numberValue,
-  objectOfType,
-  objectValue,
-  stringValue,
-  trueValue,
-  tupleValue,
-} from "./construct.js";
-export { type ConversionError, conversionErrorMessage, isConversionError } from "./conversion-error.js";
-export { canConvert, type Safety, unify, unifyUnsafe } from "./conversion-type.js";
-export { convert } from "./convert.js";
-export { impliedTypeOfJson, valueFromJson } from "./decode-json.js";
-export { decodeMsgpack } from "./decode-msgpack.js";
-export { valueToJson } from "./encode-json.js";
-export { encodeMsgpack } from "./encode-msgpack.js";
-export { valuesEqual } from "./equality.js";
-export { friendlyName, friendlyNameForConstraint, typeString } from "./friendly-name.js";
+export { type ConversionError, conversionErrorMessage, isConversionError } from "./convert/conversion-error.js";
+export { canConvert, type Safety, unify, unifyUnsafe } from "./convert/conversion-type.js";
+export { convert } from "./convert/convert.js";
+export { type MismatchWording, typeMismatchMessage } from "./convert/mismatch.js";
+export type { Unification } from "./convert/unify.js";
+export { callFunction, returnTypeOf } from "./functions/call-function.js";
 export {
   argumentError,
   type CtyFunction,
@@ -50,42 +11,26 @@ export {
   functionError,
   isFunctionError,
   type Parameter,
-} from "./function.js";
+} from "./functions/function.js";
 export { graphemeCount, graphemes } from "./graphemes.js";
-export { type DuplicateRule, impliedValueFromJson } from "./implied-json.js";
-export { impliedTypeOfMsgpack } from "./implied-type-msgpack.js";
+export { impliedTypeOfJson, valueFromJson } from "./json/decode-json.js";
+export { valueToJson } from "./json/encode-json.js";
+export { type DuplicateRule, impliedValueFromJson } from "./json/implied-json.js";
+export { type JsonError, jsonErrorMessage } from "./json/json-error.js";
+export { jsonString } from "./json/json-string.js";
+export { type JsonNode, type JsonSyntaxError, parseJsonTree } from "./json/json-tree.js";
 export {
-  asBool,
-  asCapsule,
-  asList,
-  asMap,
-  asNumber,
-  asString,
-  attributeOf,
-  canIterate,
-  elementAt,
-  elementsOf,
-  isKnown,
-  isNull,
-  isUnknown,
-  isWhollyKnown,
-  lengthOf,
-} from "./inspect.js";
-export { type JsonError, jsonErrorMessage } from "./json-error.js";
-export { jsonString } from "./json-string.js";
-export { type JsonNode, type JsonSyntaxError, parseJsonTree } from "./json-tree.js";
-export { hasMark, isMarked, replaceMarks, unionMarks, withMark, withMarks, withoutMarks } from "./marks.js";
-export {
-  containsMark,
-  containsMarked,
-  deepMarksOf,
-  markAtPaths,
-  type PathMarks,
-  withoutMarksDeep,
-  withoutMarksDeepWithPaths,
-} from "./marks-deep.js";
-export { type MismatchWording, typeMismatchMessage } from "./mismatch.js";
-export { type MsgpackError, msgpackErrorMessage } from "./msgpack-error.js";
+  isTypeJsonError,
+  type JsonType,
+  type TypeJsonError,
+  typeFromJson,
+  typeToJson,
+  typeToJsonText,
+} from "./json/type-json.js";
+export { decodeMsgpack } from "./msgpack/decode-msgpack.js";
+export { encodeMsgpack } from "./msgpack/encode-msgpack.js";
+export { impliedTypeOfMsgpack } from "./msgpack/implied-type-msgpack.js";
+export { type MsgpackError, msgpackErrorMessage } from "./msgpack/msgpack-error.js";
 export {
   type BigFloat,
   type CtyNumber,
@@ -102,7 +47,7 @@ export {
   type SmallInteger,
   signOf,
   toSafeInteger,
-} from "./number.js";
+} from "./number/number.js";
 export {
   absoluteNumber,
   addNumbers,
@@ -114,16 +59,29 @@ export {
   remainderNumbers,
   subtractNumbers,
   truncateNumber,
-} from "./number-arithmetic.js";
-export { formatNumber, formatNumberBriefly, numbersEqual, parseNumber } from "./number-text.js";
-export { orderText } from "./order-text.js";
-export { attributeStep, emptyPath, formatPath, indexStep, pathStartsWith, pathsEqual, plainKey } from "./path.js";
-export { withoutOptionalAttributes } from "./plain-type.js";
-export { rangeOf, type ValueRange } from "./range.js";
-export { rawEquals } from "./raw-equals.js";
-export { refine, refineNotNull, unknownValue } from "./refine.js";
-export { safePrefix } from "./safe-prefix.js";
-export { setValue } from "./set-value.js";
+} from "./number/number-arithmetic.js";
+export { formatNumber, formatNumberBriefly, numbersEqual, parseNumber } from "./number/number-text.js";
+export { getAttribute, hasElement, hasIndex, index, length } from "./operations/access.js";
+export { absolute, add, divide, modulo, multiply, negate, subtract } from "./operations/arithmetic.js";
+export {
+  and,
+  equal,
+  greaterThan,
+  greaterThanOrEqual,
+  lessThan,
+  lessThanOrEqual,
+  not,
+  notEqual,
+  or,
+} from "./operations/comparison.js";
+export { valuesEqual } from "./operations/equality.js";
+export { rawEquals } from "./operations/raw-equals.js";
+export { applyPath } from "./paths/apply-path.js";
+export { attributeStep, emptyPath, formatPath, indexStep, pathStartsWith, pathsEqual, plainKey } from "./paths/path.js";
+export { transformValue, walkValue } from "./paths/walk-value.js";
+export { conforms, nonconformance } from "./types/conformance.js";
+export { friendlyName, friendlyNameForConstraint, typeString } from "./types/friendly-name.js";
+export { withoutOptionalAttributes } from "./types/plain-type.js";
 export {
   bool,
   type CapsuleType,
@@ -148,16 +106,59 @@ export {
   type Type,
   tupleOf,
   typesEqual,
-} from "./type.js";
+} from "./types/type.js";
 export {
-  isTypeJsonError,
-  type JsonType,
-  type TypeJsonError,
-  typeFromJson,
-  typeToJson,
-  typeToJsonText,
-} from "./type-json.js";
-export type { Unification } from "./unify.js";
+  boolValue,
+  capsuleValue,
+  dynamicNull,
+  dynamicUnknown,
+  emptyObjectValue,
+  emptyTupleValue,
+  falseValue,
+  intValue,
+  listValue,
+  mapValue,
+  normalizeString,
+  nullValue,
+  numberValue,
+  objectOfType,
+  objectValue,
+  stringValue,
+  trueValue,
+  tupleValue,
+} from "./values/construct.js";
+export {
+  asBool,
+  asCapsule,
+  asList,
+  asMap,
+  asNumber,
+  asString,
+  attributeOf,
+  canIterate,
+  elementAt,
+  elementsOf,
+  isKnown,
+  isNull,
+  isUnknown,
+  isWhollyKnown,
+  lengthOf,
+} from "./values/inspect.js";
+export { hasMark, isMarked, replaceMarks, unionMarks, withMark, withMarks, withoutMarks } from "./values/marks.js";
+export {
+  containsMark,
+  containsMarked,
+  deepMarksOf,
+  markAtPaths,
+  type PathMarks,
+  withoutMarksDeep,
+  withoutMarksDeepWithPaths,
+} from "./values/marks-deep.js";
+export { orderText } from "./values/order-text.js";
+export { rangeOf, type ValueRange } from "./values/range.js";
+export { refine, refineNotNull, unknownValue } from "./values/refine.js";
+export { safePrefix } from "./values/safe-prefix.js";
+export { setValue } from "./values/set-value.js";
 export {
   type CapsuleRaw,
   containsMarks,
@@ -175,5 +176,4 @@ export {
   type Refinement,
   type UnknownValue,
   type Value,
-} from "./value.js";
-export { transformValue, walkValue } from "./walk-value.js";
+} from "./values/value.js";

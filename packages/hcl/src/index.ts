@@ -1,4 +1,75 @@
-export { blockContextAt } from "./block-context.js";
+export { blockContextAt } from "./analyze/block-context.js";
+export {
+  asStaticCall,
+  asStaticList,
+  asStaticMap,
+  asTraversal,
+  keywordOf,
+  type StaticCall,
+  type StaticItem,
+  staticCall,
+  staticList,
+  staticMap,
+  traversalOf,
+} from "./analyze/static.js";
+export { functionCallsIn, traversalsIn } from "./analyze/traversals.js";
+export { applyTypeDefaults, type TypeDefaults } from "./analyze/type-defaults.js";
+export { parseTypeConstraint, type TypeConstraint } from "./analyze/type-expression.js";
+export {
+  contentOf,
+  justAttributes,
+  missingItemRange,
+  type PartialContent,
+  partialContentOf,
+} from "./content/content.js";
+export { dynamicBlockSchema } from "./content/dynamic-block.js";
+export { expandDynamicBlocks } from "./content/dynamic-content.js";
+export { mergeBodies } from "./content/merge-bodies.js";
+export { overrideBody } from "./content/overridden-content.js";
+export { editConfig } from "./edit/edit.js";
+export type {
+  AppendBlock,
+  BlockPath,
+  BlockSelector,
+  Edit,
+  RemoveAttribute,
+  RemoveBlock,
+  RenameReference,
+  SetAttribute,
+  SetLabels,
+} from "./edit/edit-request.js";
+export { conversionWords } from "./evaluate/conversion-words.js";
+export { describeValue } from "./evaluate/describe-value.js";
+export { evaluate, nestedTooDeeply } from "./evaluate/evaluate.js";
+export { type ExpressionClosure, expressionClosureOf, expressionClosureType } from "./evaluate/expression-closure.js";
+export { type ExpressionProblem, expressionError } from "./evaluate/expression-error.js";
+export { expressionValues } from "./evaluate/expression-values.js";
+export { functionSignature } from "./evaluate/function-signature.js";
+export type {
+  Dialect,
+  FunctionTable,
+  MissingFunction,
+  ResolvedReference,
+  Scope,
+  ScopeReference,
+} from "./evaluate/scope.js";
+export { dialectOf } from "./evaluate/scope-lookup.js";
+export { attributeStep, indexStep, isStepProblem, type StepProblem } from "./evaluate/take-step.js";
+export { type FormatOptions, formatConfig, formatSource } from "./format/format.js";
+export { formatSteps, formatTraversal } from "./format/format-traversal.js";
+export { formatValue } from "./format/format-value.js";
+export { parseJson, parseJsonExpression } from "./json/parse-json.js";
+export { expressionsOnLines, PendingInput } from "./parse/needs-more-input.js";
+export {
+  type ParseOptions,
+  type ParseTraversalOptions,
+  parseConfig,
+  parseExpression,
+  parseTemplate,
+  parseTraversal,
+} from "./parse/parse.js";
+export { isValidIdentifier } from "./scan/characters.js";
+export { didYouMean, nearbyName, nearestName } from "./suggestions.js";
 export type {
   Attribute,
   AttributeRule,
@@ -13,26 +84,7 @@ export type {
   NativeBody,
   SyntheticBody,
   UnknownBody,
-} from "./body.js";
-export { isValidIdentifier } from "./characters.js";
-export { contentOf, justAttributes, missingItemRange, type PartialContent, partialContentOf } from "./content.js";
-export { conversionWords } from "./conversion-words.js";
-export { describeValue } from "./describe-value.js";
-export { dynamicBlockSchema } from "./dynamic-block.js";
-export { expandDynamicBlocks } from "./dynamic-content.js";
-export { editConfig } from "./edit.js";
-export type {
-  AppendBlock,
-  BlockPath,
-  BlockSelector,
-  Edit,
-  RemoveAttribute,
-  RemoveBlock,
-  RenameReference,
-  SetAttribute,
-  SetLabels,
-} from "./edit-request.js";
-export { evaluate, nestedTooDeeply } from "./evaluate.js";
+} from "./syntax/body.js";
 export type {
   BinaryExpression,
   BinaryOperator,
@@ -61,52 +113,6 @@ export type {
   TraversalExpression,
   TupleExpression,
   UnaryExpression,
-} from "./expression.js";
-export { type ExpressionClosure, expressionClosureOf, expressionClosureType } from "./expression-closure.js";
-export { type ExpressionProblem, expressionError } from "./expression-error.js";
-export { expressionValues } from "./expression-values.js";
-export { type FormatOptions, formatConfig, formatSource } from "./format.js";
-export { formatSteps, formatTraversal } from "./format-traversal.js";
-export { formatValue } from "./format-value.js";
-export { functionSignature } from "./function-signature.js";
-export { mergeBodies } from "./merge-bodies.js";
-export { expressionsOnLines, PendingInput } from "./needs-more-input.js";
-export { overrideBody } from "./overridden-content.js";
-export {
-  type ParseOptions,
-  type ParseTraversalOptions,
-  parseConfig,
-  parseExpression,
-  parseTemplate,
-  parseTraversal,
-} from "./parse.js";
-export { parseJson, parseJsonExpression } from "./parse-json.js";
-export type {
-  Dialect,
-  FunctionTable,
-  MissingFunction,
-  ResolvedReference,
-  Scope,
-  ScopeReference,
-} from "./scope.js";
-export { dialectOf } from "./scope-lookup.js";
-export { startRange } from "./start-range.js";
-export {
-  asStaticCall,
-  asStaticList,
-  asStaticMap,
-  asTraversal,
-  keywordOf,
-  type StaticCall,
-  type StaticItem,
-  staticCall,
-  staticList,
-  staticMap,
-  traversalOf,
-} from "./static.js";
-export { didYouMean, nearbyName, nearestName } from "./suggestions.js";
-export { attributeStep, indexStep, isStepProblem, type StepProblem } from "./take-step.js";
-export type { Traversal, TraversalStep } from "./traversal.js";
-export { functionCallsIn, traversalsIn } from "./traversals.js";
-export { applyTypeDefaults, type TypeDefaults } from "./type-defaults.js";
-export { parseTypeConstraint, type TypeConstraint } from "./type-expression.js";
+} from "./syntax/expression.js";
+export { startRange } from "./syntax/start-range.js";
+export type { Traversal, TraversalStep } from "./syntax/traversal.js";

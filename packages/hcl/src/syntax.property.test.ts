@@ -1,9 +1,9 @@
 import type { Diagnostic, SourcePosition, SourceRange } from "@landform/diagnostics";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { editConfig } from "./edit.js";
-import { formatSource } from "./format.js";
-import { parseConfig, parseExpression, parseTemplate, parseTraversal } from "./parse.js";
+import { editConfig } from "./edit/edit.js";
+import { formatSource } from "./format/format.js";
+import { parseConfig, parseExpression, parseTemplate, parseTraversal } from "./parse/parse.js";
 
 // biome-ignore format: one line is easier to read
 const fragments = [

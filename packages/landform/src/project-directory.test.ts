@@ -5,10 +5,10 @@ import { writeModuleManifest } from "@landform/installer";
 import { describe, expect, it } from "vitest";
 import { useOwnFolders } from "../../../tests/own-folder.js";
 import { dialects } from "./dialects.js";
-import { openModuleInstaller } from "./open-module-installer.js";
+import { openModuleInstaller } from "./init/open-module-installer.js";
 import { openProject } from "./project.js";
 import { applyPlan, planProject } from "./run-operation.js";
-import { StateSession } from "./state-session.js";
+import { StateSession } from "./state/state-session.js";
 
 useOwnFolders();
 

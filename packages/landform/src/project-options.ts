@@ -3,8 +3,8 @@ import type { ConfigFiles, ResolveModule } from "@landform/config";
 import type { Log } from "@landform/diagnostics";
 import type { CliConfig, EmbeddedProvider, ModuleInstaller } from "@landform/installer";
 import type { PluginLog } from "@landform/provider-protocol";
-import type { VariableOption } from "./collect-inputs.js";
 import type { FindEncryption } from "./encryption/find-encryption.js";
+import type { VariableOption } from "./inputs/collect-inputs.js";
 
 export interface ProjectOptions {
   readonly dialect: Dialect;

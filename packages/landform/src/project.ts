@@ -30,10 +30,10 @@ import {
 import { functionTable } from "@landform/lang";
 import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
 import type { PlanBackend } from "@landform/plan";
-import { earlyInputs } from "./early-inputs.js";
-import { embeddedProviders } from "./embedded-providers.js";
 import { type FindEncryption, findEncryption } from "./encryption/find-encryption.js";
+import { earlyInputs } from "./inputs/early-inputs.js";
 import type { ProjectOptions } from "./project-options.js";
+import { embeddedProviders } from "./providers/embedded-providers.js";
 import { openProviders } from "./providers/open-providers.js";
 import { type ProviderAnswers, providerAnswers } from "./providers/provider-answers.js";
 import { parseReattachedProviders, type ReattachedProviders } from "./providers/reattach-providers.js";

@@ -24,7 +24,7 @@ import { withEventLog } from "./log-events.js";
 import { functionAccess, type Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
 import { builtinProvisioners } from "./provisioners/index.js";
-import type { StateSession } from "./state-session.js";
+import type { StateSession } from "./state/state-session.js";
 
 export interface RunOptions {
   /** At most so many provider operations at once; 10 when not given. */

@@ -1,4 +1,4 @@
-import type { ProviderLog } from "./provider-log.js";
+import type { ProviderLog } from "./provider/provider-log.js";
 
 /** What a provider knows beyond the request while a call runs. */
 export interface Call<Client> {

@@ -9,10 +9,10 @@ import type { Schema } from "@landform/schema";
 import type { Call } from "./call.js";
 import { encodeResult } from "./hook-result.js";
 import type { Awaitable, HookContext, ValidateHook } from "./hooks.js";
-import { createModel } from "./model.js";
 import { Report } from "./report.js";
-import { validateConfig } from "./validate-object.js";
-import type { PlannedOf, SchemaDefinition, StateOf } from "./view.js";
+import { createModel } from "./schema/model.js";
+import type { PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
+import { validateConfig } from "./validation/validate-object.js";
 
 /** A data source as its author writes it. */
 export interface DataSourceDefinition<S extends SchemaDefinition, Client> {

@@ -10,11 +10,11 @@ import type { Schema } from "@landform/schema";
 import type { Call } from "./call.js";
 import { encodeResult } from "./hook-result.js";
 import type { Awaitable, HookContext, StoredContext, ValidateHook } from "./hooks.js";
-import { createModel } from "./model.js";
 import { PrivateStore } from "./private-data.js";
 import { Report } from "./report.js";
-import { validateConfig } from "./validate-object.js";
-import type { PlannedOf, SchemaDefinition, StateOf } from "./view.js";
+import { createModel } from "./schema/model.js";
+import type { PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
+import { validateConfig } from "./validation/validate-object.js";
 
 /** An ephemeral resource type as its author writes it: something to use during a run and never to store. */
 export interface EphemeralDefinition<S extends SchemaDefinition, Client> {

@@ -1,8 +1,8 @@
 import type { Value } from "@landform/cty";
-import type { Likeness, Model } from "./model.js";
-import { withoutWriteOnly, writtenAs } from "./plan-object.js";
 import type { Report } from "./report.js";
-import type { SchemaDefinition } from "./view.js";
+import { withoutWriteOnly, writtenAs } from "./resource/plan-object.js";
+import type { Likeness, Model } from "./schema/model.js";
+import type { SchemaDefinition } from "./schema/view.js";
 
 /** The value of the object that a hook returned, without what is never stored, and written as in `like` where it is the same; undefined where it is none, which is reported. */
 export function encodeResult<S extends SchemaDefinition>(

@@ -1,8 +1,8 @@
-import type { IdentityOf } from "./identity.js";
 import type { PrivateData } from "./private-data.js";
-import type { ProviderLog } from "./provider-log.js";
+import type { ProviderLog } from "./provider/provider-log.js";
 import type { Place, Reporter } from "./report.js";
-import type { ConfigOf, DraftOf, PlannedOf, SchemaDefinition, StateOf } from "./view.js";
+import type { IdentityOf } from "./resource/identity.js";
+import type { ConfigOf, DraftOf, PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
 
 /** A hook's result, now or later. */
 export type Awaitable<T> = T | Promise<T>;

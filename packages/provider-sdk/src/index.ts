@@ -1,17 +1,5 @@
 /** Why a function has no result, and which argument (from 0) is to blame. */
 export { argumentError, functionError } from "@landform/cty";
-export { attr } from "./attr.js";
-export type { Attribute, AttributeChange, AttributeOptions, Presence } from "./attribute.js";
-export { type Block, type BlockOptions, type BlocksOptions, block } from "./block.js";
-export {
-  each,
-  eachKey,
-  noNullValues,
-  sizeAtLeast,
-  sizeAtMost,
-  sizeBetween,
-  uniqueValues,
-} from "./collection-validators.js";
 export { type DataSource, type DataSourceDefinition, defineDataSource } from "./data-source.js";
 export { defineEphemeral, type EphemeralDefinition, type EphemeralResource } from "./ephemeral-resource.js";
 export type {
@@ -23,9 +11,11 @@ export type {
   PriorContext,
   UpdateContext,
 } from "./hooks.js";
-export type { IdentityDefinition, IdentityOf } from "./identity.js";
 export type { PrivateData } from "./private-data.js";
-export { createProvider, defineProvider, type ProviderDefinition } from "./provider-definition.js";
+export { createProvider, defineProvider, type ProviderDefinition } from "./provider/provider-definition.js";
+export type { Hidden, LogFields, ProviderLog } from "./provider/provider-log.js";
+export type { Configure, ConfigureContext, ProviderOptions } from "./provider/provider-options.js";
+export { type ClientBound, withClient } from "./provider/with-client.js";
 export {
   defineFunction,
   type FunctionDefinition,
@@ -34,16 +24,35 @@ export {
   type ProviderFunction,
   parameter,
 } from "./provider-function.js";
-export type { Hidden, LogFields, ProviderLog } from "./provider-log.js";
-export type { Configure, ConfigureContext, ProviderOptions } from "./provider-options.js";
-export { replaceOnMapChange } from "./replace-conditions.js";
 export { type Place, ProviderError, type Reporter } from "./report.js";
-export { defineResource, type Resource } from "./resource.js";
-export type { MoveSource, ResourceDefinition, StateMove, StateUpgrade, StoredObject } from "./resource-definition.js";
-export { type TimedOperation, timeLimit, timeouts } from "./timeouts.js";
-export { types } from "./types.js";
-export { isUnknown, type Unknown, unknown } from "./unknown.js";
-export type { ValidationContext, Validator, Validators } from "./validator.js";
+export type { IdentityDefinition, IdentityOf } from "./resource/identity.js";
+export { replaceOnMapChange } from "./resource/replace-conditions.js";
+export { defineResource, type Resource } from "./resource/resource.js";
+export type {
+  MoveSource,
+  ResourceDefinition,
+  StateMove,
+  StateUpgrade,
+  StoredObject,
+} from "./resource/resource-definition.js";
+export { attr } from "./schema/attr.js";
+export type { Attribute, AttributeChange, AttributeOptions, Presence } from "./schema/attribute.js";
+export { type Block, type BlockOptions, type BlocksOptions, block } from "./schema/block.js";
+export { type TimedOperation, timeLimit, timeouts } from "./schema/timeouts.js";
+export { types } from "./schema/types.js";
+export { isUnknown, type Unknown, unknown } from "./schema/unknown.js";
+export type { Part, ValueType } from "./schema/value-type.js";
+export type { ConfigOf, DraftOf, PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
+export {
+  each,
+  eachKey,
+  noNullValues,
+  sizeAtLeast,
+  sizeAtMost,
+  sizeBetween,
+  uniqueValues,
+} from "./validation/collection-validators.js";
+export type { ValidationContext, Validator, Validators } from "./validation/validator.js";
 export {
   alsoRequires,
   atLeast,
@@ -58,7 +67,4 @@ export {
   matches,
   noneOf,
   oneOf,
-} from "./validators.js";
-export type { Part, ValueType } from "./value-type.js";
-export type { ConfigOf, DraftOf, PlannedOf, SchemaDefinition, StateOf } from "./view.js";
-export { type ClientBound, withClient } from "./with-client.js";
+} from "./validation/validators.js";

@@ -2,10 +2,10 @@ import { type FunctionError, isWhollyKnown, type Parameter, type Value } from "@
 import { messageOf } from "@landform/diagnostics";
 import type { CallFunctionRequest, CallFunctionResponse, FunctionSignature } from "@landform/provider-protocol";
 import type { Awaitable } from "./hooks.js";
-import type { Unknown } from "./unknown.js";
-import { argumentContext } from "./validation-context.js";
-import { eraseValidators, type Validators } from "./validator.js";
-import { decodePart, encodePart, type ValueType } from "./value-type.js";
+import type { Unknown } from "./schema/unknown.js";
+import { decodePart, encodePart, type ValueType } from "./schema/value-type.js";
+import { argumentContext } from "./validation/validation-context.js";
+import { eraseValidators, type Validators } from "./validation/validator.js";
 
 /** One parameter of a function. `T` is what the function gets. */
 export interface FunctionParameter<T = unknown> {

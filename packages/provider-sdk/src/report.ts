@@ -1,7 +1,7 @@
 import { asNumber, asString, formatNumber, intValue, type Path, type PathStep, stringValue } from "@landform/cty";
 import { messageOf } from "@landform/diagnostics";
 import type { ProviderDiagnostic } from "@landform/provider-protocol";
-import { describeValue } from "./describe-value.js";
+import { describeValue } from "./validation/describe-value.js";
 
 /**
  * Where in the configuration a problem is: an attribute's name, or steps into it: names of attributes and blocks,

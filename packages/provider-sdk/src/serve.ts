@@ -1,7 +1,7 @@
 import process from "node:process";
 import { serve, serveForDebugging } from "@landform/provider-protocol/serve";
-import type { ProviderDefinition } from "./provider-definition.js";
-import { standardErrorLog } from "./standard-error-log.js";
+import type { ProviderDefinition } from "./provider/provider-definition.js";
+import { standardErrorLog } from "./provider/standard-error-log.js";
 
 /**
  * Run a provider as a program that Terraform, OpenTofu and other engines start: the last thing that its main file does.

@@ -9,6 +9,8 @@ import { type PlanArguments, planArguments } from "../arguments/plan-arguments.j
 import type { Command, CommandContext, Usage } from "../command.js";
 import { currentWorkspace } from "../current-workspace.js";
 import { type Interrupts, operationCanceled, watchInterrupts } from "../interrupts.js";
+import { askForApproval } from "../operations/approval.js";
+import { type PlannedProject, withPlan } from "../operations/run-plan.js";
 import { savedPlanInputs } from "../saved-plan-inputs.js";
 import { andClose, openState } from "../session.js";
 import { type AppliedCounts, appliedSummary, countApplied, resultLine } from "../views/apply-result.js";
@@ -18,8 +20,6 @@ import { showProgress } from "../views/progress.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withJsonLog } from "../views/with-json-log.js";
-import { askForApproval } from "./approval.js";
-import { type PlannedProject, withPlan } from "./run-plan.js";
 
 const flags = { ...planFlags, "auto-approve": flag.bool() };
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];

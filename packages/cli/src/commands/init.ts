@@ -3,15 +3,15 @@ import { parseWithVariables } from "../arguments/early-variables.js";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { initFromModule } from "../init/init-from-module.js";
+import { initProjectBackend } from "../init/init-project-backend.js";
+import { initProjectModules, openWithPresentModules } from "../init/init-project-modules.js";
+import { initProjectProviders } from "../init/init-project-providers.js";
 import { projectOptions } from "../project-options.js";
 import { createInitView } from "../views/init-view.js";
 import { report } from "../views/report.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
 import { withJsonLog } from "../views/with-json-log.js";
-import { initFromModule } from "./init-from-module.js";
-import { initProjectBackend } from "./init-project-backend.js";
-import { initProjectModules, openWithPresentModules } from "./init-project-modules.js";
-import { initProjectProviders } from "./init-project-providers.js";
 
 const flags = {
   ...stateFlags,

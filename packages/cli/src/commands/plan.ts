@@ -6,12 +6,12 @@ import { planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import type { Command, CommandContext } from "../command.js";
 import { type Interrupts, watchInterrupts } from "../interrupts.js";
+import { type PlanningJob, withPlan } from "../operations/run-plan.js";
 import { afterPlanNote } from "../views/after-plan.js";
 import { explanationText } from "../views/explanation.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withJsonLog } from "../views/with-json-log.js";
-import { type PlanningJob, withPlan } from "./run-plan.js";
 
 const flags = {
   ...planFlags,

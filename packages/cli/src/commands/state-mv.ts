@@ -5,11 +5,11 @@ import type { StateSession } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { changeState, type StateToChange, saveChanged, withStateToChange } from "../operations/change-state.js";
 import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { type Message, sentence, tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
-import { changeState, type StateToChange, saveChanged, withStateToChange } from "./change-state.js";
 
 const flags = {
   ...stateFlags,

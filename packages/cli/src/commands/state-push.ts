@@ -5,11 +5,11 @@ import type { Project } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { projectOfThisVersion } from "../operations/change-state.js";
 import { andClose, openState } from "../session.js";
 import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
-import { projectOfThisVersion } from "./change-state.js";
 
 const flags = { ...stateFlags, force: flag.bool() };
 

@@ -11,11 +11,11 @@ import type { ResourceState, State } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { changeState, type StateChange } from "../operations/change-state.js";
 import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
-import { changeState, type StateChange } from "./change-state.js";
 
 const { "state-out": _, ...ownStateFlags } = stateFlags;
 const flags = {

@@ -11,11 +11,11 @@ import { type State, WorkingState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command } from "../command.js";
+import { changeState, type StateChange } from "../operations/change-state.js";
 import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { type Message, sentence } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
-import { changeState, type StateChange } from "./change-state.js";
 
 const { "state-out": _, ...ownStateFlags } = stateFlags;
 const flags = {

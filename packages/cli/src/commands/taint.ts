@@ -10,11 +10,11 @@ import { type State, type StoredObject, WorkingState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext, Usage } from "../command.js";
+import { changeState, type StateChange } from "../operations/change-state.js";
 import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { sentence } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
-import { changeState, type StateChange } from "./change-state.js";
 
 const flags = {
   ...stateFlags,

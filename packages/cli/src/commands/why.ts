@@ -7,11 +7,11 @@ import { planFlags, planOptions } from "../arguments/operation-flags.js";
 import { planArguments } from "../arguments/plan-arguments.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
+import { type PlanningJob, withPlan } from "../operations/run-plan.js";
 import { explanationText } from "../views/explanation.js";
 import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
-import { type PlanningJob, withPlan } from "./run-plan.js";
 
 const flags = { ...planFlags, json: flag.bool() };
 

@@ -1,8 +1,8 @@
 import type { Dialect } from "@landform/addrs";
 import { containsMark, convert, isConversionError, unknownValue, type Value, withMark } from "@landform/cty";
 import { type DiagnosticSink, formatRange, quoted, type SourceRange } from "@landform/diagnostics";
-import { conversionWords } from "../conversion-words.js";
-import { convertToConstraint } from "../convert-to-constraint.js";
+import { conversionWords } from "../evaluate/conversion-words.js";
+import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import type { VariableConfig } from "../variable.js";
 import type { InputValue } from "./input-value.js";
 

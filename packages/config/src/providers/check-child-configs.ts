@@ -1,7 +1,7 @@
 import { formatModule, formatModuleSource, formatProviderForDisplay } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
-import type { DecodeContext } from "../decode-context.js";
-import { isTofu } from "../decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
+import { isTofu } from "../decode/decode-context.js";
 import type { ModuleProviders } from "./module-providers.js";
 
 /** Check the provider configurations that a called module has, and those it must be given. */

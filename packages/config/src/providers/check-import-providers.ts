@@ -1,6 +1,6 @@
 import { formatResource } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type DecodeContext, isTofu } from "../decode-context.js";
+import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import type { Module, ProviderRef } from "../module.js";
 
 /** Where an `import` block and the resource it is for both name a provider configuration, it must be the same. */

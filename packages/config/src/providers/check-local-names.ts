@@ -7,7 +7,7 @@ import {
   parseProviderPart,
 } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import type { DecodeContext } from "../decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { Module, RequiredProvider, ResourceConfig } from "../module.js";
 import { defaultProvider, type ModuleProviders } from "./module-providers.js";
 

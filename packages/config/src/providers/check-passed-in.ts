@@ -1,6 +1,6 @@
 import { formatLocalProviderConfig, formatProviderForDisplay, type Provider, providersEqual } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type DecodeContext, isTofu } from "../decode-context.js";
+import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import type { PassedProvider } from "../module.js";
 import { defaultProvider, type ModuleProviders, providerOf } from "./module-providers.js";
 

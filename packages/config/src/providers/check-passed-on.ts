@@ -1,6 +1,6 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import type { DecodeContext } from "../decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import { defaultProvider, type ModuleProviders } from "./module-providers.js";
 
 /** Warn where a module passes on configurations that it does not have. */

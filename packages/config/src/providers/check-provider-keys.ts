@@ -1,8 +1,8 @@
 import { formatConfigResource, formatLocalProviderConfig, formatModule } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Expression, traversalsIn } from "@landform/hcl";
-import type { DecodeContext } from "../decode-context.js";
-import { isTofu } from "../decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
+import { isTofu } from "../decode/decode-context.js";
 import type { ProviderRef } from "../module.js";
 import { resourcesOf } from "./check-local-names.js";
 import type { ModuleProviders } from "./module-providers.js";

@@ -1,7 +1,7 @@
 import { formatLocalProviderConfig, formatModule, type Module as ModulePath, type Provider } from "@landform/addrs";
 import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
 import { contentOf, type Expression } from "@landform/hcl";
-import type { DecodeContext } from "../decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { ModuleNode, PassedProvider, ProviderConfig } from "../module.js";
 
 /** What a module says of providers, by name as a resource would use it: `aws`, `aws.west`. */

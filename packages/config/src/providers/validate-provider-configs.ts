@@ -1,5 +1,5 @@
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
-import type { DecodeContext } from "../decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { ModuleNode } from "../module.js";
 import { checkChildConfigs } from "./check-child-configs.js";
 import { checkLocalNames } from "./check-local-names.js";

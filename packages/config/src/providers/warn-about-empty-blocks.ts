@@ -1,6 +1,6 @@
 import { formatProviderForDisplay, type Provider } from "@landform/addrs";
 import { type DiagnosticSink, formatRange } from "@landform/diagnostics";
-import type { DecodeContext } from "../decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { ProviderConfig } from "../module.js";
 import { defaultProvider, type ModuleProviders } from "./module-providers.js";
 

@@ -1,8 +1,8 @@
 import { posix } from "node:path";
 import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, formatRange, type WithDiagnostics } from "@landform/diagnostics";
-import type { ConfigFiles } from "../config-files.js";
-import { type LoadedConfig, type LoadOptions, loadConfig } from "../load-config.js";
+import type { ConfigFiles } from "../load/config-files.js";
+import { type LoadedConfig, type LoadOptions, loadConfig } from "../load/load-config.js";
 
 export const tofu: Dialect = {
   name: "tofu",

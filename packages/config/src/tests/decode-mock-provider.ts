@@ -1,9 +1,9 @@
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, type Block, type Body, type BodySchema, contentOf, isValidIdentifier } from "@landform/hcl";
-import { type DecodeContext, isTofu } from "../decode-context.js";
-import { checkLocalName } from "../decode-provider-ref.js";
-import { decodeString } from "../literal.js";
-import { badNameDetail } from "../names.js";
+import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import { checkLocalName } from "../decode/decode-provider-ref.js";
+import { decodeString } from "../decode/literal.js";
+import { badNameDetail } from "../decode/names.js";
 import { decodeOverrideResources, decodePhase, decodeValues, overrideResourceRules } from "./decode-override.js";
 import {
   defaultsKey,

@@ -23,7 +23,7 @@ import {
   type Traversal,
   type TraversalStep,
 } from "@landform/hcl";
-import { type DecodeContext, isTofu } from "../decode-context.js";
+import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { reportRepeatedOverrides } from "./repeated-blocks.js";
 import {
   anyKey,

@@ -16,15 +16,15 @@ import {
   keywordOf,
   type Traversal,
 } from "@landform/hcl";
-import { sourceProblem } from "../build-module-call.js";
 import type { CheckRule } from "../check-rule.js";
-import { decodeSoundCheckRule } from "../decode-check-rule.js";
-import { type DecodeContext, isTofu } from "../decode-context.js";
-import { decodePassedProviders } from "../decode-module-call.js";
-import { decodeBool, decodeString } from "../literal.js";
-import { checkName } from "../names.js";
-import { unquoteReference } from "../quoted-reference.js";
-import { decodeVersionRequirement } from "../version-requirement.js";
+import { decodeSoundCheckRule } from "../decode/decode-check-rule.js";
+import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import { decodePassedProviders } from "../decode/decode-module-call.js";
+import { decodeBool, decodeString } from "../decode/literal.js";
+import { checkName } from "../decode/names.js";
+import { unquoteReference } from "../decode/quoted-reference.js";
+import { decodeVersionRequirement } from "../decode/version-requirement.js";
+import { sourceProblem } from "../merge/build-module-call.js";
 import { decodeOverrides, overrideBlockRules } from "./decode-override.js";
 import { decodeVariables } from "./decode-variables.js";
 import type { TestRun, TestRunModule, TestRunOptions } from "./test-file.js";

@@ -7,8 +7,8 @@ import {
   type SourceRange,
 } from "@landform/diagnostics";
 import { type Block, type Body, type BodySchema, contentOf } from "@landform/hcl";
-import { type DecodeContext, isTofu } from "../decode-context.js";
-import { decodeProvider } from "../decode-provider.js";
+import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import { decodeProvider } from "../decode/decode-provider.js";
 import type { ProviderConfig } from "../module.js";
 import { decodeMockProvider } from "./decode-mock-provider.js";
 import { decodeOverrides, overrideBlockRules } from "./decode-override.js";

@@ -1,9 +1,9 @@
 import { cleanPath } from "@landform/addrs";
 import { type DiagnosticSink, formatRange } from "@landform/diagnostics";
 import { parseConfig, parseJson } from "@landform/hcl";
-import type { ConfigFiles } from "../config-files.js";
-import type { DecodeContext } from "../decode-context.js";
-import { isIgnored } from "../file-selection.js";
+import type { DecodeContext } from "../decode/decode-context.js";
+import type { ConfigFiles } from "../load/config-files.js";
+import { isIgnored } from "../load/file-selection.js";
 import { decodeMockFile, type MockData } from "./decode-mock-provider.js";
 import { defaultsKey, mockBlock, overrideKey, repeatsIn } from "./repeated-blocks.js";
 import type { MockDefaults, MockProvider, OverrideResource } from "./test-file.js";

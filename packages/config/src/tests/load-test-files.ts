@@ -1,8 +1,8 @@
 import { cleanPath, type Dialect } from "@landform/addrs";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import { parseConfig, parseJson } from "@landform/hcl";
-import type { ConfigFiles } from "../config-files.js";
-import { isIgnored } from "../file-selection.js";
+import type { ConfigFiles } from "../load/config-files.js";
+import { isIgnored } from "../load/file-selection.js";
 import { decodeTestFile } from "./decode-test-file.js";
 import { withMockData } from "./load-mock-data.js";
 import type { MockProvider, TestFile } from "./test-file.js";

@@ -1,6 +1,6 @@
 import { formatModuleInstance } from "@landform/addrs";
 import { type DiagnosticSink, formatRange } from "@landform/diagnostics";
-import { type DecodeContext, isTofu } from "../decode-context.js";
+import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { formatOverrideTarget } from "./format-override-target.js";
 import type { MockDefaults, OverrideModule, OverrideResource } from "./test-file.js";
 

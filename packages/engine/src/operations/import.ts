@@ -10,9 +10,9 @@ import type { InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
 import { indexState } from "../state-index.js";
-import { createPlanRun, type PlanRunInput } from "../walk/create-plan-run.js";
-import type { PlanRun } from "../walk/plan-run.js";
-import { planVertex, recordPlanEffect } from "../walk/plan-vertex.js";
+import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
+import type { PlanRun } from "../walk/plan/plan-run.js";
+import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
 import { walk } from "../walk/walk.js";
 import { validateConfig } from "./validate.js";
 

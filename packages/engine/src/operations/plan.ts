@@ -23,14 +23,14 @@ import { blockedMoves, type Moves, moveObjects } from "../refactoring/move-objec
 import { forgottenObjects, type RemovedBlock, removedBlocks, stillDeclared } from "../refactoring/removed-blocks.js";
 import { validateMoves } from "../refactoring/validate-moves.js";
 import { indexState, type StateIndex } from "../state-index.js";
-import { assemblePlan } from "../walk/assemble-plan.js";
-import { createPlanRun, type PlanRunInput } from "../walk/create-plan-run.js";
 import { checkableObjects } from "../walk/evaluate-check.js";
 import { inspectionOf } from "../walk/inspect.js";
-import { planDestroyVertex } from "../walk/plan-destroy-vertex.js";
-import type { PlanResults } from "../walk/plan-results.js";
-import type { PlanRun } from "../walk/plan-run.js";
-import { planVertex, recordPlanEffect } from "../walk/plan-vertex.js";
+import { assemblePlan } from "../walk/plan/assemble-plan.js";
+import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
+import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
+import type { PlanResults } from "../walk/plan/plan-results.js";
+import type { PlanRun } from "../walk/plan/plan-run.js";
+import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
 import { walk } from "../walk/walk.js";
 import { validateConfig } from "./validate.js";
 

@@ -12,7 +12,7 @@ import { missingModules } from "../refactoring/import-targets.js";
 import { validateUndeclaredImports } from "../refactoring/validate-imports.js";
 import { indexState } from "../state-index.js";
 import { createRun } from "../walk/create-run.js";
-import { validateVertex } from "../walk/validate-vertex.js";
+import { validateVertex } from "../walk/validate/validate-vertex.js";
 import { recordValue, walk } from "../walk/walk.js";
 
 /** Find out what is wrong with a configuration whatever is given for its variables and whatever is there already. */

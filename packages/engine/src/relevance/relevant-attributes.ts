@@ -12,7 +12,7 @@ import type { TraversalStep } from "@landform/hcl";
 import type { OutputChange, RelevantAttribute, ResourceInstanceChange } from "@landform/plan";
 import { moduleAt } from "../config-tree.js";
 import type { Schemas } from "../providers/schemas.js";
-import type { ModuleOutput } from "../walk/plan-results.js";
+import type { ModuleOutput } from "../walk/plan/plan-results.js";
 import { type PlacedReference, ReferenceSources } from "./reference-sources.js";
 
 /** What a plan is made of that attributes may have contributed to. */

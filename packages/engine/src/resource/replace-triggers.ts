@@ -13,7 +13,7 @@ import { errorAt } from "../diagnostics.js";
 import { reportDeprecated } from "../evaluate/deprecation.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { moduleWords } from "../evaluate/undeclared.js";
-import type { PlanResults } from "../walk/plan-results.js";
+import type { PlanResults } from "../walk/plan/plan-results.js";
 import { valueAt } from "./value-at.js";
 
 /** Does a planned change of something in `replace_triggered_by` ask for a replacement? */

@@ -2,7 +2,7 @@ import path from "node:path";
 import { loadConfig, nodeConfigFiles } from "@landform/config";
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { functionTable } from "@landform/lang";
-import { earlyInputs } from "../early-inputs.js";
+import { earlyInputs } from "../inputs/early-inputs.js";
 import { functionAccess } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import { type Encryption, noEncryption } from "./encryption.js";

@@ -1,7 +1,7 @@
 import { conversionErrorMessage, convert, rawEquals } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
 import type { Provider, ProviderSchemas } from "@landform/provider-protocol";
-import { createProvider, type ProviderDefinition } from "../provider-definition.js";
+import { createProvider, type ProviderDefinition } from "../provider/provider-definition.js";
 import { describePath } from "../report.js";
 import { applyChange, type Change, destroyObject, planChange } from "./change-object.js";
 import { toPlain, toValue } from "./plain.js";
