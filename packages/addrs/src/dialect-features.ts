@@ -6,12 +6,16 @@ export type FeatureReleases = Readonly<Partial<Record<Dialect["name"], string>>>
 /** What not every dialect has, in alphabetical order. Sources: the changelogs of both products. */
 export const featureReleases = {
   actions: { terraform: "1.14" },
+  backendVariables: { tofu: "1.8" },
   constVariables: { terraform: "1.15", tofu: "1.12" },
   deprecation: { terraform: "1.15", tofu: "1.10" },
   enabledArgument: { tofu: "1.11" },
   encryption: { tofu: "1.7" },
+  ignoreNestedDeprecations: { terraform: "1.15" },
+  importsInModules: { terraform: "1.16" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },
+  moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
   outputTypes: { terraform: "1.15" },
   providerForEach: { tofu: "1.9" },
   queries: { terraform: "1.14" },

@@ -13,4 +13,21 @@ describe("chooseDialect", () => {
     const chosen = chooseDialect({ asked, program, workingFiles: () => files });
     expect("name" in chosen ? chosen.name : `${chosen.unknownName}?`).toBe(want);
   });
+
+  const lock = (host: string) => `provider "registry.${host}/a/b" {}`;
+  const state = (version: string, rest = "") => `{"terraform_version": "${version}", ${rest}`;
+
+  it.each([
+    { files: [lock("terraform.io"), state("1.11.4")], want: "1.11.4" },
+    { files: [lock("terraform.io"), state("1.5.7")], want: "1.11.4" },
+    { files: [lock("terraform.io"), state("1.12.0")], want: "1.15.5" },
+    { files: [state("1.16.1", "registry.terraform.io/a/b")], want: "1.15.5" },
+    { files: [state("1.14.0", '"identity_schema_version": 0')], want: "1.15.5" },
+    { files: [lock("terraform.io"), state("1.12.6", "registry.opentofu.org/a/b")], want: "1.11.4" },
+    { files: [lock("opentofu.org"), state("1.12.6")], want: "1.12.6" },
+    { files: [state("1.12.6")], want: "1.12.6" },
+  ])("follows the release that wrote $files", ({ files, want }) => {
+    const chosen = chooseDialect({ asked: undefined, program: "landform", workingFiles: () => files });
+    expect(chosen).toMatchObject({ version: want });
+  });
 });

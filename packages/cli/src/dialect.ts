@@ -13,16 +13,28 @@ export interface DialectEvidence {
   readonly workingFiles: () => readonly string[];
 }
 
-/** Said outright, else by the program's name, else by the registry that existing files name, else `tofu`. */
+/** Said outright, else by the program's name, else by the tool that wrote existing files, else `tofu`. */
 export function chooseDialect(evidence: DialectEvidence): Dialect | { readonly unknownName: string } {
   const { asked, program, workingFiles } = evidence;
   if (asked !== undefined && asked !== "") return dialectNamed(asked) ?? { unknownName: asked };
-  const byProgram = dialectNamed(program);
-  if (byProgram !== undefined) return byProgram;
-  for (const text of workingFiles()) {
-    for (const dialect of Object.values(dialects)) if (text.includes(`${dialect.registryHost}/`)) return dialect;
-  }
-  return dialects.tofu;
+  return dialectNamed(program) ?? dialectOfFiles(workingFiles());
+}
+
+function dialectOfFiles(texts: readonly string[]): Dialect {
+  const product = texts.map(productOf).find((dialect) => dialect !== undefined) ?? dialects.tofu;
+  return product === dialects.terraform && texts.some(isFromNewerRelease) ? dialects["terraform-1.15"] : product;
+}
+
+function productOf(text: string): Dialect | undefined {
+  const byRegistry = [dialects.terraform, dialects.tofu].find(({ registryHost }) => text.includes(`${registryHost}/`));
+  // Built-in resources name no registry and have no identity; only Terraform writes this property for them.
+  return byRegistry ?? (text.includes('"identity_schema_version"') ? dialects.terraform : undefined);
+}
+
+/** Whether a state, or the record of a backend, was written by Terraform 1.12 or later. */
+function isFromNewerRelease(text: string): boolean {
+  const minor = /"terraform_version":\s*"1\.(\d+)\./.exec(text)?.[1];
+  return Number(minor) >= 12 && productOf(text) !== dialects.tofu;
 }
 
 function dialectNamed(name: string): Dialect | undefined {

@@ -68,7 +68,9 @@ async function run(
     workingFiles: () => evidenceFiles(env),
   });
   if ("unknownName" in dialect) {
-    terminal.err(`There is no dialect "${dialect.unknownName}": use ${Object.keys(dialects).join(" or ")}.\n`);
+    terminal.err(
+      `There is no dialect "${dialect.unknownName}". The dialects are: ${Object.keys(dialects).join(", ")}.\n`,
+    );
     return 1;
   }
   const { rest, error, ...shown } =

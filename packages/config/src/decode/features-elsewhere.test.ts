@@ -7,16 +7,13 @@ async function notes(text: string, dialect = terraform, file = "main.tf"): Promi
 }
 
 const asTerraform =
-  'This configuration is read as one of Terraform 1.11.4. Use "-dialect=tofu" to have it read as one of OpenTofu.';
+  'This configuration is read as Terraform 1.11.4. Use "-dialect=tofu" to read it as OpenTofu 1.12.6.';
+const useNewer = 'Use "-dialect=terraform-1.15" to read it as Terraform 1.15.5.';
 
 describe("notes on what the other language has", () => {
   it.each([
     { text: "terraform {\n  encryption {}\n}\n", want: 'OpenTofu since version 1.7 has "encryption" here.' },
     { text: "language {}\n", want: 'OpenTofu since version 1.12 has "language" here.' },
-    {
-      text: 'variable "v" {\n  const = true\n}\n',
-      want: 'Terraform since version 1.15 and OpenTofu since version 1.12 have "const" here.',
-    },
     {
       text: 'resource "a" "b" {\n  lifecycle {\n    enabled = true\n  }\n}\n',
       want: 'OpenTofu since version 1.11 has "enabled" here.',
@@ -30,17 +27,26 @@ describe("notes on what the other language has", () => {
     expect(await notes(text)).toEqual([`${want} ${asTerraform}`]);
   });
 
-  it("of OpenTofu: values that are known early", async () => {
+  it("of both: the same product is recommended", async () => {
     const [note] = await notes('variable "v" {}\nmodule "m" {\n  source = var.v\n}\n');
-    expect(note).toContain("OpenTofu since version 1.8 takes variables and local values here");
+    expect(note).toBe(
+      `Terraform since version 1.15 and OpenTofu since version 1.8 have variables and local values here. This configuration is read as Terraform 1.11.4. ${useNewer}`,
+    );
+  });
+
+  it.each([
+    { constraint: ">= 1.12", want: useNewer },
+    { constraint: "~> 1.12.0", want: "" },
+  ])("of required_version $constraint", async ({ constraint, want }) => {
+    expect(await notes(`terraform {\n  required_version = "${constraint}"\n}\n`)).toEqual([want]);
   });
 
   it.each([
     { text: 'action "a" "b" {}\n', want: 'Terraform since version 1.14 has "action" here.' },
     { text: 'output "o" {\n  value = 1\n  type  = number\n}\n', want: 'Terraform since version 1.15 has "type" here.' },
   ])("of later versions of Terraform: $text", async ({ text, want }) => {
-    expect(await notes(text)).toEqual([`${want} This configuration is read as one of Terraform 1.11.4.`]);
-    expect(await notes(text, tofu)).toEqual([`${want} This configuration is read as one of OpenTofu 1.12.6.`]);
+    expect(await notes(text)).toEqual([`${want} This configuration is read as Terraform 1.11.4. ${useNewer}`]);
+    expect(await notes(text, tofu)).toEqual([`${want} This configuration is read as OpenTofu 1.12.6. ${useNewer}`]);
   });
 
   it("in JSON syntax", async () => {

@@ -1,4 +1,4 @@
-import { formatModule, formatReference, type Module as ModulePath, type Reference } from "@landform/addrs";
+import { formatModule, formatReference, hasFeature, type Module as ModulePath, type Reference } from "@landform/addrs";
 import { dynamicUnknown, isConversionError, stringValue, type Value, withMark } from "@landform/cty";
 import {
   type Diagnostic,
@@ -78,7 +78,9 @@ export class StaticEvaluator {
    */
   evaluate(expression: Expression, subject: string, range: SourceRange, diags: DiagnosticSink): Value | undefined {
     const { dialect } = this.#surroundings;
-    if (dialect.name === "terraform") return evaluate(expression, undefined, tellingOfStaticValues(dialect, diags));
+    const feature = subject.startsWith("module.") ? "moduleSourceVariables" : "backendVariables";
+    if (!hasFeature(dialect, feature))
+      return evaluate(expression, undefined, tellingOfStaticValues(feature, dialect, diags));
     return this.#evaluate(expression, { subject: this.inModule(subject), range }, diags);
   }
 

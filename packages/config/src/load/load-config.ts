@@ -1,5 +1,5 @@
 import type { Module as ModulePath } from "@landform/addrs";
-import { childModule, cleanPath, formatModule, rootModule } from "@landform/addrs";
+import { childModule, cleanPath, featureNote, formatModule, rootModule } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import type { FunctionTable } from "@landform/hcl";
@@ -296,5 +296,6 @@ function checkChild(node: ModuleNode, context: DecodeContext, diags: DiagnosticS
   const [first] = imports;
   if (first === undefined) return;
   const detail = `An import block was detected in "${formatModule(node.path)}". Import blocks are only allowed in the root module.`;
-  diags.add({ severity: "error", summary: "Invalid import configuration", detail, subject: first.range });
+  const note = featureNote("importsInModules", "import blocks in called modules", context.dialect);
+  diags.add({ severity: "error", summary: "Invalid import configuration", detail, note, subject: first.range });
 }

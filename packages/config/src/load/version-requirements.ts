@@ -1,4 +1,4 @@
-import { formatModule, parseVersion, satisfies } from "@landform/addrs";
+import { type Dialect, dialectAdvice, formatModule, parseVersion, satisfies } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Block, type Body, type BodySchema, partialContentOf } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
@@ -58,7 +58,8 @@ export function incompatibilities(
 ): readonly Diagnostic[] {
   const problems = new DiagnosticList();
   for (const requirement of requirements) {
-    if (reportPrerelease(requirement, context.dialect.productName, problems) || isMet(requirement, context)) continue;
+    if (reportPrerelease(requirement, context.dialect.productName, problems) || isMet(requirement, context.dialect))
+      continue;
     problems.add({
       severity: "error",
       summary: "Incompatible module",
@@ -73,14 +74,20 @@ export function incompatibilities(
 export function checkRequiredVersions(node: ModuleNode, context: DecodeContext, diags: DiagnosticSink): void {
   for (const requirement of node.module.requiredVersions) {
     const { productName, version } = context.dialect;
-    if (reportPrerelease(requirement, productName.toLowerCase(), diags) || isMet(requirement, context)) continue;
+    if (reportPrerelease(requirement, productName.toLowerCase(), diags) || isMet(requirement, context.dialect))
+      continue;
     const what =
       node.call === undefined ? "This configuration" : `Module ${formatModule(node.path)} (from ${node.call.source})`;
+    const note = dialectAdvice(
+      context.dialect,
+      (other) => other.name === context.dialect.name && isMet(requirement, other),
+    );
     diags.add({
       severity: "error",
       summary: `Unsupported ${productName} Core version`,
       detail: `${what} does not support ${productName} version ${version}. To proceed, either choose another supported ${productName} version or update this version constraint. ${normalReasons}`,
       subject: requirement.range,
+      ...(note !== undefined && { note }),
     });
   }
   for (const child of node.children.values()) checkRequiredVersions(child, context, diags);
@@ -89,8 +96,8 @@ export function checkRequiredVersions(node: ModuleNode, context: DecodeContext, 
 const normalReasons =
   "Version constraints are normally set for good reason, so updating the constraint may lead to other errors or unexpected behavior.";
 
-function isMet(requirement: VersionRequirement, context: DecodeContext): boolean {
-  const version = parseVersion(context.dialect.version);
+function isMet(requirement: VersionRequirement, dialect: Dialect): boolean {
+  const version = parseVersion(dialect.version);
   return version !== undefined && satisfies(version, requirement.constraints);
 }
 

@@ -1,21 +1,10 @@
 import { posix } from "node:path";
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, dialects } from "@landform/addrs";
 import { type Diagnostic, formatRange, type WithDiagnostics } from "@landform/diagnostics";
 import type { ConfigFiles } from "../load/config-files.js";
 import { type LoadedConfig, type LoadOptions, loadConfig } from "../load/load-config.js";
 
-export const tofu: Dialect = {
-  name: "tofu",
-  productName: "OpenTofu",
-  version: "1.12.6",
-  registryHost: "registry.opentofu.org",
-};
-export const terraform: Dialect = {
-  name: "terraform",
-  productName: "Terraform",
-  version: "1.11.4",
-  registryHost: "registry.terraform.io",
-};
+export const { terraform, tofu } = dialects;
 
 /** Load files given by path from the root module; calls with a local source lead to the directory that they name. */
 export function loadText(

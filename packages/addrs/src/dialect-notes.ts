@@ -1,0 +1,26 @@
+import type { Dialect } from "./dialect.js";
+import { type Feature, type FeatureReleases, featureReleases, hasFeature } from "./dialect-features.js";
+import { dialects } from "./dialects.js";
+
+/**
+ * The note for a diagnostic that rejects `feature`: which releases have it, and which dialect to use. `what` completes
+ * "Terraform since version 1.15 has …".
+ */
+export function featureNote(feature: Feature, what: string, dialect: Dialect): string {
+  const releases: FeatureReleases = featureReleases[feature];
+  const owners = [dialects.terraform, dialects.tofu].flatMap(({ name, productName }) =>
+    releases[name] === undefined ? [] : [`${productName} since version ${releases[name]}`],
+  );
+  const advice = dialectAdvice(dialect, (other) => hasFeature(other, feature)) ?? "No dialect of landform has it.";
+  const current = `This configuration is read as ${dialect.productName} ${dialect.version}.`;
+  return `${owners.join(" and ")} ${owners.length > 1 ? "have" : "has"} ${what}. ${current} ${advice}`;
+}
+
+/** A sentence that recommends a dialect that `helps`, of the same product if possible. `undefined` if none helps. */
+export function dialectAdvice(current: Dialect, helps: (dialect: Dialect) => boolean): string | undefined {
+  const candidates = Object.entries(dialects).filter(([, dialect]) => helps(dialect));
+  const best = candidates.find(([, { name }]) => name === current.name) ?? candidates[0];
+  if (best === undefined) return undefined;
+  const [option, { productName, version }] = best;
+  return `Use "-dialect=${option}" to read it as ${productName} ${version}.`;
+}
