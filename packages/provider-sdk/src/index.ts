@@ -1,5 +1,6 @@
 /** Why a function has no result, and which argument (from 0) is to blame. */
 export { argumentError, functionError } from "@landform/cty";
+export { type ActionDefinition, defineAction, type InvokeContext, type ProviderAction } from "./action.js";
 export { type DataSource, type DataSourceDefinition, defineDataSource } from "./data-source.js";
 export { defineEphemeral, type EphemeralDefinition, type EphemeralResource } from "./ephemeral-resource.js";
 export type {

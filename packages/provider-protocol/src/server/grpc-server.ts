@@ -1,5 +1,6 @@
 import {
   type handleBidiStreamingCall,
+  type handleServerStreamingCall,
   type handleUnaryCall,
   Server,
   ServerCredentials,
@@ -7,7 +8,7 @@ import {
   status,
 } from "@grpc/grpc-js";
 import { messageOf } from "@landform/diagnostics";
-import type { RpcHandler, RpcServer, RpcServices, ServerTls } from "./rpc-server.js";
+import type { RpcHandler, RpcServer, RpcServices, RpcStreamHandler, ServerTls } from "./rpc-server.js";
 
 const options = { "grpc.max_receive_message_length": -1, "grpc.max_send_message_length": -1 };
 
@@ -18,11 +19,13 @@ export async function startGrpcServer(
   tls: ServerTls | undefined,
 ): Promise<{ readonly server: RpcServer; readonly port: number }> {
   const server = new Server(options);
-  const unary = [...services.calls].map(
-    ([path, handler]) => [path, definitionOf(path, false), answering(handler)] as const,
+  const calls = [...services.calls].map(([path, handler]) =>
+    typeof handler === "function"
+      ? ([path, definitionOf(path, "none"), answering(handler)] as const)
+      : ([path, definitionOf(path, "responses"), streaming(handler)] as const),
   );
-  const streams = services.idleStreams.map((path) => [path, definitionOf(path, true), untilEnded] as const);
-  const methods = [...unary, ...streams];
+  const streams = services.idleStreams.map((path) => [path, definitionOf(path, "both"), untilEnded] as const);
+  const methods = [...calls, ...streams];
   const definition: ServiceDefinition = Object.fromEntries(methods.map(([path, method]) => [path, method]));
   server.addService(definition, Object.fromEntries(methods.map(([path, , handle]) => [path, handle])));
   const port = await new Promise<number>((resolve, reject) => {
@@ -50,11 +53,11 @@ function credentialsOf(tls: ServerTls | undefined): ServerCredentials {
   return ServerCredentials.createSsl(Buffer.from(tls.clientCertificate), [own], true);
 }
 
-function definitionOf(path: string, isStream: boolean) {
+function definitionOf(path: string, streams: "none" | "responses" | "both") {
   return {
     path,
-    requestStream: isStream,
-    responseStream: isStream,
+    requestStream: streams === "both",
+    responseStream: streams !== "none",
     requestSerialize: asBuffer,
     requestDeserialize: unchanged,
     responseSerialize: asBuffer,
@@ -67,6 +70,21 @@ function answering(handler: RpcHandler): handleUnaryCall<Buffer, Uint8Array> {
     handler(request).then(
       (reply) => respond(null, reply),
       (error: unknown) => respond({ code: status.UNKNOWN, details: messageOf(error) }),
+    );
+  };
+}
+
+function streaming({ stream }: RpcStreamHandler): handleServerStreamingCall<Buffer, Uint8Array> {
+  return (call) => {
+    const send = async () => {
+      for await (const reply of stream(call.request)) {
+        if (call.cancelled) return;
+        call.write(reply);
+      }
+    };
+    send().then(
+      () => call.end(),
+      (error: unknown) => call.emit("error", { code: status.UNKNOWN, details: messageOf(error) }),
     );
   };
 }

@@ -1,14 +1,15 @@
 import type { Protocol } from "../client/protocol.js";
 import type { Provider } from "../provider.js";
+import { actionCalls } from "./action-calls.js";
 import { configCalls } from "./config-calls.js";
 import { ephemeralCalls, functionCalls } from "./other-calls.js";
 import { resourceCalls } from "./resource-calls.js";
-import type { RpcHandler } from "./rpc-server.js";
+import type { RpcMethod } from "./rpc-server.js";
 import { schemaCalls } from "./schema-calls.js";
 import { stateCalls } from "./state-calls.js";
 
 /** How a provider answers the calls of a version of the protocol, by their full names. */
-export async function providerCalls(provider: Provider, protocol: Protocol): Promise<ReadonlyMap<string, RpcHandler>> {
+export async function providerCalls(provider: Provider, protocol: Protocol): Promise<ReadonlyMap<string, RpcMethod>> {
   const served = { provider, schemas: await provider.schemas() };
   const answers = {
     ...schemaCalls(served, protocol),
@@ -17,6 +18,7 @@ export async function providerCalls(provider: Provider, protocol: Protocol): Pro
     ...stateCalls(served),
     ...ephemeralCalls(served),
     ...functionCalls(served),
+    ...actionCalls(served),
   };
   const renamed: ReadonlyMap<string, string> = protocol.renamed;
   return new Map(

@@ -87,7 +87,7 @@ async function connected(protocol: Protocol, lacks?: string): Promise<Provider> 
   const channel: RpcChannel = {
     async call(method, request) {
       const handler = calls.get(method);
-      if (handler === undefined || method === `/${protocol.service}/${lacks}`)
+      if (typeof handler !== "function" || method === `/${protocol.service}/${lacks}`)
         return { kind: "rpcError", code: "unimplemented", message: method };
       return { kind: "reply", bytes: await handler(request) };
     },

@@ -2,7 +2,7 @@ import type { Protocol } from "../client/protocol.js";
 import type { SchemaMap } from "../provider.js";
 import { encodeDiagnostics } from "../wire/diagnostics.js";
 import { createSchemaEncoder } from "../wire/encode-schema.js";
-import { identitySchemasResponse, providerSchemaResponse } from "../wire/schema-messages.js";
+import { actionSchemaMessage, identitySchemasResponse, providerSchemaResponse } from "../wire/schema-messages.js";
 import { empty } from "../wire/shared-messages.js";
 import { answering, type ServedCalls, type ServedProvider } from "./served-provider.js";
 
@@ -16,6 +16,7 @@ export function schemaCalls({ schemas }: ServedProvider, { attributeFields }: Pr
     resourceSchemas: encoded(schemas.resourceTypes, encoder.schema),
     dataSourceSchemas: encoded(schemas.dataSources, encoder.schema),
     ephemeralSchemas: encoded(schemas.ephemeralResourceTypes, encoder.schema),
+    actionSchemas: encoded(schemas.actions, (schema) => actionSchemaMessage.encode({ schema: encoder.schema(schema) })),
     functions: new Map([...schemas.functions].map(([name, each]) => [name, encoder.functionSignature(each)])),
     serverCapabilities: {
       planDestroy: planDestroy === true,

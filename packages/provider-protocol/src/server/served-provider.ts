@@ -5,7 +5,7 @@ import type { DiagnosticsResponse, Provider, ProviderSchemas, SchemaMap } from "
 import { encodeDiagnostics } from "../wire/diagnostics.js";
 import { type DynamicValue, decodeValue, encodeValue } from "../wire/dynamic-value.js";
 import type { Message } from "../wire/message.js";
-import type { RpcHandler } from "./rpc-server.js";
+import type { RpcHandler, RpcMethod, RpcStreamHandler } from "./rpc-server.js";
 
 /** A provider that is served, with what it said about itself. */
 export interface ServedProvider {
@@ -14,7 +14,7 @@ export interface ServedProvider {
 }
 
 /** How each call is answered; those that are not here the server does not have. */
-export type ServedCalls = Partial<Readonly<Record<RpcName, RpcHandler>>>;
+export type ServedCalls = Partial<Readonly<Record<RpcName, RpcMethod>>>;
 
 export function answering<Q, A>(
   request: Message<Q>,
@@ -22,6 +22,19 @@ export function answering<Q, A>(
   answer: (request: Q) => Promise<Partial<A>>,
 ): RpcHandler {
   return async (bytes) => response.encode(await answer(request.decode(bytes)));
+}
+
+/** As `answering`, for a call that is answered with a stream of messages. */
+export function streaming<Q, A>(
+  request: Message<Q>,
+  response: Message<A>,
+  answer: (request: Q) => AsyncIterable<Partial<A>>,
+): RpcStreamHandler {
+  return {
+    async *stream(bytes) {
+      for await (const event of answer(request.decode(bytes))) yield response.encode(event);
+    },
+  };
 }
 
 /** The type of a type's objects. Throws for types that the provider does not have. */

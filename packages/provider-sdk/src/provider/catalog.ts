@@ -1,6 +1,7 @@
 import { invariant } from "@landform/diagnostics";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { BlockSchema, IdentitySchema, Schema } from "@landform/schema";
+import type { ProviderAction } from "../action.js";
 import type { DataSource } from "../data-source.js";
 import type { EphemeralResource } from "../ephemeral-resource.js";
 import type { ProviderFunction } from "../provider-function.js";
@@ -11,6 +12,7 @@ export interface Catalog<in Client> {
   readonly resources: ReadonlyMap<string, Resource<Client>>;
   readonly dataSources: ReadonlyMap<string, DataSource<Client>>;
   readonly ephemeralResources: ReadonlyMap<string, EphemeralResource<Client>>;
+  readonly actions: ReadonlyMap<string, ProviderAction<Client>>;
   readonly functions: ReadonlyMap<string, ProviderFunction>;
   readonly schemas: ProviderSchemas;
 }
@@ -20,6 +22,7 @@ export interface Types<Client> {
   readonly resources?: readonly Resource<Client>[];
   readonly dataSources?: readonly DataSource<Client>[];
   readonly ephemeralResources?: readonly EphemeralResource<Client>[];
+  readonly actions?: readonly ProviderAction<Client>[];
   readonly functions?: readonly ProviderFunction[];
 }
 
@@ -28,11 +31,13 @@ export function createCatalog<Client>(provider: BlockSchema, types: Types<Client
   const resources = byName(types.resources ?? [], ({ typeName }) => typeName);
   const dataSources = byName(types.dataSources ?? [], ({ typeName }) => typeName);
   const ephemeralResources = byName(types.ephemeralResources ?? [], ({ typeName }) => typeName);
+  const actions = byName(types.actions ?? [], ({ typeName }) => typeName);
   const functions = byName(types.functions ?? [], ({ name }) => name);
   return {
     resources,
     dataSources,
     ephemeralResources,
+    actions,
     functions,
     schemas: {
       provider: { version: 0, block: provider },
@@ -41,7 +46,7 @@ export function createCatalog<Client>(provider: BlockSchema, types: Types<Client
       ephemeralResourceTypes: schemasOf(ephemeralResources),
       identities: identitiesOf(resources),
       listResourceTypes: new Map(),
-      actions: new Map(),
+      actions: schemasOf(actions),
       functions: new Map([...functions].map(([name, { signature }]) => [name, signature])),
       capabilities: {
         planDestroy: [...resources.values()].some(({ plansDeletes }) => plansDeletes),

@@ -1,34 +1,35 @@
 import { invariant } from "@landform/diagnostics";
-import type {
-  ApplyResourceRequest,
-  ApplyResourceResponse,
-  CallFunctionRequest,
-  CallFunctionResponse,
-  ConfigRequest,
-  ConfigureRequest,
-  DiagnosticsResponse,
-  EphemeralHandleRequest,
-  ImportRequest,
-  ImportResponse,
-  MoveStateRequest,
-  MoveStateResponse,
-  OpenEphemeralResponse,
-  PlanResourceRequest,
-  PlanResourceResponse,
-  Provider,
-  ProviderSchemas,
-  ReadDataSourceRequest,
-  ReadDataSourceResponse,
-  ReadResourceRequest,
-  ReadResourceResponse,
-  RenewEphemeralResponse,
-  TypedConfigRequest,
-  UpgradeIdentityRequest,
-  UpgradeIdentityResponse,
-  UpgradeStateRequest,
-  UpgradeStateResponse,
+import {
+  type ActionEvent,
+  type ApplyResourceRequest,
+  type ApplyResourceResponse,
+  type CallFunctionRequest,
+  type CallFunctionResponse,
+  type ConfigRequest,
+  type ConfigureRequest,
+  type DiagnosticsResponse,
+  type EphemeralHandleRequest,
+  type ImportRequest,
+  type ImportResponse,
+  type MoveStateRequest,
+  type MoveStateResponse,
+  type OpenEphemeralResponse,
+  type PlanResourceRequest,
+  type PlanResourceResponse,
+  type Provider,
+  type ProviderSchemas,
+  type ReadDataSourceRequest,
+  type ReadDataSourceResponse,
+  type ReadResourceRequest,
+  type ReadResourceResponse,
+  type RenewEphemeralResponse,
+  type TypedConfigRequest,
+  type UpgradeIdentityRequest,
+  type UpgradeIdentityResponse,
+  type UpgradeStateRequest,
+  type UpgradeStateResponse,
+  unsupportedCalls,
 } from "@landform/provider-protocol";
-import { unsupportedCalls } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
 import { Report } from "../report.js";
 import type { Model } from "../schema/model.js";
@@ -56,9 +57,6 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   readonly generateResourceConfig = unsupportedCalls.generateResourceConfig;
   readonly validateListConfig = unsupportedCalls.validateListConfig;
   readonly listResources = unsupportedCalls.listResources;
-  readonly validateActionConfig = unsupportedCalls.validateActionConfig;
-  readonly planAction = unsupportedCalls.planAction;
-  readonly invokeAction = unsupportedCalls.invokeAction;
   #configured: { readonly client: Client } | undefined;
 
   constructor(parts: SessionParts<S, Client>, log: ProviderLog) {
@@ -140,6 +138,18 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
 
   closeEphemeral(request: EphemeralHandleRequest): Promise<DiagnosticsResponse> {
     return this.#ephemeral(request).close(request, this.#call());
+  }
+
+  validateActionConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse> {
+    return named(this.#parts.catalog.actions, request.typeName).validate(request);
+  }
+
+  planAction(request: TypedConfigRequest): Promise<DiagnosticsResponse> {
+    return named(this.#parts.catalog.actions, request.typeName).plan(request, this.#call());
+  }
+
+  invokeAction(request: TypedConfigRequest): AsyncIterable<ActionEvent> {
+    return named(this.#parts.catalog.actions, request.typeName).invoke(request, this.#call());
   }
 
   callFunction(request: CallFunctionRequest): Promise<CallFunctionResponse> {

@@ -1,3 +1,4 @@
+import { type ActionDefinition, defineAction, type ProviderAction } from "../action.js";
 import { type DataSource, type DataSourceDefinition, defineDataSource } from "../data-source.js";
 import { defineEphemeral, type EphemeralDefinition, type EphemeralResource } from "../ephemeral-resource.js";
 import { defineResource, type Resource } from "../resource/resource.js";
@@ -15,9 +16,12 @@ export interface ClientBound<Client> {
   readonly defineEphemeral: <const S extends SchemaDefinition>(
     definition: EphemeralDefinition<S, Client>,
   ) => EphemeralResource<Client>;
+  readonly defineAction: <const S extends SchemaDefinition>(
+    definition: ActionDefinition<S, Client>,
+  ) => ProviderAction<Client>;
 }
 
 /** `const { defineResource } = withClient<ApiClient>()` */
 export function withClient<Client>(): ClientBound<Client> {
-  return { defineResource, defineDataSource, defineEphemeral };
+  return { defineResource, defineDataSource, defineEphemeral, defineAction };
 }

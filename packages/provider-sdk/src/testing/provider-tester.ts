@@ -110,6 +110,19 @@ export class ProviderTester {
     return toPlain(response.result);
   }
 
+  /** Validate, plan and invoke an action; its progress messages. */
+  async invoke(type: string, config: PlainConfig): Promise<readonly string[]> {
+    const request = { typeName: type, config: coerced(schemaOf(this.#schemas.actions, type), config) };
+    failOnErrors((await this.#provider.validateActionConfig(request)).diagnostics);
+    failOnErrors((await this.#provider.planAction(request)).diagnostics);
+    const messages: string[] = [];
+    for await (const event of this.#provider.invokeAction(request)) {
+      if (event.kind === "progress") messages.push(event.message);
+      else failOnErrors(event.diagnostics);
+    }
+    return messages;
+  }
+
   /** The result of a function, as plain data. */
   async call(name: string, ...args: readonly unknown[]): Promise<unknown> {
     const signature = this.#schemas.functions.get(name);
