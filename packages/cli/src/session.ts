@@ -7,6 +7,7 @@ import {
   type Project,
   type StateOptions,
   StateSession,
+  sourceLookup,
   type VariableOption,
 } from "landform";
 import type { CommandContext } from "./command.js";
@@ -58,7 +59,6 @@ export async function readInputs(
   const { variables } = project.root.module;
   const values = missing === "leave" ? withUnknown(given, variables, diags) : parseInputs(given, variables, diags);
   if (!diags.hasErrors) return { values, warnings: diags.items };
-  const { sourceLookup } = await import("landform");
   report(context, diags.items, { sources: sourceLookup(sources) });
   return undefined;
 }

@@ -2,7 +2,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import { actionLines, changeSummaryLine, outputsLine } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
-import { type AppliedPlan, applyPlan, type Project, type StateSession, saveRefreshed } from "landform";
+import { type AppliedPlan, applyPlan, openPlanFile, type Project, type StateSession, saveRefreshed } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
@@ -175,7 +175,6 @@ function isNotOfCheckBlock({ extra }: Diagnostic): boolean {
 
 async function applySaved(job: ApplyJob, file: string): Promise<number> {
   const { context, flags: values, args, interrupts } = job;
-  const { openPlanFile } = await import("landform");
   const { value, diagnostics } = await openPlanFile(file, { ...context, toApply: true });
   if (report(context, diagnostics, value === undefined ? {} : { sources: value.project.lookup }) || value === undefined)
     return 1;

@@ -28,7 +28,11 @@ export function isFamily(entry: CommandEntry | CommandFamily): entry is CommandF
   return "members" in entry;
 }
 
-const operate = async () => (await import("../groups/operate.js")).operations;
+// Each group is a bundle of its own (scripts/bundle.mjs).
+const validate = () => import("../groups/validate.js");
+const operate = () => import("../groups/operate.js");
+const inspect = () => import("../groups/inspect.js");
+const manage = () => import("../groups/manage.js");
 const account = () => import("../groups/account.js");
 const text = () => import("../groups/text.js");
 
@@ -40,75 +44,75 @@ const workspace: CommandFamily = {
   summary: "Workspace management",
   description: "Workspaces keep several states for one configuration.",
   members: {
-    delete: entry("Delete a workspace", async () => (await operate()).workspaceDelete()),
-    list: entry("List workspaces", async () => (await operate()).workspaceList()),
-    new: entry("Create a new workspace", async () => (await operate()).workspaceNew()),
-    select: entry("Select a workspace", async () => (await operate()).workspaceSelect()),
-    show: entry("Show the name of the current workspace", async () => (await operate()).workspaceShow()),
+    delete: entry("Delete a workspace", async () => (await manage()).workspaceDelete),
+    list: entry("List workspaces", async () => (await manage()).workspaceList),
+    new: entry("Create a new workspace", async () => (await manage()).workspaceNew),
+    select: entry("Select a workspace", async () => (await manage()).workspaceSelect),
+    show: entry("Show the name of the current workspace", async () => (await manage()).workspaceShow),
   },
 };
 
 export const commands: CommandTable = {
-  init: entry("Prepare your working directory for other commands", async () => (await operate()).init(), true),
-  validate: entry("Check whether the configuration is valid", async () => (await operate()).validate(), true),
-  plan: entry("Show changes required by the current configuration", async () => (await operate()).plan(), true),
-  apply: entry("Create or update infrastructure", async () => (await operate()).apply(), true),
-  destroy: entry("Destroy previously-created infrastructure", async () => (await operate()).destroy(), true),
+  init: entry("Prepare your working directory for other commands", async () => (await manage()).init, true),
+  validate: entry("Check whether the configuration is valid", async () => (await validate()).validate, true),
+  plan: entry("Show changes required by the current configuration", async () => (await operate()).plan, true),
+  apply: entry("Create or update infrastructure", async () => (await operate()).apply, true),
+  destroy: entry("Destroy previously-created infrastructure", async () => (await operate()).destroy, true),
 
-  console: entry("Try expressions at an interactive prompt", async () => (await operate()).console()),
+  console: entry("Try expressions at an interactive prompt", async () => (await manage()).console),
   fmt: entry("Reformat your configuration in the standard style", async () => (await text()).fmt),
-  "force-unlock": entry("Release a stuck lock on the current workspace", async () => (await operate()).forceUnlock()),
-  get: entry("Install or upgrade modules of this configuration", async () => (await operate()).get()),
-  graph: entry("Generate a Graphviz graph of the steps in an operation", async () => (await operate()).graph()),
+  "force-unlock": entry("Release a stuck lock on the current workspace", async () => (await manage()).forceUnlock),
+  get: entry("Install or upgrade modules of this configuration", async () => (await manage()).get),
+  graph: entry("Generate a Graphviz graph of the steps in an operation", async () => (await manage()).graph),
   login: entry("Obtain and save credentials for a remote host", async () => (await account()).login),
   logout: entry("Remove locally-stored credentials for a remote host", async () => (await account()).logout),
   metadata: {
     summary: "Metadata related commands",
     description: "Commands that tell about this program itself.",
     members: {
-      functions: entry("Show the available functions", async () => (await operate()).metadataFunctions()),
+      functions: entry("Show the available functions", async () => (await manage()).metadataFunctions),
     },
   },
-  import: entry("Associate existing infrastructure with a resource", async () => (await operate()).importObject()),
-  modules: entry("Show all declared modules in a working directory", async () => (await operate()).modules()),
-  output: entry("Show output values from your root module", async () => (await operate()).output()),
+  import: entry("Associate existing infrastructure with a resource", async () => (await manage()).importObject),
+  modules: entry("Show all declared modules in a working directory", async () => (await manage()).modules),
+  output: entry("Show output values from your root module", async () => (await inspect()).output),
   providers: {
     summary: "Show the providers required for this configuration",
     description:
       "Shows which provider each module of the configuration needs. The subcommands are about their packages and schemas.",
-    load: async () => (await operate()).providers(),
+    load: async () => (await manage()).providers,
     members: {
-      lock: entry("Write out dependency locks for the configured providers", async () =>
-        (await operate()).providersLock(),
+      lock: entry(
+        "Write out dependency locks for the configured providers",
+        async () => (await manage()).providersLock,
       ),
-      mirror: entry("Save local copies of all required provider plugins", async () =>
-        (await operate()).providersMirror(),
-      ),
-      schema: entry("Show schemas for the providers used in the configuration", async () =>
-        (await operate()).providersSchema(),
+      mirror: entry("Save local copies of all required provider plugins", async () => (await manage()).providersMirror),
+      schema: entry(
+        "Show schemas for the providers used in the configuration",
+        async () => (await manage()).providersSchema,
       ),
     },
   },
-  refresh: entry("Update the state to match remote systems", async () => (await operate()).refresh()),
-  show: entry("Show the current state or a saved plan", async () => (await operate()).show()),
+  refresh: entry("Update the state to match remote systems", async () => (await operate()).refresh),
+  show: entry("Show the current state or a saved plan", async () => (await inspect()).show),
   state: {
     summary: "Advanced state management",
     description: "Commands to look at the objects in the state and to change what is stored of them.",
     members: {
-      list: entry("List resources in the state", async () => (await operate()).stateList()),
-      mv: entry("Move an item in the state", async () => (await operate()).stateMv()),
-      pull: entry("Print the stored state", async () => (await operate()).statePull()),
-      push: entry("Store a state file", async () => (await operate()).statePush()),
-      "replace-provider": entry("Replace provider in the state", async () => (await operate()).stateReplaceProvider()),
-      rm: entry("Remove instances from the state", async () => (await operate()).stateRm()),
-      show: entry("Show a resource in the state", async () => (await operate()).stateShow()),
+      list: entry("List resources in the state", async () => (await inspect()).stateList),
+      mv: entry("Move an item in the state", async () => (await manage()).stateMv),
+      pull: entry("Print the stored state", async () => (await inspect()).statePull),
+      push: entry("Store a state file", async () => (await manage()).statePush),
+      "replace-provider": entry("Replace provider in the state", async () => (await manage()).stateReplaceProvider),
+      rm: entry("Remove instances from the state", async () => (await manage()).stateRm),
+      show: entry("Show a resource in the state", async () => (await inspect()).stateShow),
     },
     aliases: { ls: "list", move: "mv", remove: "rm" },
   },
-  taint: entry("Mark a resource instance as not fully functional", async () => (await operate()).taint()),
-  test: entry("Execute integration tests for modules", async () => (await operate()).test()),
-  untaint: entry("Remove the 'tainted' state from a resource instance", async () => (await operate()).untaint()),
-  why: entry("Tell why something is planned for a resource", async () => (await operate()).why()),
+  taint: entry("Mark a resource instance as not fully functional", async () => (await manage()).taint),
+  test: entry("Execute integration tests for modules", async () => (await manage()).test),
+  untaint: entry("Remove the 'tainted' state from a resource instance", async () => (await manage()).untaint),
+  why: entry("Tell why something is planned for a resource", async () => (await manage()).why),
   workspace,
   env: { ...workspace, isOld: true },
   push: {

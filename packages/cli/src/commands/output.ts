@@ -1,5 +1,6 @@
 import { asBool, asNumber, asString, formatNumber, friendlyName, type Value, valueToJson } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
+import { formatOutputs } from "@landform/json-output";
 import type { OutputState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
@@ -40,7 +41,6 @@ export const output: Command = {
     }
     if (name !== undefined) return showOne(context, outputs.get(name), name, parsed.flags);
     if (parsed.flags.json) {
-      const { formatOutputs } = await import("@landform/json-output");
       context.terminal.out(formatOutputs(outputs));
     } else {
       context.terminal.out(outputLines(outputs, context));

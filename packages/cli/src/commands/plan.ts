@@ -1,6 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { isApplyable, type Plan } from "@landform/plan";
-import type { Project, StateSession } from "landform";
+import { explainPlan, type Project, writeProjectPlan } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
@@ -83,7 +83,7 @@ function planHere(
     operation: "OperationTypePlan",
     noConfiguration,
     ...(generateConfigPath !== undefined && { generateConfigPath }),
-    ...(out !== undefined && { save: (project, session, made) => savePlan(project, session, made, out) }),
+    ...(out !== undefined && { save: (project, session, made) => writeProjectPlan(project, session, made, out) }),
   };
   return withPlan(job, async (project, _session, { plan: made, warnings, generatedTo }) => {
     if (values.explain && context.jsonLog === undefined) context.terminal.out(await explanationsOf(project, made));
@@ -96,22 +96,11 @@ function planHere(
 
 /** Of everything that is going to change or has moved. */
 async function explanationsOf(project: Project, made: Plan): Promise<string> {
-  const { explainPlan } = await import("landform");
   const explainer = await explainPlan(project, made);
   const explanations = made.changes
     .map((change) => explainer.resource(change))
     .filter(({ causes }) => causes.length > 0);
   return explanations.length === 0 ? "" : `\n${explanationText(explanations, project.lookup)}`;
-}
-
-async function savePlan(
-  project: Project,
-  session: StateSession,
-  made: Plan,
-  file: string,
-): Promise<readonly Diagnostic[]> {
-  const { writeProjectPlan } = await import("landform");
-  return writeProjectPlan(project, session, made, file);
 }
 
 function noConfigurationFor({ dialect }: CommandContext): Diagnostic {

@@ -2,6 +2,13 @@ import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { providerRequirements } from "@landform/installer";
+import {
+  configurationDocument,
+  formatDocument,
+  planDocument,
+  singleModuleDocument,
+  stateDocument,
+} from "@landform/json-output";
 import { type EncryptionProblem, emptyState, isEncryptionProblem, readStateFile, type State } from "@landform/state";
 import {
   encryptionOfDirectory,
@@ -109,7 +116,6 @@ async function showConfiguration(context: CommandContext): Promise<number> {
     required.map(({ provider }) => provider),
   );
   if (report(context, schemas.problems, sources)) return 1;
-  const { configurationDocument, formatDocument } = await import("@landform/json-output");
   const problems = new DiagnosticList();
   const document = configurationDocument(project.root, schemas, context.dialect, (detail) =>
     problems.add({ severity: "error", summary: "Failed to marshal configuration to json", detail }),
@@ -128,7 +134,6 @@ async function showModule(context: CommandContext, given: string): Promise<numbe
     resolveModule: () => undefined,
   });
   if (report(context, diagnostics, { sources: project.lookup })) return 1;
-  const { singleModuleDocument, formatDocument } = await import("@landform/json-output");
   context.terminal.out(formatDocument(singleModuleDocument(project.root, context.dialect)));
   return 0;
 }
@@ -220,7 +225,6 @@ async function showState(
     project,
     [...(state?.resources.values() ?? [])].map(({ provider }) => provider.provider),
   );
-  const { stateDocument, formatDocument } = await import("@landform/json-output");
   const { value, diagnostics } = stateDocument(state, schemas, context.dialect);
   if (report(context, diagnostics)) return 1;
   context.terminal.out(json ? formatDocument(value) : stateText(value, schemas, context));
@@ -235,7 +239,6 @@ async function showPlanFile(context: CommandContext, file: string, json: boolean
     context.terminal.out(planText(value.plan, value.schemas, context));
     return 0;
   }
-  const { planDocument, formatDocument } = await import("@landform/json-output");
   const document = planDocument(value.plan, value.project.root, value.schemas, context.dialect);
   if (report(context, document.diagnostics)) return 1;
   context.terminal.out(formatDocument(document.value));

@@ -7,7 +7,7 @@ import {
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList, quoted } from "@landform/diagnostics";
-import type { ModuleValues, ResourceValues } from "@landform/json-output";
+import { formatPlainJson, type ModuleValues, type ResourceValues, stateDocument } from "@landform/json-output";
 import type { State } from "@landform/state";
 import { openProject, SchemaCatalog } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
@@ -50,7 +50,6 @@ export const stateShow: Command = forPrograms({
       project,
       [...state.resources.values()].map(({ provider }) => provider.provider),
     );
-    const { formatPlainJson, stateDocument } = await import("@landform/json-output");
     const { value: document, diagnostics } = stateDocument(onlyAt(address, state), schemas, context.dialect);
     if (report(context, diagnostics)) return 1;
     const wanted = formatAbsResourceInstance(address);

@@ -1,4 +1,5 @@
 import { type Diagnostic, hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
+import { formatValidation } from "@landform/json-output";
 import { devOverrideWarnings, loadTests, openProject, validateProject } from "landform";
 import { parseWithVariables } from "../arguments/early-variables.js";
 import { flag } from "../arguments/flags.js";
@@ -74,7 +75,6 @@ async function showJson(
   sources: SourceLookup,
   diagnostics: readonly Diagnostic[],
 ): Promise<number> {
-  const { formatValidation } = await import("@landform/json-output");
   context.terminal.out(formatValidation(diagnostics, sources));
   return hasErrors(diagnostics) ? 1 : 0;
 }

@@ -1,5 +1,6 @@
 import { formatTarget, parseTarget, type Target, targetContains } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { explanationsDocument, formatDocument } from "@landform/json-output";
 import type { Cause, Explanation, Origin, OutputExplanation, Plan, ResourceInstanceChange } from "@landform/plan";
 import { type Explainer, explainPlan, openPlanFile, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -151,7 +152,6 @@ async function tellAsJson(
   context: CommandContext,
   explanations: readonly (Explanation | OutputExplanation)[],
 ): Promise<void> {
-  const { explanationsDocument, formatDocument } = await import("@landform/json-output");
   context.terminal.out(formatDocument({ ...explanationsDocument(explanations) }));
 }
 

@@ -1,0 +1,21 @@
+/** All other commands that work on a configuration or its state. */
+export { console } from "../commands/console.js";
+export { forceUnlock } from "../commands/force-unlock.js";
+export { get } from "../commands/get.js";
+export { graph } from "../commands/graph.js";
+export { importObject } from "../commands/import.js";
+export { init } from "../commands/init.js";
+export { metadataFunctions } from "../commands/metadata-functions.js";
+export { modules } from "../commands/modules.js";
+export { providers } from "../commands/providers.js";
+export { providersLock } from "../commands/providers-lock.js";
+export { providersMirror } from "../commands/providers-mirror.js";
+export { providersSchema } from "../commands/providers-schema.js";
+export { stateMv } from "../commands/state-mv.js";
+export { statePush } from "../commands/state-push.js";
+export { stateReplaceProvider } from "../commands/state-replace-provider.js";
+export { stateRm } from "../commands/state-rm.js";
+export { taint, untaint } from "../commands/taint.js";
+export { test } from "../commands/test.js";
+export { why } from "../commands/why.js";
+export { workspaceDelete, workspaceList, workspaceNew, workspaceSelect, workspaceShow } from "../commands/workspace.js";

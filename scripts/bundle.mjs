@@ -1,0 +1,80 @@
+// Bundles the command line as CommonJS (docs/decisions/2026-11-30-commonjs-bundle.md). `main`, each group of commands and
+// each large library is bundled alone, so a command loads one file with only the code that its group can reach.
+import { readdir } from "node:fs/promises";
+import path from "node:path";
+import { build } from "rolldown";
+
+/** Libraries that few commands need. All groups share one copy. */
+const libraries = ["bcryptjs", "pg", "re2js", "seek-bzip", "ssh2", "tar", "undici", "xz-decompress", "yauzl", "yazl"];
+
+/** Write all bundles of the repository at `root` into `outdir`. */
+export async function bundleCommandLine(root, outdir) {
+  const sources = path.join(root, "packages", "cli", "src");
+  const groups = await readdir(path.join(sources, "groups"));
+  const entries = [
+    ["main", path.join(sources, "main.ts")],
+    ...groups.map((file) => [path.basename(file, ".ts"), path.join(sources, "groups", file)]),
+    ...libraries.map((name) => [name, name]),
+  ];
+  await Promise.all(entries.map(([name, entry]) => bundle(name, entry, { root, outdir })));
+}
+
+/** `NAME.cjs` gets all that `entry` imports statically; what it imports with `import()` goes to `NAME.CHUNK.cjs`. */
+function bundle(name, entry, { root, outdir }) {
+  return build({
+    cwd: root,
+    input: { [name]: entry },
+    platform: "node",
+    resolve: { conditionNames: ["landform-source", "node", "default"] },
+    external: ["cpu-features", "openpgp", "pg-native", /\.node$/],
+    transform: { target: "node20.19" },
+    preserveEntrySignatures: "allow-extension",
+    // What one group loads on demand, another may need from the start.
+    checks: { ineffectiveDynamicImport: false, mixedExports: false, pluginTimings: false },
+    plugins: [otherBundles, webCryptoOnly, bufferAlloc],
+    output: {
+      dir: outdir,
+      format: "cjs",
+      entryFileNames: "[name].cjs",
+      chunkFileNames: `${name}.[name].cjs`,
+      codeSplitting: { groups: [{ name: "initial", tags: ["$initial"] }] },
+      // The launcher compiles bundles as scripts, in which `import()` has no meaning.
+      dynamicImportInCjs: false,
+      strict: true,
+      // Reading a `var` needs no check that it has been initialized.
+      topLevelVar: true,
+      minify: { codegen: { asciiOnly: true } },
+      comments: { legal: true, annotation: false, jsdoc: false },
+      sourcemap: true,
+      sourcemapExcludeSources: true,
+    },
+  });
+}
+
+const otherBundles = {
+  name: "other-bundles",
+  resolveId: {
+    filter: { id: [/\/groups\/[a-z-]+\.js$/, new RegExp(`^(${libraries.join("|")})$`)] },
+    handler: (specifier, _importer, { isEntry }) =>
+      isEntry ? undefined : { id: `./${path.basename(specifier, ".js")}.cjs`, external: true },
+  },
+};
+
+/** bcryptjs asks for Node's crypto where there is no Web Crypto, which every Node we run on has: we do not load both. */
+const webCryptoOnly = {
+  name: "web-crypto-only",
+  resolveId: {
+    filter: { id: /^crypto$/ },
+    handler: (_, importer) => (importer?.includes("/bcryptjs/") ? "absent:crypto" : undefined),
+  },
+  load: { filter: { id: /^absent:/ }, handler: () => "export default undefined;" },
+};
+
+/** seek-bzip makes its buffers in an old way, of which Node warns outside of node_modules. */
+const bufferAlloc = {
+  name: "buffer-alloc",
+  transform: {
+    filter: { id: /\/seek-bzip\/lib\/\w+\.js$/ },
+    handler: (code) => ({ code: code.replaceAll("new Buffer(", "Buffer.alloc("), map: null }),
+  },
+};
