@@ -10,31 +10,33 @@ export interface CommandOutput {
 }
 
 /** Run `tofu` with `argv` in the process's working directory, with `providers` in the place of installed ones. */
-export async function runTofu(
-  argv: readonly string[],
-  providers: readonly ProviderDefinition[],
+export function runTofu(argv: readonly string[], providers: readonly ProviderDefinition[]): Promise<CommandOutput> {
+  return runInProcess(["tofu", ...argv], { PATH: process.env.PATH, CHECKPOINT_DISABLE: "1" }, providers);
+}
+
+/** Run a command line in this process. Its first word is the program's name, which selects the dialect. */
+export async function runInProcess(
+  commandLine: readonly string[],
+  env: NodeJS.ProcessEnv,
+  providers: readonly ProviderDefinition[] = [],
 ): Promise<CommandOutput> {
   let stdout = "";
   let stderr = "";
-  const code = await main(
-    ["node", "tofu", ...argv],
-    { PATH: process.env.PATH, CHECKPOINT_DISABLE: "1" },
-    {
-      providers: providers.map(({ name, version, open }) => ({ type: name, version, create: async () => open() })),
-      openTerminal: () => ({
-        style: plain,
-        width: 78,
-        interactive: false,
-        out: (text) => {
-          stdout += text;
-        },
-        err: (text) => {
-          stderr += text;
-        },
-        readLine: async () => undefined,
-        readAll: async () => new Uint8Array(),
-      }),
-    },
-  );
+  const code = await main(["node", ...commandLine], env, {
+    providers: providers.map(({ name, version, open }) => ({ type: name, version, create: async () => open() })),
+    openTerminal: () => ({
+      style: plain,
+      width: 78,
+      interactive: false,
+      out: (text) => {
+        stdout += text;
+      },
+      err: (text) => {
+        stderr += text;
+      },
+      readLine: async () => undefined,
+      readAll: async () => new Uint8Array(),
+    }),
+  });
   return { code, stdout, stderr };
 }

@@ -62,7 +62,7 @@ function isOfNulls(values: unknown): boolean {
   return isObject(values) && Object.values(values).every((value) => value === null);
 }
 
-function isReplaced({ change, action_reason }: JsonObject): boolean {
+export function isReplaced({ change, action_reason }: JsonObject): boolean {
   const actions = isObject(change) && Array.isArray(change.actions) ? change.actions : [];
   return actions.length === 2 && action_reason !== "replace_because_tainted";
 }
@@ -129,7 +129,7 @@ function ofRun({ code, messages, other }: Run, mixedUp = nobody, deposed = nobod
     return [{ ...message, "@timestamp": undefined, hook: withoutTimes(message.hook), ...placeless(message) }];
   });
   const texts = lines.map((line) => JSON.stringify(line, sortedLists).replaceAll(/after \d+s/g, "after Ns"));
-  return { code, messages: texts.sort().map((text): unknown => JSON.parse(text)), other };
+  return { code, messages: texts.map((text): unknown => JSON.parse(text)), other };
 }
 
 /** What an ephemeral resource is closed after Terraform waits for in vain where that fails: it is never closed then. */
@@ -168,6 +168,7 @@ function settled(value: unknown, known: string): unknown {
 
 const unordered = [
   "calls",
+  "messages",
   "relevant_attributes",
   "depends_on",
   "replace_paths",
@@ -181,7 +182,7 @@ function sorted(list: readonly unknown[]): readonly unknown[] {
   return keyed.sort((a, b) => (a.text < b.text ? -1 : 1)).map(({ item }) => item);
 }
 
-function isObject(value: unknown): value is JsonObject {
+export function isObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 

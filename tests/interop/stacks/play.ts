@@ -1,17 +1,10 @@
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { cleanEnvironment, landform } from "../../e2e/sandbox.js";
+import { cleanEnvironment } from "../../e2e/sandbox.js";
+import type { Program } from "../programs.js";
 import type { Edit } from "./random-edit.js";
 import { render } from "./render.js";
-
-export interface Program {
-  readonly command: string;
-  readonly before: readonly string[];
-}
-
-export const realTerraform: Program = { command: "terraform", before: [] };
-export const ourTerraform: Program = { command: landform, before: ["-dialect=terraform"] };
 
 /** What a program did with a configuration and what was there before. */
 export interface Performance {
@@ -38,7 +31,10 @@ export function prepareStage(stage: string, executable: string): void {
   const platform = `${process.platform}_${process.arch === "x64" ? "amd64" : process.arch}`;
   const place = path.join(mirror, "landform.test", "fixtures", "world", "1.0.0", platform);
   mkdirSync(place, { recursive: true });
-  cpSync(executable, path.join(place, "terraform-provider-world_v1.0.0"));
+  // Every command hashes the installed package, so it holds a small script instead of the 25 MB binary.
+  writeFileSync(path.join(place, "terraform-provider-world_v1.0.0"), `#!/bin/sh\nexec "${executable}"\n`, {
+    mode: 0o755,
+  });
   const source = `terraform {\n  required_providers {\n    world = { source = "landform.test/fixtures/world" }\n  }\n}\n`;
   writeFileSync(path.join(stage, "main.tf"), source);
   execFileSync("terraform", ["init", `-plugin-dir=${mirror}`], {
@@ -136,30 +132,13 @@ function readJson(file: string): unknown {
   }
 }
 
-function run({ command, before }: Program, cwd: string, argv: readonly string[]): Promise<Run> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(command, [...before, ...argv], {
-      cwd,
-      env: cleanEnvironment(),
-      stdio: ["ignore", "pipe", "pipe"],
-    });
-    let stdout = "";
-    let stderr = "";
-    child.stdout.on("data", (chunk: Buffer) => {
-      stdout += chunk.toString();
-    });
-    child.stderr.on("data", (chunk: Buffer) => {
-      stderr += chunk.toString();
-    });
-    child.on("error", reject);
-    child.on("close", (code) => {
-      const lines = stdout.split("\n").filter((line) => line !== "");
-      const isJson = (line: string): boolean => line.startsWith("{");
-      resolve({
-        code,
-        messages: lines.filter(isJson).map((line): unknown => JSON.parse(line)),
-        other: [...lines.filter((line) => !isJson(line)), stderr].join("\n"),
-      });
-    });
-  });
+async function run(program: Program, folder: string, argv: readonly string[]): Promise<Run> {
+  const { code, stdout, stderr } = await program(folder, argv);
+  const lines = stdout.split("\n").filter((line) => line !== "");
+  const isJson = (line: string): boolean => line.startsWith("{");
+  return {
+    code,
+    messages: lines.filter(isJson).map((line): unknown => JSON.parse(line)),
+    other: [...lines.filter((line) => !isJson(line)), stderr].join("\n"),
+  };
 }

@@ -1,0 +1,33 @@
+import process from "node:process";
+import { Limiter } from "@landform/dag";
+import { cleanEnvironment } from "../e2e/sandbox.js";
+import { runInProcess } from "../run-tofu.js";
+import { type Outcome, toolIn } from "./tools.js";
+
+/** Runs one command in `folder` as cheaply as possible, for the random tests, which run thousands. */
+export type Program = (
+  folder: string,
+  argv: readonly string[],
+  env?: Readonly<Record<string, string>>,
+) => Promise<Outcome>;
+
+/** Key generation, provider logs and garbage collection take about two thirds of the CPU time of a small plan. */
+const lowOverhead = { TF_DISABLE_PLUGIN_TLS: "1", TF_LOG_SDK: "off", GOGC: "off", GOMAXPROCS: "1" };
+
+export const realTerraform: Program = (folder, argv, env) =>
+  toolIn(folder, "terraform", { ...lowOverhead, ...env }).run(...argv);
+
+/** A process has one working directory, so commands take turns. */
+const workingDirectory = new Limiter(1);
+
+/** Our command line, run inside the test process to save the start-up time. */
+export const ourTerraform: Program = (folder, argv, env) =>
+  workingDirectory.run(async () => {
+    const previous = process.cwd();
+    process.chdir(folder);
+    try {
+      return await runInProcess(["terraform", ...argv], cleanEnvironment({ ...lowOverhead, ...env }));
+    } finally {
+      process.chdir(previous);
+    }
+  });
