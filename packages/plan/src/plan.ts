@@ -96,6 +96,14 @@ export interface ResourceInstanceChange {
 export type DeferredReason =
   /** How many instances there will be is not known. */
   | "instance_count_unknown"
+  /** The provider needs arguments of the resource that are not known yet. */
+  | "resource_config_unknown"
+  /** The provider needs arguments of its own that are not known yet. */
+  | "provider_config_unknown"
+  /** The provider needs something that does not exist yet. */
+  | "absent_prereq"
+  /** The provider gave no reason. */
+  | "unknown"
   /** It depends on something that is deferred. */
   | "deferred_prereq";
 

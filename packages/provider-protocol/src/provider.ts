@@ -29,7 +29,7 @@ export interface Provider {
   readDataSource(request: ReadDataSourceRequest): Promise<ReadDataSourceResponse>;
 
   validateEphemeralConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
-  openEphemeral(request: TypedConfigRequest): Promise<OpenEphemeralResponse>;
+  openEphemeral(request: OpenEphemeralRequest): Promise<OpenEphemeralResponse>;
   renewEphemeral(request: EphemeralHandleRequest): Promise<RenewEphemeralResponse>;
   closeEphemeral(request: EphemeralHandleRequest): Promise<DiagnosticsResponse>;
 
@@ -106,7 +106,23 @@ export interface TypedConfigRequest {
   readonly typeName: string;
   readonly config: Value;
 }
-export interface ConfigureRequest {
+
+/** Why a provider cannot answer until a later plan. Names as in plan JSON. */
+export type ProviderDeferredReason =
+  | "unknown"
+  | "resource_config_unknown"
+  | "provider_config_unknown"
+  | "absent_prereq";
+export interface DeferrableRequest {
+  readonly deferralAllowed?: boolean;
+}
+/** With `deferred`, the values of the response are incomplete or missing. */
+export interface DeferrableResponse extends DiagnosticsResponse {
+  readonly deferred?: ProviderDeferredReason;
+}
+
+/** A provider that defers its configuration says so in the responses to later calls. */
+export interface ConfigureRequest extends DeferrableRequest {
   /** The version we report to providers. */
   readonly terraformVersion: string;
   readonly config: Value;
@@ -126,7 +142,7 @@ export interface UpgradeStateResponse extends DiagnosticsResponse {
   readonly upgradedState: Value;
 }
 
-export interface ReadResourceRequest {
+export interface ReadResourceRequest extends DeferrableRequest {
   readonly typeName: string;
   readonly currentState: Value;
   readonly private: Uint8Array;
@@ -134,14 +150,14 @@ export interface ReadResourceRequest {
   readonly providerMeta?: Value;
 }
 /** `newState` null: the object is gone. */
-export interface ReadResourceResponse extends DiagnosticsResponse {
+export interface ReadResourceResponse extends DeferrableResponse {
   readonly newState: Value;
   readonly private: Uint8Array;
   readonly newIdentity?: Value;
 }
 
 /** Create: `priorState` null. Destroy: `proposedNewState` and `config` null. */
-export interface PlanResourceRequest {
+export interface PlanResourceRequest extends DeferrableRequest {
   readonly typeName: string;
   readonly priorState: Value;
   readonly proposedNewState: Value;
@@ -150,7 +166,7 @@ export interface PlanResourceRequest {
   readonly priorIdentity?: Value;
   readonly providerMeta?: Value;
 }
-export interface PlanResourceResponse extends DiagnosticsResponse {
+export interface PlanResourceResponse extends DeferrableResponse {
   readonly plannedState: Value;
   readonly requiresReplace: readonly Path[];
   readonly plannedPrivate: Uint8Array;
@@ -176,12 +192,12 @@ export interface ApplyResourceResponse extends DiagnosticsResponse {
   readonly legacyTypeSystem?: boolean;
 }
 
-export interface ImportRequest {
+export interface ImportRequest extends DeferrableRequest {
   readonly typeName: string;
   readonly id?: string;
   readonly identity?: Value;
 }
-export interface ImportResponse extends DiagnosticsResponse {
+export interface ImportResponse extends DeferrableResponse {
   readonly imported: readonly ImportedObject[];
 }
 export interface ImportedObject {
@@ -229,16 +245,17 @@ export interface GenerateConfigResponse extends DiagnosticsResponse {
   readonly config: Value;
 }
 
-export interface ReadDataSourceRequest extends TypedConfigRequest {
+export interface ReadDataSourceRequest extends TypedConfigRequest, DeferrableRequest {
   /** Of the instance that is read. Only providers in this process get to know it. */
   readonly address?: string;
   readonly providerMeta?: Value;
 }
-export interface ReadDataSourceResponse extends DiagnosticsResponse {
+export interface ReadDataSourceResponse extends DeferrableResponse {
   readonly state: Value;
 }
 
-export interface OpenEphemeralResponse extends DiagnosticsResponse {
+export interface OpenEphemeralRequest extends TypedConfigRequest, DeferrableRequest {}
+export interface OpenEphemeralResponse extends DeferrableResponse {
   readonly result: Value;
   readonly private: Uint8Array;
   readonly renewAt?: Date;

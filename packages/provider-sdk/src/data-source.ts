@@ -53,7 +53,7 @@ export function defineDataSource<const S extends SchemaDefinition, Client = unde
     schema: { version: 0, block: model.block },
     validate: (request) => validateConfig(model, definition, request.config),
     async read(request, call) {
-      const report = new Report();
+      const report = new Report(request);
       const { error, warning } = report;
       const state = await report.run(`Could not read ${type}`, async () => {
         const config = model.planned(request.config);
@@ -66,7 +66,7 @@ export function defineDataSource<const S extends SchemaDefinition, Client = unde
       });
       return {
         state: report.hasErrors || state === undefined ? nullValue(model.type) : state,
-        diagnostics: report.diagnostics,
+        ...report.outcome,
       };
     },
   };

@@ -2,6 +2,7 @@ import { nullValue } from "@landform/cty";
 import type {
   DiagnosticsResponse,
   EphemeralHandleRequest,
+  OpenEphemeralRequest,
   OpenEphemeralResponse,
   RenewEphemeralResponse,
   TypedConfigRequest,
@@ -41,7 +42,7 @@ export interface EphemeralResource<in Client = undefined> {
   readonly typeName: string;
   readonly schema: Schema;
   readonly validate: (request: TypedConfigRequest) => Promise<DiagnosticsResponse>;
-  readonly open: (request: TypedConfigRequest, call: Call<Client>) => Promise<OpenEphemeralResponse>;
+  readonly open: (request: OpenEphemeralRequest, call: Call<Client>) => Promise<OpenEphemeralResponse>;
   readonly renew: (request: EphemeralHandleRequest, call: Call<Client>) => Promise<RenewEphemeralResponse>;
   readonly close: (request: EphemeralHandleRequest, call: Call<Client>) => Promise<DiagnosticsResponse>;
 }
@@ -58,7 +59,7 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
     schema: { version: 0, block: model.block },
     validate: (request) => validateConfig(model, definition, request.config),
     async open(request, call) {
-      const report = new Report();
+      const report = new Report(request);
       const store = new PrivateStore(new Uint8Array());
       let renewAt: Date | undefined;
       const opened = await report.run(`Could not open ${type}`, async () => {
@@ -75,7 +76,7 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
         result: report.hasErrors || opened === undefined ? nullValue(model.type) : opened,
         private: store.bytes,
         ...(renewAt !== undefined && { renewAt }),
-        diagnostics: report.diagnostics,
+        ...report.outcome,
       };
     },
     async renew(request, call) {

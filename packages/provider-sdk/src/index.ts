@@ -25,7 +25,7 @@ export {
   type ProviderFunction,
   parameter,
 } from "./provider-function.js";
-export { type Place, ProviderError, type Reporter } from "./report.js";
+export { Deferral, type Place, ProviderError, type Reporter } from "./report.js";
 export type { IdentityDefinition, IdentityOf } from "./resource/identity.js";
 export { replaceOnMapChange } from "./resource/replace-conditions.js";
 export { defineResource, type Resource } from "./resource/resource.js";

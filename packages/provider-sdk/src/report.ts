@@ -1,6 +1,11 @@
 import { asNumber, asString, formatNumber, intValue, type Path, type PathStep, stringValue } from "@landform/cty";
 import { messageOf } from "@landform/diagnostics";
-import type { ProviderDiagnostic } from "@landform/provider-protocol";
+import type {
+  DeferrableRequest,
+  DeferrableResponse,
+  ProviderDeferredReason,
+  ProviderDiagnostic,
+} from "@landform/provider-protocol";
 import { describeValue } from "./validation/describe-value.js";
 
 /**
@@ -28,9 +33,28 @@ export class ProviderError extends Error {
   }
 }
 
+/**
+ * Throw it from `configure`, `plan`, `planDelete`, `read`, `import` or `open` to leave the work to a later plan.
+ * Where the engine does not allow deferral it is an error with `detail` as its message.
+ */
+export class Deferral extends ProviderError {
+  readonly reason: ProviderDeferredReason;
+
+  constructor(reason: ProviderDeferredReason, detail: string) {
+    super("Provider cannot proceed yet", detail);
+    this.reason = reason;
+  }
+}
+
 /** The problems of one call. */
 export class Report implements Reporter {
   readonly diagnostics: ProviderDiagnostic[] = [];
+  readonly #deferralAllowed: boolean;
+  #deferral: Deferral | undefined;
+
+  constructor(request?: DeferrableRequest) {
+    this.#deferralAllowed = request?.deferralAllowed === true;
+  }
 
   readonly error = (summary: string, detail: string, place?: Place): undefined => {
     this.add("error", summary, detail, place === undefined ? undefined : pathOf(place));
@@ -44,6 +68,21 @@ export class Report implements Reporter {
     this.diagnostics.push({ severity, summary, detail, ...(path !== undefined && { path }) });
   }
 
+  defer(deferral: Deferral): void {
+    if (this.#deferralAllowed) this.#deferral = deferral;
+    else this.error(deferral.summary, deferral.message);
+  }
+
+  get deferral(): Deferral | undefined {
+    return this.#deferral;
+  }
+
+  /** The part of a response that says how the call went. */
+  get outcome(): DeferrableResponse {
+    const { diagnostics, deferral } = this;
+    return deferral === undefined ? { diagnostics } : { diagnostics, deferred: deferral.reason };
+  }
+
   get hasErrors(): boolean {
     return this.diagnostics.some((diagnostic) => diagnostic.severity === "error");
   }
@@ -53,7 +92,8 @@ export class Report implements Reporter {
     try {
       return await hook();
     } catch (thrown) {
-      if (thrown instanceof ProviderError) this.error(thrown.summary, thrown.message, thrown.place);
+      if (thrown instanceof Deferral) this.defer(thrown);
+      else if (thrown instanceof ProviderError) this.error(thrown.summary, thrown.message, thrown.place);
       else this.error(summary, messageOf(thrown));
       return undefined;
     }

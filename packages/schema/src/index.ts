@@ -23,7 +23,7 @@ export { assertPlanValid } from "./check-plan.js";
 export { coerceValue } from "./coerce-value.js";
 export { emptyBlocks, emptyValue } from "./empty-value.js";
 export { formatGoSyntax, goSyntaxOfPath } from "./go-syntax.js";
-export { hasSensitive, markSensitive, sensitivePaths, writeOnlyPaths } from "./marked-paths.js";
+export { hasSensitive, markSensitive, sensitivePaths, withoutWriteOnly, writeOnlyPaths } from "./marked-paths.js";
 export { normalizeLegacyObject } from "./normalize-legacy.js";
 export { formatProblem, type PathProblem } from "./problem.js";
 export { plannedUnknownObject, proposedNew } from "./proposed-new.js";

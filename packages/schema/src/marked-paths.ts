@@ -1,4 +1,4 @@
-import { markAtPaths, type Path, type Value } from "@landform/cty";
+import { markAtPaths, nullValue, type Path, pathsEqual, transformValue, type Value } from "@landform/cty";
 import type { AttributeSchema, BlockSchema, NestedBlockSchema } from "./block-schema.js";
 import { type ObjectSchema, shapeOf } from "./block-shape.js";
 import { keyedElements, memberOf } from "./members.js";
@@ -19,6 +19,15 @@ export function sensitivePaths(value: Value, block: BlockSchema): readonly Path[
 /** Where `value` has write-only attributes. */
 export function writeOnlyPaths(value: Value, block: BlockSchema): readonly Path[] {
   return value.kind === "known" ? flaggedPaths(value, block, "writeOnly") : nowhere;
+}
+
+/** `value` with null for its write-only attributes. */
+export function withoutWriteOnly(value: Value, block: BlockSchema): Value {
+  const paths = writeOnlyPaths(value, block);
+  if (paths.length === 0) return value;
+  return transformValue(value, (path, part) =>
+    paths.some((other) => pathsEqual(path, other)) ? nullValue(part.type) : part,
+  );
 }
 
 const sensitiveMarks: ReadonlySet<string> = new Set(["sensitive"]);

@@ -11,9 +11,9 @@ export function comparable(performance: Performance, known: string): unknown {
   return settled(
     {
       plan: ofRun(plan),
-      planDocument: isObject(planDocument) ? ofPlan(planDocument) : planDocument,
+      planDocument: isObject(planDocument) ? comparablePlan(planDocument) : planDocument,
       apply: apply && ofRun(apply, destroyedTwice(planDocument), deposedIn(planDocument)),
-      state: isObject(state) ? ofState(state) : state,
+      state: isObject(state) ? comparableState(state) : state,
       calls: calls.filter((call) => apply?.code === 0 || !call.startsWith("close ")).sort(),
     },
     known,
@@ -26,7 +26,7 @@ export function comparable(performance: Performance, known: string): unknown {
  * objects of a plugin. Of a module from which the last object vanished it leaves the name, and of a data source in a
  * check that was not even asked for, an object of nulls.
  */
-function ofPlan(document: JsonObject): unknown {
+export function comparablePlan(document: JsonObject): unknown {
   const replaced = new Set(
     changesIn(document)
       .filter(isReplaced)
@@ -68,7 +68,7 @@ export function isReplaced({ change, action_reason }: JsonObject): boolean {
 }
 
 /** After an error Terraform leaves resources that have no instances. */
-function ofState(document: JsonObject): unknown {
+export function comparableState(document: JsonObject): unknown {
   const resources = Array.isArray(document.resources) ? document.resources.filter(isObject) : [];
   const held = resources.filter(
     ({ instances }) =>
@@ -159,7 +159,7 @@ function withoutTimes(hook: unknown): unknown {
 const uuid = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g;
 
 /** Random texts that are not `known` from before, replaced; lists whose order means nothing, sorted. */
-function settled(value: unknown, known: string): unknown {
+export function settled(value: unknown, known: string): unknown {
   const text = JSON.stringify(value)
     .replaceAll(uuid, (found) => (known.includes(found) ? found : "UUID"))
     .replaceAll(/(?<![\w-])[0-9a-f]{8}(?![\w-])/g, "DEPOSED");
@@ -168,6 +168,7 @@ function settled(value: unknown, known: string): unknown {
 
 const unordered = [
   "calls",
+  "sensitive_attributes",
   "messages",
   "relevant_attributes",
   "depends_on",

@@ -11,6 +11,7 @@ import { type Diagnostic, type DiagnosticSink, hasErrors, type Severity } from "
 import type { OpenEphemeralResponse } from "@landform/provider-protocol";
 import { assertPlanValid, formatProblem, plannedUnknownObject } from "@landform/schema";
 import { conditionsHold } from "../checks/instance-conditions.js";
+import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { evaluateConfig } from "../resource/evaluate-config.js";
 import { withConfigMarks } from "../resource/marks.js";
@@ -24,7 +25,7 @@ export interface OpenOptions {
   readonly conditionSeverity: Severity;
   /** Something that the block waits for will change: it is opened when that is done. */
   readonly dependenciesPending: boolean;
-  /** It is not known yet whether there will be anything to open. */
+  /** It is left to a later plan. */
   readonly isDeferred?: boolean;
 }
 
@@ -80,12 +81,14 @@ async function openNow(
   if (hasErrors(validated.diagnostics)) return undefined;
   const isTerraform = block.dialect.name === "terraform";
   const response = await tellOfEphemeral(instance, "open", {
-    work: () => provider.openEphemeral(request),
+    work: () => provider.openEphemeral({ ...request, ...offerDeferral(block.deferrals) }),
     hasFailed: (answer) =>
-      hasErrors(answer.diagnostics) || (!isTerraform && problemWith(instance, answer) !== undefined),
+      hasErrors(answer.diagnostics) ||
+      (!isTerraform && answer.deferred === undefined && problemWith(instance, answer) !== undefined),
   });
   reportFromProvider(response.diagnostics, about, diags);
   if (hasErrors(response.diagnostics)) return undefined;
+  if (block.deferrals?.record(response)) return laterValue(instance, markedConfig);
   if (isTerraform) {
     if (!isConsistent(instance, config, response.result, diags)) return undefined;
     return opened(instance, response, paths, effects);

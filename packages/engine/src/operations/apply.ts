@@ -82,6 +82,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
       variables: variablesOf(plan, request.variables),
       isApply: true,
       unexpanded: unexpandedIn(plan.deferred),
+      deferralAllowed: plan.deferred.length > 0,
       planTime: plan.timestamp,
     }),
     plan,
@@ -90,7 +91,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     prior,
     leaving: leavingInstances(plan),
     isSelected: (block, address) => isPlanned(input.selection, block, address),
-    deferred: new Map(plan.deferred.map(({ change }) => [formatAbsResourceInstance(change.address), change])),
+    deferred: deferredInstances(plan),
     working,
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
@@ -116,6 +117,11 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);
   if (selection !== undefined) diags.add(partialApplyWarning(dialect));
+}
+
+function deferredInstances({ deferred }: Plan): ApplyRun["deferred"] {
+  const current = deferred.filter(({ change }) => change.deposedKey === undefined);
+  return new Map(current.map(({ change }) => [formatAbsResourceInstance(change.address), change]));
 }
 
 function leavingInstances({ changes }: Plan): ReadonlySet<string> {

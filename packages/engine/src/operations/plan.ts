@@ -4,6 +4,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostic
 import type { Plan } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
 import { declareChecks } from "../checks/declare-checks.js";
+import { deferDeletions } from "../deferral/defer-deletions.js";
 import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
 import { withPlaceholders } from "../generated-config/placeholders.js";
@@ -154,6 +155,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
     found,
   );
   found.addAll(await run.openObjects.close());
+  deferDeletions(run);
   expectUnevaluated(graph, run);
   // A wrong move statement may be what made everything else wrong.
   const moveProblems = validateMoves(moves.statements, run.modules);
@@ -194,8 +196,12 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   // What was brought up to date has moved already.
   const moved =
     refreshed === undefined ? moves : { ...moves, previousAddress: (address: AbsResourceInstance) => address };
+  const deferredEarlier = new Set(refreshed?.deferred.map(({ address }) => address));
+  // Provider arguments that were unknown in that walk come from the state in this one.
+  if (deferredEarlier.size > 0) planning.providers.forgetConfigured();
   const run: PlanRun = {
     ...createPlanRun({ ...planning, moves: moved }, state, new Map()),
+    deferredEarlier,
     ...(destroying && { isSelected: (_block, address) => destroying.includes(address) }),
   };
   declareChecks(config, run.results.checks);
@@ -211,6 +217,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   );
   diags.addAll(await run.openObjects.close());
   keepNeeded(run, index, diags);
+  deferDeletions(run);
   return refreshed === undefined ? run.results : run.results.startingFrom(refreshed);
 }
 

@@ -70,6 +70,11 @@ export class ProviderInstances {
     this.#configured.clear();
   }
 
+  /** The next walk starts and configures providers of its own. */
+  forgetConfigured(): void {
+    this.#configured.clear();
+  }
+
   setConfigured(provider: ConfiguredProvider): void {
     this.#configured.set(formatAbsProviderConfig(provider.address), provider);
   }

@@ -2,6 +2,7 @@ import type { Dialect } from "@landform/addrs";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
+import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import type { ResolvedImport } from "../refactoring/resolve-imports.js";
 import { keepsToItself } from "./check-write-only.js";
@@ -9,7 +10,7 @@ import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { refreshObject } from "./refresh.js";
 import { providerName, type ResourceInstance } from "./resource-block.js";
 
-/** Take an object that exists already under management: find it, then read it. `undefined` after an error. */
+/** Take an object that exists already under management: find it, then read it. `undefined` after an error or a deferral. */
 export async function importObject(
   instance: ResourceInstance,
   { id, identity }: ResolvedImport,
@@ -21,9 +22,10 @@ export async function importObject(
     typeName: block.typeName,
     ...(id === undefined ? {} : { id }),
     ...(identity === undefined ? {} : { identity }),
+    ...offerDeferral(block.deferrals),
   });
   reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
-  if (hasErrors(response.diagnostics)) return undefined;
+  if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return undefined;
   const [imported, ...others] = response.imported;
   const problem = problemWith(id, imported?.state.kind === "null", response.imported.length, block.dialect);
   if (imported === undefined || others.length > 0 || problem !== undefined) {

@@ -12,8 +12,16 @@ import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import type { Action, ActionReason, ResourceInstanceChange } from "@landform/plan";
 import { isReplace } from "@landform/plan";
 import type { PlanResourceResponse } from "@landform/provider-protocol";
-import { assertPlanValid, attributeAtPath, formatProblem, proposedNew } from "@landform/schema";
+import {
+  assertPlanValid,
+  attributeAtPath,
+  formatProblem,
+  plannedUnknownObject,
+  proposedNew,
+  withoutWriteOnly,
+} from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
+import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
 import { ignoreChanges } from "./ignore-changes.js";
@@ -21,7 +29,13 @@ import { sameSensitivity, withConfigMarks } from "./marks.js";
 import { reportFromProvider } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { requiredReplacePaths } from "./required-replace.js";
-import { type ConfiguredInstance, providerAddress, providerBug, providerName } from "./resource-block.js";
+import {
+  type ConfiguredInstance,
+  providerAddress,
+  providerBug,
+  providerName,
+  type ResourceBlock,
+} from "./resource-block.js";
 
 /** What asks for a replacement although the configuration may be met. */
 export type ForcedReplacement = "replace_by_request" | "replace_by_triggers";
@@ -107,16 +121,34 @@ async function askForPlan(
     priorPrivate: prior?.private ?? nothing,
     ...(prior?.identity === undefined ? {} : { priorIdentity: prior.identity }),
     ...providerMetaOf(instance, diags),
+    ...offerDeferral(block.deferrals),
   });
   reportFromProvider(response.diagnostics, { body: written.body, address: name }, diags);
-  if (hasErrors(response.diagnostics) || !answersValidly(instance, priorValue, config, response, diags)) {
-    return undefined;
-  }
+  if (hasErrors(response.diagnostics)) return undefined;
+  if (block.deferrals?.record(response))
+    return deferredAnswer(block, config, { response, prior: priorValue, configMarks });
+  if (!answersValidly(instance, priorValue, config, response, diags)) return undefined;
   // The old SDK may change what it was told to leave alone.
   const answered = response.legacyTypeSystem
     ? ignoreChanges(ignored, priorValue, response.plannedState, undefined)
     : response.plannedState;
   return { response, prior: priorValue, planned: withConfigMarks(answered, configMarks, schema), configMarks };
+}
+
+/**
+ * A provider that defers need not plan validly; many return the proposal, with null or stale computed attributes and
+ * write-only values. So its value is not used: if anything changes, all that it computes is unknown.
+ */
+function deferredAnswer(
+  { schema: { block: schema } }: ResourceBlock,
+  config: Value,
+  answer: Omit<Answer, "planned">,
+): Answer {
+  const { prior, configMarks } = answer;
+  const storable = withoutWriteOnly(config, schema);
+  const isSame = rawEquals(proposedNew(schema, prior, storable), prior);
+  const planned = isSame ? prior : plannedUnknownObject(schema, storable);
+  return { ...answer, planned: withConfigMarks(planned, configMarks, schema) };
 }
 
 const nothing = new Uint8Array();
@@ -200,11 +232,13 @@ async function planReplacement(
     config,
     priorPrivate: first.response.plannedPrivate,
     ...providerMetaOf(instance, diags),
+    ...offerDeferral(block.deferrals),
   });
   if (hasErrors(response.diagnostics)) {
     reportFromProvider(response.diagnostics, { body: written.body, address: name }, diags);
     return undefined;
   }
+  if (block.deferrals?.record(response)) return deferredAnswer(block, config, { response, prior, configMarks });
   if (!conforms(response.plannedState.type, block.type)) {
     diags.add(invalidPlan(instance, name));
     return undefined;

@@ -36,7 +36,9 @@ export async function planData(
   const value = reason === undefined ? await readNow(instance, config, effects, diags) : laterValue(instance, config);
   if (value === undefined) return { effects };
   const delayed = reason ?? (instance.config.checkName === undefined ? undefined : "read_because_check_nested");
-  if (delayed !== undefined && !options.refreshOnly) {
+  if (instance.block.deferrals?.reason !== undefined) {
+    effects.push(notReadYet(instance), readLater(instance, context.previousAddress, value));
+  } else if (delayed !== undefined && !options.refreshOnly) {
     effects.push(readLater(instance, context.previousAddress, value, delayed));
   }
   const holds = await conditionsHold(instance, "postcondition", value, severity, effects, diags);
@@ -97,11 +99,11 @@ function readLater(
   instance: ConfiguredInstance,
   previousAddress: AbsResourceInstance,
   after: Value,
-  reason: ActionReason,
+  reason?: ActionReason,
 ): Effect {
   const change = {
     change: { action: "read", before: nullValue(instance.block.type), after },
-    reason,
+    ...(reason && { reason }),
     requiredReplace: [],
     private: new Uint8Array(),
   } as const;

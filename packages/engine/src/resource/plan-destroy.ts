@@ -1,6 +1,7 @@
 import { nullValue, withoutMarksDeep } from "@landform/cty";
 import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import type { DecodedObject } from "@landform/state";
+import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import type { PlannedChange } from "./plan-change.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
@@ -32,9 +33,11 @@ export async function planDestroy(
     priorPrivate: object.private,
     ...(object.identity === undefined ? {} : { priorIdentity: object.identity }),
     ...providerMetaOf(instance, diags),
+    ...offerDeferral(block.deferrals),
   });
   reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
   if (hasErrors(response.diagnostics)) return undefined;
+  if (block.deferrals?.record(response)) return { change, requiredReplace: [], private: object.private };
   if (response.plannedState.kind !== "null") {
     const detail = `Provider ${providerAddress(block)} planned a non-null destroy value for ${name}.\n\n${providerBug}`;
     diags.add(errorAt(undefined, "Provider produced invalid plan", detail));

@@ -80,6 +80,7 @@ async function findObject(
   if (importing === undefined) return {};
   const { block, address, name } = instance;
   const imported = await importObject({ block, address, name }, importing, diags);
+  if (block.deferrals?.reason !== undefined) return {};
   return imported && { recorded: imported, current: imported };
 }
 

@@ -5,7 +5,7 @@ import type { Effect } from "../walk/findings.js";
 import { readData } from "./read-data.js";
 import type { ConfiguredInstance } from "./resource-block.js";
 
-/** What reading a data source came to: what it told, or what stands for that where it failed. */
+/** What reading a data source came to: what it told, or what stands for that where it failed or was deferred. */
 export interface CheckedRead {
   readonly value: Value;
   readonly isRead: boolean;
@@ -25,9 +25,10 @@ export async function readChecked(
   const { checkName } = instance.config;
   const found = new DiagnosticList();
   const value = await readData(instance, config, found);
-  if (checkName === undefined) {
+  const isDeferred = instance.block.deferrals?.reason !== undefined;
+  if (checkName === undefined || isDeferred) {
     for (const diagnostic of found.items) diags.add(diagnostic);
-    return value && { value, isRead: true };
+    return isDeferred ? { value: instead(), isRead: false } : value && { value, isRead: true };
   }
   const check = checkAround(instance, checkName);
   for (const diagnostic of found.items) diags.add(asWarning(diagnostic, check.address));

@@ -1,5 +1,6 @@
 import { conforms, isWhollyKnown, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
 import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
+import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { withConfigMarks } from "./marks.js";
 import { objectId } from "./object-id.js";
@@ -7,7 +8,7 @@ import { reportFromProvider } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { type ConfiguredInstance, providerBug, providerName } from "./resource-block.js";
 
-/** Read a data source with a configuration that is wholly known. `undefined` after an error. */
+/** Read a data source with a configuration that is wholly known. `undefined` after an error or a deferral. */
 export async function readData(
   instance: ConfiguredInstance,
   markedConfig: Value,
@@ -27,9 +28,10 @@ export async function readData(
     config,
     address: name,
     ...providerMetaOf(instance, diags),
+    ...offerDeferral(block.deferrals),
   });
   reportFromProvider(response.diagnostics, context, diags);
-  if (hasErrors(response.diagnostics)) return undefined;
+  if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return undefined;
   const problem = problemWith(instance, response.state);
   if (problem !== undefined) {
     diags.add(problem);

@@ -2,6 +2,7 @@ import { conforms, isWhollyKnown, markAtPaths, type Value, withoutMarksDeepWithP
 import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import { markSensitive, normalizeLegacyObject } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
+import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
 import { objectId } from "./object-id.js";
@@ -36,9 +37,14 @@ export async function refreshObject(
     private: prior.private,
     ...(prior.identity === undefined ? {} : { currentIdentity: prior.identity }),
     ...providerMetaOf(instance, diags),
+    ...offerDeferral(block.deferrals),
   });
   reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
   if (hasErrors(response.diagnostics)) return undefined;
+  if (block.deferrals?.record(response)) {
+    block.emit({ kind: "refreshDone", ...about(value) });
+    return { object: prior };
+  }
   if (!conforms(response.newState.type, block.type)) {
     const detail = `Provider ${providerName(block)} planned an invalid value for ${name} during refresh.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidObject, detail));

@@ -4,6 +4,7 @@ import type { ObjectType } from "@landform/cty";
 import type { Limiter } from "@landform/dag";
 import { quoted } from "@landform/diagnostics";
 import type { IdentitySchema, Schema } from "@landform/schema";
+import type { DeferralSink } from "../deferral/deferral-sink.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
 import type { EngineEvent } from "../operation.js";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
@@ -28,6 +29,8 @@ export interface ResourceBlock {
   readonly functions: ProviderFunctions;
   readonly emit: (event: EngineEvent) => void;
   readonly provisioners: ProvisionerSource | undefined;
+  /** Set for each instance in a plan that allows deferral. Without it, `deferred` in a response is ignored. */
+  readonly deferrals?: DeferralSink;
   /** Aborted: stop what takes long. */
   readonly signal: AbortSignal | undefined;
 }

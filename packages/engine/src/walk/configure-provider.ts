@@ -82,7 +82,7 @@ async function configureOne(
   };
   reportFromProvider(validated.diagnostics, about, found);
   if (!found.hasErrors) {
-    const request = { terraformVersion: run.context.dialect.version, config };
+    const request = { terraformVersion: run.context.dialect.version, config, deferralAllowed: run.deferralAllowed };
     const configured = await run.limiter.run(() => provider.configure(request));
     reportFromProvider(configured.diagnostics, about, found);
   }

@@ -19,6 +19,7 @@ export interface RunInput {
   readonly isValidation?: boolean;
   /** None when not given: what is not known is an error then. */
   readonly unexpanded?: Run["unexpanded"];
+  readonly deferralAllowed?: boolean;
   readonly planTime?: Date;
   /** Found by the walks of this operation. */
   readonly constants?: ConstantLocals;
@@ -46,5 +47,6 @@ export function createRun(input: RunInput): Run {
     openObjects: new OpenObjects(),
     limiter: new Limiter(context.parallelism),
     unexpanded: input.unexpanded ?? new Set(),
+    deferralAllowed: input.deferralAllowed ?? false,
   };
 }

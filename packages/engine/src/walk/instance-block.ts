@@ -1,5 +1,6 @@
 import type { AbsResourceInstance } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { DeferralSink } from "../deferral/deferral-sink.js";
 import type { ResourceBlock } from "../resource/resource-block.js";
 import { standInProvider } from "../stand-ins/stand-in-provider.js";
 import { type Management, managingInstance } from "./managing-instance.js";
@@ -19,6 +20,7 @@ export function instanceBlock(
   const standIn = run.context.test?.standIns.for(address, block.provider.address);
   if (standIn === undefined) {
     const provider = managingInstance(block.provider, address, run, management, diags);
+    if (run.unexpanded === "any") return provider && { ...block, provider, deferrals: new DeferralSink() };
     return provider === block.provider ? block : provider && { ...block, provider };
   }
   const provider = standInProvider(block.provider.provider, block.typeName, block.schema.block, standIn);

@@ -1,5 +1,6 @@
 import { type AbsResourceInstance, formatAbsResourceInstance, type ModuleInstance } from "@landform/addrs";
 import { DiagnosticList, type Severity } from "@landform/diagnostics";
+import { deferEffects, deferIfAsked } from "../deferral/defer-effects.js";
 import { isUnexpanded } from "../deferral/unexpanded.js";
 import { openEphemeral } from "../ephemeral/open-ephemeral.js";
 import type { LiveModule } from "../evaluate/live-module.js";
@@ -15,6 +16,8 @@ export interface EphemeralOptions {
   readonly conditionSeverity: Severity;
   /** Is something that the block waits for going to change, as seen from this module instance? */
   readonly isPending: (module: ModuleInstance) => boolean;
+  /** Does an instance have to wait for a later plan? */
+  readonly mustWait?: (address: AbsResourceInstance) => boolean;
   /** Is an instance to be opened? Each when not given. */
   readonly isSelected?: (address: AbsResourceInstance) => boolean;
 }
@@ -38,7 +41,9 @@ export async function openEphemerals(vertex: ResourceVertex, run: Run, options: 
     if (managed === undefined) return { diagnostics: found.items, effects: [] };
     const instance = { block: managed, address, name, config: vertex.config, scope };
     const { conditionSeverity } = options;
-    const isDeferred = repetition?.kind === "unknown" || isUnexpanded(module);
+    const isUnknown = repetition?.kind === "unknown" || isUnexpanded(module);
+    const mustWait = !isUnknown && options.mustWait?.(address) === true;
+    const isDeferred = isUnknown || mustWait;
     const dependenciesPending = isDeferred || options.isPending(module.address);
     const { value, effects } = await openEphemeral(
       instance,
@@ -46,9 +51,10 @@ export async function openEphemerals(vertex: ResourceVertex, run: Run, options: 
       found,
     );
     if (value === undefined) return { diagnostics: found.items, effects };
+    const told = mustWait ? deferEffects(instance, effects, "deferred_prereq") : deferIfAsked(instance, effects);
     return {
       diagnostics: found.items,
-      effects: [...effects, { kind: "instanceValue", module, resource, key, value }],
+      effects: [...told, { kind: "instanceValue", module, resource, key, value }],
     };
   };
   const tasks = run.modules.instancesOf(vertex.module).flatMap((module) => {

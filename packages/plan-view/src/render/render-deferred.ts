@@ -23,5 +23,9 @@ export function renderDeferred(
 
 const reasons: Readonly<Record<string, string>> = {
   instance_count_unknown: "because the number of instances is not known yet",
+  resource_config_unknown: "because its configuration is not known yet",
+  provider_config_unknown: "because the provider configuration is not known yet",
+  absent_prereq: "because something it needs does not exist yet",
+  unknown: "because the provider asked for it",
   deferred_prereq: "because it depends on something that is deferred",
 };

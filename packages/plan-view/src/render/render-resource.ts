@@ -35,7 +35,7 @@ export function renderResourceChange(
     quietReplace: false,
     showSensitive: options.showSensitive,
   };
-  const keyword = change.mode === "data" ? "data" : "resource";
+  const keyword = change.mode === "managed" ? "resource" : change.mode;
   const header = `${resourceSymbol(action, options)} ${keyword} ${JSON.stringify(change.type)} ${JSON.stringify(change.name)}`;
   const body = renderNode(diffOf(change, options), context);
   return [...comments, `${header} ${body}`].join("\n");

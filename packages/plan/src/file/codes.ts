@@ -52,7 +52,11 @@ export const actionReasons = codeTable<ActionReason>([
 ]);
 
 export const deferredReasons = codeTable<DeferredReason>([
+  ["unknown", 0],
   ["instance_count_unknown", 1],
+  ["resource_config_unknown", 2],
+  ["provider_config_unknown", 3],
+  ["absent_prereq", 4],
   ["deferred_prereq", 5],
 ]);
 

@@ -1,6 +1,7 @@
 import { dynamicNull } from "@landform/cty";
 import { impliedType } from "@landform/schema";
 import type { DiagnosticsResponse, Provider, ProviderDiagnostic, TypedConfigRequest } from "../provider.js";
+import { decodeDeferred } from "../wire/deferral.js";
 import {
   capableConfigRequest,
   configRequest,
@@ -12,7 +13,7 @@ import {
   typedConfigRequest,
   validateProviderResponse,
 } from "../wire/shared-messages.js";
-import { clientCapabilities } from "./capabilities.js";
+import { capabilitiesFor, clientCapabilities } from "./capabilities.js";
 import { encodedMeta, objectTypes } from "./object-type.js";
 import type { RpcName } from "./protocol.js";
 import { decodedValue, type ProviderSession } from "./provider-session.js";
@@ -43,13 +44,13 @@ export function configCalls(session: ProviderSession): ConfigCalls {
       );
       return { diagnostics: diags };
     },
-    async configure({ terraformVersion, config }) {
+    async configure({ terraformVersion, config, ...request }) {
       const diags: ProviderDiagnostic[] = [];
       const type = impliedType((await session.schemas()).provider.block);
       await session.exchange(
         "ConfigureProvider",
         configureRequest,
-        (encode) => ({ terraformVersion, config: encode(config, type), clientCapabilities }),
+        (encode) => ({ terraformVersion, config: encode(config, type), clientCapabilities: capabilitiesFor(request) }),
         diagnosticsResponse,
         diags,
       );
@@ -59,7 +60,7 @@ export function configCalls(session: ProviderSession): ConfigCalls {
     validateDataSourceConfig: (request) => validate(session, "dataSources", "ValidateDataResourceConfig", request),
     validateEphemeralConfig: (request) =>
       validate(session, "ephemeralResourceTypes", "ValidateEphemeralResourceConfig", request),
-    async readDataSource({ typeName, config, providerMeta }) {
+    async readDataSource({ typeName, config, providerMeta, ...request }) {
       const diags: ProviderDiagnostic[] = [];
       const types = await objectTypes(session, "dataSources", typeName, diags);
       if (types === undefined) return { state: dynamicNull, diagnostics: diags };
@@ -71,12 +72,12 @@ export function configCalls(session: ProviderSession): ConfigCalls {
           typeName,
           config: encode(config, object),
           providerMeta: encodedMeta(providerMeta, types, encode),
-          clientCapabilities,
+          clientCapabilities: capabilitiesFor(request),
         }),
         readDataSourceResponse,
         diags,
       );
-      return { state: decodedValue(answer?.state, object, diags), diagnostics: diags };
+      return { state: decodedValue(answer?.state, object, diags), ...decodeDeferred(answer), diagnostics: diags };
     },
     async stop() {
       // Whether it will is not for us to know: calls that run end by themselves, or with the process.

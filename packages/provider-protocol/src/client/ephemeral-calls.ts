@@ -1,5 +1,6 @@
 import { dynamicNull, nullValue } from "@landform/cty";
 import type { Provider, ProviderDiagnostic } from "../provider.js";
+import { decodeDeferred } from "../wire/deferral.js";
 import {
   capableConfigRequest,
   diagnosticsResponse,
@@ -7,7 +8,7 @@ import {
   openEphemeralResponse,
   renewEphemeralResponse,
 } from "../wire/shared-messages.js";
-import { clientCapabilities } from "./capabilities.js";
+import { capabilitiesFor } from "./capabilities.js";
 import { objectTypes } from "./object-type.js";
 import { kept } from "./private-data.js";
 import { decodedValue, type ProviderSession } from "./provider-session.js";
@@ -17,14 +18,14 @@ type EphemeralCalls = Pick<Provider, "openEphemeral" | "renewEphemeral" | "close
 /** Calls about objects that are never stored. */
 export function ephemeralCalls(session: ProviderSession): EphemeralCalls {
   return {
-    async openEphemeral({ typeName, config }) {
+    async openEphemeral({ typeName, config, ...request }) {
       const diags: ProviderDiagnostic[] = [];
       const types = await objectTypes(session, "ephemeralResourceTypes", typeName, diags);
       if (types === undefined) return { result: dynamicNull, private: noBytes, diagnostics: diags };
       const answer = await session.exchange(
         "OpenEphemeralResource",
         capableConfigRequest,
-        (encode) => ({ typeName, config: encode(config, types.object), clientCapabilities }),
+        (encode) => ({ typeName, config: encode(config, types.object), clientCapabilities: capabilitiesFor(request) }),
         openEphemeralResponse,
         diags,
       );
@@ -33,6 +34,7 @@ export function ephemeralCalls(session: ProviderSession): EphemeralCalls {
         result: decodedValue(answer.result, types.object, diags),
         private: kept(answer.private),
         ...renewal(answer.renewAt),
+        ...decodeDeferred(answer),
         diagnostics: diags,
       };
     },

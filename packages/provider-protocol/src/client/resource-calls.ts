@@ -1,5 +1,6 @@
 import { dynamicNull } from "@landform/cty";
 import type { Provider, ProviderDiagnostic } from "../provider.js";
+import { decodeDeferred } from "../wire/deferral.js";
 import { decodePath } from "../wire/diagnostics.js";
 import {
   applyResourceRequest,
@@ -9,7 +10,7 @@ import {
   readResourceRequest,
   readResourceResponse,
 } from "../wire/resource-messages.js";
-import { clientCapabilities } from "./capabilities.js";
+import { capabilitiesFor } from "./capabilities.js";
 import { decodedIdentity, encodedIdentity } from "./identity.js";
 import { encodedMeta, objectTypes } from "./object-type.js";
 import { kept } from "./private-data.js";
@@ -34,7 +35,7 @@ export function resourceCalls(session: ProviderSession): ResourceCalls {
             currentState: encode(currentState, types.object),
             private: request.private,
             providerMeta: encodedMeta(request.providerMeta, types, encode),
-            clientCapabilities,
+            clientCapabilities: capabilitiesFor(request),
             currentIdentity: encodedIdentity(request.currentIdentity, types, encode),
           }),
           readResourceResponse,
@@ -48,6 +49,7 @@ export function resourceCalls(session: ProviderSession): ResourceCalls {
         newState: decodedValue(answer.newState, types.object, diags),
         private: kept(answer.private),
         ...(newIdentity === undefined ? {} : { newIdentity }),
+        ...decodeDeferred(answer),
         diagnostics: diags,
       };
     },
@@ -68,7 +70,7 @@ export function resourceCalls(session: ProviderSession): ResourceCalls {
             config: encode(request.config, types.object),
             priorPrivate: request.priorPrivate,
             providerMeta: encodedMeta(request.providerMeta, types, encode),
-            clientCapabilities,
+            clientCapabilities: capabilitiesFor(request),
             priorIdentity: encodedIdentity(request.priorIdentity, types, encode),
           }),
           planResourceResponse,
@@ -84,6 +86,7 @@ export function resourceCalls(session: ProviderSession): ResourceCalls {
         requiresReplace: answer.requiresReplace.map(decodePath),
         plannedPrivate: kept(answer.plannedPrivate),
         ...(plannedIdentity === undefined ? {} : { plannedIdentity }),
+        ...decodeDeferred(answer),
         ...(answer.legacyTypeSystem ? { legacyTypeSystem: true } : {}),
         diagnostics: diags,
       };

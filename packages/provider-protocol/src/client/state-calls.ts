@@ -1,5 +1,13 @@
 import { dynamicNull, nullValue } from "@landform/cty";
-import type { ImportedObject, ImportRequest, Provider, ProviderDiagnostic, RawState } from "../provider.js";
+import type {
+  ImportedObject,
+  ImportRequest,
+  ImportResponse,
+  Provider,
+  ProviderDiagnostic,
+  RawState,
+} from "../provider.js";
+import { decodeDeferred } from "../wire/deferral.js";
 import {
   generateConfigRequest,
   generateConfigResponse,
@@ -12,7 +20,7 @@ import {
   upgradeStateRequest,
   upgradeStateResponse,
 } from "../wire/resource-messages.js";
-import { clientCapabilities } from "./capabilities.js";
+import { capabilitiesFor } from "./capabilities.js";
 import { decodedIdentity, encodedIdentity } from "./identity.js";
 import { objectTypes } from "./object-type.js";
 import { kept } from "./private-data.js";
@@ -46,7 +54,7 @@ export function stateCalls(session: ProviderSession): StateCalls {
 
     async importResourceState(request) {
       const diags: ProviderDiagnostic[] = [];
-      return { imported: await importObjects(session, request, diags), diagnostics: diags };
+      return { ...(await importObjects(session, request, diags)), diagnostics: diags };
     },
 
     async moveResourceState({ targetTypeName, sourceState, sourceIdentity, ...source }) {
@@ -114,11 +122,11 @@ export function stateCalls(session: ProviderSession): StateCalls {
 
 async function importObjects(
   session: ProviderSession,
-  { typeName, id, identity }: ImportRequest,
+  { typeName, id, identity, ...request }: ImportRequest,
   diags: ProviderDiagnostic[],
-): Promise<readonly ImportedObject[]> {
+): Promise<Omit<ImportResponse, "diagnostics">> {
   const types = await objectTypes(session, "resourceTypes", typeName, diags);
-  if (types === undefined) return [];
+  if (types === undefined) return { imported: [] };
   const answer = await session.exchange(
     "ImportResourceState",
     importRequest,
@@ -126,7 +134,7 @@ async function importObjects(
       typeName,
       ...(id === undefined ? {} : { id }),
       identity: encodedIdentity(identity, types, encode),
-      clientCapabilities,
+      clientCapabilities: capabilitiesFor(request),
     }),
     importResponse,
     diags,
@@ -144,7 +152,7 @@ async function importObjects(
       ...(itsIdentity === undefined ? {} : { identity: itsIdentity }),
     });
   }
-  return imported;
+  return { imported, ...decodeDeferred(answer) };
 }
 
 const utf8 = new TextEncoder();

@@ -1,5 +1,6 @@
 import { impliedType } from "@landform/schema";
 import type { Protocol } from "../client/protocol.js";
+import { decodeDeferralAllowed, encodeDeferred } from "../wire/deferral.js";
 import { encodeDiagnostics } from "../wire/diagnostics.js";
 import {
   capableConfigRequest,
@@ -38,8 +39,14 @@ export function configCalls(served: ServedProvider, protocol: Protocol): ServedC
       : answering(configRequest, validateProviderResponse, ({ config }) =>
           onlyDiagnostics(provider.validateProviderConfig({ config: valueFrom(config, providerType) })),
         ),
-    ConfigureProvider: answering(configureRequest, diagnosticsResponse, ({ terraformVersion, config }) =>
-      onlyDiagnostics(provider.configure({ terraformVersion, config: valueFrom(config, providerType) })),
+    ConfigureProvider: answering(configureRequest, diagnosticsResponse, ({ terraformVersion, config, ...request }) =>
+      onlyDiagnostics(
+        provider.configure({
+          terraformVersion,
+          config: valueFrom(config, providerType),
+          ...decodeDeferralAllowed(request),
+        }),
+      ),
     ),
     ValidateResourceConfig: answering(capableConfigRequest, diagnosticsResponse, ({ typeName, config }) =>
       onlyDiagnostics(
@@ -62,12 +69,17 @@ export function configCalls(served: ServedProvider, protocol: Protocol): ServedC
     ReadDataSource: answering(readDataSourceRequest, readDataSourceResponse, async ({ typeName, ...request }) => {
       const type = objectTypeOf(dataSources, typeName);
       const config = valueFrom(request.config, type);
-      const { state, diagnostics } = await provider.readDataSource({
+      const { state, deferred, diagnostics } = await provider.readDataSource({
         typeName,
         config,
+        ...decodeDeferralAllowed(request),
         ...metaOf(request.providerMeta, served),
       });
-      return { state: wireOf(state, type), diagnostics: encodeDiagnostics(diagnostics) };
+      return {
+        state: wireOf(state, type),
+        deferred: encodeDeferred(deferred),
+        diagnostics: encodeDiagnostics(diagnostics),
+      };
     }),
     StopProvider: answering(empty, empty, async () => {
       await provider.stop();

@@ -1,3 +1,4 @@
+import { decodeDeferralAllowed, encodeDeferred } from "../wire/deferral.js";
 import { encodeDiagnostics } from "../wire/diagnostics.js";
 import {
   callFunctionRequest,
@@ -23,11 +24,16 @@ export function ephemeralCalls({ provider, schemas }: ServedProvider): ServedCal
   return {
     OpenEphemeralResource: answering(capableConfigRequest, openEphemeralResponse, async ({ typeName, ...request }) => {
       const type = objectTypeOf(schemas.ephemeralResourceTypes, typeName);
-      const response = await provider.openEphemeral({ typeName, config: valueFrom(request.config, type) });
+      const response = await provider.openEphemeral({
+        typeName,
+        config: valueFrom(request.config, type),
+        ...decodeDeferralAllowed(request),
+      });
       return {
         result: wireOf(response.result, type),
         private: response.private,
         renewAt: timestampOf(response.renewAt),
+        deferred: encodeDeferred(response.deferred),
         diagnostics: encodeDiagnostics(response.diagnostics),
       };
     }),

@@ -1,3 +1,4 @@
+import { decodeDeferralAllowed, encodeDeferred } from "../wire/deferral.js";
 import { encodeDiagnostics, encodePath } from "../wire/diagnostics.js";
 import {
   applyResourceRequest,
@@ -21,12 +22,14 @@ export function resourceCalls(served: ServedProvider): ServedCalls {
         currentState: read(request.currentState),
         private: request.private,
         ...(currentIdentity !== undefined && { currentIdentity }),
+        ...decodeDeferralAllowed(request),
         ...metaOf(request.providerMeta, served),
       });
       return {
         newState: write(response.newState),
         private: response.private,
         newIdentity: writeIdentity(response.newIdentity),
+        deferred: encodeDeferred(response.deferred),
         diagnostics: encodeDiagnostics(response.diagnostics),
       };
     }),
@@ -41,6 +44,7 @@ export function resourceCalls(served: ServedProvider): ServedCalls {
         config: read(request.config),
         priorPrivate: request.priorPrivate,
         ...(priorIdentity !== undefined && { priorIdentity }),
+        ...decodeDeferralAllowed(request),
         ...metaOf(request.providerMeta, served),
       });
       return {
@@ -48,6 +52,7 @@ export function resourceCalls(served: ServedProvider): ServedCalls {
         requiresReplace: response.requiresReplace.map(encodePath),
         plannedPrivate: response.plannedPrivate,
         plannedIdentity: writeIdentity(response.plannedIdentity),
+        deferred: encodeDeferred(response.deferred),
         diagnostics: encodeDiagnostics(response.diagnostics),
       };
     }),

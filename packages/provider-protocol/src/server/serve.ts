@@ -26,7 +26,7 @@ export async function serve(provider: Provider): Promise<void> {
   const version = protocolVersion(process.env.PLUGIN_PROTOCOL_VERSIONS ?? "");
   const clientCertificate = process.env.PLUGIN_CLIENT_CERT ?? "";
   const own = clientCertificate === "" ? undefined : createSelfSigned(new Date());
-  const address = await listen(provider, version, own && { ...own, clientCertificate });
+  const { address } = await listen(provider, version, own && { ...own, clientCertificate });
   process.stdout.write(`${handshakeLine(version, address, own?.certificate)}\n`);
 }
 
@@ -35,7 +35,18 @@ export async function serve(provider: Provider): Promise<void> {
  * they would start a program for the provider at `providerAddress`. Runs until it is interrupted.
  */
 export async function serveForDebugging(provider: Provider, providerAddress: string): Promise<void> {
-  const address = await listen(provider, 6, undefined);
+  const { reattach } = await serveForReattach(provider, providerAddress);
+  process.stdout.write(
+    `Provider started. To have an engine use it, set the environment variable TF_REATTACH_PROVIDERS:\n\n\tTF_REATTACH_PROVIDERS='${reattach}'\n`,
+  );
+}
+
+/** Serve a provider from this process until `stop`. `reattach` is the value for `TF_REATTACH_PROVIDERS`. */
+export async function serveForReattach(
+  provider: Provider,
+  providerAddress: string,
+): Promise<{ readonly reattach: string; readonly stop: () => Promise<void> }> {
+  const { address, stop } = await listen(provider, 6, undefined);
   const reattach = {
     [providerAddress]: {
       Protocol: "grpc",
@@ -45,9 +56,7 @@ export async function serveForDebugging(provider: Provider, providerAddress: str
       Addr: { Network: address.network, String: address.address },
     },
   };
-  process.stdout.write(
-    `Provider started. To have an engine use it, set the environment variable TF_REATTACH_PROVIDERS:\n\n\tTF_REATTACH_PROVIDERS='${JSON.stringify(reattach)}'\n`,
-  );
+  return { reattach: JSON.stringify(reattach), stop };
 }
 
 const notForPeople = `This binary is a plugin. These are not meant to be executed directly.
@@ -60,15 +69,28 @@ function protocolVersion(offered: string): 5 | 6 {
   return offered.split(",").includes("6") ? 6 : 5;
 }
 
+interface Listener {
+  readonly address: PluginAddress;
+  readonly stop: () => Promise<void>;
+}
+
 /** Sockets of Unix are private to the user; where there are none, a port of this machine has to do. */
-async function listen(provider: Provider, version: 5 | 6, tls: ServerTls | undefined): Promise<PluginAddress> {
+async function listen(provider: Provider, version: 5 | 6, tls: ServerTls | undefined): Promise<Listener> {
   const calls = await providerCalls(provider, version === 6 ? protocol6 : protocol5);
   const { startGrpcServer } = await import("./grpc-server.js");
   const hasSockets = process.platform !== "win32";
   const folder = hasSockets ? mkdtempSync(path.join(process.env.PLUGIN_UNIX_SOCKET_DIR || tmpdir(), "plugin-")) : "";
   const socket = path.join(folder, "socket");
-  if (hasSockets) process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const removeFolder = () => hasSockets && rmSync(folder, { recursive: true, force: true });
+  process.once("exit", removeFolder);
   const services = pluginServices(calls, () => void server.stop().then(() => process.exit(0)));
   const { server, port } = await startGrpcServer(hasSockets ? `unix:${socket}` : "127.0.0.1:0", services, tls);
-  return hasSockets ? { network: "unix", address: socket } : { network: "tcp", address: `127.0.0.1:${port}` };
+  return {
+    address: hasSockets ? { network: "unix", address: socket } : { network: "tcp", address: `127.0.0.1:${port}` },
+    async stop() {
+      await server.stop();
+      process.off("exit", removeFolder);
+      removeFolder();
+    },
+  };
 }

@@ -1,4 +1,5 @@
 import type { RawState } from "../provider.js";
+import { decodeDeferralAllowed, encodeDeferred } from "../wire/deferral.js";
 import { encodeDiagnostics } from "../wire/diagnostics.js";
 import type { DecodedMessage } from "../wire/message.js";
 import {
@@ -40,7 +41,11 @@ export function stateCalls(served: ServedProvider): ServedCalls {
     ImportResourceState: answering(importRequest, importResponse, async ({ typeName, id, ...request }) => {
       const identity = identityOf(request.identity, served, typeName);
       const named = identity === undefined ? { id } : { identity };
-      const { imported, diagnostics } = await provider.importResourceState({ typeName, ...named });
+      const { imported, deferred, diagnostics } = await provider.importResourceState({
+        typeName,
+        ...named,
+        ...decodeDeferralAllowed(request),
+      });
       return {
         importedResources: imported.map((object) => ({
           typeName: object.typeName,
@@ -48,6 +53,7 @@ export function stateCalls(served: ServedProvider): ServedCalls {
           private: object.private,
           identity: wireIdentity(object.identity, served, object.typeName),
         })),
+        deferred: encodeDeferred(deferred),
         diagnostics: encodeDiagnostics(diagnostics),
       };
     }),

@@ -7,12 +7,15 @@ import {
   type CallFunctionResponse,
   type ConfigRequest,
   type ConfigureRequest,
+  type DeferrableRequest,
+  type DeferrableResponse,
   type DiagnosticsResponse,
   type EphemeralHandleRequest,
   type ImportRequest,
   type ImportResponse,
   type MoveStateRequest,
   type MoveStateResponse,
+  type OpenEphemeralRequest,
   type OpenEphemeralResponse,
   type PlanResourceRequest,
   type PlanResourceResponse,
@@ -31,7 +34,7 @@ import {
   unsupportedCalls,
 } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
-import { Report } from "../report.js";
+import { type Deferral, Report } from "../report.js";
 import type { Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import { validateConfig } from "../validation/validate-object.js";
@@ -58,6 +61,8 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   readonly validateListConfig = unsupportedCalls.validateListConfig;
   readonly listResources = unsupportedCalls.listResources;
   #configured: { readonly client: Client } | undefined;
+  /** Thrown by `configure`: there is no client, so every call that needs one is deferred. */
+  #deferral: Deferral | undefined;
 
   constructor(parts: SessionParts<S, Client>, log: ProviderLog) {
     this.#parts = parts;
@@ -73,14 +78,15 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     return validateConfig(this.#parts.model, this.#parts.options, config);
   }
 
-  async configure({ config, terraformVersion }: ConfigureRequest): Promise<DiagnosticsResponse> {
+  async configure({ config, terraformVersion, ...request }: ConfigureRequest): Promise<DiagnosticsResponse> {
     const { model, options, configure } = this.#parts;
-    const report = new Report();
+    const report = new Report(request);
     const { error, warning } = report;
     const { signal } = this.#stop;
     const context = { config: model.config(config), terraformVersion, signal, log: this.#log, error, warning };
     const client = await report.run(`Could not configure ${options.name}`, () => configure(context));
     if (client !== undefined && !report.hasErrors) this.#configured = { client };
+    this.#deferral = report.deferral;
     return { diagnostics: report.diagnostics };
   }
 
@@ -97,18 +103,29 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   }
 
   readResource(request: ReadResourceRequest): Promise<ReadResourceResponse> {
+    if (this.#deferral)
+      return deferredResponse(this.#deferral, request, { newState: request.currentState, private: request.private });
     return this.#resource(request).read(request, this.#call());
   }
 
   planResourceChange(request: PlanResourceRequest): Promise<PlanResourceResponse> {
+    if (this.#deferral)
+      return deferredResponse(this.#deferral, request, {
+        plannedState: request.proposedNewState,
+        requiresReplace: [],
+        plannedPrivate: request.priorPrivate,
+      });
     return this.#resource(request).plan(request, this.#call());
   }
 
   applyResourceChange(request: ApplyResourceRequest): Promise<ApplyResourceResponse> {
+    if (this.#deferral)
+      return deferredResponse(this.#deferral, {}, { newState: request.priorState, private: request.plannedPrivate });
     return this.#resource(request).apply(request, this.#call());
   }
 
   importResourceState(request: ImportRequest): Promise<ImportResponse> {
+    if (this.#deferral) return deferredResponse(this.#deferral, request, { imported: [] });
     return this.#resource(request).import(request, this.#call());
   }
 
@@ -121,6 +138,7 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   }
 
   readDataSource(request: ReadDataSourceRequest): Promise<ReadDataSourceResponse> {
+    if (this.#deferral) return deferredResponse(this.#deferral, request, { state: request.config });
     return named(this.#parts.catalog.dataSources, request.typeName).read(request, this.#call());
   }
 
@@ -128,7 +146,9 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     return this.#ephemeral(request).validate(request);
   }
 
-  openEphemeral(request: TypedConfigRequest): Promise<OpenEphemeralResponse> {
+  openEphemeral(request: OpenEphemeralRequest): Promise<OpenEphemeralResponse> {
+    if (this.#deferral)
+      return deferredResponse(this.#deferral, request, { result: request.config, private: new Uint8Array() });
     return this.#ephemeral(request).open(request, this.#call());
   }
 
@@ -176,6 +196,16 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     invariant(this.#configured !== undefined, "a provider is configured before it is used");
     return { client: this.#configured.client, signal: this.#stop.signal, log: this.#log };
   }
+}
+
+async function deferredResponse<T>(
+  deferral: Deferral,
+  request: DeferrableRequest,
+  values: T,
+): Promise<T & DeferrableResponse> {
+  const report = new Report(request);
+  report.defer(deferral);
+  return { ...values, ...report.outcome };
 }
 
 function named<T>(types: ReadonlyMap<string, T>, name: string): T {

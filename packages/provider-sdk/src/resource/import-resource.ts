@@ -15,7 +15,7 @@ export async function importResource<S extends SchemaDefinition, Client>(
   request: ImportRequest,
   call: Call<Client>,
 ): Promise<ImportResponse> {
-  const report = new Report();
+  const report = new Report(request);
   const hook = definition.import;
   if (hook === undefined)
     report.error(
@@ -36,6 +36,6 @@ export async function importResource<S extends SchemaDefinition, Client>(
       state === undefined
         ? []
         : [{ typeName: definition.type, state, private: store.bytes, ...(known && { identity: known }) }],
-    diagnostics: report.diagnostics,
+    ...report.outcome,
   };
 }

@@ -16,13 +16,13 @@ export async function planResource<S extends SchemaDefinition, Client>(
   request: PlanResourceRequest,
   call: Call<Client>,
 ): Promise<PlanResourceResponse> {
-  const report = new Report();
+  const report = new Report(request);
   const store = new PrivateStore(request.priorPrivate);
   const respond = ({ planned, requiresReplace }: DraftPlan): PlanResourceResponse => ({
     plannedState: planned,
     requiresReplace,
     plannedPrivate: store.bytes,
-    diagnostics: report.diagnostics,
+    ...report.outcome,
   });
   if (request.proposedNewState.kind === "null") {
     await planDelete(model, definition, request, call, report, store);

@@ -17,7 +17,7 @@ export async function readResource<S extends SchemaDefinition, Client>(
   const { currentState } = request;
   if (read === undefined || currentState.kind === "null")
     return { newState: currentState, private: request.private, diagnostics: [] };
-  const report = new Report();
+  const report = new Report(request);
   const store = new PrivateStore(request.private);
   const { error, warning } = report;
   const newState = await report.run(`Could not read ${type}`, async () => {
@@ -27,5 +27,5 @@ export async function readResource<S extends SchemaDefinition, Client>(
     return encodeResult(model, result, report, { value: currentState, view: prior });
   });
   const isUsable = newState !== undefined && !report.hasErrors;
-  return { newState: isUsable ? newState : currentState, private: store.bytes, diagnostics: report.diagnostics };
+  return { newState: isUsable ? newState : currentState, private: store.bytes, ...report.outcome };
 }

@@ -1,3 +1,4 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
 import { unknownAsNull } from "@landform/state";
 import { isEphemeral, type Vertex } from "../../graph/vertex.js";
 import { configureProvider } from "../configure-provider.js";
@@ -49,6 +50,7 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
         ? openEphemerals(vertex, run, {
             conditionSeverity: "error",
             isPending: () => false,
+            mustWait: (address) => run.deferred.has(formatAbsResourceInstance(address)),
             isSelected: (address) => run.isSelected(vertex.address, address),
           })
         : nothingFound;

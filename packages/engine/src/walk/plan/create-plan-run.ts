@@ -45,7 +45,7 @@ export function createPlanRun(input: PlanRunInput, state: State, facts: PlanRun[
       constants,
       isApply: false,
       planTime: startedAt,
-      ...(request.allowDeferral === true && { unexpanded: "any" }),
+      ...(request.allowDeferral === true && { unexpanded: "any", deferralAllowed: true }),
     }),
     options: {
       refresh,

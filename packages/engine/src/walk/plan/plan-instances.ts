@@ -12,6 +12,7 @@ import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { DeferredReason } from "@landform/plan";
 import type { ResourceState } from "@landform/state";
 import { missingSelf } from "../../checks/missing-self.js";
+import { deferEffects, deferIfAsked } from "../../deferral/defer-effects.js";
 import { formatUnexpanded, isUnexpanded } from "../../deferral/unexpanded.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { instanceData, instanceKeys, type Repetition } from "../../evaluate/repetition.js";
@@ -85,23 +86,22 @@ async function planInstance(planning: BlockPlanning, place: Place): Promise<Find
   );
   const seen: readonly Effect[] =
     value === undefined ? [] : [{ kind: "instanceValue", module, resource: localName(vertex), key, value }];
-  const told = reason === undefined ? effects : effects.map((effect) => deferring(effect, module, reason));
+  const told =
+    reason !== undefined && effects.some(isChange)
+      ? deferEffects(instance, effects, reason, formatUnexpanded(module, address))
+      : deferIfAsked(instance, effects);
   return { diagnostics: diags.items, effects: [...told, ...seen] };
 }
 
 function reasonToDefer({ facts, run }: BlockPlanning, { module, repetition }: Place): DeferredReason | undefined {
   if (run.unexpanded !== "any") return undefined;
   if (repetition.kind === "unknown" || isUnexpanded(module)) return "instance_count_unknown";
-  const isDeferred = isAmong(module.address, facts.dependencies, (resource) => run.results.deferredIn(resource));
-  return isDeferred ? "deferred_prereq" : undefined;
+  return hasDeferred(module.address, facts.dependencies, run.results) ? "deferred_prereq" : undefined;
 }
 
-/** What need not be changed is left as it is now, not later. */
-function deferring(effect: Effect, module: LiveModule, reason: DeferredReason): Effect {
-  if (effect.kind !== "change" || effect.change.change.action === "no-op") return effect;
-  const { change } = effect;
-  const address = formatUnexpanded(module, change.address);
-  return { kind: "deferred", deferred: { reason, address, change } };
+/** An instance that does not change has nothing to wait for. */
+function isChange(effect: Effect): boolean {
+  return effect.kind === "change" && effect.change.change.action !== "no-op";
 }
 
 /** Where nothing is repeated there is something to refer to even without an object, though no more is known of it. */
@@ -152,6 +152,11 @@ function planByMode(
 /** Is one of the resources going to change? In other instances of the same module that does not matter. */
 export function hasPending(module: ModuleInstance, resources: readonly string[], results: PlanResults): boolean {
   return isAmong(module, resources, (resource) => results.pendingIn(resource));
+}
+
+/** As `hasPending`, for changes that are left to a later plan. */
+export function hasDeferred(module: ModuleInstance, resources: readonly string[], results: PlanResults): boolean {
+  return isAmong(module, resources, (resource) => results.deferredIn(resource));
 }
 
 function isAmong(

@@ -3,6 +3,7 @@ import type { ResourceConfig } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { ActionReason } from "@landform/plan";
 import type { ResourceState, StoredObject } from "@landform/state";
+import { deferIfAsked } from "../../deferral/defer-effects.js";
 import { mayBeCalled } from "../../deferral/unexpanded.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { hasInstance } from "../../evaluate/repetition.js";
@@ -114,13 +115,13 @@ function orphanTask(
       const scope = run.scopes.in(declared.module ?? run.modules.root);
       preventsDestroy({ ...instance, config: declared.config, scope }, "delete", diags);
     }
-    if (!run.options.refreshOnly) return { diagnostics: diags.items, effects };
+    if (!run.options.refreshOnly) return { diagnostics: diags.items, effects: deferIfAsked(instance, effects) };
     const values = effects.flatMap((effect) =>
       effect.kind === "object" && effect.in === "refreshed"
         ? valueOfStaying(object, effect.object, block, declared)
         : [],
     );
-    return { diagnostics: diags.items, effects: [...effects, ...values] };
+    return { diagnostics: diags.items, effects: [...deferIfAsked(instance, effects), ...values] };
   };
 }
 

@@ -17,7 +17,7 @@ import { combineFindings, type Findings } from "../findings.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import { unknownResourceType } from "../unknown-resource-type.js";
-import { type BlockPlanning, hasPending, planInstances } from "./plan-instances.js";
+import { type BlockPlanning, hasDeferred, hasPending, planInstances } from "./plan-instances.js";
 import { orphanTasks } from "./plan-orphans.js";
 import type { PlanRun } from "./plan-run.js";
 import { unmatchedReplacements } from "./unmatched-replacements.js";
@@ -45,6 +45,7 @@ async function planBlock(vertex: ResourceVertex, run: PlanRun): Promise<Findings
     return openEphemerals(vertex, run, {
       conditionSeverity,
       isPending,
+      mustWait: ({ module }) => hasDeferred(module, facts.dependencies, run.results),
       isSelected: (address) => run.isSelected(vertex.address, address),
     });
   }

@@ -3,6 +3,7 @@ import {
   absResourceOf,
   configResourceOf,
   formatAbsResource,
+  formatAbsResourceInstance,
   formatConfigResource,
   type InstanceKey,
   type ModuleInstance,
@@ -64,6 +65,15 @@ export class PlanResults {
     upsert(this.#deferred, formatConfigResource(configResourceOf(address)), () => []).push(address.module);
   }
 
+  /** Defer changes that were planned already. */
+  deferChanges(mustWait: (change: ResourceInstanceChange) => boolean): void {
+    const waiting = new Set(this.#changes.filter(mustWait));
+    this.#changes = this.#changes.filter((change) => !waiting.has(change));
+    for (const change of waiting) {
+      this.addDeferred({ reason: "deferred_prereq", address: formatAbsResourceInstance(change.address), change });
+    }
+  }
+
   /** When everything goes away: plan nothing for these resources (by `formatAbsResource`). */
   leaveAlone(resources: ReadonlySet<string>): void {
     this.#changes = this.#changes.filter(({ address }) => !resources.has(formatAbsResource(address)));
@@ -96,6 +106,7 @@ export class PlanResults {
   startingFrom(earlier: PlanResults): PlanResults {
     const combined = new PlanResults(earlier.refreshed.snapshot(), earlier.previousRun.snapshot(), this.checks);
     for (const change of this.changes) combined.addChange(change);
+    for (const deferred of this.deferred) combined.addDeferred(deferred);
     return combined;
   }
 

@@ -27,6 +27,8 @@ export interface PlanRun extends Run {
   readonly isSelected: (block: ConfigResource, address: AbsResourceInstance) => boolean;
   /** Where an instance was before moves; the same address where it did not move. */
   readonly previousAddress: (address: AbsResourceInstance) => AbsResourceInstance;
+  /** In a destroy plan: the instances that the refreshing walk deferred, by `formatAbsResourceInstance`. */
+  readonly deferredEarlier?: ReadonlySet<string>;
   /** Instances to replace in any case, by `formatAbsResourceInstance`. */
   readonly forceReplace: ReadonlySet<string>;
 }

@@ -1,6 +1,7 @@
 import { formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
 import { dynamicNull } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
+import { deferIfAsked } from "../../deferral/defer-effects.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { OrphanVertex, ResourceVertex } from "../../graph/vertex.js";
 import { managerOf } from "../../resource/manager-of.js";
@@ -8,6 +9,7 @@ import { planDestroy, planForget } from "../../resource/plan-destroy.js";
 import { placed } from "../../resource/plan-managed.js";
 import { preventsDestroy } from "../../resource/prevent-destroy.js";
 import { readStored } from "../../resource/read-stored.js";
+import { refreshObject } from "../../resource/refresh.js";
 import type { ResourceBlock, ResourceInstance } from "../../resource/resource-block.js";
 import { storedForm } from "../../resource/stored-form.js";
 import { combineFindings, type Effect, type Findings } from "../findings.js";
@@ -58,6 +60,8 @@ async function planObject(
   const undestroyable = (): readonly Effect[] => [{ kind: "undestroyable", resource: state, diagnostics: diags.items }];
   const recorded = await readStored(instance, stored, diags);
   if (recorded === undefined) return { diagnostics: [], effects: undestroyable() };
+  // Not every provider is asked to plan deletions, so a read finds out whether it still defers.
+  if (run.deferredEarlier?.has(name)) await refreshObject(instance, recorded, diags, deposedKey);
   const destroys = declaredDestroy(vertex) ?? recorded.skipDestroy !== true;
   const planned = destroys ? await planDestroy(instance, recorded, diags) : planForget(instance, recorded);
   if (planned === undefined) return { diagnostics: [], effects: undestroyable() };
@@ -75,7 +79,7 @@ async function planObject(
     preventsDestroy(declared, planned.change.action, diags);
   }
   if (diags.hasErrors) return { diagnostics: [], effects: [...effects, ...undestroyable()] };
-  return { diagnostics: diags.items, effects };
+  return { diagnostics: diags.items, effects: deferIfAsked(instance, effects) };
 }
 
 function declaredDestroy(vertex: ResourceVertex | OrphanVertex): boolean | undefined {
