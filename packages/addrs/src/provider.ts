@@ -1,4 +1,5 @@
 import { compareStrings } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
 import { formatInstanceKey, type InstanceKey } from "./instance-key.js";
 import { formatModule, type Module } from "./module.js";
 
@@ -34,8 +35,11 @@ export const legacyProviderNamespace = "-";
 
 /** `HOST/NAMESPACE/TYPE`. */
 export function formatProvider(provider: Provider): string {
-  return `${provider.hostname}/${provider.namespace}/${provider.type}`;
+  return providerText(provider);
 }
+
+// These texts are map keys, looked up several times for each resource; a string that is kept is hashed only once.
+const providerText = memoize(({ hostname, namespace, type }: Provider) => `${hostname}/${namespace}/${type}`);
 
 /** As people write it: without the host where that is the default one. */
 export function formatProviderForDisplay(provider: Provider, defaultHost: string): string {
@@ -49,10 +53,14 @@ export function formatLocalProviderConfig(config: LocalProviderConfig): string {
 
 /** `module.a.provider["HOST/NS/TYPE"].alias`. */
 export function formatAbsProviderConfig(config: AbsProviderConfig): string {
+  return providerConfigText(config);
+}
+
+const providerConfigText = memoize((config: AbsProviderConfig) => {
   const prefix = config.module.length === 0 ? "" : `${formatModule(config.module)}.`;
   const alias = config.alias === undefined ? "" : `.${config.alias}`;
   return `${prefix}provider["${formatProvider(config.provider)}"]${alias}`;
-}
+});
 
 /** As a provider configuration, with the key of the instance after the alias. */
 export function formatAbsProviderInstance(instance: AbsProviderInstance): string {

@@ -1,3 +1,4 @@
+export { allResources } from "./all-resources.js";
 export type { CheckRule } from "./check-rule.js";
 export type {
   EncryptionConfig,

@@ -110,6 +110,7 @@ export {
 export {
   boolValue,
   capsuleValue,
+  conformingObject,
   dynamicNull,
   dynamicUnknown,
   emptyObjectValue,

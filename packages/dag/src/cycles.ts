@@ -5,16 +5,14 @@ import type { Graph } from "./graph.js";
  * graph order. Tarjan's strongly connected components, with a stack of its own: a chain may be 10,000 vertices deep.
  */
 export function findCycles<V>(graph: Graph<V>): readonly (readonly V[])[] {
-  const cycles: V[][] = [];
-  for (const component of stronglyConnected(graph.dependencies)) {
-    if (component.length < 2) continue;
-    const members = new Set(component);
-    cycles.push(graph.vertices.filter((_, index) => members.has(index)));
-  }
-  return cycles;
+  return stronglyConnected(graph.dependencies).map((component) =>
+    component.sort((a, b) => a - b).flatMap((index) => graph.vertices.slice(index, index + 1)),
+  );
 }
 
-function* stronglyConnected(edges: readonly (readonly number[])[]): Generator<readonly number[]> {
+/** The components with more than one member. */
+function stronglyConnected(edges: readonly (readonly number[])[]): number[][] {
+  const components: number[][] = [];
   const size = edges.length;
   const unvisited = -1;
   const order = new Int32Array(size).fill(unvisited);
@@ -33,10 +31,21 @@ function* stronglyConnected(edges: readonly (readonly number[])[]): Generator<re
   const lower = (vertex: number, to: number | undefined): void => {
     if (to !== undefined && to < (lowest[vertex] ?? 0)) lowest[vertex] = to;
   };
+  const takeComponent = (root: number): void => {
+    onStack[root] = 0;
+    if (stack.at(-1) === root) {
+      stack.pop();
+      return;
+    }
+    const component = stack.splice(stack.lastIndexOf(root));
+    for (const member of component) onStack[member] = 0;
+    components.push(component);
+  };
 
+  const path: number[] = [];
   for (let root = 0; root < size; root++) {
     if (order[root] !== unvisited) continue;
-    const path = [enter(root)];
+    path.push(enter(root));
     for (let vertex = path.at(-1); vertex !== undefined; vertex = path.at(-1)) {
       const position = nextEdge[vertex] ?? 0;
       nextEdge[vertex] = position + 1;
@@ -45,7 +54,7 @@ function* stronglyConnected(edges: readonly (readonly number[])[]): Generator<re
         path.pop();
         const parent = path.at(-1);
         if (parent !== undefined) lower(parent, lowest[vertex]);
-        if (lowest[vertex] === order[vertex]) yield takeComponent(stack, onStack, vertex);
+        if (lowest[vertex] === order[vertex]) takeComponent(vertex);
       } else if (order[next] === unvisited) {
         path.push(enter(next));
       } else if (onStack[next] === 1) {
@@ -53,11 +62,5 @@ function* stronglyConnected(edges: readonly (readonly number[])[]): Generator<re
       }
     }
   }
-}
-
-/** Take everything above and with `root` off the stack. */
-function takeComponent(stack: number[], onStack: Uint8Array, root: number): readonly number[] {
-  const component = stack.splice(stack.lastIndexOf(root));
-  for (const member of component) onStack[member] = 0;
-  return component;
+  return components;
 }

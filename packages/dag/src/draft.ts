@@ -7,70 +7,95 @@ export interface Edge<V> {
   readonly waitsFor: V;
 }
 
+interface Entry<V> {
+  readonly vertex: V;
+  /** May have repeats until the draft is finished: most vertices wait for one or two, for which a set is too costly. */
+  dependencies: Entry<V>[];
+  /** Its place in the graph that is being finished. */
+  number: number;
+}
+
 /** A graph being built. Vertices are told apart by identity, edges are kept once, no vertex waits for itself. */
 export class GraphDraft<V> {
-  readonly #dependencies = new Map<V, Set<V>>();
+  readonly #entries = new Map<V, Entry<V>>();
 
   /** A draft that begins as a copy of `graph`. */
   static from<V>(graph: Graph<V>): GraphDraft<V> {
     const draft = new GraphDraft<V>();
-    graph.vertices.forEach((vertex, index) => {
-      const dependencies = graph.dependencies[index] ?? [];
-      draft.#dependencies.set(vertex, new Set(dependencies.flatMap((number) => graph.vertices[number] ?? [])));
-    });
+    const entries = graph.vertices.map((vertex, number): Entry<V> => ({ vertex, dependencies: [], number }));
+    for (const entry of entries) {
+      entry.dependencies = graph.dependencies[entry.number]?.flatMap((number) => entries[number] ?? []) ?? [];
+      draft.#entries.set(entry.vertex, entry);
+    }
     return draft;
   }
 
   /** Adding a vertex again changes nothing. */
   add(vertex: V): void {
-    if (!this.#dependencies.has(vertex)) this.#dependencies.set(vertex, new Set());
+    if (!this.#entries.has(vertex)) this.#entries.set(vertex, { vertex, dependencies: [], number: 0 });
   }
 
   /** Both ends must have been added. An edge from a vertex to itself is left out. */
   connect({ vertex, waitsFor }: Edge<V>): void {
-    const dependencies = this.#dependencies.get(vertex);
-    invariant(dependencies !== undefined && this.#dependencies.has(waitsFor), "both ends of an edge are in the graph");
-    if (vertex !== waitsFor) dependencies.add(waitsFor);
+    const entry = this.#entries.get(vertex);
+    const other = this.#entries.get(waitsFor);
+    invariant(entry !== undefined && other !== undefined, "both ends of an edge are in the graph");
+    if (entry !== other) entry.dependencies = appended(entry.dependencies, other);
   }
 
-  disconnect({ vertex, waitsFor }: Edge<V>): void {
-    this.#dependencies.get(vertex)?.delete(waitsFor);
+  /** Let `vertex` no longer wait for those that `isDropped` picks. */
+  disconnect(vertex: V, isDropped: (waitsFor: V) => boolean): void {
+    const entry = this.#entries.get(vertex);
+    if (entry !== undefined) entry.dependencies = entry.dependencies.filter((other) => !isDropped(other.vertex));
   }
 
   has(vertex: V): boolean {
-    return this.#dependencies.has(vertex);
+    return this.#entries.has(vertex);
   }
 
   /** In the order they were added. */
   vertices(): Iterable<V> {
-    return this.#dependencies.keys();
+    return this.#entries.keys();
   }
 
+  /** A copy, in the order they were connected. */
   dependenciesOf(vertex: V): ReadonlySet<V> {
-    return this.#dependencies.get(vertex) ?? new Set();
+    return new Set(this.#entries.get(vertex)?.dependencies.map((other) => other.vertex));
   }
 
   /** Drop every vertex that is not in `wanted`, and its edges. */
   retain(wanted: ReadonlySet<V>): void {
-    for (const [vertex, dependencies] of this.#dependencies) {
-      if (!wanted.has(vertex)) this.#dependencies.delete(vertex);
-      else for (const other of dependencies) if (!wanted.has(other)) dependencies.delete(other);
+    for (const vertex of this.#entries.keys()) {
+      if (wanted.has(vertex)) this.disconnect(vertex, (other) => !wanted.has(other));
+      else this.#entries.delete(vertex);
     }
   }
 
   /** The graph as it is now; later changes to the draft do not reach it. */
   finish(): Graph<V> {
-    const vertices = [...this.#dependencies.keys()];
-    const numbers = new Map(vertices.map((vertex, index) => [vertex, index]));
-    const dependents: number[][] = vertices.map(() => []);
-    const dependencies = vertices.map((vertex, index) =>
-      Array.from(this.dependenciesOf(vertex), (other) => {
-        const number = numbers.get(other);
-        invariant(number !== undefined, "an edge ends in the graph");
-        dependents[number]?.push(index);
-        return number;
-      }),
-    );
-    return { vertices, dependencies, dependents };
+    const entries = [...this.#entries.values()];
+    entries.forEach((entry, number) => {
+      entry.number = number;
+    });
+    const dependents = entries.map((): number[] => []);
+    const dependencies = entries.map((entry) => {
+      let numbers: number[] = [];
+      for (const { number } of entry.dependencies) {
+        const waiting = dependents[number] ?? [];
+        const isRepeat = waiting.at(-1) === entry.number;
+        if (isRepeat) continue;
+        dependents[number] = appended(waiting, entry.number);
+        numbers = appended(numbers, number);
+      }
+      return numbers;
+    });
+    return { vertices: entries.map((entry) => entry.vertex), dependencies, dependents };
   }
+}
+
+/** Takes the place of `list`. The first `push` would make room for 17 items, and most lists of edges have one. */
+function appended<T>(list: T[], item: T): T[] {
+  if (list.length === 0) return [item];
+  list.push(item);
+  return list;
 }

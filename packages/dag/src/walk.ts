@@ -27,7 +27,7 @@ export interface WalkReport {
 export function walkGraph<V>(graph: Graph<V>, options: WalkOptions<V>): Promise<WalkReport> {
   const { atOnce = Number.POSITIVE_INFINITY } = options;
   return new Promise((resolve, reject) => {
-    const waitingFor = Int32Array.from(graph.dependencies, (dependencies) => dependencies.length);
+    const waitingFor = graph.dependencies.map((dependencies) => dependencies.length);
     const blocked = new Uint8Array(graph.vertices.length);
     const report = { done: 0, failed: 0, skipped: 0 };
     const ready: number[] = [];
@@ -59,12 +59,20 @@ export function walkGraph<V>(graph: Graph<V>, options: WalkOptions<V>): Promise<
         return;
       }
       running++;
-      outcome
-        .then((value) => settle(index, value), fail)
-        .finally(() => {
-          running--;
-          drain();
-        });
+      outcome.then(
+        (value) => {
+          settle(index, value);
+          leave();
+        },
+        (error) => {
+          fail(error);
+          leave();
+        },
+      );
+    };
+    const leave = (): void => {
+      running--;
+      drain();
     };
     const drain = (): void => {
       try {

@@ -14,9 +14,11 @@ export interface WithDiagnostics<T> {
 /** A sink that keeps what it is given, in order. */
 export class DiagnosticList implements DiagnosticSink {
   readonly #items: Diagnostic[] = [];
+  #hasErrors = false;
 
   add(diagnostic: Diagnostic): void {
     this.#items.push(diagnostic);
+    if (diagnostic.severity === "error") this.#hasErrors = true;
   }
 
   addAll(diagnostics: Iterable<Diagnostic>): void {
@@ -28,7 +30,7 @@ export class DiagnosticList implements DiagnosticSink {
   }
 
   get hasErrors(): boolean {
-    return hasErrors(this.#items);
+    return this.#hasErrors;
   }
 }
 

@@ -11,10 +11,10 @@ import { type BodyPart, expressionsInBody } from "./expressions-in-body.js";
 export function referencesIn(
   expression: Expression,
   diags: DiagnosticSink,
-  { except = noNames, ...options }: ReferenceOptions & { readonly except?: NameSet } = {},
+  options: ReferenceOptions & { readonly except?: NameSet } = {},
 ): readonly Reference[] {
   const references: Reference[] = [];
-  collect(expression, except, references, diags, options);
+  collect(expression, options.except ?? noNames, references, diags, options);
   return references;
 }
 
@@ -26,9 +26,10 @@ export function referencesInBody(
   body: Body,
   schema: BlockSchema,
   diags: DiagnosticSink,
-  { part, ...options }: ReferenceOptions & { readonly part?: BodyPart } = {},
+  options: ReferenceOptions & { readonly part?: BodyPart } = {},
 ): readonly Reference[] {
   const references: Reference[] = [];
+  const { part } = options;
   for (const nested of expressionsInBody(body, schema)) {
     if (part === undefined || nested.part === part)
       collect(nested.expression, nested.iterators, references, diags, options);

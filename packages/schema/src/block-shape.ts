@@ -1,5 +1,6 @@
 import {
   compareStrings,
+  conformingObject,
   dynamic,
   hasDynamic,
   type KnownValue,
@@ -8,7 +9,6 @@ import {
   type ObjectType,
   objectOf,
   objectOfType,
-  objectValue,
   setOf,
   type Type,
   type Value,
@@ -135,5 +135,5 @@ function collectionOf(nesting: NestedBlockSchema["nesting"], element: ObjectType
 
 /** The object with `values`, which has an entry for each member in name order. Shares the type object where it can. */
 export function objectOfShape(shape: Shape, values: ReadonlyMap<string, Value>): KnownValue {
-  return shape.isDynamic ? objectValue(values) : objectOfType(shape.type, values);
+  return shape.isDynamic ? conformingObject(shape.type, values) : objectOfType(shape.type, values);
 }

@@ -68,7 +68,7 @@ export function decodeResource(
     ...(count && { count: count.expression }),
     ...(forEach && { forEach: forEach.expression }),
     ...common,
-    ...(mode === "managed" && managedBlocks(content, context, diags)),
+    ...(mode === "managed" && content.blocks.length > 0 && managedBlocks(content, context, diags)),
   };
 }
 

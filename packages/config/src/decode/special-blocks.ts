@@ -12,6 +12,7 @@ export function withEscapeBlock(
   container: string,
   diags: DiagnosticSink,
 ): Body {
+  if (blocks.length === 0) return remain;
   const [first, ...others] = blocks.filter((block) => block.type === "_");
   if (first === undefined) return remain;
   for (const other of others) {
@@ -32,6 +33,7 @@ export function singleBlock(
   message: { readonly summary: string; readonly detail: (first: string) => string },
   diags: DiagnosticSink,
 ): Block | undefined {
+  if (blocks.length === 0) return undefined;
   const [first, ...others] = blocks.filter((block) => block.type === type);
   if (first === undefined) return undefined;
   for (const other of others) {

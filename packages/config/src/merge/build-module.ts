@@ -18,9 +18,8 @@ export function buildModule(
   directory: string,
   context: DecodeContext,
 ): Module {
-  const providerFor = (local: LocalProviderConfig): Provider =>
-    declaredProvider(draft, local.localName) ?? impliedProvider(local.localName, context.dialect.registryHost);
-  const resources = mapValues(draft.resources, (block) => buildResource(block, providerFor));
+  const providerFor = providerLookup(draft, context);
+  const resources = buildResources(draft.resources, providerFor);
   const { backend, cloud, encryption } = draft;
   return {
     directory,
@@ -35,9 +34,9 @@ export function buildModule(
     locals: draft.locals,
     outputs: mapValues(draft.outputs, buildOutput),
     moduleCalls,
-    managedResources: ofMode(resources, "managed"),
-    dataResources: ofMode(resources, "data"),
-    ephemeralResources: ofMode(resources, "ephemeral"),
+    managedResources: resources.managed,
+    dataResources: resources.data,
+    ephemeralResources: resources.ephemeral,
     checks: mapValues(draft.checks, ({ dataResource, ...check }) => ({
       ...check,
       ...(dataResource && { dataResource: buildResource(dataResource, providerFor) }),
@@ -69,24 +68,68 @@ function buildOutput(block: OutputBlock): OutputConfig {
   return { sensitive: false, ephemeral: false, dependsOn: [], ...block, expression };
 }
 
-function buildResource(block: ResourceBlock, providerFor: (local: LocalProviderConfig) => Provider): ResourceConfig {
-  const { address, lifecycle, ...written } = block;
-  const { preconditions = [], postconditions = [], ...rules } = lifecycle;
-  const providerLocal = block.providerRef ?? { localName: impliedLocalName(address.type) };
-  return {
-    dependsOn: [],
-    provisioners: [],
-    ...written,
-    ...address,
-    providerLocal,
-    provider: providerFor(providerLocal),
-    lifecycle: { preventDestroy: false, ignoreChanges: [], replaceTriggeredBy: [], ...rules },
-    preconditions,
-    postconditions,
+type ProviderLookup = (local: LocalProviderConfig) => Provider;
+
+/** Gives the same object for the same local name, so that what is derived from it is worked out once. */
+function providerLookup(draft: ModuleDraft, { dialect }: DecodeContext): ProviderLookup {
+  const known = new Map<string, Provider>();
+  return ({ localName }) => {
+    const provider =
+      known.get(localName) ?? declaredProvider(draft, localName) ?? impliedProvider(localName, dialect.registryHost);
+    known.set(localName, provider);
+    return provider;
   };
 }
 
-function buildImport(block: ImportBlock, providerFor: (local: LocalProviderConfig) => Provider): ImportConfig {
+function buildResources(blocks: ReadonlyMap<string, ResourceBlock>, providerFor: ProviderLookup) {
+  const byMode: Record<ResourceConfig["mode"], Map<string, ResourceConfig>> = {
+    managed: new Map(),
+    data: new Map(),
+    ephemeral: new Map(),
+  };
+  blocks.forEach((block, key) => {
+    byMode[block.address.mode].set(key, buildResource(block, providerFor));
+  });
+  return byMode;
+}
+
+const none: readonly never[] = [];
+const defaultLifecycle: ResourceConfig["lifecycle"] = {
+  preventDestroy: false,
+  ignoreChanges: none,
+  replaceTriggeredBy: none,
+};
+
+function buildResource(block: ResourceBlock, providerFor: ProviderLookup): ResourceConfig {
+  const { address, lifecycle, body, range, typeRange, ...written } = block;
+  const providerLocal = block.providerRef ?? { localName: impliedLocalName(address.type) };
+  return {
+    mode: address.mode,
+    type: address.type,
+    name: address.name,
+    body,
+    range,
+    typeRange,
+    providerLocal,
+    provider: providerFor(providerLocal),
+    lifecycle: Object.keys(lifecycle).length === 0 ? defaultLifecycle : buildLifecycle(lifecycle),
+    preconditions: lifecycle.preconditions ?? none,
+    postconditions: lifecycle.postconditions ?? none,
+    dependsOn: none,
+    provisioners: none,
+    ...written,
+  };
+}
+
+function buildLifecycle({
+  preconditions: _before,
+  postconditions: _after,
+  ...rules
+}: ResourceBlock["lifecycle"]): ResourceConfig["lifecycle"] {
+  return { ...defaultLifecycle, ...rules };
+}
+
+function buildImport(block: ImportBlock, providerFor: ProviderLookup): ImportConfig {
   const { providerRef, target } = block;
   const local = providerRef ?? { localName: impliedLocalName(target.resource.type) };
   return { ...block, provider: providerFor(local) };
@@ -101,11 +144,4 @@ function mapValues<From, To>(map: ReadonlyMap<string, From>, change: (value: Fro
   const changed = new Map<string, To>();
   for (const [key, value] of map) changed.set(key, change(value));
   return changed;
-}
-
-function ofMode(
-  resources: ReadonlyMap<string, ResourceConfig>,
-  mode: ResourceConfig["mode"],
-): ReadonlyMap<string, ResourceConfig> {
-  return new Map([...resources].filter(([, resource]) => resource.mode === mode));
 }

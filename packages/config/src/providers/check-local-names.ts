@@ -6,7 +6,8 @@ import {
   impliedProvider,
   parseProviderPart,
 } from "@landform/addrs";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import { allResources } from "../all-resources.js";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { Module, RequiredProvider, ResourceConfig } from "../module.js";
 import { defaultProvider, type ModuleProviders } from "./module-providers.js";
@@ -29,15 +30,13 @@ export function checkLocalNames(providers: ModuleProviders, context: DecodeConte
     const detail = `Provider ${shown} with the local name "${required.localName}" was previously required as "${previous}". A provider can only be required once within required_providers.`;
     diags.add({ severity: "warning", summary, detail, subject: required.range });
   }
-  for (const resource of resourcesOf(module)) {
-    if (resource.providerRef === undefined) checkImpliedName(resource, providers, localNameOf, context, diags);
+  const fineTypes = new Set<string>();
+  for (const resource of allResources(module)) {
+    if (resource.providerRef !== undefined || fineTypes.has(resource.type)) continue;
+    const problem = impliedNameProblem(resource, providers, localNameOf, context);
+    if (problem === undefined) fineTypes.add(resource.type);
+    else diags.add(problem);
   }
-}
-
-export function* resourcesOf(module: Module): Generator<ResourceConfig> {
-  yield* module.managedResources.values();
-  yield* module.dataResources.values();
-  yield* module.ephemeralResources.values();
 }
 
 function warnIfConfiguredByOtherName(
@@ -55,24 +54,22 @@ function warnIfConfiguredByOtherName(
   diags.add({ severity: "warning", summary, detail, subject: range });
 }
 
-function checkImpliedName(
+function impliedNameProblem(
   resource: ResourceConfig,
   providers: ModuleProviders,
   localNameOf: ReadonlyMap<string, string>,
   context: DecodeContext,
-  diags: DiagnosticSink,
-): void {
+): Diagnostic | undefined {
   const localName = impliedLocalName(resource.type);
-  if (providers.localNames.has(localName)) return;
+  if (providers.localNames.has(localName)) return undefined;
   const part = parseProviderPart(localName);
   if (typeof part !== "string") {
     const detail = `"${localName}" is an invalid implied provider local name: ${part.message}`;
-    diags.add({ severity: "error", summary: "Invalid provider local name", detail, subject: resource.range });
-    return;
+    return { severity: "error", summary: "Invalid provider local name", detail, subject: resource.range };
   }
   const implied = formatProvider(impliedProvider(localName, context.dialect.registryHost));
   const listed = localNameOf.get(implied);
-  if (listed === undefined) return;
+  if (listed === undefined) return undefined;
   const detail = `Provider "${implied}" was implicitly required via resource "${formatResource(resource)}", but listed in required_providers as "${listed}". Either the local name in required_providers must match the resource name, or the "${listed}" provider must be assigned within the resource block.`;
-  diags.add({ severity: "warning", summary, detail, subject: resource.range });
+  return { severity: "warning", summary, detail, subject: resource.range };
 }

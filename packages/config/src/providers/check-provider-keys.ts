@@ -1,10 +1,10 @@
 import { formatConfigResource, formatLocalProviderConfig, formatModule } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Expression, traversalsIn } from "@landform/hcl";
+import { allResources } from "../all-resources.js";
 import type { DecodeContext } from "../decode/decode-context.js";
 import { isTofu } from "../decode/decode-context.js";
 import type { ProviderRef } from "../module.js";
-import { resourcesOf } from "./check-local-names.js";
 import type { ModuleProviders } from "./module-providers.js";
 import { sameExpression } from "./same-expression.js";
 
@@ -27,7 +27,7 @@ export function checkProviderKeys(providers: ModuleProviders, context: DecodeCon
       warnAboutSameForEach(inParent, call.forEach, "module", target, providers, diags);
     }
   }
-  for (const resource of resourcesOf(providers.node.module)) {
+  for (const resource of allResources(providers.node.module)) {
     const { providerRef } = resource;
     if (providerRef === undefined) continue;
     checkKey(providerRef, "resource", providers, diags);

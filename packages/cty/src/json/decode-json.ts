@@ -22,11 +22,11 @@ import {
 import { decodedElements, decodedMap } from "../values/collection-value.js";
 import {
   boolValue,
+  conformingObject,
   knownValue,
   normalizeString,
   nullValue,
   numberValue,
-  objectValue,
   stringValue,
   tupleValue,
 } from "../values/construct.js";
@@ -150,7 +150,7 @@ function decodeObject(node: JsonNode, type: ObjectType): Value | JsonError {
     given.set(name, value);
   }
   const attributes = isInOrder ? given : completed(given, type);
-  return hasDynamic(type) ? objectValue(attributes) : knownValue(type, attributes);
+  return conformingObject(type, attributes);
 }
 
 /** In the type's order, null for what is missing. */

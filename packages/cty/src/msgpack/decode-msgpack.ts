@@ -15,6 +15,7 @@ import {
 import { decodedElements, decodedMap } from "../values/collection-value.js";
 import {
   boolValue,
+  conformingObject,
   knownValue,
   normalizeString,
   nullValue,
@@ -142,9 +143,7 @@ function decodeObject(reader: MsgpackReader, type: ObjectType, mayBePartial: boo
   }
   if (attributes.size !== size && !mayBePartial) return attributesMissing(size, attributes.size);
   // `objectValue` puts them in order, and has the type that they really have.
-  return isInOrder && attributes.size === size && !hasDynamic(type)
-    ? knownValue(type, attributes)
-    : objectValue(attributes);
+  return isInOrder && attributes.size === size ? conformingObject(type, attributes) : objectValue(attributes);
 }
 
 function attributesMissing(wanted: number, given: number): MsgpackError {

@@ -48,5 +48,11 @@ function tupleNonconformance(given: TupleType, wanted: TupleType): string | unde
 }
 
 export function conforms(given: Type, wanted: Type): boolean {
-  return nonconformance(given, wanted) === undefined;
+  if (given === wanted || knownToConform.get(wanted) === given) return true;
+  if (nonconformance(given, wanted) !== undefined) return false;
+  knownToConform.set(wanted, given);
+  return true;
 }
+
+/** The last type that conformed to each: every answer of a provider is checked, and most share their type object. */
+const knownToConform = new WeakMap<Type, Type>();

@@ -5,6 +5,7 @@ import {
   type CapsuleType,
   compareStrings,
   dynamic,
+  hasDynamic,
   listOf,
   mapOf,
   number,
@@ -117,15 +118,39 @@ export function tupleValue(values: readonly Value[]): KnownValue {
 /** Attribute names are normalised to NFC; they must differ after that. */
 export function objectValue(entries: ReadonlyMap<string, Value> | Readonly<Record<string, Value>>): KnownValue {
   const raw = sortedMap(entries, (value) => value);
-  const attributes = new Map<string, Type>();
-  for (const [name, value] of raw) attributes.set(name, value.type);
-  return knownValue(objectOfSorted(attributes), raw);
+  return knownValue(typeOfAttributes(raw), raw);
 }
 
 /** An object of a type that is at hand. `values` has every attribute, in the type's own order. */
 export function objectOfType(type: ObjectType, values: ReadonlyMap<string, Value>): KnownValue {
   invariant(values.size === type.attributes.size, "an object has every attribute of its type");
   return knownValue(type, values);
+}
+
+/** For each type with `dynamic` in it, the type of the last object made for it: the next one mostly has that too. */
+const lastConcreteTypes = new WeakMap<ObjectType, ObjectType>();
+
+/** As `objectOfType`, for a type that may have `dynamic` in it: the object then has the types of its values. */
+export function conformingObject(type: ObjectType, values: ReadonlyMap<string, Value>): KnownValue {
+  if (!hasDynamic(type)) return objectOfType(type, values);
+  const last = lastConcreteTypes.get(type);
+  if (last !== undefined && haveTypes(values, last)) return objectOfType(last, values);
+  const concrete = typeOfAttributes(values);
+  lastConcreteTypes.set(type, concrete);
+  return objectOfType(concrete, values);
+}
+
+function haveTypes(values: ReadonlyMap<string, Value>, { attributes }: ObjectType): boolean {
+  for (const name of attributes.keys()) if (values.get(name)?.type !== attributes.get(name)) return false;
+  return true;
+}
+
+function typeOfAttributes(values: ReadonlyMap<string, Value>): ObjectType {
+  const attributes = new Map<string, Type>();
+  values.forEach((value, name) => {
+    attributes.set(name, value.type);
+  });
+  return objectOfSorted(attributes);
 }
 
 export function capsuleValue(type: CapsuleType, capsule: unknown): KnownValue {

@@ -1,7 +1,6 @@
 import { formatConfigResource, formatModule } from "@landform/addrs";
-import type { ModuleNode } from "@landform/config";
+import { allResources, type ModuleNode } from "@landform/config";
 import { modulesIn } from "../config-tree.js";
-import { allResources } from "../evaluate/resource-config.js";
 import type { CheckResults } from "./check-results.js";
 
 /** List everything in a configuration that has conditions, so that what is never evaluated shows as unknown. */

@@ -24,7 +24,8 @@ export function bodyReferences(body: Body, schema: BlockSchema, dialect: Dialect
   if (before?.schema === schema && before.dialect === dialect) return before;
   const diags = new DiagnosticList();
   const references = referencesInBody(body, schema, diags, { dialect, keepNameless: true });
-  const found = { references, diagnostics: diags.items, schema, dialect };
+  // Kept for the whole run: the copy has no spare room.
+  const found = { references: references.slice(), diagnostics: diags.items, schema, dialect };
   known.set(body, found);
   return found;
 }

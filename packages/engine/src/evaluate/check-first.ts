@@ -22,15 +22,20 @@ export interface ChecksFirst {
 /** The checks for expressions that are to be evaluated in `scope`. */
 export function checksFirst(scope: Scope, check: ReferenceCheck): ChecksFirst {
   const options: ReferenceOptions = { dialect: check.dialect, keepNameless: true };
-  const references: ChecksFirst["references"] = (found, diags) => {
+  /** False after errors of the first kind. */
+  const areDeclared = (found: readonly Reference[], diags: DiagnosticSink): boolean => {
     const problems = new DiagnosticList();
     checkReferences(found, check, problems);
     for (const diagnostic of problems.items) diags.add(diagnostic);
-    if (problems.hasErrors) return { variables: new Map(), parent: functionsOf(scope) };
+    if (problems.hasErrors) return false;
     for (const reference of found) {
       const name = nameIn(reference);
       if (name !== undefined) resolveIn(scope, name, diags);
     }
+    return true;
+  };
+  const references: ChecksFirst["references"] = (found, diags) => {
+    if (!areDeclared(found, diags)) return { variables: new Map(), parent: functionsOf(scope) };
     let types: ReadonlySet<string> | undefined;
     const isKnown = (root: string): boolean => {
       if (groups.has(root)) return true;
@@ -53,7 +58,7 @@ export function checksFirst(scope: Scope, check: ReferenceCheck): ChecksFirst {
       const problems = new DiagnosticList();
       const found = bodyReferences(body, schema, check.dialect);
       problems.addAll(found.diagnostics);
-      references(found.references, problems);
+      areDeclared(found.references, problems);
       if (!problems.hasErrors) {
         for (const problem of problems.items) diags.add(problem);
         return scope;

@@ -54,7 +54,7 @@ function checkSelf(reference: Reference, check: ReferenceCheck, diags: Diagnosti
     diags.add(errorAt(reference.range, "Invalid resource type", detail));
     return;
   }
-  checkStepsInto(reference, self, check, diags);
+  if (config !== undefined) checkStepsInto(reference, config, check, diags);
 }
 
 function checkResourceReference(
@@ -74,24 +74,23 @@ function checkResourceReference(
     diags.add(errorAt(reference.range, "Reference to scoped resource", detail));
   }
   checkKey(reference, config, diags);
-  checkStepsInto(reference, resource, check, diags);
+  checkStepsInto(reference, config, check, diags);
 }
 
 function checkStepsInto(
   { remaining, range }: Reference,
-  resource: Resource,
-  { module, schemas, dialect }: ReferenceCheck,
+  config: ResourceConfig,
+  { schemas, dialect }: ReferenceCheck,
   diags: DiagnosticSink,
 ): void {
-  const config = resourceConfig(module.module, resource);
-  const schema = config && resourceSchema(schemas, config.provider, config);
-  const [step] = remaining;
+  const schema = resourceSchema(schemas, config.provider, config);
+  const step = remaining[0];
   if (step?.kind !== "attribute" || schema === undefined) return;
   if (step.name !== "count") {
     checkSteps(remaining, schema.block, diags);
     return;
   }
-  const detail = `The special "count" attribute is no longer supported after ${dialect.productName} v0.12. Instead, use length(${formatResource(resource)}) to count resource instances.`;
+  const detail = `The special "count" attribute is no longer supported after ${dialect.productName} v0.12. Instead, use length(${formatResource(config)}) to count resource instances.`;
   diags.add(errorAt(range, "Invalid resource count attribute", detail));
 }
 

@@ -14,7 +14,9 @@ export class LiveResource {
   readonly repetition: Repetition;
   /** Of one instance. */
   readonly type: Type;
-  readonly #instances = new Map<InstanceKey, Value | LazyValue>();
+  /** Kept apart from those with keys, since most resources have only this one. */
+  #unkeyed: Value | LazyValue | undefined;
+  #keyed: Map<InstanceKey, Value | LazyValue> | undefined;
   #whole: Value | undefined;
 
   constructor(repetition: Repetition, type: Type) {
@@ -23,27 +25,36 @@ export class LiveResource {
   }
 
   instance(key: InstanceKey): Value | undefined {
-    const value = this.#instances.get(key);
+    const value = key === undefined ? this.#unkeyed : this.#keyed?.get(key);
     if (typeof value !== "function") return value;
     const made = value();
-    this.#instances.set(key, made);
+    this.#store(key, made);
     return made;
   }
 
   /** A key of another kind is of an object from before the block was repeated in this way: nobody can refer to it. */
   setInstance(key: InstanceKey, value: Value | LazyValue): void {
     if (!isKeyOf(this.repetition, key)) return;
-    this.#instances.set(key, value);
+    this.#store(key, value);
     this.#whole = undefined;
   }
 
   /** The value of the resource's name: built when first asked for, then shared. */
   whole(): Value {
     if (this.repetition.kind === "unknown") return this.#ofUnknownInstances();
-    this.#whole ??= wholeValue(repetitionOver(this.repetition, this.#instances.keys()), this.type, {
+    this.#whole ??= wholeValue(repetitionOver(this.repetition, this.#keyed?.keys() ?? []), this.type, {
       get: (key) => this.instance(key),
     });
     return this.#whole;
+  }
+
+  #store(key: InstanceKey, value: Value | LazyValue): void {
+    if (key === undefined) {
+      this.#unkeyed = value;
+      return;
+    }
+    this.#keyed ??= new Map();
+    this.#keyed.set(key, value);
   }
 
   /** What may not be kept of the one that stands for all may not be kept of any. */

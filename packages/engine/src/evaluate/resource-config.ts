@@ -16,10 +16,3 @@ export function resourcesOf(module: Module, mode: ResourceMode): ReadonlyMap<str
       return module.ephemeralResources;
   }
 }
-
-/** All resource blocks of a module. */
-export function* allResources(module: Module): Iterable<ResourceConfig> {
-  yield* module.managedResources.values();
-  yield* module.dataResources.values();
-  yield* module.ephemeralResources.values();
-}

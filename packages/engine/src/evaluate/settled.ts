@@ -1,16 +1,21 @@
-import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 
 /** What `work` evaluates to when all provider functions that it calls have answered; diagnostics are those of that. */
-export async function settled<T>(
+export function settled<T>(
   functions: ProviderFunctions,
   work: (diags: DiagnosticSink) => T,
   diags: DiagnosticSink,
-): Promise<T> {
-  const { value, found } = await functions.settle(() => {
+): T | Promise<T> {
+  let found: readonly Diagnostic[] = [];
+  const result = functions.settle(() => {
     const list = new DiagnosticList();
-    return { value: work(list), found: list.items };
+    found = list.items;
+    return work(list);
   });
-  for (const diagnostic of found) diags.add(diagnostic);
-  return value;
+  const conclude = (value: T): T => {
+    for (const diagnostic of found) diags.add(diagnostic);
+    return value;
+  };
+  return result instanceof Promise ? result.then(conclude) : conclude(result);
 }

@@ -20,11 +20,16 @@ export interface VertexReferences {
 
 type Input = Pick<ConfigGraphInput, "config" | "schemas" | "dialect">;
 
+const none: readonly never[] = [];
 const known = new WeakMap<ConfigVertex, readonly VertexReferences[]>();
 
 /** All references in the expressions that make `vertex` what it is. Found once, however often they are asked for. */
 export function referencesOf(vertex: ConfigVertex, input: Input): readonly VertexReferences[] {
-  const found = known.get(vertex) ?? findReferences(vertex, input);
+  // What a resource block refers to, its expansion waits for.
+  if (vertex.kind === "resource") return none;
+  const before = known.get(vertex);
+  if (before !== undefined) return before;
+  const found = findReferences(vertex, input);
   known.set(vertex, found);
   return found;
 }

@@ -51,7 +51,7 @@ export class VertexIndex {
         this.#register(vertex.module, `local.${vertex.config.name}`, vertex);
         break;
       case "resource":
-        this.#register(vertex.module, formatResource(vertex.address.resource), vertex);
+        this.#register(vertex.module, vertex.localName, vertex);
         break;
       case "moduleCall":
       case "moduleEnd":

@@ -5,7 +5,6 @@ import {
   formatAbsResourceInstance,
   formatConfigResource,
   formatModule,
-  formatResource,
 } from "@landform/addrs";
 import type {
   CheckConfig,
@@ -78,6 +77,8 @@ export interface ExpansionVertex extends InModule<"expansion"> {
 /** All instances of a `resource`, `data` or `ephemeral` block; what refers to the block waits for this. */
 export interface ResourceVertex extends InModule<"resource"> {
   readonly address: ConfigResource;
+  /** By which name its module knows it: `data.aws_ami.web`. */
+  readonly localName: string;
   readonly config: ResourceConfig;
   readonly provider: AbsProviderConfig;
 }
@@ -176,5 +177,5 @@ function objectName({ change, deposedKey }: DestroyVertex): string {
 
 /** By which name the vertex's module knows a resource: `data.aws_ami.web`. */
 export function localName(vertex: ResourceVertex): string {
-  return formatResource(vertex.address.resource);
+  return vertex.localName;
 }

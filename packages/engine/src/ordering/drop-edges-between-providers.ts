@@ -13,9 +13,7 @@ export function dropEdgesBetweenProviders(draft: GraphDraft<Vertex>, { plan }: A
   for (const cycle of findCycles(draft.finish())) {
     const members = new Set(cycle);
     for (const vertex of cycle) {
-      for (const waitsFor of draft.dependenciesOf(vertex)) {
-        if (members.has(waitsFor) && isBetweenProviders(vertex, waitsFor)) draft.disconnect({ vertex, waitsFor });
-      }
+      draft.disconnect(vertex, (waitsFor) => members.has(waitsFor) && isBetweenProviders(vertex, waitsFor));
     }
   }
 }

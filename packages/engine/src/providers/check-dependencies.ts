@@ -1,10 +1,9 @@
 import { type Dialect, formatProvider, isBuiltInProvider, type Provider } from "@landform/addrs";
-import type { Module, ModuleNode } from "@landform/config";
+import { allResources, type Module, type ModuleNode } from "@landform/config";
 import { compareStrings } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
-import { allResources } from "../evaluate/resource-config.js";
 import type { OperationContext } from "../operation.js";
 import { provisionerSchema } from "../provisioners/schemas.js";
 import { providerNamed } from "./provider-for.js";
@@ -33,7 +32,7 @@ function requiredProviders(config: ModuleNode, dialect: Dialect): ReadonlyMap<st
 
 function* providersOf(module: Module, dialect: Dialect): Iterable<Provider> {
   for (const { source } of module.requiredProviders.values()) yield source;
-  for (const { provider } of allResources(module)) yield provider;
+  yield* new Set(allResources(module).map(({ provider }) => provider));
   // What they are for may have no block yet.
   for (const { target, provider } of module.imports) if (target.module.length === 0) yield provider;
   for (const { name } of module.providerConfigs.values()) yield providerNamed(module, name, dialect);

@@ -1,10 +1,9 @@
 import { type Dialect, formatProvider, type Provider } from "@landform/addrs";
-import type { ModuleNode } from "@landform/config";
+import { allResources, type ModuleNode } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { joinSchemaProblems, type ProviderDiagnostic, type ProviderSchemas } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
 import { modulesIn } from "../config-tree.js";
-import { allResources } from "../evaluate/resource-config.js";
 import type { OperationContext } from "../operation.js";
 import { checkDependencies, missingProvider } from "./check-dependencies.js";
 import { providerNamed } from "./provider-for.js";

@@ -19,11 +19,12 @@ export function keepsToItself(
   const { block, name } = instance;
   if (block.dialect.name !== "terraform") return true;
   const told = writeOnlyPaths(answer, block.schema.block).filter((path) => valueAt(answer, path)?.kind !== "null");
+  if (told.length === 0) return true;
   const intro = "intro" in words ? words.intro : `Provider ${providerName(block)}`;
   const end = "when" in words ? ` ${words.when}` : "";
   for (const path of told) {
     const detail = `${intro} returned a value for the write-only attribute "${name}${formatPath(path)}"${end}. Write-only attributes cannot be read back from the provider. This is a bug in the provider, which should be reported in the provider's own issue tracker.`;
     diags.add(errorAt(undefined, summary, detail));
   }
-  return told.length === 0;
+  return false;
 }

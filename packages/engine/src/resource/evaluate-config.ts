@@ -14,7 +14,7 @@ export function evaluateConfig(
   instance: ConfiguredInstance,
   diags: DiagnosticSink,
   ephemeralValues: "refused" | "reported" = "refused",
-): Promise<Value | undefined> {
+): Value | undefined | Promise<Value | undefined> {
   const { config, block, scope, name } = instance;
   const schema = block.schema.block;
   const evaluate = (found: DiagnosticSink): Value | undefined => {

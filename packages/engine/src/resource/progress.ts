@@ -15,17 +15,21 @@ export async function withProgress(
   const startedAt = performance.now();
   const elapsedMs = () => performance.now() - startedAt;
   const before = objectId(change.before);
-  const about = { address, action: change.action, ...(deposedKey === undefined ? {} : { deposedKey }) };
-  const start = { ...about, ...(before === undefined ? {} : { id: before }) };
-  block.emit({ kind: "applyStart", ...start });
+  const { action } = change;
+  const about = (id: ReturnType<typeof objectId>) => ({
+    address,
+    action,
+    ...(deposedKey && { deposedKey }),
+    ...(id && { id }),
+  });
+  block.emit({ kind: "applyStart", ...about(before) });
   const timer = setInterval(() => {
-    block.emit({ kind: "applyProgress", ...start, elapsedMs: elapsedMs() });
+    block.emit({ kind: "applyProgress", elapsedMs: elapsedMs(), ...about(before) });
   }, progressIntervalMs);
   try {
     const outcome = await work();
     const id = (outcome.value && objectId(outcome.value)) ?? before;
-    const end = { ...about, elapsedMs: elapsedMs(), ...(id === undefined ? {} : { id }) };
-    block.emit({ kind: outcome.failed ? "applyFailed" : "applyDone", ...end });
+    block.emit({ kind: outcome.failed ? "applyFailed" : "applyDone", elapsedMs: elapsedMs(), ...about(id) });
     return outcome;
   } finally {
     clearInterval(timer);

@@ -41,8 +41,9 @@ export function checkPreventDestroy(
 function checkIgnoreChanges(vertex: ResourceVertex, run: Run, diags: DiagnosticList): void {
   const { config, provider } = vertex;
   const { ignoreChanges } = config.lifecycle;
+  if (ignoreChanges === "all" || ignoreChanges.length === 0) return;
   const block = resourceSchema(run.schemas, provider.provider, config)?.block;
-  if (ignoreChanges === "all" || block === undefined) return;
+  if (block === undefined) return;
   for (const traversal of ignoreChanges) {
     const root = { kind: "attribute", name: traversal.root, range: traversal.rootRange } as const;
     checkSteps([root, ...traversal.steps], block, diags);

@@ -7,6 +7,7 @@ import { type LocalNames, walkExpressions } from "./walk-expression.js";
  * defines are left out, as are object keys that are names. Both arms of a conditional count.
  */
 export function traversalsIn(expression: Expression): readonly Traversal[] {
+  if (expression.kind === "traversal") return [expression.traversal];
   const found: Traversal[] = [];
   walkExpressions(expression, (inner, locals) => {
     if (inner.kind === "traversal" && !isLocal(inner.traversal.root, locals)) found.push(inner.traversal);

@@ -1,4 +1,4 @@
-import { type DiagnosticSink, quoted, rangeBetween, type SourceRange } from "@landform/diagnostics";
+import { type DiagnosticSink, memoize, quoted, rangeBetween, type SourceRange } from "@landform/diagnostics";
 import { didYouMean } from "../suggestions.js";
 import type {
   Attribute,
@@ -13,6 +13,8 @@ import { startOf } from "../syntax/span.js";
 import type { PartialContent } from "./content.js";
 
 type PlainBody = NativeBody | SyntheticBody;
+
+const noAttributes: ReadonlyMap<string, Attribute> = new Map();
 
 export function contentOfNative(body: PlainBody, schema: BodySchema, diags: DiagnosticSink): BodyContent {
   const { content, rest } = take(body, schema, diags);
@@ -29,27 +31,25 @@ function blocksOf(body: PlainBody): readonly Block[] {
   return body.kind === "native" ? body.blocks : [];
 }
 
-/** The rest is a body of its own, made when somebody asks for it. */
 export function partialContentOfNative(
   body: PlainBody,
   schema: BodySchema,
   diags: DiagnosticSink,
 ): PartialContent & { readonly remain: PlainBody } {
   const { content, rest } = take(body, schema, diags);
-  let remain: PlainBody | undefined;
-  return {
-    content,
-    get remain() {
-      remain ??= withoutTaken(body, content, rest);
-      return remain;
-    },
-  };
+  return { content, remain: withoutTaken(body, content, rest) };
 }
 
 function withoutTaken(body: PlainBody, { attributes: taken }: BodyContent, rest: readonly Block[]): PlainBody {
-  const attributes = new Map(body.attributes);
-  for (const name of taken.keys()) attributes.delete(name);
-  return body.kind === "native" ? { ...body, attributes, blocks: rest } : { ...body, attributes };
+  if (taken.size === 0 && rest.length === blocksOf(body).length) return body;
+  const attributes =
+    taken.size === body.attributes.size
+      ? noAttributes
+      : new Map([...body.attributes].filter(([name]) => !taken.has(name)));
+  const { kind, range, endRange } = body;
+  return kind === "native"
+    ? { kind, attributes, blocks: rest, range, endRange }
+    : { kind, attributes, range, endRange };
 }
 
 /** What `schema` knows of `body`, and the blocks that it does not know. */
@@ -74,26 +74,21 @@ interface Rules {
   readonly blocks: ReadonlyMap<string, BlockRule>;
 }
 
-const knownRules = new WeakMap<BodySchema, Rules>();
-
-function rulesOf(schema: BodySchema): Rules {
-  const known = knownRules.get(schema);
-  if (known !== undefined) return known;
-  const rules = {
+const rulesOf = memoize(
+  (schema: BodySchema): Rules => ({
     names: new Set(schema.attributes.map(({ name }) => name)),
     required: schema.attributes.filter((rule) => rule.required === true).map(({ name }) => name),
     blocks: new Map(schema.blocks.map((rule) => [rule.type, rule])),
-  };
-  knownRules.set(schema, rules);
-  return rules;
-}
+  }),
+);
 
 function attributesNamed(names: ReadonlySet<string>, { attributes }: PlainBody): ReadonlyMap<string, Attribute> {
   let known = 0;
   for (const name of attributes.keys()) if (names.has(name)) known++;
   if (known === attributes.size) return attributes;
+  if (known === 0) return noAttributes;
   const named = new Map<string, Attribute>();
-  if (known > 0) for (const [name, attribute] of attributes) if (names.has(name)) named.set(name, attribute);
+  for (const [name, attribute] of attributes) if (names.has(name)) named.set(name, attribute);
   return named;
 }
 

@@ -79,7 +79,7 @@ function toOperand(
   scope: Scope | undefined,
   diags: EvaluationSink,
 ): Value | undefined {
-  if (operation.operand === undefined) return value;
+  if (operation.operand === undefined || value.type === operation.operand) return value;
   return convertOperand(value, operation.operand, side, binary[side], binary, scope, diags);
 }
 

@@ -34,8 +34,10 @@ interface EvaluatedKey {
  */
 export function evaluateReference(expression: Reference, scope: Scope | undefined, diags: EvaluationSink): Value {
   if (expression.kind === "traversal") {
-    const value = variableNamed(expression.traversal.root, scope);
-    if (value !== undefined) return takeLiterals(value, expression.traversal.steps, expression, scope, diags);
+    const { traversal } = expression;
+    const value = variableNamed(traversal.root, scope);
+    if (value === undefined) return evaluateFromName(traversal, noSteps, expression, scope, diags);
+    return traversal.steps.length === 0 ? value : takeLiterals(value, traversal.steps, 0, expression, scope, diags);
   }
   const links: (RelativeTraversalExpression | IndexExpression)[] = [];
   let source: Expression = expression;
@@ -45,11 +47,10 @@ export function evaluateReference(expression: Reference, scope: Scope | undefine
   }
   const steps = links.reverse().flatMap(stepsOfLink);
   if (source.kind !== "traversal") return takeSteps(evaluateNode(source, scope, diags), steps, scope, diags);
-  const { traversal } = source;
-  const owner = source;
-  const all = [...traversal.steps.map((step): WrittenStep => ({ kind: "literal", owner, step })), ...steps];
-  return evaluateFromName(traversal, all, owner, scope, diags);
+  return evaluateFromName(source.traversal, steps, source, scope, diags);
 }
+
+const noSteps: readonly WrittenStep[] = [];
 
 export function evaluateTraversal(traversal: Traversal, scope: Scope | undefined, diags: EvaluationSink): Value {
   return evaluateReference({ kind: "traversal", traversal, range: traversal.range }, scope, diags);
@@ -71,6 +72,7 @@ function stepsOfLink(link: RelativeTraversalExpression | IndexExpression): reado
   return link.steps.map((step) => ({ kind: "literal", owner: link, step }));
 }
 
+/** The value of `traversal`, which is the expression `owner`, and of the `steps` that follow it. */
 function evaluateFromName(
   traversal: Traversal,
   steps: readonly WrittenStep[],
@@ -79,19 +81,22 @@ function evaluateFromName(
   diags: EvaluationSink,
 ): Value {
   let seesNames = false;
-  let keys: EvaluatedKey[] | undefined;
-  for (const current of scopesFrom(scope)) {
-    const value = variableIn(current, traversal.root);
-    if (value !== undefined) return takeSteps(value, steps, scope, diags);
+  let keys: readonly EvaluatedKey[] | undefined;
+  const { root, rootRange, steps: literals } = traversal;
+  for (let current = scope; current !== undefined; current = current.parent) {
+    const value = variableIn(current, root);
+    if (value !== undefined)
+      return takeSteps(takeLiterals(value, literals, 0, owner, scope, diags), steps, scope, diags);
     if (current.element !== undefined || current.variables !== undefined || current.resolve !== undefined)
       seesNames = true;
     if (current.resolve === undefined) continue;
     keys ??= evaluateKeys(steps, scope);
-    const { root, rootRange } = traversal;
-    const resolved = current.resolve({ root, rootRange, steps: knownSteps(steps, keys), traversal }, diags);
-    if (resolved !== undefined) {
-      return takeSteps(resolved.value, steps, scope, diags, { taken: resolved.stepsTaken, keys });
-    }
+    const known = steps.length === 0 ? literals : [...literals, ...knownSteps(steps, keys)];
+    const resolved = current.resolve({ root, rootRange, steps: known, traversal }, diags);
+    if (resolved === undefined) continue;
+    const reached = takeLiterals(resolved.value, literals, resolved.stepsTaken, owner, scope, diags);
+    if (steps.length === 0) return reached;
+    return takeSteps(reached, steps, scope, diags, { taken: resolved.stepsTaken - literals.length, keys });
   }
   diags.add(expressionError(unknownName(traversal, seesNames, scope), owner, scope));
   return dynamicUnknown;
@@ -172,15 +177,20 @@ function takeSteps(
   return value;
 }
 
+/** Take `steps` from `start`, but for the first `taken`. */
 function takeLiterals(
   start: Value,
   steps: readonly TraversalStep[],
+  taken: number,
   owner: Expression,
   scope: Scope | undefined,
   diags: EvaluationSink,
 ): Value {
   let value = start;
-  for (const step of steps) value = takeLiteral(value, step, owner, scope, diags);
+  for (let index = taken; index < steps.length; index++) {
+    const step = steps[index];
+    if (step !== undefined) value = takeLiteral(value, step, owner, scope, diags);
+  }
   return value;
 }
 

@@ -31,12 +31,15 @@ export function evaluateTemplate(
   scope: Scope | undefined,
   diags: EvaluationSink,
 ): Value {
+  const { parts } = expression;
+  const only = parts.length === 1 ? parts[0] : undefined;
+  if (only?.kind === "literal" && only.value.type === string) return only.value;
   const errorsBefore = diags.errorCount;
   const texts: string[] = [];
   let marks: Marks = noMarks;
   let known = true;
   let prefixEnd: number | undefined;
-  for (const part of expression.parts) {
+  for (const part of parts) {
     const value = evaluateNode(part, scope, diags);
     if (value.kind !== "null") marks = unionMarks(marks, value.marks);
     if (value.kind === "unknown") {

@@ -9,13 +9,17 @@ export interface ObjectShape {
   type: ObjectType | undefined;
 }
 
-const shapes = new WeakMap<ObjectExpression, ObjectShape | "computed">();
+/** Only recent ones are kept: a shape is larger than its expression, and pays off only in loops and repeated blocks. */
+let shapes = new WeakMap<ObjectExpression, ObjectShape | "computed">();
+let shapesMade = 0;
+const maxShapes = 256;
 
 /** The shape of the objects that `expression` makes; `undefined` if a name in it has to be evaluated. */
 export function shapeOf(expression: ObjectExpression): ObjectShape | undefined {
   let shape = shapes.get(expression);
   if (shape === undefined) {
     shape = readShape(expression) ?? "computed";
+    if (++shapesMade % maxShapes === 0) shapes = new WeakMap();
     shapes.set(expression, shape);
   }
   return shape === "computed" ? undefined : shape;

@@ -1,5 +1,5 @@
 import { formatProvider, type Provider } from "@landform/addrs";
-import type { Module, ModuleNode, ResourceConfig } from "@landform/config";
+import { allResources, type Module, type ModuleNode } from "@landform/config";
 import type { State } from "@landform/state";
 
 /** A provider that something needs, and every version constraint on it. */
@@ -50,16 +50,9 @@ function collectFromModule(module: Module, found: Collector): void {
     const requirement = requirementFor(found, provider);
     if (config.versionConstraint !== undefined) requirement.constraints.push(config.versionConstraint.constraint);
   }
-  for (const resource of resourcesOf(module)) requirementFor(found, resource.provider);
+  for (const resource of allResources(module)) requirementFor(found, resource.provider);
   // What they are for may have no block yet.
   for (const { target, provider } of module.imports) if (target.module.length === 0) requirementFor(found, provider);
-}
-
-function* resourcesOf(module: Module): Iterable<ResourceConfig> {
-  yield* module.managedResources.values();
-  yield* module.dataResources.values();
-  yield* module.ephemeralResources.values();
-  for (const { dataResource } of module.checks.values()) if (dataResource !== undefined) yield dataResource;
 }
 
 function requirementFor(found: Collector, provider: Provider): { provider: Provider; constraints: string[] } {

@@ -28,9 +28,8 @@ export const objectPrefix = '{"kind":"object","state":';
 export function formatJournalRecord(record: JournalRecord): string {
   if (record.kind === "object") return `${objectPrefix}${stateOf(record).trimEnd()}}\n`;
   if (!("address" in record)) return `${JSON.stringify(record)}\n`;
-  const { address, deposedKey, ...rest } = record;
-  const deposed = deposedKey === undefined ? {} : { deposed: deposedKey };
-  return `${JSON.stringify({ ...rest, address: formatAbsResourceInstance(address), ...deposed })}\n`;
+  const { address, deposedKey: deposed, ...rest } = record;
+  return `${JSON.stringify(Object.assign(rest, { address: formatAbsResourceInstance(address), deposed }))}\n`;
 }
 
 function stateOf({ address, deposedKey, object, provider }: Extract<JournalRecord, { kind: "object" }>): string {

@@ -18,7 +18,7 @@ export function addActions(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput)
   for (const resource of places.resources.values()) {
     if (isEphemeral(resource)) continue;
     const provider = places.providers.get(formatAbsProviderConfig(resource.provider));
-    if (provider !== undefined) draft.disconnect({ vertex: resource, waitsFor: provider });
+    draft.disconnect(resource, (waitsFor) => waitsFor === provider);
   }
   for (const change of plan.changes) addChange(draft, change, plan, places);
 }

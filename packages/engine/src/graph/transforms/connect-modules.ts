@@ -10,6 +10,7 @@ export function connectModules(draft: GraphDraft<ConfigVertex>): void {
     if (vertex.kind === "moduleCall") starts.set(vertex.called, vertex);
     else if (vertex.kind === "moduleEnd") ends.set(vertex.called, vertex);
   }
+  if (starts.size === 0) return;
   for (const vertex of draft.vertices()) {
     const start = starts.get(vertex.module);
     if (start !== undefined) draft.connect({ vertex, waitsFor: start });

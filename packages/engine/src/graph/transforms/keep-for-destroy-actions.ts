@@ -10,9 +10,7 @@ export function keepForDestroyActions(draft: GraphDraft<Vertex>, { plan }: Apply
   if (plan.mode !== "destroy") return;
   for (const vertex of draft.vertices()) {
     if (vertex.kind !== "expansion" || isEphemeral(vertex.resource)) continue;
-    for (const waitsFor of [...draft.dependenciesOf(vertex)]) {
-      if (waitsFor.kind !== "moduleCall") draft.disconnect({ vertex, waitsFor });
-    }
+    draft.disconnect(vertex, ({ kind }) => kind !== "moduleCall");
   }
   const graph = draft.finish();
   const actions = graph.vertices.filter(({ kind }) => kind === "destroy" || kind === "forget" || kind === "apply");

@@ -24,11 +24,11 @@ import { unknownResourceType } from "../unknown-resource-type.js";
 import { validateProvisioners } from "./validate-provisioners.js";
 
 /** Look at a block as a whole: one instance stands for all that it may have. */
-export async function validateResource(vertex: ResourceVertex, run: Run): Promise<Findings> {
+export function validateResource(vertex: ResourceVertex, run: Run): Promise<Findings> {
   const instances = run.modules.instancesOf(vertex.module);
-  const [only] = instances;
+  const only = instances[0];
   if (only !== undefined && instances.length === 1) return validateIn(only, vertex, run);
-  return combineFindings(await Promise.all(instances.map((module) => validateIn(module, vertex, run))));
+  return Promise.all(instances.map((module) => validateIn(module, vertex, run))).then(combineFindings);
 }
 
 async function validateIn(module: LiveModule, vertex: ResourceVertex, run: Run): Promise<Findings> {
