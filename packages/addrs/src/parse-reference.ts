@@ -1,5 +1,5 @@
-import { type DiagnosticSink, nowhere, rangeBetween, type SourceRange } from "@landform/diagnostics";
-import type { Traversal, TraversalStep } from "@landform/hcl";
+import { type DiagnosticSink, nowhere, type SourceRange } from "@landform/diagnostics";
+import { span, type Traversal, type TraversalStep } from "@landform/hcl";
 import { addressError } from "./address-steps.js";
 import type { Dialect } from "./dialect.js";
 import { instanceKeyOf, isInstanceKeyError } from "./instance-key.js";
@@ -68,7 +68,7 @@ function namedReference(
   subjectOf: (name: string) => Referenceable,
 ): Reference | undefined {
   const { root, rootRange } = traversal;
-  const [nameStep, ...remaining] = traversal.steps;
+  const nameStep = traversal.steps[0];
   const nameless = keepNameless ? { subject: subjectOf(""), range: nowhere, remaining: [] } : undefined;
   if (nameStep === undefined) {
     const detail = `The "${root}" object cannot be accessed directly. Instead, access one of its attributes.`;
@@ -81,7 +81,11 @@ function namedReference(
     );
     return nameless;
   }
-  return { subject: subjectOf(nameStep.name), range: rangeBetween(rootRange, nameStep.range), remaining };
+  return {
+    subject: subjectOf(nameStep.name),
+    range: span(rootRange, nameStep.range),
+    remaining: traversal.steps.slice(1),
+  };
 }
 
 const whatFollows = {
@@ -121,7 +125,8 @@ function resourceReference(
   steps: readonly TraversalStep[],
   diags: DiagnosticSink,
 ): Reference | undefined {
-  const [nameStep, keyStep] = steps;
+  const nameStep = steps[0];
+  const keyStep = steps[1];
   if (nameStep?.kind !== "attribute") {
     const what = nameStep === undefined ? "a resource type" : modeWords[mode];
     const detail = `A reference to ${what} must be followed by at least one attribute access, specifying the resource name.`;
@@ -129,7 +134,7 @@ function resourceReference(
     return undefined;
   }
   const resource = { mode, type: type.name, name: nameStep.name };
-  const range = rangeBetween(start, nameStep.range);
+  const range = span(start, nameStep.range);
   if (keyStep === undefined) return { subject: { kind: "resource", resource }, range, remaining: [] };
   if (keyStep.kind !== "index") {
     const subject: Referenceable = { kind: "resourceInstance", resource, key: undefined };
@@ -143,7 +148,7 @@ function resourceReference(
   }
   return {
     subject: { kind: "resourceInstance", resource, key },
-    range: rangeBetween(range, keyStep.range),
+    range: span(range, keyStep.range),
     remaining: steps.slice(2),
   };
 }
@@ -159,7 +164,7 @@ function moduleReference(traversal: Traversal, diags: DiagnosticSink): Reference
     diags.add(addressError("Invalid index key", detail, index?.range));
     return undefined;
   }
-  const range = index?.kind === "index" ? rangeBetween(call.range, index.range) : call.range;
+  const range = index?.kind === "index" ? span(call.range, index.range) : call.range;
   const [outputStep, ...remaining] = index?.kind === "index" ? call.remaining.slice(1) : call.remaining;
   if (outputStep === undefined) return { subject: { kind: "moduleCallInstance", name, key }, range, remaining };
   if (outputStep.kind !== "attribute") {
@@ -168,7 +173,7 @@ function moduleReference(traversal: Traversal, diags: DiagnosticSink): Reference
     return undefined;
   }
   const subject: Referenceable = { kind: "moduleCallOutput", name, key, output: outputStep.name };
-  return { subject, range: rangeBetween(range, outputStep.range), remaining };
+  return { subject, range: span(range, outputStep.range), remaining };
 }
 
 function reservedName(traversal: Traversal, options: ReferenceOptions) {

@@ -93,9 +93,11 @@ export class GraphDraft<V> {
   }
 }
 
-/** Takes the place of `list`. The first `push` would make room for 17 items, and most lists of edges have one. */
+/** Takes the place of `list`. The first `push` would make room for 17 items, and most lists of edges have one or two. */
 function appended<T>(list: T[], item: T): T[] {
-  if (list.length === 0) return [item];
+  const first = list[0];
+  if (first === undefined) return [item];
+  if (list.length === 1) return [first, item];
   list.push(item);
   return list;
 }

@@ -114,5 +114,6 @@ export type {
   TupleExpression,
   UnaryExpression,
 } from "./syntax/expression.js";
+export { span } from "./syntax/span.js";
 export { startRange } from "./syntax/start-range.js";
 export type { Traversal, TraversalStep } from "./syntax/traversal.js";

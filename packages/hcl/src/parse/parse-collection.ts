@@ -111,8 +111,8 @@ function parseKey(cursor: Cursor, open: number): ObjectKey | undefined {
   }
   cursor.read();
   const literalName = inParentheses ? undefined : bareName(expression);
-  const key = { expression, range: expression.range };
-  return literalName === undefined ? key : { ...key, literalName };
+  const { range } = expression;
+  return literalName === undefined ? { expression, range } : { expression, range, literalName };
 }
 
 /** The name that `expression` is as written. As a key, `true`, `false` and `null` are only names too. */

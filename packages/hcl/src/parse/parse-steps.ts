@@ -33,9 +33,9 @@ function aroundLiterals(source: Expression, steps: readonly TraversalStep[]): Ex
   const last = steps.at(-1);
   if (last === undefined) return source;
   const range = span(source.range, last.range);
-  if (source.kind === "traversal")
-    return { kind: "traversal", traversal: { ...source.traversal, steps, range }, range };
-  return { kind: "relativeTraversal", source, steps, range };
+  if (source.kind !== "traversal") return { kind: "relativeTraversal", source, steps, range };
+  const { root, rootRange } = source.traversal;
+  return { kind: "traversal", traversal: { root, rootRange, steps, range }, range };
 }
 
 function aroundStep(source: Expression, step: Exclude<Step, { kind: "literal" }>): Expression {
