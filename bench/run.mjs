@@ -50,8 +50,9 @@ const mirror = options.provider === undefined ? undefined : await mirrorOf(optio
 
 const onPath = (name) => spawnSync(name, ["version"], { env }).status === 0;
 const asked = options.tools?.split(",");
+const landform = { name: "landform", command: path.join(root, "bin", "landform"), arguments: ["-dialect=terraform"] };
 const tools = [
-  { name: "landform", command: path.join(root, "bin", "landform"), arguments: ["-dialect=terraform"] },
+  landform,
   ...["terraform", "tofu"].filter(onPath).map((name) => ({ name, command: name, arguments: [] })),
 ].filter(({ name }) => asked === undefined || asked.includes(name));
 
@@ -82,13 +83,19 @@ function measure(tool, argv, cwd) {
   });
 }
 
-async function prepared(tool, workload, base) {
+/** The state that applying `files` leaves. Made by landform for all tools: terraform would take minutes to hours. */
+async function stateOf(files, base) {
+  const directory = path.join(base, "state");
+  await writeWorkload(directory, { files });
+  await measure(landform, ["apply", "-auto-approve"], directory);
+  return { "terraform.tfstate": await readFile(path.join(directory, "terraform.tfstate")) };
+}
+
+async function prepared(tool, { files, command }, state, base) {
   const directory = path.join(base, tool.name);
   await mkdir(directory, { recursive: true });
-  await writeWorkload(directory, workload);
-  if (workload.command[0] !== "version" && workload.command[0] !== "fmt")
-    await measure(tool, ["init", "-input=false"], directory);
-  if (workload.prepare !== undefined) await measure(tool, workload.prepare, directory);
+  await writeWorkload(directory, { files: { ...files, ...state } });
+  if (command[0] !== "version" && command[0] !== "fmt") await measure(tool, ["init", "-input=false"], directory);
   await cp(directory, `${directory}.start`, { recursive: true });
   return directory;
 }
@@ -98,16 +105,16 @@ async function runWorkload(workload) {
   try {
     const results = new Map(tools.map((tool) => [tool.name, []]));
     const directories = new Map();
-    for (const tool of tools) directories.set(tool.name, await prepared(tool, workload, base));
-    const extra = ["version", "fmt"].includes(workload.command[0]) || workload.plainCommand ? [] : ["-no-color"];
+    const state = workload.applied && (await stateOf(workload.applied, base));
+    for (const tool of tools) directories.set(tool.name, await prepared(tool, workload, state, base));
     for (let round = 0; round < Number(options.runs); round++) {
       for (const tool of tools) {
         const directory = directories.get(tool.name);
-        if (workload.fresh) {
+        if (["apply", "destroy"].includes(workload.command[0])) {
           await rm(directory, { recursive: true });
           await cp(`${directory}.start`, directory, { recursive: true });
         }
-        results.get(tool.name).push(await measure(tool, [...workload.command, ...extra], directory));
+        results.get(tool.name).push(await measure(tool, workload.command, directory));
       }
     }
     return Object.fromEntries([...results].map(([tool, runs]) => [tool, summary(runs)]));
@@ -116,10 +123,21 @@ async function runWorkload(workload) {
   }
 }
 
+const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
+
+/** The median of the ratios of runs that followed each other, which a machine's changing speed affects least. */
+function ratioCells({ landform: ours, terraform: theirs }, aim) {
+  if (ours === undefined || theirs === undefined) return ["", aim ?? ""];
+  const ratio = median(ours.times.map((ms, round) => ms / theirs.times[round]));
+  const verdict = theirs.cut ? "not shown" : "missed";
+  return [`${theirs.cut ? "<" : ""}${ratio.toFixed(3)}`, ratio > aim ? `${aim}, ${verdict}` : (aim ?? "")];
+}
+
 function summary(runs) {
-  const middle = (numbers) => numbers.sort((a, b) => a - b)[Math.floor(numbers.length / 2)];
+  const times = runs.map(({ ms }) => ms);
   return {
-    ms: middle(runs.map(({ ms }) => ms)),
+    times,
+    ms: median(times),
     mib: Math.max(...runs.map(({ mib }) => mib)),
     cut: runs.some(({ cut }) => cut),
   };
@@ -135,7 +153,7 @@ const report = {
   results: {},
 };
 console.log(
-  `| workload | ${tools.map(({ name }) => `${name} ms (MiB)`).join(" | ")} | ratio to terraform |\n|---|${"---|".repeat(tools.length + 1)}`,
+  `| workload | ${tools.map(({ name }) => `${name} ms (MiB)`).join(" | ")} | ratio to terraform | aim |\n|---|${"---|".repeat(tools.length + 2)}`,
 );
 for (const name of names) {
   const workload = workloads[name];
@@ -147,8 +165,7 @@ for (const name of names) {
       (tool) =>
         `${result[tool.name].cut ? ">" : ""}${result[tool.name].ms.toFixed(0)} (${result[tool.name].mib.toFixed(0)})`,
     );
-    const ratio = result.landform && result.terraform ? (result.landform.ms / result.terraform.ms).toFixed(3) : "";
-    console.log(`| ${name} | ${cells.join(" | ")} | ${ratio} |`);
+    console.log(`| ${[name, ...cells, ...ratioCells(result, workload.aim)].join(" | ")} |`);
   } catch (error) {
     console.log(`| ${name} | ${error.message.split("\n")[0]} |`);
     process.exitCode = 1;

@@ -15,8 +15,8 @@ function blocks(count) {
   return files;
 }
 
-const counted = (count) => ({
-  "main.tf": `resource "terraform_data" "a" {\n  count = ${count}\n  input = "value \${count.index}"\n}\n`,
+const counted = (count, text = "value") => ({
+  "main.tf": `resource "terraform_data" "a" {\n  count = ${count}\n  input = "${text} \${count.index}"\n}\n`,
 });
 
 /** The numbers below `count` as an expression: `range` itself gives at most 1,024. */
@@ -65,61 +65,76 @@ const randomIds = (count) => ({
   "main.tf": `resource "random_id" "a" {\n  count       = ${count}\n  byte_length = 8\n}\n`,
 });
 
+const template = (lines) => ({
+  ...expression('templatefile("large.tftpl", { name = "web", zone = "a" })'),
+  "large.tftpl": range(lines)
+    .map((index) => `line ${index} is for \${name} in zone \${zone}\n`)
+    .join(""),
+});
+
+const plan = ["plan", "-no-color"];
+const validate = ["validate", "-no-color"];
+const apply = ["apply", "-auto-approve", "-no-color"];
+const destroy = ["destroy", "-auto-approve", "-no-color"];
+const applied = (count) => ({ files: counted(count), applied: counted(count) });
+
 /**
- * By name: the files, the command to measure, and what must run before it. `fresh` workloads start every run from the
- * same files; a `prepare` of theirs runs again before each. Those of a `provider` need `--provider`.
+ * By name:
+ * - `files`, and the `command` that is measured on them; every run starts from the same state
+ * - `applied`: files whose apply makes that state
+ * - `aim`: the ratio to terraform's time that we want to stay below
+ * - `large`: runs only on request; `provider`: needs `--provider`
  */
 export const workloads = {
-  version: { files: {}, command: ["version"] },
-  "plan-empty": { files: { "main.tf": "" }, command: ["plan"] },
-  "validate-1000": { files: blocks(1000), command: ["validate"] },
-  "validate-5000": { files: blocks(5000), command: ["validate"] },
-  "plan-blocks-1000": { files: blocks(1000), command: ["plan"] },
-  "plan-blocks-10000": { files: blocks(10_000), command: ["plan"], large: true },
-  "plan-count-1000": { files: counted(1000), command: ["plan"] },
-  "plan-count-10000": { files: counted(10_000), command: ["plan"], large: true },
-  "plan-count-100000": { files: counted(100_000), command: ["plan"], large: true },
-  "plan-for-each-1000": { files: keyed(1000), command: ["plan"] },
-  "plan-for-each-3000": { files: keyed(3000), command: ["plan"], large: true },
-  "plan-modules-1000": { files: modules(1000), command: ["plan"] },
-  "plan-modules-10000": { files: modules(10_000), command: ["plan"], large: true },
-  "apply-1000": { files: counted(1000), command: ["apply", "-auto-approve"], fresh: true },
-  "apply-3000": { files: counted(3000), command: ["apply", "-auto-approve"], fresh: true, large: true },
-  "no-op-plan-1000": { files: counted(1000), command: ["plan"], prepare: ["apply", "-auto-approve"] },
-  "no-op-plan-3000": { files: counted(3000), command: ["plan"], prepare: ["apply", "-auto-approve"], large: true },
-  "destroy-1000": {
-    files: counted(1000),
-    command: ["destroy", "-auto-approve"],
-    prepare: ["apply", "-auto-approve"],
-    fresh: true,
-  },
-  "destroy-3000": {
-    files: counted(3000),
-    command: ["destroy", "-auto-approve"],
-    prepare: ["apply", "-auto-approve"],
-    fresh: true,
+  version: { files: {}, command: ["version"], aim: 1.5 },
+  "plan-empty": { files: { "main.tf": "" }, command: plan, aim: 1.5 },
+  "validate-1000": { files: blocks(1000), command: validate, aim: 0.5 },
+  "validate-5000": { files: blocks(5000), command: validate, aim: 0.3 },
+  "validate-modules-300": { files: modules(3000), command: validate, large: true },
+  "validate-5mb": { files: largeFile(5), command: validate, aim: 0.7, large: true },
+  "plan-blocks-1000": { files: blocks(1000), command: plan, aim: 0.4 },
+  "plan-blocks-10000": { files: blocks(10_000), command: plan, aim: 0.1, large: true },
+  "plan-count-1000": { files: counted(1000), command: plan, aim: 0.5 },
+  "plan-count-10000": { files: counted(10_000), command: plan, aim: 0.3, large: true },
+  "plan-count-100000": { files: counted(100_000), command: plan, large: true },
+  "plan-for-each-1000": { files: keyed(1000), command: plan, aim: 0.15 },
+  "plan-for-each-3000": { files: keyed(3000), command: plan, aim: 0.03, large: true },
+  "plan-modules-1000": { files: modules(1000), command: plan, aim: 0.4 },
+  "plan-modules-10000": { files: modules(10_000), command: plan, aim: 0.1, large: true },
+  "plan-updates-2000": { files: counted(2000, "other"), applied: counted(2000), command: plan, aim: 0.4, large: true },
+  "apply-1000": { files: counted(1000), command: apply, aim: 0.05 },
+  "apply-3000": { files: counted(3000), command: apply, aim: 0.015, large: true },
+  "apply-10000": { files: counted(10_000), command: apply, large: true },
+  "no-op-plan-1000": { ...applied(1000), command: plan, aim: 0.4 },
+  "no-op-plan-3000": { ...applied(3000), command: plan, aim: 0.1, large: true },
+  "no-op-plan-10000": { ...applied(10_000), command: plan, aim: 0.1, large: true },
+  "destroy-1000": { ...applied(1000), command: destroy, aim: 0.03 },
+  "destroy-3000": { ...applied(3000), command: destroy, aim: 0.01, large: true },
+  "destroy-10000": { ...applied(10_000), command: destroy, large: true },
+  "state-list-10000": { ...applied(10_000), command: ["state", "list"], aim: 0.6 },
+  "show-json-10000": { ...applied(10_000), command: ["show", "-json"], aim: 0.5 },
+  "plan-calls-1000": { files: randomIds(1000), command: plan, aim: 0.6, provider: true },
+  "apply-calls-1000": { files: randomIds(1000), command: apply, aim: 0.25, provider: true },
+  "locals-chain-1000": { files: chain(1000), command: plan, aim: 0.3 },
+  "locals-chain-5000": { files: chain(5000), command: plan, large: true },
+  "for-numbers-100000": { files: expression(`[for i in ${numbers(100_000)} : i * 2]`), command: plan, aim: 0.1 },
+  "for-strings-100000": {
+    files: expression(`[for i in ${numbers(100_000)} : "item-\${i}"]`),
+    command: plan,
+    aim: 0.1,
     large: true,
   },
-  "state-list-1000": {
-    files: counted(1000),
-    command: ["state", "list"],
-    prepare: ["apply", "-auto-approve"],
-    plainCommand: true,
-  },
-  "show-json-1000": { files: counted(1000), command: ["show", "-json"], prepare: ["apply", "-auto-approve"] },
-  "locals-chain-1000": { files: chain(1000), command: ["plan"] },
-  "plan-calls-1000": { files: randomIds(1000), command: ["plan"], provider: true },
-  "apply-calls-1000": { files: randomIds(1000), command: ["apply", "-auto-approve"], fresh: true, provider: true },
-  "for-100000": { files: expression(`[for i in ${numbers(100_000)} : i * 2]`), command: ["plan"], large: true },
+  "flatten-50000": { files: expression(numbers(50_000)), command: plan, aim: 0.5 },
   "jsonencode-4mb": {
     files: expression(
       `jsondecode(jsonencode([for i in ${numbers(50_000)} : { id = i, name = "name of \${i}", on = true }]))`,
     ),
-    command: ["plan"],
+    command: plan,
+    aim: 0.2,
     large: true,
   },
-  "fmt-5mb": { files: largeFile(5), command: ["fmt", "-check", "-list=false"], plainCommand: true, large: true },
-  "validate-5mb": { files: largeFile(5), command: ["validate"], large: true },
+  "template-4mb": { files: template(100_000), command: plan, aim: 0.02, large: true },
+  "fmt-5mb": { files: largeFile(5), command: ["fmt", "-check", "-list=false"], aim: 0.5, large: true },
 };
 
 export async function writeWorkload(directory, { files }) {
