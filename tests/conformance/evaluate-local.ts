@@ -48,7 +48,11 @@ export function moduleScope(
   return { variables: new Map(), functions, dialect };
 }
 
-const scopes: Readonly<Record<Dialect, Scope>> = { terraform: moduleScope("terraform"), tofu: moduleScope("tofu") };
+const scopes: Readonly<Record<Dialect, Scope>> = {
+  terraform: moduleScope("terraform"),
+  "terraform-1.15": moduleScope("terraform-1.15"),
+  tofu: moduleScope("tofu"),
+};
 
 export function errorWords({ summary, detail }: { readonly summary: string; readonly detail?: string }): string {
   return `Error: ${summary}\n\n${detail ?? ""}`;

@@ -98,7 +98,7 @@ describe.skipIf(!haveSuites)("functions vectors (skipped where the shared suites
   }
 });
 
-function dialectsOf({ dialects }: ExactObject): readonly Dialect[] {
+function dialectsOf({ dialects }: ExactObject) {
   const all = plainJson(dialects ?? null);
   return Array.isArray(all) ? all.filter(isDialectName) : [];
 }

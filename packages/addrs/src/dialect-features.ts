@@ -3,14 +3,26 @@ import type { Dialect } from "./dialect.js";
 /** The first release (`major.minor`) of each product that has a feature; a product that lacks it is left out. */
 export type FeatureReleases = Readonly<Partial<Record<Dialect["name"], string>>>;
 
-/** What not every dialect has, in alphabetical order. Sources: the changelogs of both products. */
+/**
+ * What not every dialect has, in alphabetical order. Sources: the changelogs of both products; where they say nothing,
+ * the oldest release in which we observed it.
+ */
 export const featureReleases = {
   actions: { terraform: "1.14" },
+  backendValidation: { terraform: "1.15" },
   backendVariables: { tofu: "1.8" },
+  consistentFileFunctions: { terraform: "1.13" },
+  /** Only `const` variables may decide a module's source or version. */
+  constModuleSources: { terraform: "1.15" },
   constVariables: { terraform: "1.15", tofu: "1.12" },
+  convertFunction: { terraform: "1.15", tofu: "1.13" },
+  /** `sensitive` also counts in a variable's own validation rules and for the callers of an output. */
+  declaredSensitivity: { terraform: "1.15", tofu: "1.6" },
+  deprecatedAttributes: { terraform: "1.15" },
   deprecation: { terraform: "1.15", tofu: "1.10" },
   enabledArgument: { tofu: "1.11" },
   encryption: { tofu: "1.7" },
+  fixedWidthElapsedTime: { terraform: "1.12" },
   ignoreNestedDeprecations: { terraform: "1.15" },
   importsInModules: { terraform: "1.16" },
   languageBlock: { tofu: "1.12" },
@@ -20,6 +32,15 @@ export const featureReleases = {
   providerForEach: { tofu: "1.9" },
   queries: { terraform: "1.14" },
   resourceIdentity: { terraform: "1.12", tofu: "1.12" },
+  /** Stands for the newer expression language as a whole; see `languageOf`. */
+  shortCircuitOperators: { terraform: "1.12", tofu: "1.10" },
+  stateFlagWarning: { terraform: "1.15" },
+  /** Messages about backends were reworded for the experimental `state_store` block. */
+  stateStoreWording: { terraform: "1.15" },
+  /** References to resources have their types during validation. */
+  typedValidation: { terraform: "1.15", tofu: "1.6" },
+  /** Version 1.3 of the `-json` log, with new messages of `init`. */
+  uiVersion13: { terraform: "1.15" },
 } as const satisfies Readonly<Record<string, FeatureReleases>>;
 
 export type Feature = keyof typeof featureReleases;

@@ -6,7 +6,7 @@ import { dialects } from "./dialects.js";
  * The note for a diagnostic that rejects `feature`: which releases have it, and which dialect to use. `what` completes
  * "Terraform since version 1.15 has …".
  */
-export function featureNote(feature: Feature, what: string, dialect: Dialect): string {
+export function featureNote(feature: Feature, what: string, dialect: Omit<Dialect, "registryHost">): string {
   const releases: FeatureReleases = featureReleases[feature];
   const owners = [dialects.terraform, dialects.tofu].flatMap(({ name, productName }) =>
     releases[name] === undefined ? [] : [`${productName} since version ${releases[name]}`],
@@ -17,7 +17,10 @@ export function featureNote(feature: Feature, what: string, dialect: Dialect): s
 }
 
 /** A sentence that recommends a dialect that `helps`, of the same product if possible. `undefined` if none helps. */
-export function dialectAdvice(current: Dialect, helps: (dialect: Dialect) => boolean): string | undefined {
+export function dialectAdvice(
+  current: Pick<Dialect, "name">,
+  helps: (dialect: Dialect) => boolean,
+): string | undefined {
   const candidates = Object.entries(dialects).filter(([, dialect]) => helps(dialect));
   const best = candidates.find(([, { name }]) => name === current.name) ?? candidates[0];
   if (best === undefined) return undefined;

@@ -1,4 +1,6 @@
+import type { Dialect as Language } from "@landform/hcl";
 import type { Dialect } from "./dialect.js";
+import { hasFeature } from "./dialect-features.js";
 
 const terraform = { name: "terraform", productName: "Terraform", registryHost: "registry.terraform.io" } as const;
 
@@ -11,3 +13,8 @@ export const dialects: Readonly<Record<Dialect["name"] | "terraform-1.15", Diale
   "terraform-1.15": { ...terraform, version: "1.15.5" },
   tofu: { name: "tofu", productName: "OpenTofu", version: "1.12.6", registryHost: "registry.opentofu.org" },
 };
+
+/** The variant of the expression language, for `hcl` and the built-in functions, which know no releases. */
+export function languageOf(dialect: Pick<Dialect, "name" | "version">): Language {
+  return dialect.name === "terraform" && hasFeature(dialect, "shortCircuitOperators") ? "terraform-1.15" : dialect.name;
+}

@@ -2,7 +2,7 @@ export type { AddressSource } from "./address-steps.js";
 export type { Dialect } from "./dialect.js";
 export { type Feature, type FeatureReleases, featureReleases, hasFeature } from "./dialect-features.js";
 export { dialectAdvice, featureNote } from "./dialect-notes.js";
-export { dialects } from "./dialects.js";
+export { dialects, languageOf } from "./dialects.js";
 export { type HostnameError, normaliseHostname } from "./hostname.js";
 export {
   compareInstanceKeys,

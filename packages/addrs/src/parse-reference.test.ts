@@ -58,7 +58,7 @@ describe("parseReference", () => {
 
   it("knows names of tests in tests only, and `tofu` in OpenTofu only", () => {
     expect(parsed("output.x.y", { inTest: true }).reference?.subject).toEqual({ kind: "output", name: "x" });
-    const terraform = { name: "terraform", productName: "Terraform" } as const;
+    const terraform = { name: "terraform", productName: "Terraform", version: "1.11.4" } as const;
     expect(parsed("tofu.workspace", { dialect: terraform }).reference?.subject.kind).toBe("resource");
   });
 });

@@ -9,7 +9,7 @@ import type { ResourceMode } from "./resource.js";
 /** What decides how a name is understood. */
 export interface ReferenceOptions {
   /** OpenTofu's `tofu.workspace` is a resource in Terraform. Default: understood. */
-  readonly dialect?: Pick<Dialect, "name" | "productName">;
+  readonly dialect?: Pick<Dialect, "name" | "productName" | "version">;
   /** `output.x`, `check.x` and `run.x` mean something in test files only. */
   readonly inTest?: boolean;
   /** `var` alone, which is reported, is then still a reference: to a variable without a name, written nowhere. */

@@ -1,7 +1,7 @@
 import type { Dialect } from "@landform/addrs";
 import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { CliConfig, EmbeddedProvider } from "@landform/installer";
-import type { VariableOption } from "landform";
+import type { AskVariable, VariableOption } from "landform";
 import type { DeprecationLevel } from "./arguments/view-flags.js";
 import type { Logging } from "./logging.js";
 import type { Terminal } from "./terminal.js";
@@ -35,8 +35,10 @@ export interface CommandContext {
   readonly pluginLog: Logging["pluginLog"];
   /** Set where `-json` was asked for: lines for programs take the place of text. */
   readonly jsonLog?: JsonLog;
-  /** Given for the root's variables; in OpenTofu what is loaded may depend on them. */
+  /** Given for the root's variables; what is loaded may depend on them. */
   readonly variables?: readonly VariableOption[];
+  /** Set where the user may be asked for variables. */
+  readonly askVariable?: AskVariable;
   /** Where we were started, before `-chdir`: `path.cwd`. */
   readonly originalDirectory: string;
 }

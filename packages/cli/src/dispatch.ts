@@ -1,3 +1,5 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import { takeEarlyVariables } from "./arguments/early-variables.js";
 import type { GlobalOptions } from "./arguments/global-options.js";
 import { takeSwitch } from "./arguments/view-flags.js";
 import type { CommandContext } from "./command.js";
@@ -70,14 +72,20 @@ async function runCommand(
   if (workspace !== "" && !isWorkspaceName(workspace) && !withoutState.has(name)) {
     const summary = "Invalid workspace name set using TF_WORKSPACE";
     const detail = `${JSON.stringify(workspace)} can't be the name of a workspace: it must contain only URL safe characters and no path separators.`;
-    const { report } = await import("./views/report.js");
-    report(context, [{ severity: "error", summary, detail }]);
-    return 1;
+    return fail(context, [{ severity: "error", summary, detail }]);
   }
   const { value: showSensitive = false, rest } = showsSecrets(name, context)
     ? takeSwitch(args, "show-sensitive")
     : { rest: args };
-  return command.run({ ...context, showSensitive, spacedDiagnostics: spaced.test(name) }, rest);
+  const early = takeEarlyVariables(name, rest, context.dialect);
+  const complete = { ...context, showSensitive, spacedDiagnostics: spaced.test(name), variables: early.options };
+  return early.diagnostics.length > 0 ? fail(complete, early.diagnostics) : command.run(complete, early.rest);
+}
+
+async function fail(context: CommandContext, errors: readonly Diagnostic[]): Promise<number> {
+  const { report } = await import("./views/report.js");
+  report(context, errors);
+  return 1;
 }
 
 /** The commands that OpenTofu has `-show-sensitive` for. */

@@ -6,7 +6,7 @@ import type { Terminal } from "./terminal.js";
 
 /** How a command opens the project in the working directory. */
 export async function projectOptions(context: CommandContext): Promise<ProjectOptions> {
-  const { dialect, env, providers, terminal, cliConfig, variables, log, pluginLog } = context;
+  const { dialect, env, providers, terminal, cliConfig, variables, askVariable, log, pluginLog } = context;
   return {
     dialect,
     env,
@@ -16,6 +16,7 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
     pluginLog: { ...pluginLog, crashed: (report) => tellAtTheEnd(report, terminal) },
     ...(cliConfig && { cliConfig }),
     ...(variables && { variables }),
+    ...(askVariable && { askVariable }),
   };
 }
 

@@ -12,7 +12,6 @@ import {
 } from "landform";
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
-import { ask } from "./views/prompt.js";
 import { report } from "./views/report.js";
 
 /** Load the configuration, here by default, and say what is wrong with it; `undefined` when it cannot be used. */
@@ -31,10 +30,8 @@ export function isEmptyConfiguration({ sources }: Project): boolean {
 
 export interface InputOptions {
   readonly options: readonly VariableOption[];
-  /** What to do about required variables that nothing was given for; `leave`: their values stay unknown. */
-  readonly missing: "ask" | "refuse" | "leave";
-  /** Ends the asking. */
-  readonly signal?: AbortSignal;
+  /** Required variables without a value: `require` asks if the context allows it, else fails; `leave` makes them unknown. */
+  readonly missing: "require" | "leave";
 }
 
 export interface ReadInputs {
@@ -47,15 +44,14 @@ export interface ReadInputs {
 export async function readInputs(
   context: CommandContext,
   project: Project,
-  { options, missing, signal }: InputOptions,
+  { options, missing }: InputOptions,
 ): Promise<ReadInputs | undefined> {
   const sources = new Map(project.sources);
   const collected = await collectInputs({ directory: project.directory, env: context.env, options, sources });
   const diags = new DiagnosticList();
   diags.addAll(collected.diagnostics);
   const given = new Map(collected.value);
-  if (missing === "ask" && context.jsonLog === undefined && !diags.hasErrors)
-    await askForMissing(context, project, given, signal);
+  if (missing === "require" && !diags.hasErrors) await askForMissing(context, project, given);
   const { variables } = project.root.module;
   const values = missing === "leave" ? withUnknown(given, variables, diags) : parseInputs(given, variables, diags);
   if (!diags.hasErrors) return { values, warnings: diags.items };
@@ -80,23 +76,16 @@ export function withoutRequired(variables: ReadonlyMap<string, VariableConfig>):
   return new Map([...variables].map(([name, variable]) => [name, { default: dynamicNull, ...variable }]));
 }
 
-/** From whatever standard input is, as Terraform does: a file or a program may have the answers. */
 async function askForMissing(
-  context: CommandContext,
+  { askVariable }: CommandContext,
   project: Project,
   given: Map<string, RawInput>,
-  signal: AbortSignal | undefined,
 ): Promise<void> {
   for (const variable of [...project.root.module.variables.values()].sort((a, b) => (a.name < b.name ? -1 : 1))) {
     if (variable.default !== undefined || given.has(variable.name)) continue;
-    const { name, description = "", sensitive } = variable;
-    const text = await ask(
-      { query: `var.${name}`, description, secret: sensitive === true, isSpaced: false },
-      context,
-      signal,
-    );
+    const text = await askVariable?.(variable);
     if (text === undefined) return;
-    given.set(name, { kind: "text", text, source: "prompt" });
+    given.set(variable.name, { kind: "text", text, source: "prompt" });
   }
 }
 

@@ -10,6 +10,7 @@ export type {
 export { mergeEncryption } from "./encryption/merge-encryption.js";
 export { parseEncryption } from "./encryption/parse-encryption.js";
 export { conversionWords } from "./evaluate/conversion-words.js";
+export { convertToConstraint } from "./evaluate/convert-to-constraint.js";
 export {
   type ForEachProblem,
   type ForEachRules,
@@ -17,8 +18,10 @@ export {
   forEachProblemsInTofu,
 } from "./evaluate/for-each-problems.js";
 export type { StaticEvaluator } from "./evaluate/static-evaluator.js";
+export { undeclaredLocal, undeclaredVariable } from "./evaluate/undeclared-value.js";
+export { type AskForInputs, retryWithInputs } from "./inputs/ask-for-inputs.js";
 export type { InputSource, InputValue, RawInput } from "./inputs/input-value.js";
-export { parseInput, parseInputs } from "./inputs/parse-inputs.js";
+export { missingInput, parseInput, parseInputs } from "./inputs/parse-inputs.js";
 export { type InputContext, markInput, prepareInputValue } from "./inputs/prepare-input-value.js";
 export { isAutoVariablesFile, parseVariablesFile } from "./inputs/variables-file.js";
 export type { ConfigFiles } from "./load/config-files.js";

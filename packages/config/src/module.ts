@@ -15,6 +15,7 @@ import type { SourceRange } from "@landform/diagnostics";
 import type { Block, Body, Expression, Traversal } from "@landform/hcl";
 import type { CheckRule } from "./check-rule.js";
 import type { EncryptionConfig } from "./encryption/encryption.js";
+import type { TypeConstraint } from "./evaluate/convert-to-constraint.js";
 import type { VariableConfig } from "./variable.js";
 
 /** The module tree of a configuration: a module and the modules it calls, as written. */
@@ -26,6 +27,8 @@ export interface ModuleNode {
   readonly children: ReadonlyMap<string, ModuleNode>;
   /** The call that made this node; none for the root. */
   readonly call?: ModuleCall;
+  /** A call on the way to this module has `ignore_nested_deprecations`. */
+  readonly ignoresDeprecations?: boolean;
   /** Of a module from a registry. */
   readonly version?: string;
 }
@@ -115,11 +118,14 @@ export interface LocalConfig {
 
 export interface OutputConfig {
   readonly name: string;
+  /** What the value is converted to. */
+  readonly type?: TypeConstraint;
   readonly expression: Expression;
   readonly description?: string;
   readonly sensitive: boolean;
   readonly ephemeral: boolean;
   readonly deprecated?: string;
+  readonly deprecatedRange?: SourceRange;
   readonly dependsOn: readonly Reference[];
   readonly preconditions: readonly CheckRule[];
   readonly range: SourceRange;
@@ -127,6 +133,7 @@ export interface OutputConfig {
 
 export interface ModuleCall {
   readonly name: string;
+  readonly ignoreNestedDeprecations?: boolean;
   /** As written, once evaluated; empty when it could not be. */
   readonly source: string;
   /** `undefined` when `source` is no module address, which was reported. */

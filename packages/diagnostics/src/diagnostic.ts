@@ -41,7 +41,7 @@ export interface FunctionCallContext {
   /** A function that is none of the language's own, as the evaluator has it: for those who know its signature. */
   readonly callee?: unknown;
   /** Whose function it is: signatures differ a little. */
-  readonly dialect?: "terraform" | "tofu";
+  readonly dialect?: "terraform" | "terraform-1.15" | "tofu";
 }
 
 export type CheckedKind = "resource" | "output" | "check" | "var";
@@ -51,6 +51,8 @@ export type DiagnosticExtra =
   | { readonly kind: "expression"; readonly causedByUnknown?: boolean; readonly causedBySensitive?: boolean }
   /** A check (condition) failed; `address` of what was checked. */
   | { readonly kind: "check"; readonly address: string; readonly objectKind: CheckedKind }
+  /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */
+  | { readonly kind: "deprecatedValue"; readonly origin: string }
   /**
    * Something deprecated is used, `cause`: whoever uses it, people are told once. Told together with others of the same
    * `mergeKey`. `isRemote`: it is declared in a package from elsewhere.

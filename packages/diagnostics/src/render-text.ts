@@ -22,7 +22,9 @@ export function renderDiagnostic(diagnostic: Diagnostic, options: RenderOptions)
   const [summary = "", ...more] = diagnostic.summary.split("\n").map(style.bold);
   const lines = [`${style.bold(paint(label))}${summary}`, ...more, ""];
   lines.push(...locationLines(diagnostic, options));
-  const text = [diagnostic.detail, diagnostic.note ?? ""].filter((part) => part !== "").join("\n\n");
+  const { extra } = diagnostic;
+  const origin = extra?.kind === "deprecatedValue" ? `  The deprecation originates from ${extra.origin}` : "";
+  const text = [origin, diagnostic.detail, diagnostic.note ?? ""].filter((part) => part !== "").join("\n\n");
   if (text !== "") {
     const width = options.width === 0 ? 0 : options.width - (framed ? 3 : 1);
     lines.push(...wrapParagraphs(text, width).split("\n"));

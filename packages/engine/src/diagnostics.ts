@@ -39,7 +39,7 @@ export function valueWarning(
 
 /** OpenTofu shows what a failed `==` compared. */
 export function comparedIn(expression: Expression, scope: Scope): Pick<Diagnostic, "compared"> {
-  if (expression.kind !== "binary" || expression.operator !== "==" || dialectOf(scope) === "terraform") return {};
+  if (expression.kind !== "binary" || expression.operator !== "==" || dialectOf(scope) !== "tofu") return {};
   const ignored = { add: () => {} };
   return { compared: [evaluate(expression.left, scope, ignored), evaluate(expression.right, scope, ignored)] };
 }

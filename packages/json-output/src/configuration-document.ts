@@ -79,7 +79,7 @@ function outputDocument(output: OutputConfig, { dialect }: Context): OutputConfi
   return {
     ...(sensitive && { sensitive }),
     ...(ephemeral && { ephemeral }),
-    ...(deprecated && { deprecated }),
+    ...(deprecated && dialect.name === "tofu" && { deprecated }),
     expression: expressionDocument(output.expression, dialect),
     ...dependsOnMember(dependsOn),
     ...(description && { description }),

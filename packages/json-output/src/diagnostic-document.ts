@@ -25,6 +25,7 @@ export interface DiagnosticDocument {
   readonly snippet?: SnippetDocument;
   /** In OpenTofu: what a failed `==` compared, in the form of a change. */
   readonly difference?: DifferenceDocument;
+  readonly deprecation_origin_description?: string;
 }
 
 export interface DifferenceDocument {
@@ -81,7 +82,7 @@ export interface FunctionParameterDocument {
 }
 
 export function diagnosticDocument(diagnostic: Diagnostic, sources: SourceLookup): DiagnosticDocument {
-  const { severity, summary, detail, address, subject } = diagnostic;
+  const { severity, summary, detail, address, subject, extra } = diagnostic;
   const snippet = snippetDocument(diagnostic, sources);
   const difference = differenceDocument(diagnostic);
   return {
@@ -92,6 +93,7 @@ export function diagnosticDocument(diagnostic: Diagnostic, sources: SourceLookup
     ...(subject !== undefined && { range: rangeDocument(subject) }),
     ...(snippet !== undefined && { snippet }),
     ...(difference !== undefined && { difference }),
+    ...(extra?.kind === "deprecatedValue" && { deprecation_origin_description: extra.origin }),
   };
 }
 

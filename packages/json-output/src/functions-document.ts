@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, languageOf } from "@landform/addrs";
 import { type JsonType, typeToJson } from "@landform/cty";
 import { functionSignatures, type ParameterSignature } from "@landform/lang";
 
@@ -22,8 +22,8 @@ export interface SignatureParameterDocument {
   readonly type: JsonType;
 }
 
-export function functionsDocument({ name: dialect }: Pick<Dialect, "name">): FunctionsDocument {
-  const signatures = functionSignatures(dialect).map((signature) => {
+export function functionsDocument(dialect: Pick<Dialect, "name" | "version">): FunctionsDocument {
+  const signatures = functionSignatures(languageOf(dialect)).map((signature) => {
     const { name, description, returnType, parameters, variadicParameter } = signature;
     const document: SignatureDocument = {
       ...(description && { description }),

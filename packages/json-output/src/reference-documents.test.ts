@@ -33,7 +33,9 @@ describe("functionsDocument", () => {
       encoding: "utf8",
     });
     const { function_signatures: wanted } = JSON.parse(printed);
-    const { function_signatures: ours } = JSON.parse(formatDocument(functionsDocument({ name: "terraform" })));
+    const { function_signatures: ours } = JSON.parse(
+      formatDocument(functionsDocument({ name: "terraform", version: "1.11.4" })),
+    );
     expect(Object.keys(ours)).toEqual(Object.keys(wanted));
     expect(withoutDescriptions(ours)).toEqual(withoutDescriptions(wanted));
   });

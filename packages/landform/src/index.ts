@@ -18,6 +18,7 @@ export { installProjectModules } from "./init/install-project-modules.js";
 export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-module-installer.js";
 export { type CollectOptions, collectInputs, type VariableOption } from "./inputs/collect-inputs.js";
 export { readVariables } from "./inputs/read-variables.js";
+export type { AskVariable } from "./inputs/variable-questions.js";
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig } from "./plan/generated-config.js";
 export { type OpenedPlan, openPlanFile, writeProjectPlan } from "./plan/plan-files.js";

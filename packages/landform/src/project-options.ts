@@ -1,10 +1,12 @@
 import type { Dialect } from "@landform/addrs";
 import type { ConfigFiles, ResolveModule } from "@landform/config";
+import type { Value } from "@landform/cty";
 import type { Log } from "@landform/diagnostics";
 import type { CliConfig, EmbeddedProvider, ModuleInstaller } from "@landform/installer";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { FindEncryption } from "./encryption/find-encryption.js";
 import type { VariableOption } from "./inputs/collect-inputs.js";
+import type { AskVariable } from "./inputs/variable-questions.js";
 
 export interface ProjectOptions {
   readonly dialect: Dialect;
@@ -22,8 +24,12 @@ export interface ProjectOptions {
   readonly installer?: ModuleInstaller;
   /** Where configuration files are read from; this machine's disk when not given. */
   readonly files?: ConfigFiles;
-  /** Explicitly given for the root's variables, which in OpenTofu may decide where modules come from. */
+  /** Explicitly given for the root's variables, which may decide where modules come from. */
   readonly variables?: readonly VariableOption[];
+  /** Called for a required variable without a value that a module source, the backend or the encryption needs. */
+  readonly askVariable?: AskVariable;
+  /** The values in the saved plan that the configuration comes from. Only ephemeral variables are then read from elsewhere. */
+  readonly plannedVariables?: ReadonlyMap<string, Value>;
   /** Providers of yours that run in this process. They come before those that are installed or brought along. */
   readonly providers?: readonly EmbeddedProvider[];
   /** Of the user: development overrides, mirrors, the plugin cache. Nothing when not given. */

@@ -1,7 +1,14 @@
 import path from "node:path";
 import process from "node:process";
-import type { Dialect } from "@landform/addrs";
-import { type LoadedConfig, loadConfig, nodeConfigFiles, resolveInstalledModules } from "@landform/config";
+import { type Dialect, hasFeature, languageOf } from "@landform/addrs";
+import {
+  type AskForInputs,
+  type LoadedConfig,
+  loadConfig,
+  nodeConfigFiles,
+  resolveInstalledModules,
+  retryWithInputs,
+} from "@landform/config";
 import {
   type Diagnostic,
   type Log,
@@ -62,6 +69,8 @@ export interface Project extends LoadedConfig {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** How states and plans are stored. Found out when it is first asked for. */
   readonly encryption: FindEncryption;
+  /** For what is evaluated with `evaluator`. */
+  readonly askForInputs: AskForInputs;
   /** Of all operations on this project. */
   readonly log: Log;
   /** For rendering the diagnostics of every operation on this project. */
@@ -80,6 +89,8 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
   const resolveModule =
     installer?.resolveModule ?? options.resolveModule ?? resolveInstalledModules(manifest.value.values(), { dialect });
   const inputs = await earlyInputs(options);
+  const { rootInputs, askForInputs } = inputs;
+  const pureOnly = hasFeature(dialect, "constModuleSources");
   const loaded = await loadConfig(directory, {
     dialect,
     files: options.files ?? nodeConfigFiles,
@@ -87,13 +98,16 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     forInstalling: (installer ?? options.resolveModule) !== undefined,
     ...(options.forOperation && { forOperation: true }),
     ...(installer && { onLoaded: installer.onLoaded }),
-    rootInputs: inputs.rootInputs,
+    rootInputs,
+    askForInputs,
     workspace,
-    functions: functionTable({ dialect: dialect.name, baseDirectory: directory, ...functionAccess }),
+    functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, pureOnly, ...functionAccess }),
   });
   const { evaluator } = loaded.value;
   const config = loaded.value.root.module.encryption;
-  const encryption = options.encryption ?? once(() => findEncryption({ config, evaluator, env, dialect }));
+  const encryption =
+    options.encryption ??
+    once(() => retryWithInputs(() => findEncryption({ config, evaluator, env, dialect }), askForInputs));
   const reattached = parseReattachedProviders(env.TF_REATTACH_PROVIDERS, dialect.registryHost);
   const diagnostics: readonly Diagnostic[] = [
     ...manifest.diagnostics,
@@ -127,6 +141,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     }),
     env,
     encryption,
+    askForInputs,
     log,
     lookup: sourceLookup(new Map([...loaded.value.sources, ...inputs.sources])),
   };

@@ -1,6 +1,6 @@
-import { parseReference, type Reference, type ReferenceOptions } from "@landform/addrs";
+import { featureNote, hasFeature, parseReference, type Reference, type ReferenceOptions } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
-import { type Body, type Expression, functionCallsIn, traversalsIn } from "@landform/hcl";
+import { type Body, type Expression, functionCallsIn, type Traversal, traversalsIn } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { type BodyPart, expressionsInBody } from "./expressions-in-body.js";
 
@@ -51,7 +51,9 @@ function collect(
   if (expression.kind === "literal") return;
   for (const traversal of traversalsIn(expression)) {
     if (except.has(traversal.root)) continue;
-    const reference = parseReference(traversal, diags, options);
+    const reference = isTypeKeyword(traversal, expression)
+      ? rejectWithoutConvert(traversal, diags, options)
+      : parseReference(traversal, diags, options);
     if (reference !== undefined) references.push(reference);
   }
   if (expression.kind === "traversal") return;
@@ -59,6 +61,29 @@ function collect(
     const reference = call.name.startsWith("provider::") ? providerFunction(call.name, call.nameRange) : undefined;
     if (reference !== undefined) references.push(reference);
   }
+}
+
+const typeKeywords: ReadonlySet<string> = new Set(["any", "bool", "number", "string"]);
+
+/** Whether `traversal` names a type in the second argument of a call of `convert` in `expression`. */
+function isTypeKeyword({ root, steps, range }: Traversal, expression: Expression): boolean {
+  if (steps.length > 0 || !typeKeywords.has(root)) return false;
+  return functionCallsIn(expression).some(({ name, args: [, type] }) => {
+    if (type === undefined || (name !== "convert" && name !== "core::convert")) return false;
+    return type.range.start.byte <= range.start.byte && range.end.byte <= type.range.end.byte;
+  });
+}
+
+/** Terraform 1.11 takes a type keyword for a malformed reference. The dialect `tofu` offers `convert` ahead of its release. */
+function rejectWithoutConvert(
+  keyword: Traversal,
+  diags: DiagnosticSink,
+  options?: ReferenceOptions,
+): Reference | undefined {
+  const dialect = options?.dialect;
+  if (dialect?.name !== "terraform" || hasFeature(dialect, "convertFunction")) return undefined;
+  const note = featureNote("convertFunction", 'the function "convert"', dialect);
+  return parseReference(keyword, { add: (problem) => diags.add({ ...problem, note }) }, options);
 }
 
 /** `provider::NAME::FUNCTION` or, in OpenTofu, `provider::NAME::ALIAS::FUNCTION`; other forms are no function. */

@@ -10,6 +10,8 @@ export interface Plan {
   readonly terraformVersion: string;
   /** When planning began. */
   readonly timestamp: Date;
+  /** What the functions that read files returned: the hash of each result by the hash of its call, in hexadecimal. */
+  readonly functionResults?: ReadonlyMap<string, string>;
   /** Values given for root variables, by name; ephemeral ones only named in `ephemeralVariables`. */
   readonly variables: ReadonlyMap<string, Value>;
   readonly ephemeralVariables: readonly string[];

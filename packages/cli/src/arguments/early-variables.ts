@@ -1,38 +1,34 @@
-import type { Diagnostic } from "@landform/diagnostics";
-import type { CommandContext } from "../command.js";
-import { type FlagSet, flag, type OrderedFlag, type ParsedFlags, parseFlags } from "./flags.js";
-import { variableOptions } from "./variable-options.js";
+import { type Dialect, hasFeature } from "@landform/addrs";
+import type { OrderedFlag } from "./flags.js";
+import { type VariableOptions, variableOptions } from "./variable-options.js";
 
-const variableFlags = { var: flag.list(), "var-file": flag.list() };
+/** Commands that need variables only to find modules, and those that need them only to find the state. */
+const loadingModules =
+  /^(?:get|graph|modules|providers(?:_.+)?|show|state_(?:mv|pull|push|replace-provider|rm|show)|taint|validate)$/;
+const openingBackend = /^(?:force-unlock|output|state_list|untaint|(?:env|workspace)_.+)$/;
 
-/** Flags of a command that loads a configuration, with values for variables that decide what is loaded. */
-export interface EarlyVariables<Flags extends FlagSet> {
-  readonly parsed: ParsedFlags<Flags & typeof variableFlags>;
-  /** As given, with the variables. */
-  readonly context: CommandContext;
-  readonly diagnostics: readonly Diagnostic[];
+export interface EarlyVariables extends VariableOptions {
+  /** The other arguments. */
+  readonly rest: readonly string[];
 }
 
 /**
- * `parseFlags`, with `-var` and `-var-file` in OpenTofu, which takes them wherever a configuration is loaded, and where
- * `flags` have them.
+ * Take `-var` and `-var-file` from the arguments of a command that accepts them for static evaluation only. `command` is
+ * as in `state_rm`. Other commands keep their arguments: they have these flags themselves, or reject them.
  */
-export function parseWithVariables<Flags extends FlagSet>(
-  context: CommandContext,
-  argv: readonly string[],
-  flags: Flags,
-): EarlyVariables<Flags> {
-  const ordered: OrderedFlag[] = [];
-  const parsed = parseFlags(argv, { ...flags, ...variableFlags }, (one) => ordered.push(one));
-  const isTaken = context.dialect.name === "tofu" || "var" in flags;
-  const unknown = isTaken ? undefined : ordered.find(({ name }) => name in variableFlags);
-  if (unknown !== undefined) {
-    return {
-      parsed: { ...parsed, error: `flag provided but not defined: -${unknown.name}` },
-      context,
-      diagnostics: [],
-    };
+export function takeEarlyVariables(command: string, argv: readonly string[], dialect: Dialect): EarlyVariables {
+  const accepts =
+    (loadingModules.test(command) && hasFeature(dialect, "moduleSourceVariables")) ||
+    (openingBackend.test(command) && hasFeature(dialect, "backendVariables"));
+  const flags: OrderedFlag[] = [];
+  const rest: string[] = [];
+  const unread = [...argv];
+  while (accepts && unread.length > 0 && unread[0] !== "--") {
+    const argument = unread.shift() ?? "";
+    const [, name, inline] = /^--?(var|var-file)(?:=(.*))?$/s.exec(argument) ?? [];
+    const value = name === undefined ? undefined : (inline ?? unread.shift());
+    if (name === undefined || value === undefined) rest.push(argument);
+    else flags.push({ name, value });
   }
-  const { options, diagnostics } = variableOptions(ordered);
-  return { parsed, context: { ...context, variables: options }, diagnostics };
+  return { ...variableOptions(flags), rest: [...rest, ...unread] };
 }

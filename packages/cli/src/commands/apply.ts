@@ -6,6 +6,7 @@ import { type AppliedPlan, applyPlan, openPlanFile, type Project, type StateSess
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
+import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext, Usage } from "../command.js";
 import { currentWorkspace } from "../current-workspace.js";
 import { type Interrupts, operationCanceled, watchInterrupts } from "../interrupts.js";
@@ -175,7 +176,8 @@ function isNotOfCheckBlock({ extra }: Diagnostic): boolean {
 
 async function applySaved(job: ApplyJob, file: string): Promise<number> {
   const { context, flags: values, args, interrupts } = job;
-  const { value, diagnostics } = await openPlanFile(file, { ...context, toApply: true });
+  const asking = withVariablePrompts(context, values.input, interrupts.graceful);
+  const { value, diagnostics } = await openPlanFile(file, { ...asking, variables: args.variables, toApply: true });
   if (report(context, diagnostics, value === undefined ? {} : { sources: value.project.lookup }) || value === undefined)
     return 1;
   warnOfDevOverrides(context);

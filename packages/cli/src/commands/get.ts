@@ -1,7 +1,6 @@
 import { writeModuleManifest } from "@landform/installer";
 import { installProjectModules, openModuleInstaller } from "landform";
-import { parseWithVariables } from "../arguments/early-variables.js";
-import { flag } from "../arguments/flags.js";
+import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { forPrograms } from "../views/for-programs.js";
@@ -21,10 +20,9 @@ export const get: Command = forPrograms({
     ],
     options: [{ flag: "-update", text: "Look for newer versions of modules that are installed already." }],
   },
-  async run(given, argv) {
-    const { parsed, context, diagnostics: problems } = parseWithVariables(given, argv, flags);
+  async run(context, argv) {
+    const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, get.usage, parsed.error);
-    if (report(context, problems)) return 1;
     if (parsed.args.length > 0) return tooManyArguments(context, get.usage);
     return getModules(context, parsed.flags.update, parsed.flags["test-directory"]);
   },

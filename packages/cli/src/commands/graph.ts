@@ -1,7 +1,6 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { type DrawRequest, drawProject, openPlanFile, type Project, resourceGraph, StateSession } from "landform";
-import { parseWithVariables } from "../arguments/early-variables.js";
-import { flag } from "../arguments/flags.js";
+import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { loadProject } from "../session.js";
 import { operationDot, resourceDot } from "../views/graph-dot.js";
@@ -30,10 +29,9 @@ export const graph: Command = {
       { flag: "-module-depth=n", text: "(deprecated) Ignored." },
     ],
   },
-  async run(given, argv) {
-    const { parsed, context, diagnostics: problems } = parseWithVariables(given, argv, flags);
+  async run(context, argv) {
+    const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, graph.usage, parsed.error);
-    if (report(context, problems)) return 1;
     if (parsed.args.length > 0) return tooManyArguments(context, graph.usage);
     const { plan, type, "draw-cycles": withCycles } = parsed.flags;
     return drawTo(context, { planFile: plan, type, withCycles });

@@ -13,6 +13,7 @@ import { importIntoState, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { parallelismFlag, parallelismProblems, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
+import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { operationCanceled, watchInterrupts } from "../interrupts.js";
 import { andClose, loadProject, openState, readInputs } from "../session.js";
@@ -57,18 +58,14 @@ export const importObject: Command = {
     const variables = variableOptions(ordered);
     if (report(context, [...parallelismProblems(parsed.flags), ...variables.diagnostics])) return 1;
     const address = readAddress(context, text);
-    const loading = { ...context, variables: variables.options };
-    const project = address && (await loadProject(loading, parsed.flags.config));
-    if (address === undefined || project === undefined || !isDeclared(context, project, address)) return 1;
     const interrupts = watchInterrupts(context);
     try {
       const { graceful: signal } = interrupts;
       const { input, parallelism } = parsed.flags;
-      const inputs = await readInputs(context, project, {
-        options: variables.options,
-        missing: input ? "ask" : "refuse",
-        signal,
-      });
+      const loading = { ...withVariablePrompts(context, input, signal), variables: variables.options };
+      const project = address && (await loadProject(loading, parsed.flags.config));
+      if (address === undefined || project === undefined || !isDeclared(context, project, address)) return 1;
+      const inputs = await readInputs(loading, project, { options: variables.options, missing: "require" });
       const session = inputs && (await openState(context, project, parsed.flags, "import", signal));
       if (session === undefined || inputs === undefined) return 1;
       const { originalDirectory } = context;

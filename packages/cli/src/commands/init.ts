@@ -1,7 +1,8 @@
 import type { Project } from "landform";
-import { parseWithVariables } from "../arguments/early-variables.js";
-import { type FlagValues, flag } from "../arguments/flags.js";
+import { type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";
+import { variableOptions } from "../arguments/variable-options.js";
+import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { initFromModule } from "../init/init-from-module.js";
 import { initProjectBackend } from "../init/init-project-backend.js";
@@ -70,8 +71,10 @@ export const init: Command = {
     ],
   },
   async run(given, argv) {
-    const withLog = await withJsonLog(given, argv);
-    const { parsed, context, diagnostics: problems } = parseWithVariables(withLog, argv, flags);
+    const ordered: OrderedFlag[] = [];
+    const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
+    const { options: variables, diagnostics: problems } = variableOptions(ordered);
+    const context = { ...(await withJsonLog(given, argv)), variables };
     if (parsed.error !== undefined) return usageError(context, init.usage, parsed.error);
     if (report(context, problems)) return 1;
     if (parsed.args.length > 0) {
@@ -101,7 +104,11 @@ export const init: Command = {
       report(context, [{ severity: "error", summary, detail: "" }]);
       return 1;
     }
-    return initialize(context, parsed.flags);
+    // Terraform asks for `const` variables when it plans, but not here.
+    return initialize(
+      withVariablePrompts(context, parsed.flags.input && context.dialect.name === "tofu"),
+      parsed.flags,
+    );
   },
 };
 

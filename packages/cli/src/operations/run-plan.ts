@@ -13,6 +13,7 @@ import {
 import type { FlagValues } from "../arguments/flags.js";
 import type { planFlags } from "../arguments/operation-flags.js";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
+import { withVariablePrompts } from "../ask-variable.js";
 import type { CommandContext } from "../command.js";
 import { type Interrupts, operationCanceled } from "../interrupts.js";
 import { andClose, isEmptyConfiguration, loadProject, openState, type ReadInputs, readInputs } from "../session.js";
@@ -53,7 +54,8 @@ export type UsePlan = (project: Project, session: StateSession, planned: Planned
 
 /** Load, plan and show the plan, and what is wrong; then go on with `use` if there were no errors. */
 export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> {
-  const { context, flags, args, interrupts, generateConfigPath } = job;
+  const { flags, args, interrupts, generateConfigPath } = job;
+  const context = withVariablePrompts(job.context, flags.input, interrupts.graceful);
   if (job.operation === "OperationTypePlan") warnOfDevOverrides(context);
   const project = await loadProject({ ...context, variables: args.variables });
   if (project === undefined) return 1;
@@ -62,11 +64,7 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
   const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath, context.dialect);
   if (cannotGenerate) return report(context, [cannotGenerate]) ? 1 : 0;
   const signal = interrupts.graceful;
-  const inputs = await readInputs(context, project, {
-    options: args.variables,
-    missing: flags.input ? "ask" : "refuse",
-    signal,
-  });
+  const inputs = await readInputs(context, project, { options: args.variables, missing: "require" });
   if (inputs === undefined) return 1;
   const session = await openState(context, project, flags, job.operation, signal);
   if (session === undefined) return 1;

@@ -15,11 +15,10 @@ import { quoted } from "@landform/diagnostics";
 
 /** A value as `console` and `output` print it: close to how one would write it, with the kind of each collection. */
 export function formatValue(value: Value, depth = 0): string {
+  if (value.kind === "unknown") return "(known after apply)";
   if (hasMark(value, "sensitive")) return "(sensitive value)";
   if (hasMark(value, "ephemeral")) return "(ephemeral value)";
   switch (value.kind) {
-    case "unknown":
-      return "(known after apply)";
     case "null":
       return formatNull(value);
     case "known":

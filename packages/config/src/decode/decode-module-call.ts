@@ -1,4 +1,4 @@
-import { formatLocalProviderConfig, type Reference } from "@landform/addrs";
+import { formatLocalProviderConfig, hasFeature, type Reference } from "@landform/addrs";
 import { type DiagnosticSink, formatRange, rangeBetween, type SourceRange } from "@landform/diagnostics";
 import {
   type Attribute,
@@ -11,10 +11,11 @@ import {
 } from "@landform/hcl";
 import { schemaIn } from "../merge/override-schema.js";
 import type { PassedProvider } from "../module.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { decodeDependsOn } from "./decode-depends-on.js";
 import { decodeProviderRef } from "./decode-provider-ref.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
+import { schemaForDialect, tellingOfFeatures } from "./features-elsewhere.js";
+import { decodeBool } from "./literal.js";
 import { moduleCallSchema } from "./module-call-schema.js";
 import { checkName } from "./names.js";
 import { checkRepetition } from "./repetition.js";
@@ -30,6 +31,7 @@ export interface ModuleCallBlock {
   readonly version?: Attribute;
   /** A version stands beside the source: no other block may be merged in between. */
   readonly hasOwnVersion?: boolean;
+  readonly ignoreNestedDeprecations?: boolean;
   readonly count?: Expression;
   readonly forEach?: Expression;
   readonly enabled?: Expression;
@@ -38,7 +40,8 @@ export interface ModuleCallBlock {
 }
 
 export function decodeModuleCall(block: Block, context: DecodeContext, diags: DiagnosticSink): ModuleCallBlock {
-  const { content, remain } = partialContentOf(block.body, schemaIn(context, moduleCallSchema), diags);
+  const schema = schemaIn(context, schemaForDialect("module", moduleCallSchema, context));
+  const { content, remain } = partialContentOf(block.body, schema, diags);
   const name = block.labels[0] ?? "";
   checkName(name, "module instance name", block.labelRanges[0], diags);
   const source = content.attributes.get("source");
@@ -47,9 +50,11 @@ export function decodeModuleCall(block: Block, context: DecodeContext, diags: Di
   const forEach = content.attributes.get("for_each");
   const dependsOn = content.attributes.get("depends_on");
   const providers = content.attributes.get("providers");
-  const enabled = isTofu(context) ? decodeEnabled(content.blocks, diags) : undefined;
+  const ignoreNestedDeprecations = decodeBool(content.attributes.get("ignore_nested_deprecations"), context, diags);
+  const hasLifecycle = hasFeature(context.dialect, "enabledArgument");
+  const enabled = hasLifecycle ? decodeEnabled(content.blocks, diags) : undefined;
   checkRepetition({ count, forEach, enabled }, "module instances", context, diags);
-  const reserved = isTofu(context) ? ["locals", "provider"] : ["lifecycle", "locals", "provider"];
+  const reserved = hasLifecycle ? ["locals", "provider"] : ["lifecycle", "locals", "provider"];
   reportReservedBlocks(
     content.blocks,
     reserved,
@@ -64,6 +69,7 @@ export function decodeModuleCall(block: Block, context: DecodeContext, diags: Di
     body: withEscapeBlock(remain, content.blocks, "module input variables", "module", diags),
     ...(source && { source, hasOwnVersion: version !== undefined }),
     ...(version && { version }),
+    ...(ignoreNestedDeprecations !== undefined && { ignoreNestedDeprecations }),
     ...(count && { count: count.expression }),
     ...(forEach && { forEach: forEach.expression }),
     ...(enabled && { enabled: enabled.expression }),

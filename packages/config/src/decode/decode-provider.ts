@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import {
   type Block,
@@ -8,7 +9,7 @@ import {
   partialContentOf,
 } from "@landform/hcl";
 import type { VersionRequirement } from "../module.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { checkLocalName } from "./decode-provider-ref.js";
 import { tellingOfFeatures } from "./features-elsewhere.js";
 import { decodeString } from "./literal.js";
@@ -59,12 +60,14 @@ export function decodeProvider(block: Block, context: DecodeContext, diags: Diag
     });
   }
   const versionConstraint = version && decodeVersionRequirement(version, diags);
-  const forEach = isTofu(context) ? attributes.get("for_each")?.expression : undefined;
+  const forEach = hasFeature(context.dialect, "providerForEach") ? attributes.get("for_each")?.expression : undefined;
   if (forEach !== undefined && alias === undefined) {
     const detail = "The for_each argument is allowed only for provider configurations with an alias.";
     diags.add({ severity: "error", summary: 'Alias required when using "for_each"', detail, subject: forEach.range });
   }
-  const reserved = isTofu(context) ? ["count", "depends_on", "source"] : ["count", "depends_on", "for_each", "source"];
+  const reserved = hasFeature(context.dialect, "providerForEach")
+    ? ["count", "depends_on", "source"]
+    : ["count", "depends_on", "for_each", "source"];
   const refused = tellingOfFeatures("provider", context, diags);
   for (const attribute of reserved.map((reservedName) => attributes.get(reservedName))) {
     if (attribute === undefined) continue;

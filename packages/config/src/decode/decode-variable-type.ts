@@ -1,3 +1,4 @@
+import { languageOf } from "@landform/addrs";
 import { dynamic, listOf, mapOf, type Type } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Expression, keywordOf, parseTypeConstraint, type TypeDefaults } from "@landform/hcl";
@@ -26,7 +27,7 @@ export function decodeVariableType(
   if (keyword === "list") return { constraint: listOf(dynamic), parsing: "expression" };
   if (keyword === "map") return { constraint: mapOf(dynamic), parsing: "expression" };
   const problems = new DiagnosticList();
-  const { type, defaults } = parseTypeConstraint(expression, problems, { dialect: context.dialect.name });
+  const { type, defaults } = parseTypeConstraint(expression, problems, { dialect: languageOf(context.dialect) });
   for (const problem of problems.items) diags.add(problem);
   if (problems.hasErrors) return { constraint: dynamic, parsing: "expression" };
   const parsing = type.kind === "string" || type.kind === "number" || type.kind === "bool" ? "literal" : "expression";

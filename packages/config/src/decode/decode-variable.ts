@@ -1,6 +1,6 @@
 import { parseReference } from "@landform/addrs";
 import { dynamic, dynamicUnknown, formatPath, isConversionError, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
 import {
   type Attribute,
   type Block,
@@ -18,9 +18,9 @@ import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import { decodeRuleParts } from "./decode-check-rule.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeVariableType, type VariableType } from "./decode-variable-type.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
+import { schemaForDialect, tellingOfFeatures } from "./features-elsewhere.js";
 import { decodeBool, decodeString } from "./literal.js";
-import { moduleMetaNames } from "./module-call-schema.js";
+import { isModuleMetaName } from "./module-call-schema.js";
 import { checkName } from "./names.js";
 
 /** A `variable` block as written: what was not given has no key. */
@@ -35,32 +35,39 @@ export interface VariableBlock {
   readonly nullable?: boolean;
   readonly constant?: boolean;
   readonly deprecated?: string;
+  readonly deprecatedRange?: SourceRange;
   readonly validations: readonly CheckRule[];
 }
 
-const names = ["description", "default", "type", "sensitive", "ephemeral", "nullable"];
-const blocks = [{ type: "validation", labels: [] }];
-const terraformSchema: BodySchema = { attributes: names.map((name) => ({ name })), blocks };
-const tofuSchema: BodySchema = { attributes: [...names, "const", "deprecated"].map((name) => ({ name })), blocks };
+const names = ["description", "default", "type", "sensitive", "ephemeral", "nullable", "const", "deprecated"];
+const schema: BodySchema = {
+  attributes: names.map((name) => ({ name })),
+  blocks: [{ type: "validation", labels: [] }],
+};
 
 export function decodeVariable(block: Block, context: DecodeContext, diags: DiagnosticSink): VariableBlock {
   const content = contentOf(
     block.body,
-    isTofu(context) ? tofuSchema : terraformSchema,
+    schemaForDialect("variable", schema, context),
     tellingOfFeatures("variable", context, diags),
   );
   const name = block.labels[0] ?? "";
   checkName(name, "variable name", block.labelRanges[0], diags);
-  checkNotReserved(block, diags);
+  checkNotReserved(block, context, diags);
   const typeAttribute = content.attributes.get("type");
   const description = decodeString(content.attributes.get("description"), context, diags);
   const type = typeAttribute && decodeVariableType(typeAttribute.expression, context, diags);
   const sensitive = decodeBool(content.attributes.get("sensitive"), context, diags);
-  const deprecated = decodeDeprecated(content.attributes.get("deprecated"), block, context, diags);
+  const deprecation = content.attributes.get("deprecated");
+  const deprecated = decodeDeprecated(deprecation, block, context, diags);
   const ephemeral = decodeBool(content.attributes.get("ephemeral"), context, diags);
   const nullableAttribute = content.attributes.get("nullable");
   const nullable = decodeBool(nullableAttribute, context, diags);
   const constant = decodeBool(content.attributes.get("const"), context, diags);
+  if (constant === true && !isTofu(context)) {
+    if (sensitive === true) diags.add(constConflict("sensitive", block));
+    if (ephemeral === true) diags.add(constConflict("ephemeral", block));
+  }
   const defaultAttribute = content.attributes.get("default");
   const defaultValue =
     defaultAttribute &&
@@ -77,14 +84,20 @@ export function decodeVariable(block: Block, context: DecodeContext, diags: Diag
     ...(nullable !== undefined && { nullable }),
     ...(constant !== undefined && { constant }),
     ...(deprecated !== undefined && { deprecated }),
+    ...(deprecation && { deprecatedRange: deprecation.range }),
     validations: validations.filter((rule) => rule !== undefined),
   };
 }
 
+function constConflict(argument: string, { headerRange: subject }: Block): Diagnostic {
+  const detail = `A variable that is marked as "const" cannot also be marked as "${argument}".`;
+  return { severity: "error", summary: `Const variable cannot be ${argument}`, detail, subject };
+}
+
 /** Its arguments stand beside the meta-arguments of a `module` block. */
-function checkNotReserved(block: Block, diags: DiagnosticSink): void {
+function checkNotReserved(block: Block, context: DecodeContext, diags: DiagnosticSink): void {
   const name = block.labels[0] ?? "";
-  if (!moduleMetaNames.has(name)) return;
+  if (!isModuleMetaName(name, context)) return;
   diags.add({
     severity: "error",
     summary: "Invalid variable name",
@@ -100,7 +113,7 @@ function decodeDeprecated(
   diags: DiagnosticSink,
 ): string | undefined {
   const message = decodeString(attribute, context, diags);
-  if (message === undefined || message.trim() !== "") return message;
+  if (message === undefined || !isTofu(context) || message.trim() !== "") return message;
   diags.add({
     severity: "error",
     summary: "Invalid `deprecated` value",

@@ -1,5 +1,6 @@
 import { type Dialect, type Feature, featureNote, hasFeature } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import type { BodySchema } from "@landform/hcl";
 import type { DecodeContext } from "./decode-context.js";
 
 /** A kind of block in which something may stand that not every version knows. */
@@ -13,7 +14,7 @@ const features: Readonly<Record<Container, Readonly<Record<string, Feature>>>> =
   output: { deprecated: "deprecation", type: "outputTypes" },
   lifecycle: { enabled: "enabledArgument", destroy: "lifecycleDestroy", action_trigger: "actions" },
   provider: { for_each: "providerForEach" },
-  module: { lifecycle: "enabledArgument" },
+  module: { lifecycle: "enabledArgument", ignore_nested_deprecations: "ignoreNestedDeprecations" },
   import: { identity: "resourceIdentity" },
 };
 
@@ -53,4 +54,13 @@ function noteOn({ detail }: Diagnostic, container: Container, { dialect }: Decod
   const feature = Object.hasOwn(known, name) ? known[name] : undefined;
   if (feature === undefined || hasFeature(dialect, feature)) return undefined;
   return featureNote(feature, `"${name}" here`, dialect);
+}
+
+/** `schema` without the arguments that the dialect does not have in `container`. */
+export function schemaForDialect(container: Container, schema: BodySchema, { dialect }: DecodeContext): BodySchema {
+  const attributes = schema.attributes.filter(({ name }) => {
+    const feature = features[container][name];
+    return feature === undefined || hasFeature(dialect, feature);
+  });
+  return attributes.length === schema.attributes.length ? schema : { ...schema, attributes };
 }

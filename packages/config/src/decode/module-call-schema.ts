@@ -1,4 +1,6 @@
 import type { BodySchema } from "@landform/hcl";
+import type { DecodeContext } from "./decode-context.js";
+import { schemaForDialect } from "./features-elsewhere.js";
 
 /** What a `module` block takes besides the inputs of the module. */
 export const moduleCallSchema: BodySchema = {
@@ -9,6 +11,7 @@ export const moduleCallSchema: BodySchema = {
     { name: "for_each" },
     { name: "depends_on" },
     { name: "providers" },
+    { name: "ignore_nested_deprecations" },
   ],
   blocks: [
     { type: "_", labels: [] },
@@ -18,8 +21,8 @@ export const moduleCallSchema: BodySchema = {
   ],
 };
 
-/** Names that no input of a module can have. */
-export const moduleMetaNames: ReadonlySet<string> = new Set([
-  ...moduleCallSchema.attributes.map((attribute) => attribute.name),
-  ...moduleCallSchema.blocks.map((block) => block.type),
-]);
+/** Whether `name` is taken by a meta-argument, so that no input of a module can have it. */
+export function isModuleMetaName(name: string, context: DecodeContext): boolean {
+  const { attributes, blocks } = schemaForDialect("module", moduleCallSchema, context);
+  return attributes.some((attribute) => attribute.name === name) || blocks.some(({ type }) => type === name);
+}

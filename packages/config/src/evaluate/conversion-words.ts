@@ -1,10 +1,10 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, languageOf } from "@landform/addrs";
 import { type ConversionError, conversionErrorMessage } from "@landform/cty";
 
 /** Why a value can't be converted, as the dialect says it. */
 export function conversionWords(
   error: ConversionError,
-  { dialect }: { readonly dialect: Pick<Dialect, "name"> },
+  { dialect }: { readonly dialect: Pick<Dialect, "name" | "version"> },
 ): string {
-  return conversionErrorMessage(error, dialect.name === "terraform" ? "short" : "long");
+  return conversionErrorMessage(error, languageOf(dialect) === "terraform" ? "short" : "long");
 }

@@ -1,4 +1,12 @@
-import { formatModule, formatReference, hasFeature, type Module as ModulePath, type Reference } from "@landform/addrs";
+import {
+  type Feature,
+  formatModule,
+  formatReference,
+  hasFeature,
+  languageOf,
+  type Module as ModulePath,
+  type Reference,
+} from "@landform/addrs";
 import { dynamicUnknown, isConversionError, stringValue, type Value, withMark } from "@landform/cty";
 import {
   type Diagnostic,
@@ -9,6 +17,7 @@ import {
   type SourceRange,
 } from "@landform/diagnostics";
 import {
+  type Attribute,
   type Body,
   didYouMean,
   type Expression,
@@ -49,6 +58,16 @@ export interface StaticSurroundings extends Pick<DecodeContext, "dialect"> {
   readonly functions?: FunctionTable;
 }
 
+/** Evaluates what the loader needs of one module to find the modules that it calls. */
+export interface CallEvaluator {
+  /** The `source` or `version` of a call. `undefined` when it failed, which was reported. */
+  callArgument(callName: string, attribute: Attribute, diags: DiagnosticSink): Value | undefined;
+  /** Inputs for the module that a call with this body makes, from its arguments. */
+  inputsFromCall(callName: string, body: Body): StaticModule["inputs"];
+  /** `subject` as messages have it. */
+  inModule(subject: string): string;
+}
+
 /** What is being evaluated, for messages, and the one inside which that became necessary. */
 interface Frame {
   readonly subject: string;
@@ -62,7 +81,7 @@ interface Frame {
  * Evaluates expressions of one module that are needed before planning. In OpenTofu they may use inputs and locals (its
  * "static context"); in Terraform they are constants.
  */
-export class StaticEvaluator {
+export class StaticEvaluator implements CallEvaluator {
   readonly #module: StaticModule;
   readonly #surroundings: StaticSurroundings;
   readonly #known = new Map<string, { readonly value: Value; readonly problems: readonly Diagnostic[] }>();
@@ -73,12 +92,27 @@ export class StaticEvaluator {
   }
 
   /**
-   * `subject` is what the value is for, such as `module.a.source`. `undefined` when it failed, which was reported; in
+   * `subject` is what the value is for, such as `backend.s3`. `undefined` when it failed, which was reported; in
    * Terraform an unknown value stands for it.
    */
   evaluate(expression: Expression, subject: string, range: SourceRange, diags: DiagnosticSink): Value | undefined {
+    return this.#evaluateIf("backendVariables", expression, subject, range, diags);
+  }
+
+  callArgument(callName: string, { name, expression, range }: Attribute, diags: DiagnosticSink): Value | undefined {
+    const place = name === "source" ? expression.range : range;
+    return this.#evaluateIf("moduleSourceVariables", expression, `module.${callName}.${name}`, place, diags);
+  }
+
+  /** Without `feature`, the expression cannot refer to anything. */
+  #evaluateIf(
+    feature: Feature,
+    expression: Expression,
+    subject: string,
+    range: SourceRange,
+    diags: DiagnosticSink,
+  ): Value | undefined {
     const { dialect } = this.#surroundings;
-    const feature = subject.startsWith("module.") ? "moduleSourceVariables" : "backendVariables";
     if (!hasFeature(dialect, feature))
       return evaluate(expression, undefined, tellingOfStaticValues(feature, dialect, diags));
     return this.#evaluate(expression, { subject: this.inModule(subject), range }, diags);
@@ -116,13 +150,11 @@ export class StaticEvaluator {
     }
   }
 
-  /** `subject` as messages have it. */
   inModule(subject: string): string {
     const { path } = this.#module;
     return path.length === 0 ? subject : `${formatModule(path)}:${subject}`;
   }
 
-  /** Inputs for the module that a call with this body makes, from its arguments. */
   inputsFromCall(callName: string, body: Body): StaticModule["inputs"] {
     const attributes = justAttributes(body, new DiagnosticList());
     return (variable, diags) => {
@@ -156,7 +188,7 @@ export class StaticEvaluator {
       ...(frame.names && { variables: frame.names }),
       resolve: (reference, sink) => this.#resolve(reference, frame, sink),
       ...(functions && { functions }),
-      dialect: dialect.name,
+      dialect: languageOf(dialect),
     };
   }
 

@@ -1,5 +1,5 @@
 import { stringValue, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { evaluate, parseExpression } from "@landform/hcl";
 import type { VariableConfig } from "../variable.js";
 import type { InputValue, RawInput } from "./input-value.js";
@@ -21,15 +21,19 @@ export function parseInputs(
   }
   reportUndeclared(given, variables, diags);
   for (const variable of variables.values()) {
-    if (variable.default !== undefined || values.has(variable.name)) continue;
-    diags.add({
-      severity: "error",
-      summary: "No value for required variable",
-      detail: `The root module input variable ${quoted(variable.name)} is not set, and has no default value. Use a -var or -var-file command line argument to provide a value for this variable.`,
-      subject: variable.range,
-    });
+    if (variable.default === undefined && !values.has(variable.name)) diags.add(missingInput(variable));
   }
   return values;
+}
+
+/** The error for a required variable of the root module that has no value. */
+export function missingInput(variable: VariableConfig): Diagnostic {
+  return {
+    severity: "error",
+    summary: "No value for required variable",
+    detail: `The root module input variable ${quoted(variable.name)} is not set, and has no default value. Use a -var or -var-file command line argument to provide a value for this variable.`,
+    subject: variable.range,
+  };
 }
 
 /** Read one value by the rules of its variable; `undefined` when that failed, which was reported. */

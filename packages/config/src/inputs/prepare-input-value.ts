@@ -9,7 +9,7 @@ import type { InputValue } from "./input-value.js";
 export interface InputContext {
   /** As messages have it: `var.a`, `module.m[0].var.a`. */
   readonly address: string;
-  readonly dialect: Pick<Dialect, "name">;
+  readonly dialect: Pick<Dialect, "name" | "version">;
 }
 
 /**

@@ -1,18 +1,25 @@
 import type { Module as ModulePath } from "@landform/addrs";
-import { childModule, cleanPath, featureNote, formatModule, rootModule } from "@landform/addrs";
+import { childModule, cleanPath, featureNote, formatModule, hasFeature, rootModule } from "@landform/addrs";
 import type { Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  type DiagnosticSink,
+  hasErrors,
+  type WithDiagnostics,
+} from "@landform/diagnostics";
 import type { FunctionTable } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
-import { StaticEvaluator, type StaticModule, type StaticSurroundings } from "../evaluate/static-evaluator.js";
+import type { CallEvaluator, StaticEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-evaluator.js";
+import { type AskForInputs, retryWithInputs } from "../inputs/ask-for-inputs.js";
 import { buildModule, buildVariable } from "../merge/build-module.js";
-import { buildModuleCall } from "../merge/build-module-call.js";
 import { emptyDraft, type ModuleDraft } from "../merge/module-draft.js";
 import type { Module, ModuleCall, ModuleNode } from "../module.js";
 import { checkImportProviders } from "../providers/check-import-providers.js";
 import { validateProviderConfigs } from "../providers/validate-provider-configs.js";
 import type { VariableConfig } from "../variable.js";
 import type { ConfigFiles } from "./config-files.js";
+import { evaluateEarly } from "./evaluate-early.js";
 import { type LoadedFiles, loadModuleFiles, type Sources } from "./load-module-files.js";
 import { checkRequiredVersions } from "./version-requirements.js";
 
@@ -29,7 +36,9 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly forOperation?: boolean;
   /** Called for each called module when it and all below it are loaded, or cannot be. */
   readonly onLoaded?: (path: ModulePath) => void;
-  /** OpenTofu: what is given for a variable of the root module, as far as sources and backends depend on it. */
+  /** Called when something could not be evaluated, which is then tried again. */
+  readonly askForInputs?: AskForInputs;
+  /** What is given for a variable of the root module, as far as sources and backends depend on it. */
   readonly rootInputs?: (variable: VariableConfig, diags: DiagnosticSink) => Value | undefined;
   readonly workspace?: string;
   /** For `path.cwd`. */
@@ -80,9 +89,11 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
   const goesOn = isTofu(loader.context) && options.forOperation === true && draftIsFine;
   const isInstalling = options.forInstalling === true && !isTofu(loader.context);
   let rootIsFine = false;
-  let rootErrors: readonly Diagnostic[] = [];
+  const errorsSoFar = () => diags.items.filter(({ severity }) => severity === "error");
+  let rootErrors = errorsSoFar();
   const mayGoOn = () => {
-    rootErrors = diags.items.filter(({ severity }) => severity === "error");
+    // Constants cannot decide the backend, so the state can be read without them.
+    if (!hasFeature(options.dialect, "constModuleSources")) rootErrors = errorsSoFar();
     rootIsFine = !diags.hasErrors;
     return rootIsFine || isInstalling || goesOn;
   };
@@ -119,6 +130,7 @@ interface PendingModule {
   /** Directories of the modules on the way to this one, its own included. */
   readonly enclosing: ReadonlySet<string>;
   readonly call?: ModuleCall;
+  readonly ignoresDeprecations?: boolean;
   readonly version?: string;
 }
 
@@ -164,24 +176,22 @@ class TreeLoader {
   async buildNode(pending: PendingModule, mayLoadCalls: () => boolean, diags: DiagnosticSink): Promise<BuiltNode> {
     const { path, directory, draft, call, version } = pending;
     const variables = new Map([...draft.variables].map(([name, block]) => [name, buildVariable(block)]));
-    const evaluator = new StaticEvaluator(
-      { path, directory, variables, locals: draft.locals, inputs: pending.inputs },
-      this.#surroundings,
-    );
-    const calls = this.#buildCalls(draft, evaluator, diags);
+    const early = { ...pending, variables, locals: draft.locals, callRange: call?.range };
+    const attempt = () => evaluateEarly(early, this.#surroundings, this.context);
+    const { value, diagnostics } = await retryWithInputs(attempt, this.#options.askForInputs);
+    for (const problem of diagnostics) diags.add(problem);
+    const { calls, evaluator, callEvaluator } = value;
     const module = buildModule(draft, calls, directory, this.context);
-    if (isTofu(this.context)) {
-      for (const { name, alias, forEach } of module.providerConfigs.values()) {
-        if (forEach !== undefined) evaluator.checkForEach(forEach, `provider.${name}.${alias ?? ""}.for_each`, diags);
-      }
-      evaluator.checkConstants(call?.range, diags);
-    }
-    const children = mayLoadCalls() ? await this.#loadChildren(module, pending, evaluator, diags) : noChildren;
+    // Nothing is installed on the basis of a constant that is missing or invalid.
+    const isBlocked = hasFeature(this.context.dialect, "constModuleSources") && hasErrors(diagnostics);
+    const children =
+      mayLoadCalls() && !isBlocked ? await this.#loadChildren(module, pending, callEvaluator, diags) : noChildren;
     const node: ModuleNode = {
       path,
       module,
       children,
       ...(call && { call }),
+      ...(pending.ignoresDeprecations === true && { ignoresDeprecations: true }),
       ...(version !== undefined && { version }),
     };
     return { node, evaluator };
@@ -191,7 +201,7 @@ class TreeLoader {
   async #loadChildren(
     module: Module,
     parent: PendingModule,
-    evaluator: StaticEvaluator,
+    evaluator: CallEvaluator,
     diags: DiagnosticSink,
   ): Promise<ReadonlyMap<string, ModuleNode>> {
     const names = [...module.moduleCalls.keys()].sort();
@@ -215,7 +225,7 @@ class TreeLoader {
   async #loadChild(
     call: ModuleCall,
     parent: PendingModule,
-    evaluator: StaticEvaluator,
+    evaluator: CallEvaluator,
     diags: DiagnosticSink,
   ): Promise<ModuleNode | undefined> {
     const path = childModule(parent.path, call.name);
@@ -232,7 +242,9 @@ class TreeLoader {
       return undefined;
     }
     const inputs = evaluator.inputsFromCall(call.name, call.body);
-    const { node } = await this.buildNode({ path, draft, inputs, call, enclosing, ...resolved }, () => true, diags);
+    const ignoresDeprecations = parent.ignoresDeprecations === true || call.ignoreNestedDeprecations === true;
+    const pending = { path, draft, inputs, call, enclosing, ignoresDeprecations, ...resolved };
+    const { node } = await this.buildNode(pending, () => true, diags);
     checkChild(node, this.context, diags);
     return node;
   }
@@ -269,14 +281,6 @@ class TreeLoader {
       : `The call "${name}" is inside of ${maxDepth} modules already. Modules that call themselves are called without end.`;
     diags.add({ severity: "error", summary: "Module calls itself", detail, subject: range });
     return undefined;
-  }
-
-  #buildCalls(draft: ModuleDraft, evaluator: StaticEvaluator, diags: DiagnosticSink): ReadonlyMap<string, ModuleCall> {
-    const calls = new Map<string, ModuleCall>();
-    for (const [name, block] of draft.moduleCalls) {
-      calls.set(name, buildModuleCall(block, evaluator, this.context, diags));
-    }
-    return calls;
   }
 }
 

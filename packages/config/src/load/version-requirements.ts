@@ -1,4 +1,4 @@
-import { type Dialect, dialectAdvice, formatModule, parseVersion, satisfies } from "@landform/addrs";
+import { type Dialect, dialectAdvice, formatModule, hasFeature, parseVersion, satisfies } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Block, type Body, type BodySchema, partialContentOf } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
@@ -27,7 +27,11 @@ export function requiredVersionsIn(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): readonly VersionRequirement[] {
-  const { content } = partialContentOf(body, isTofu(context) ? tofuRoot : terraformRoot, diags);
+  const { content } = partialContentOf(
+    body,
+    hasFeature(context.dialect, "languageBlock") ? tofuRoot : terraformRoot,
+    diags,
+  );
   const found: (VersionRequirement | undefined)[] = [];
   for (const block of content.blocks) {
     if (block.type === "language") found.push(...languageRequirements(block, diags));

@@ -1,28 +1,35 @@
-import { type ModuleSource, type ModuleSourceError, parseModuleSource, parseRegistrySource } from "@landform/addrs";
+import {
+  hasFeature,
+  type ModuleSource,
+  type ModuleSourceError,
+  parseModuleSource,
+  parseRegistrySource,
+} from "@landform/addrs";
 import { asString, string, type Value } from "@landform/cty";
 import { type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
 import type { Attribute, Expression } from "@landform/hcl";
-import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { ModuleCallBlock } from "../decode/decode-module-call.js";
 import { constantOf } from "../decode/literal.js";
 import { versionRequirementOf } from "../decode/version-requirement.js";
-import type { StaticEvaluator } from "../evaluate/static-evaluator.js";
+import type { CallEvaluator } from "../evaluate/static-evaluator.js";
 import type { ModuleCall } from "../module.js";
 
 /** Find out where the code of a called module is. */
 export function buildModuleCall(
   block: ModuleCallBlock,
-  evaluator: StaticEvaluator,
+  evaluator: CallEvaluator,
   context: DecodeContext,
   diags: DiagnosticSink,
 ): ModuleCall {
   const { source: sourceAttribute, version, hasOwnVersion = false, ...written } = block;
-  const versionValue =
-    version && evaluator.evaluate(version.expression, `module.${block.name}.version`, version.range, diags);
+  const versionValue = version && evaluator.callArgument(block.name, version, diags);
   const versionConstraint = version && versionValue && versionRequirementOf(versionValue, version, diags);
-  // In OpenTofu a null version is none, so the source need not be a registry's. Terraform reads the source of each
-  // block before overrides are merged.
-  const hasVersion = isTofu(context) ? version !== undefined && versionValue?.kind !== "null" : hasOwnVersion;
+  // A version that evaluates to null is none, so the source need not be a registry's. Terraform 1.11 reads the source
+  // of each block before overrides are merged.
+  const hasVersion = hasFeature(context.dialect, "moduleSourceVariables")
+    ? version !== undefined && versionValue?.kind !== "null"
+    : hasOwnVersion;
   const value = sourceAttribute && evaluateSource(sourceAttribute, block.name, evaluator, diags);
   const source = value && buildSource(value, sourceAttribute.expression, hasVersion, context, diags);
   return {
@@ -37,18 +44,18 @@ export function buildModuleCall(
 }
 
 function evaluateSource(
-  { expression }: Attribute,
+  attribute: Attribute,
   callName: string,
-  evaluator: StaticEvaluator,
+  evaluator: CallEvaluator,
   diags: DiagnosticSink,
 ): Value | undefined {
   const subject = `module.${callName}.source`;
-  const value = evaluator.evaluate(expression, subject, expression.range, diags);
+  const value = evaluator.callArgument(callName, attribute, diags);
   const mark = ["sensitive", "ephemeral"].find((each) => value?.marks.has(each));
   if (mark === undefined) return value;
   const kind = mark === "sensitive" ? "Sensitive" : "Ephemeral";
   const detail = `${kind} values, or values derived from ${mark} values, cannot be used as ${evaluator.inModule(subject)}.`;
-  diags.add({ severity: "error", summary: `${kind} value not allowed`, detail, subject: expression.range });
+  diags.add({ severity: "error", summary: `${kind} value not allowed`, detail, subject: attribute.expression.range });
   return undefined;
 }
 

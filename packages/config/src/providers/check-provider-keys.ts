@@ -1,16 +1,15 @@
-import { formatConfigResource, formatLocalProviderConfig, formatModule } from "@landform/addrs";
+import { formatConfigResource, formatLocalProviderConfig, formatModule, hasFeature } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Expression, traversalsIn } from "@landform/hcl";
 import { allResources } from "../all-resources.js";
 import type { DecodeContext } from "../decode/decode-context.js";
-import { isTofu } from "../decode/decode-context.js";
 import type { ProviderRef } from "../module.js";
 import type { ModuleProviders } from "./module-providers.js";
 import { sameExpression } from "./same-expression.js";
 
 /** OpenTofu: provider configurations with `for_each` are chosen by key, others are not. */
 export function checkProviderKeys(providers: ModuleProviders, context: DecodeContext, diags: DiagnosticSink): void {
-  if (!isTofu(context)) return;
+  if (!hasFeature(context.dialect, "providerForEach")) return;
   for (const call of providers.node.module.moduleCalls.values()) {
     for (const { inChild, inParent } of call.providers) {
       if (inChild.key !== undefined) {

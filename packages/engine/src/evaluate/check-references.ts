@@ -1,9 +1,17 @@
-import { type Dialect, formatProvider, formatResource, type Reference, type Resource } from "@landform/addrs";
+import {
+  type Dialect,
+  formatProvider,
+  formatResource,
+  hasFeature,
+  type Reference,
+  type Resource,
+} from "@landform/addrs";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { checkSteps } from "@landform/lang";
 import { errorAt } from "../diagnostics.js";
 import { resourceSchema, type Schemas } from "../providers/schemas.js";
+import { reportDeprecatedAttributes } from "./deprecated-attributes.js";
 import { resourceConfig } from "./resource-config.js";
 import { selfUnavailable, undeclaredModule, undeclaredResource } from "./undeclared.js";
 
@@ -75,6 +83,9 @@ function checkResourceReference(
   }
   checkKey(reference, config, diags);
   checkStepsInto(reference, config, check, diags);
+  if (!hasFeature(dialect, "deprecatedAttributes") || module.ignoresDeprecations === true) return;
+  const schema = resourceSchema(check.schemas, config.provider, config);
+  if (schema !== undefined) reportDeprecatedAttributes(reference, schema.block, diags);
 }
 
 function checkStepsInto(

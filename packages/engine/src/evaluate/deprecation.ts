@@ -14,6 +14,7 @@ import type { Diagnostic, DiagnosticExtra, DiagnosticSink, SourceRange } from "@
 import type { Body, Expression } from "@landform/hcl";
 import { warningAt } from "../diagnostics.js";
 import { rangeAtPath } from "../resource/range-at-path.js";
+import { isDeprecatedValueMark, markedValueUsed } from "./deprecated-value.js";
 import type { LiveModule } from "./live-module.js";
 
 type UseOfDeprecated = Extract<DiagnosticExtra, { kind: "deprecation" }>;
@@ -61,12 +62,20 @@ function isRemote(module: LiveModule): boolean {
   return module.parent !== undefined && isRemote(module.parent);
 }
 
+/** `named` for local values and module arguments, through which Terraform lets deprecated parts of a value pass. */
+export type ValueUse = "final" | "named";
+
 /** `value`, that of `expression`, without marks of what is deprecated: each is reported instead. */
-export function reportDeprecated(value: Value, expression: Expression, diags: DiagnosticSink): Value {
-  return takeDeprecations(value, (deprecation, path) => {
+export function reportDeprecated(
+  value: Value,
+  expression: Expression,
+  diags: DiagnosticSink,
+  use: ValueUse = "final",
+): Value {
+  return takeDeprecations(value, use, (mark, path) => {
     const attribute = formatPath(path).replace(/^\./, "");
     const what = attribute === "" ? "This value" : `This value's attribute ${attribute}`;
-    diags.add(derived(what, deprecation, expression.range));
+    diags.add(derived(what, mark, expression.range));
   });
 }
 
@@ -77,19 +86,20 @@ export function reportDeprecatedArguments(
   address: string | undefined,
   diags: DiagnosticSink,
 ): Value {
-  return takeDeprecations(value, (deprecation, path) => {
-    const problem = derived("This value", deprecation, rangeAtPath(body, path));
+  return takeDeprecations(value, "final", (mark, path) => {
+    const problem = derived("This value", mark, rangeAtPath(body, path));
     diags.add(address === undefined ? problem : { ...problem, address });
   });
 }
 
-function takeDeprecations(value: Value, report: (deprecation: Deprecation, path: Path) => void): Value {
+function takeDeprecations(value: Value, use: ValueUse, report: (mark: Mark, path: Path) => void): Value {
   if (!hasDeprecations(deepMarksOf(value))) return value;
   const { value: plain, paths } = withoutMarksDeepWithPaths(value);
   const others = paths.map(({ path, marks }) => {
     const kept = new Set<Mark>();
     for (const mark of marks) {
-      if (mark.startsWith(prefix)) report(deprecationIn(mark), path);
+      const isUsed = isDeprecatedValueMark(mark) && (use === "final" || path.length === 0);
+      if (isUsed || mark.startsWith(prefix)) report(mark, path);
       else kept.add(mark);
     }
     return { path, marks: kept };
@@ -98,11 +108,13 @@ function takeDeprecations(value: Value, report: (deprecation: Deprecation, path:
 }
 
 function hasDeprecations(marks: Marks): boolean {
-  for (const mark of marks) if (mark.startsWith(prefix)) return true;
+  for (const mark of marks) if (mark.startsWith(prefix) || isDeprecatedValueMark(mark)) return true;
   return false;
 }
 
-function derived(what: string, { use, message }: Deprecation, subject: SourceRange): Diagnostic {
+function derived(what: string, mark: Mark, subject: SourceRange): Diagnostic {
+  if (isDeprecatedValueMark(mark)) return markedValueUsed(mark, subject);
+  const { use, message } = deprecationIn(mark);
   const detail = `${what} is derived from ${use.cause}, which is deprecated with the following message:\n\n${message}`;
   return { ...warningAt(subject, "Value derived from a deprecated source", detail), extra: use };
 }

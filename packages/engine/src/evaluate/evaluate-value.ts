@@ -3,14 +3,21 @@ import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Body, type Expression, evaluate } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
-import { reportDeprecated, reportDeprecatedArguments } from "./deprecation.js";
+import { reportDeprecated, reportDeprecatedArguments, type ValueUse } from "./deprecation.js";
 import type { ModuleScope } from "./module-scope.js";
 
 /** The value of `expression`; `undefined` when evaluating it reported an error. */
-export function evaluateValue(expression: Expression, scope: ModuleScope, diags: DiagnosticSink): Value | undefined {
+export function evaluateValue(
+  expression: Expression,
+  scope: ModuleScope,
+  diags: DiagnosticSink,
+  use?: ValueUse,
+): Value | undefined {
   return orUndefined(diags, (found) => {
     scope.checks?.expressions([expression], found);
-    return found.hasErrors ? dynamicUnknown : reportDeprecated(evaluate(expression, scope, found), expression, found);
+    return found.hasErrors
+      ? dynamicUnknown
+      : reportDeprecated(evaluate(expression, scope, found), expression, found, use);
   });
 }
 

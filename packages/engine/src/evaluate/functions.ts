@@ -1,6 +1,8 @@
+import { hasFeature, languageOf } from "@landform/addrs";
 import type { FunctionTable } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { OperationContext } from "../operation.js";
+import { type FunctionResults, withConsistentFiles } from "./consistent-functions.js";
 
 /** When the functions are called. */
 export interface FunctionStage {
@@ -8,15 +10,24 @@ export interface FunctionStage {
   readonly isApply: boolean;
   /** When planning began; none: not known. */
   readonly planTime?: Date;
+  readonly functionResults?: FunctionResults;
 }
 
 /** The functions that expressions of a run can call. */
-export function functionsFor(context: OperationContext, { isApply, planTime }: FunctionStage): FunctionTable {
-  return functionTable({
-    dialect: context.dialect.name,
+export function functionsFor(
+  context: OperationContext,
+  { isApply, planTime, functionResults }: FunctionStage,
+): FunctionTable {
+  const table = functionTable({
+    dialect: languageOf(context.dialect),
     baseDirectory: context.directories.root,
     pureOnly: !isApply,
     ...context.functionAccess,
     ...(planTime === undefined ? {} : { planTimestamp: planTime.getTime() }),
   });
+  const crypto = context.functionAccess?.crypto;
+  if (functionResults === undefined || crypto === undefined) return table;
+  return hasFeature(context.dialect, "consistentFileFunctions")
+    ? withConsistentFiles(table, functionResults, crypto)
+    : table;
 }

@@ -1,4 +1,4 @@
-import type { Resource } from "@landform/addrs";
+import { languageOf, type Resource } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { FunctionTable, Scope } from "@landform/hcl";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
@@ -39,7 +39,7 @@ export function createScopes(
   schemas?: Schemas,
 ): Scopes {
   const moduleScopes = new WeakMap<LiveModule, ModuleScope>();
-  const functionScope: Scope = { functions, dialect: context.dialect.name };
+  const functionScope: Scope = { functions, dialect: languageOf(context.dialect) };
   const withChecks = (scope: Scope, module: LiveModule, { self, checkName }: Place): ModuleScope => {
     if (schemas === undefined) return scope;
     const { dialect } = context;

@@ -1,4 +1,5 @@
-import { instanceKeyOf, isInstanceKeyError } from "@landform/addrs";
+import { type Dialect, hasFeature, instanceKeyOf, isInstanceKeyError } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import {
   dynamic,
   dynamicUnknown,
@@ -14,11 +15,17 @@ import type { DiagnosticSink } from "@landform/diagnostics";
 import type { ResolvedReference, ScopeReference, TraversalStep } from "@landform/hcl";
 import type { LiveCall, LiveModule } from "./live-module.js";
 import { attributeName, malformed, referenceRange, unresolved } from "./resolved.js";
+import { asTypedCollection, unknownCallValue } from "./typed-module-value.js";
 import { undeclaredModule } from "./undeclared.js";
 import { wholeValue } from "./whole-value.js";
 
 /** `module.m…`: one output of one instance where the reference says which, else the value of the whole call. */
-export function resolveModule(module: LiveModule, reference: ScopeReference, diags: DiagnosticSink): ResolvedReference {
+export function resolveModule(
+  module: LiveModule,
+  reference: ScopeReference,
+  dialect: Dialect,
+  diags: DiagnosticSink,
+): ResolvedReference {
   const name = attributeName(reference, 0);
   if (name === undefined) return malformed(reference, diags);
   const call = module.call(name);
@@ -27,7 +34,16 @@ export function resolveModule(module: LiveModule, reference: ScopeReference, dia
     if (!isDeclared) diags.add(undeclaredModule(module.node, name, referenceRange(reference, 1)));
     return unresolved(reference);
   }
-  return moduleOutput(call, reference.steps) ?? { value: callValue(call), stepsTaken: 1 };
+  const output = moduleOutput(call, reference.steps);
+  if (output !== undefined) return output;
+  const typed = hasFeature(dialect, "outputTypes") ? module.node.children.get(name) : undefined;
+  return { value: typed === undefined ? callValue(call) : typedCallValue(call, typed), stepsTaken: 1 };
+}
+
+function typedCallValue(call: LiveCall, node: ModuleNode): Value {
+  if (call.repetition.kind !== "unknown") return asTypedCollection(callValue(call), node);
+  const [instance] = call.instances.values();
+  return instance === undefined ? dynamicUnknown : unknownCallValue(instance);
 }
 
 /** `module.m.out` and `module.m[key].out`, when there are such an instance and output. */

@@ -1,5 +1,5 @@
 import { type Dialect, formatResource, instanceKeyOf, isInstanceKeyError, type Resource } from "@landform/addrs";
-import { directoryFromRoot, type ResourceConfig } from "@landform/config";
+import { directoryFromRoot, type ResourceConfig, undeclaredLocal, undeclaredVariable } from "@landform/config";
 import { boolValue, emptyObjectValue, emptyTupleValue, stringValue, type Value, withMark } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { didYouMean, type ResolvedReference, type ScopeReference, type TraversalStep } from "@landform/hcl";
@@ -10,7 +10,7 @@ import { noInstanceData } from "./repetition.js";
 import { resolveInstanceName } from "./resolve-instance-name.js";
 import { resolveModule } from "./resolve-module.js";
 import { attributeName, malformed, referenceRange, unresolved } from "./resolved.js";
-import { undeclaredLocal, undeclaredResource, undeclaredVariable } from "./undeclared.js";
+import { undeclaredResource } from "./undeclared.js";
 
 /** What names stand for besides what the module declares. */
 export interface NameContext {
@@ -38,7 +38,7 @@ export function resolveName(
     case "local":
       return resolveNamedValue(module, "local", reference, diags);
     case "module":
-      return resolveModule(module, reference, diags);
+      return resolveModule(module, reference, context.dialect, diags);
     case "path":
       return resolvePath(context, module, reference, diags);
     case "terraform":

@@ -7,18 +7,6 @@ import { resourceConfig } from "./resource-config.js";
 
 /** References to names that stand for nothing where they are used. */
 
-export function undeclaredVariable(module: ModuleConfig, name: string, range: SourceRange): Diagnostic {
-  const suggestion =
-    didYouMean(name, module.variables.keys()) || ` This variable can be declared with a variable "${name}" {} block.`;
-  const detail = `An input variable with the name "${name}" has not been declared.${suggestion}`;
-  return errorAt(range, "Reference to undeclared input variable", detail);
-}
-
-export function undeclaredLocal(module: ModuleConfig, name: string, range: SourceRange): Diagnostic {
-  const detail = `A local value with the name "${name}" has not been declared.${didYouMean(name, module.locals.keys())}`;
-  return errorAt(range, "Reference to undeclared local value", detail);
-}
-
 export function undeclaredModule(node: ModuleNode, name: string, range: SourceRange): Diagnostic {
   const suggestion = didYouMean(name, [...node.module.moduleCalls.keys()].sort());
   const detail = `No module call named "${name}" is declared in ${moduleWords(node.path)}.${suggestion}`;

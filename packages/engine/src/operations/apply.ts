@@ -84,6 +84,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
       unexpanded: unexpandedIn(plan.deferred),
       deferralAllowed: plan.deferred.length > 0,
       planTime: plan.timestamp,
+      ...(plan.functionResults && { functionResults: { kind: "check", hashes: plan.functionResults } }),
     }),
     plan,
     plannedOutputs: knownOutputs(plan),

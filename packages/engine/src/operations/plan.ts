@@ -60,6 +60,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     // Terraform plans everything else then, for people to look at.
     const lost = context.dialect.name === "terraform" ? lostImports(context, request, selection) : [];
+    const functionResults = new Map<string, string>();
     const planning: Planning = {
       ...planned,
       request,
@@ -70,11 +71,14 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
       removed,
       selection,
       startedAt,
+      functionResults,
     };
     const results = request.mode === "destroy" ? await planDestroy(planning, diags) : await planConfig(planning, diags);
     diags.addAll(lost);
     if (context.signal?.aborted === true) diags.add(executionHalted);
-    const value = results && assemblePlan({ context, request, results, schemas, startedAt, errored: diags.hasErrors });
+    const value =
+      results &&
+      assemblePlan({ context, request, results, schemas, startedAt, functionResults, errored: diags.hasErrors });
     return { value, diagnostics: diags.items };
   });
 }
@@ -85,11 +89,14 @@ const unsupportedMode = errorAt(
   "Forcing resource instance replacement (with -replace=...) is allowed only in normal planning mode.",
 );
 
-/** Variables of the root module that a value was given for although their author advises against it (OpenTofu). */
+/** Variables of the root module that a value was given for although their author advises against it. */
 function deprecatedInputs({ config, dialect }: OperationContext, { variables }: PlanRequest): readonly Diagnostic[] {
-  if (dialect.name !== "tofu") return [];
-  return [...config.module.variables.values()].flatMap(({ name, deprecated, range }) => {
+  return [...config.module.variables.values()].flatMap(({ name, deprecated, deprecatedRange, range }) => {
     if (deprecated === undefined || !variables.has(name)) return [];
+    if (dialect.name === "terraform") {
+      const isNull = variables.get(name)?.value.kind === "null";
+      return isNull ? [] : [warningAt(deprecatedRange, "Deprecated variable got a value", deprecated)];
+    }
     const detail = `The root variable ${quoted(name)} is deprecated with the following message: ${deprecated}`;
     return [warningAt(range, "Deprecated variable used from the root module", detail)];
   });

@@ -1,4 +1,4 @@
-import { type Dialect, formatConfigResource, formatResource, type Reference } from "@landform/addrs";
+import { type Dialect, formatConfigResource, formatResource, languageOf, type Reference } from "@landform/addrs";
 import { bool, conversionErrorMessage, convert, formatPath, isConversionError, type PathStep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
@@ -31,7 +31,7 @@ export function checkPreventDestroy(
   const { preventDestroy } = config.lifecycle;
   if (typeof preventDestroy === "boolean") return;
   const found = new DiagnosticList();
-  const converted = convert(evaluate(preventDestroy, { dialect: dialect.name }, found), bool);
+  const converted = convert(evaluate(preventDestroy, { dialect: languageOf(dialect) }, found), bool);
   if (found.hasErrors || !isConversionError(converted)) return;
   const why = conversionErrorMessage(converted);
   const detail = `Resource instance ${formatConfigResource(address)} has an invalid value for its prevent_destroy argument: ${why}.`;

@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, languageOf } from "@landform/addrs";
 import {
   type InputValue,
   parseInput,
@@ -102,7 +102,7 @@ function testScope(
       return reference.root === "var" ? { value: objectValue(values), stepsTaken: 0 } : undefined;
     },
     functions,
-    dialect: dialect.name,
+    dialect: languageOf(dialect),
   };
 }
 

@@ -1,4 +1,4 @@
-import { type Dialect, formatAbsResourceInstance, formatProvider } from "@landform/addrs";
+import { type Dialect, formatAbsResourceInstance, formatProvider, languageOf } from "@landform/addrs";
 import { type ConfigFiles, loadConfig, type ModuleNode } from "@landform/config";
 import { asString, emptyObjectValue, getAttribute } from "@landform/cty";
 import { type Diagnostic, formatRange, hasErrors } from "@landform/diagnostics";
@@ -27,7 +27,7 @@ export async function loadFiles(files: Files, dialect: Dialect = tofu): Promise<
     dialect,
     files: filesIn(files),
     resolveModule: ({ call, parentDirectory }) => ({ directory: join(parentDirectory, call.source) }),
-    functions: functionTable({ dialect: dialect.name, baseDirectory: "." }),
+    functions: functionTable({ dialect: languageOf(dialect), baseDirectory: "." }),
   });
   if (hasErrors(diagnostics)) throw new Error(formatDiagnostics(diagnostics));
   return value.root;

@@ -1,5 +1,6 @@
 import { Limiter } from "@landform/dag";
 import { OpenObjects } from "../ephemeral/open-objects.js";
+import type { FunctionResults } from "../evaluate/consistent-functions.js";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
 import { functionsFor } from "../evaluate/functions.js";
 import { LiveModules } from "../evaluate/live-modules.js";
@@ -21,6 +22,7 @@ export interface RunInput {
   readonly unexpanded?: Run["unexpanded"];
   readonly deferralAllowed?: boolean;
   readonly planTime?: Date;
+  readonly functionResults?: FunctionResults;
   /** Found by the walks of this operation. */
   readonly constants?: ConstantLocals;
 }

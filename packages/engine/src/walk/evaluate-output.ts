@@ -1,15 +1,28 @@
-import { type Dialect, formatModule, formatModuleInstance, type ModuleInstance } from "@landform/addrs";
-import type { OutputConfig } from "@landform/config";
-import { containsMark, dynamicNull, rawEquals, type Value, withMark, withoutMarksDeep } from "@landform/cty";
+import { type Dialect, formatModule, formatModuleInstance, hasFeature, type ModuleInstance } from "@landform/addrs";
+import { convertToConstraint, type OutputConfig } from "@landform/config";
+import {
+  containsMark,
+  containsMarked,
+  conversionErrorMessage,
+  dynamicNull,
+  formatPath,
+  isConversionError,
+  rawEquals,
+  type Value,
+  withMark,
+  withoutMarksDeep,
+} from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { Action, OutputChange } from "@landform/plan";
 import type { OutputState } from "@landform/state";
 import { checkRules } from "../checks/check-rules.js";
 import { errorAt } from "../diagnostics.js";
 import { checkDependsOn } from "../evaluate/check-depends-on.js";
+import { allowingDeprecatedValues, markIfDeprecated } from "../evaluate/deprecated-value.js";
 import { deprecatedMark } from "../evaluate/deprecation.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
 import type { LiveModule } from "../evaluate/live-module.js";
+import type { ModuleScope } from "../evaluate/module-scope.js";
 import type { OutputVertex } from "../graph/vertex.js";
 import type { Effect, Findings } from "./findings.js";
 import type { Run } from "./run.js";
@@ -38,7 +51,7 @@ export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOp
     if (!preconditionsHold(vertex, module, run, options, effects, diags)) continue;
     const scope = run.scopes.in(module);
     const planned = isRoot ? options.planned?.get(config.name) : undefined;
-    const value = planned ?? evaluateValue(config.expression, scope, diags);
+    const value = planned ?? outputValue(config, scope, diags);
     checkDependsOn(config.dependsOn, scope, diags);
     if (value === undefined || !mayLeave(value, config, isRoot, run, diags)) continue;
     effects.push({
@@ -52,6 +65,24 @@ export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOp
     effects.push({ kind: "outputChange", change: outputChange(config, options.before.get(config.name), value) });
   }
   return { diagnostics: diags.items, effects };
+}
+
+/** Converted to the output's type. An output that is deprecated itself may pass on deprecated values. */
+function outputValue(
+  { expression, type, deprecated }: OutputConfig,
+  scope: ModuleScope,
+  diags: DiagnosticSink,
+): Value | undefined {
+  const value = evaluateValue(expression, scope, deprecated === undefined ? diags : allowingDeprecatedValues(diags));
+  if (value === undefined || type === undefined) return value;
+  const converted = convertToConstraint(value, type);
+  if (!isConversionError(converted)) return converted;
+  // The keys of a confidential map are confidential too.
+  const place = converted.path.length === 0 || containsMarked(value) ? "" : `${formatPath(converted.path)}: `;
+  const reason = conversionErrorMessage({ ...converted, path: [] }, "long");
+  const detail = `The value expression does not match this output value's type constraint: ${place}${reason}.`;
+  diags.add(errorAt(expression.range, "Invalid output value", detail));
+  return undefined;
 }
 
 function preconditionsHold(
@@ -90,6 +121,12 @@ function inModule(module: string, name: string): string {
 /** A secret may leave the root module only where the output says so, and an ephemeral value never. */
 function mayLeave(value: Value, config: OutputConfig, isRoot: boolean, run: Run, diags: DiagnosticSink): boolean {
   const { dialect } = run.context;
+  if (config.deprecated !== undefined && isRoot && dialect.name === "terraform") {
+    const detail =
+      "Root module outputs cannot be deprecated, as there is no higher-level module to inform of the deprecation.";
+    diags.add(errorAt(config.deprecatedRange, "Root module output deprecated", detail));
+    return false;
+  }
   if (config.ephemeral && isRoot) {
     diags.add(dialect.name === "terraform" ? ephemeralRootOutput(config) : invalidRootOutput(config));
     return false;
@@ -131,10 +168,12 @@ function ephemeralValue({ expression }: OutputConfig, dialect: Dialect) {
 
 /** Terraform 1.11 lets callers see what a module calls sensitive only by its value. */
 function markedAs(config: OutputConfig, value: Value, module: LiveModule, dialect: Dialect): Value {
-  const sensitive = config.sensitive && dialect.name === "tofu" ? withMark(value, "sensitive") : value;
+  const sensitive =
+    config.sensitive && hasFeature(dialect, "declaredSensitivity") ? withMark(value, "sensitive") : value;
   const marked = config.ephemeral ? withMark(sensitive, "ephemeral") : sensitive;
   const { deprecated } = config;
   if (deprecated === undefined || module.parent === undefined) return marked;
+  if (dialect.name === "terraform") return markIfDeprecated(marked, config, module);
   return withMark(marked, deprecatedMark(module, config, deprecated));
 }
 

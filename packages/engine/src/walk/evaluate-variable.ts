@@ -1,4 +1,4 @@
-import { type Dialect, formatModule, formatModuleInstance } from "@landform/addrs";
+import { type Dialect, formatModule, formatModuleInstance, hasFeature } from "@landform/addrs";
 import { type InputValue, markInput, prepareInputValue } from "@landform/config";
 import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
 import { checkValidations } from "../checks/variable-validation.js";
@@ -18,10 +18,14 @@ export function evaluateVariableWithAdvice(vertex: VariableVertex, run: Run): Fi
 }
 
 /** Told once for each call that gives the variable, however many instances the module has. */
-function deprecation({ config, input, module }: VariableVertex, run: Run): Diagnostic | undefined {
+function deprecation(vertex: VariableVertex, run: Run): Diagnostic | undefined {
+  const { config, input, module } = vertex;
   const [instance] = run.modules.instancesOf(module);
   if (config.deprecated === undefined || input === undefined || instance === undefined) return undefined;
-  if (run.context.dialect.name !== "tofu") return undefined;
+  if (run.context.dialect.name === "terraform") {
+    const isNull = argument(vertex, instance, run, new DiagnosticList())?.value.kind === "null";
+    return isNull ? undefined : warningAt(input.range, "Deprecated variable got a value", config.deprecated);
+  }
   const detail = `Variable ${quoted(config.name)} is marked as deprecated with the following message:\n${config.deprecated}`;
   const problem = warningAt(input.range, "Variable marked as deprecated by the module author", detail);
   return { ...problem, extra: useOfDeprecated(instance, config.name, config.deprecated) };
@@ -57,7 +61,9 @@ function evaluateIn(module: LiveModule, vertex: VariableVertex, run: Run): Findi
     const configAddress = addressIn(formatModule(vertex.module.path), config.name);
     const inputRange = vertex.input?.range ?? (isOfTest(given, dialect) ? given?.range : undefined);
     // A rule does not see in Terraform 1.11 that its own variable is sensitive, only that what is given is.
-    const seen = dialect.name === "tofu" ? value : markInput({ ...config, sensitive: false }, prepared);
+    const seen = hasFeature(dialect, "declaredSensitivity")
+      ? value
+      : markInput({ ...config, sensitive: false }, prepared);
     const variable = { config, value: seen, address, configAddress, ...(inputRange && { inputRange }) };
     effects.push({ kind: "check", check: checkValidations(variable, run.scopes.in(module), dialect, diags) });
   }
@@ -77,7 +83,7 @@ function argument(
   diags: DiagnosticList,
 ): InputValue | undefined {
   if (parent === undefined || input === undefined) return undefined;
-  const value = evaluateValue(input, run.scopes.in(parent, callData), diags);
+  const value = evaluateValue(input, run.scopes.in(parent, callData), diags, "named");
   return value && { value, source: "call", range: input.range };
 }
 

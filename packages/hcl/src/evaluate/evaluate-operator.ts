@@ -20,7 +20,7 @@ import type { Scope } from "./scope.js";
 import { dialectOf } from "./scope-lookup.js";
 
 export function evaluateBinary(expression: BinaryExpression, scope: Scope | undefined, diags: EvaluationSink): Value {
-  const decides = isLogical(expression.operator) && dialectOf(scope) === "tofu";
+  const decides = isLogical(expression.operator) && dialectOf(scope) !== "terraform";
   return decides ? evaluateLogicChain(expression, scope, diags) : evaluateChain(expression, scope, diags);
 }
 

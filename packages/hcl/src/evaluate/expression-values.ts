@@ -36,7 +36,7 @@ export function expressionValues(
 const longestName = 4;
 
 function longestWithValue(traversal: Traversal, scope: Scope | undefined): PartWithValue | undefined {
-  const fewestSteps = dialectOf(scope) === "terraform" ? 1 : 0;
+  const fewestSteps = dialectOf(scope) !== "tofu" ? 1 : 0;
   let longest: PartWithValue | undefined;
   for (let length = fewestSteps; length <= traversal.steps.length; length++) {
     const part = { ...traversal, steps: traversal.steps.slice(0, length) };

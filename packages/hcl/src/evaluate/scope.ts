@@ -30,7 +30,8 @@ export interface NamedElement {
   readonly value: Value;
 }
 
-export type Dialect = "terraform" | "tofu";
+/** `terraform` is Terraform 1.11, which has older releases of HCL and cty than the other two. */
+export type Dialect = "terraform" | "terraform-1.15" | "tofu";
 
 export interface ScopeReference {
   readonly root: string;

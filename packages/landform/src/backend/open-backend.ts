@@ -16,7 +16,13 @@ import type { PlanBackend } from "@landform/plan";
 import { emptyValue, impliedType } from "@landform/schema";
 import type { Project } from "../project.js";
 import { type BackendRecord, readBackendRecord } from "./backend-record.js";
-import { type BackendOverrides, backendHash, decodeBackend, noOverrides } from "./decode-backend.js";
+import {
+  askForBackendInputs,
+  type BackendOverrides,
+  backendHash,
+  decodeBackend,
+  noOverrides,
+} from "./decode-backend.js";
 import { initNeeded } from "./init-needed.js";
 import { noSuchBackend } from "./no-such-backend.js";
 
@@ -51,6 +57,7 @@ export async function backendSetup(
   if (block === undefined) return found(record === undefined ? { kind: "none" } : { kind: "unset", record });
   const type = backendTypeNamed(block.type, project.dialect.name);
   if (type === undefined) return failed(noSuchBackend(block.type, project.dialect, block.typeRange));
+  await askForBackendInputs(block, project);
   const hash = backendHash(block, type, project);
   const recorded = record?.type === block.type ? recordedSettings(record, project) : undefined;
   if (recorded !== undefined && record?.hash === hash && overrides.size === 0)

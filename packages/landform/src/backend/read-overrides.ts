@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
 import { stringValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
@@ -51,7 +52,7 @@ export async function readOverrides(
     const parsed = option.endsWith(".json") ? parseJson(content, option) : parseConfig(content, option);
     diags.addAll(parsed.diagnostics);
     if (parsed.diagnostics.length > 0) continue;
-    decodeBody(parsed.value, withNothingRequired(type.schema), { dialect: dialect.name }, diags);
+    decodeBody(parsed.value, withNothingRequired(type.schema), { dialect: languageOf(dialect) }, diags);
     if (!diags.hasErrors)
       for (const attribute of justAttributes(parsed.value, diags).values()) value.set(attribute.name, attribute);
   }

@@ -1,5 +1,6 @@
 import path from "node:path";
-import { loadConfig, nodeConfigFiles } from "@landform/config";
+import { hasFeature, languageOf } from "@landform/addrs";
+import { loadConfig, nodeConfigFiles, retryWithInputs } from "@landform/config";
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { functionTable } from "@landform/lang";
 import { earlyInputs } from "../inputs/early-inputs.js";
@@ -14,19 +15,21 @@ import { environmentVariable, findEncryption } from "./find-encryption.js";
  */
 export async function encryptionOfDirectory(options: ProjectOptions): Promise<WithDiagnostics<Encryption | undefined>> {
   const { dialect, directory = ".", env = {}, workspace = "default" } = options;
-  const isDeclared = dialect.name === "tofu" && (await mentionsEncryption(directory));
+  const isDeclared = hasFeature(dialect, "encryption") && (await mentionsEncryption(directory));
   if (!isDeclared && (env[environmentVariable] ?? "").trim() === "") return { value: noEncryption, diagnostics: [] };
-  const inputs = await earlyInputs(options);
+  const { rootInputs, askForInputs } = await earlyInputs(options);
   const { value } = await loadConfig(directory, {
     dialect,
     files: nodeConfigFiles,
     resolveModule: async () => undefined,
-    rootInputs: inputs.rootInputs,
+    rootInputs,
+    askForInputs,
     workspace,
-    functions: functionTable({ dialect: dialect.name, baseDirectory: directory, ...functionAccess }),
+    functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, ...functionAccess }),
   });
   if (value.rootErrors.length > 0) return { value: undefined, diagnostics: value.rootErrors };
-  return findEncryption({ config: value.root.module.encryption, evaluator: value.evaluator, env, dialect });
+  const find = () => findEncryption({ config: value.root.module.encryption, evaluator: value.evaluator, env, dialect });
+  return retryWithInputs(find, askForInputs);
 }
 
 /** Reading files as text is much cheaper than reading what they say, and few have anything to say about this. */

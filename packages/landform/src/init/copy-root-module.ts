@@ -1,6 +1,6 @@
 import { mkdir, readdir, realpath, rm } from "node:fs/promises";
 import path from "node:path";
-import { type Dialect, parseModuleSource, splitSubdirectory } from "@landform/addrs";
+import { type Dialect, languageOf, parseModuleSource, splitSubdirectory } from "@landform/addrs";
 import { fileProblem } from "@landform/backends";
 import { type LoadedConfig, loadConfig, nodeConfigFiles, selectFiles } from "@landform/config";
 import {
@@ -127,7 +127,7 @@ async function loadModule(
   const loaded = await loadConfig(root.directory, {
     dialect,
     files: nodeConfigFiles,
-    functions: functionTable({ dialect: dialect.name, baseDirectory: root.directory, ...functionAccess }),
+    functions: functionTable({ dialect: languageOf(dialect), baseDirectory: root.directory, ...functionAccess }),
     onLoaded: (callPath) => installer.onLoaded([rootCall, ...callPath]),
     async resolveModule(called, problems) {
       const resolved = await installer.resolveModule({ ...called, path: [rootCall, ...called.path] }, problems);

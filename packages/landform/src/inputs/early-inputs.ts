@@ -1,36 +1,59 @@
-import { type LoadOptions, parseInput, prepareInputValue, type RawInput, type VariableConfig } from "@landform/config";
+import { hasFeature } from "@landform/addrs";
+import {
+  type AskForInputs,
+  type LoadOptions,
+  missingInput,
+  parseInput,
+  prepareInputValue,
+  type VariableConfig,
+} from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { ProjectOptions } from "../project-options.js";
 import { collectInputs } from "./collect-inputs.js";
+import { VariableQuestions } from "./variable-questions.js";
 
 /** What is known of the root's variables while the configuration is loaded. */
 export interface EarlyInputs {
   readonly rootInputs: NonNullable<LoadOptions["rootInputs"]>;
+  readonly askForInputs: AskForInputs;
   readonly diagnostics: readonly Diagnostic[];
   /** Texts of the variables files, for snippets. */
   readonly sources: ReadonlyMap<string, Uint8Array>;
 }
 
 /**
- * Read what is given for the root's variables, in OpenTofu, where sources of modules and backends may depend on it. A
- * configuration that is not on disk comes with its variables files read already.
+ * Read what is given for the root's variables, in dialects where module sources or backends may depend on them. For a
+ * configuration that is not on disk, no variables files are read unless the options name them.
  */
 export async function earlyInputs(options: ProjectOptions): Promise<EarlyInputs> {
-  const { dialect, directory = ".", env = {}, variables = [], files } = options;
-  if (dialect.name === "terraform" || files !== undefined) return nothingGiven;
+  const { dialect, directory = ".", env = {}, variables = [], files, plannedVariables } = options;
+  if (!hasFeature(dialect, "moduleSourceVariables")) return nothingGiven;
   const sources = new Map<string, Uint8Array>();
-  const { value: given, diagnostics } = await collectInputs({ directory, env, options: variables, sources });
+  const collected = await collectInputs({
+    directory: files === undefined ? directory : "",
+    env,
+    options: variables,
+    sources,
+  });
+  const questions = new VariableQuestions(options.askVariable);
   const rootInputs: EarlyInputs["rootInputs"] = (variable, diags) => {
-    const raw: RawInput | undefined = given.get(variable.name);
+    const { name } = variable;
+    const context = { address: `var.${name}`, dialect };
+    if (plannedVariables !== undefined && !variable.ephemeral) {
+      const value = plannedVariables.get(name);
+      return prepareInputValue(variable, value && { value, source: "plan" }, context, diags);
+    }
+    const raw = collected.value.get(name) ?? questions.answerFor(name);
+    if (raw === undefined && variable.default === undefined) {
+      questions.add(variable);
+      diags.add(dialect.name === "tofu" ? notGiven(variable) : missingInput(variable));
+    }
     const input = raw && parseInput(raw, variable, diags);
-    if (input === undefined && raw === undefined && variable.default === undefined) diags.add(notGiven(variable));
-    if (input === undefined) return variable.default;
-    return prepareInputValue(variable, input, { address: `var.${variable.name}`, dialect }, diags);
+    return input === undefined ? variable.default : prepareInputValue(variable, input, context, diags);
   };
-  return { rootInputs, diagnostics, sources };
+  return { rootInputs, askForInputs: () => questions.askAll(), diagnostics: collected.diagnostics, sources };
 }
 
-/** OpenTofu asks for it; what can be known early is not asked for here. */
 function notGiven({ name, range }: VariableConfig): Diagnostic {
   return {
     severity: "error",
@@ -43,6 +66,7 @@ function notGiven({ name, range }: VariableConfig): Diagnostic {
 
 const nothingGiven: EarlyInputs = {
   rootInputs: (variable) => variable.default,
+  askForInputs: async () => 0,
   diagnostics: [],
   sources: new Map(),
 };

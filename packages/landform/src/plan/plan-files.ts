@@ -65,7 +65,7 @@ export interface OpenedPlan {
 }
 
 export interface PlanFileOptions
-  extends Pick<ProjectOptions, "dialect" | "env" | "variables" | "providers" | "cliConfig"> {
+  extends Pick<ProjectOptions, "dialect" | "env" | "variables" | "askVariable" | "providers" | "cliConfig"> {
   /** The plan is to be applied, with the providers that it was made with. */
   readonly toApply?: boolean;
 }
@@ -106,6 +106,7 @@ async function decodeOpened(
     ...options,
     workspace: read.plan.backend.workspace,
     directory: config.get("")?.directory ?? ".",
+    plannedVariables: read.plan.variables,
     files: snapshotFiles(config),
     resolveModule: resolveInstalledModules(installedIn(config), options),
   });

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Module } from "@landform/addrs";
+import { languageOf, type Module } from "@landform/addrs";
 import {
   type LoadedConfig,
   type LoadOptions,
@@ -106,7 +106,7 @@ function loadFrom(
     dialect,
     files: nodeConfigFiles,
     workspace,
-    functions: functionTable({ dialect: dialect.name, baseDirectory, ...functionAccess }),
+    functions: functionTable({ dialect: languageOf(dialect), baseDirectory, ...functionAccess }),
     ...options,
   });
 }

@@ -79,7 +79,7 @@ const longestPassword = 72;
 
 export function bcryptFunction(crypto: CryptoAccess, dialect: Dialect): CtyFunction {
   const failure = (reason: string) =>
-    functionError(`error ${dialect === "terraform" ? "occured" : "occurred"} generating password ${reason}`);
+    functionError(`error ${dialect !== "tofu" ? "occured" : "occurred"} generating password ${reason}`);
   return defineFunction({
     description: "A salted hash of a password, as Unix systems keep it.",
     parameters: [{ ...anyString, description: "The password." }],
@@ -96,7 +96,7 @@ export function bcryptFunction(crypto: CryptoAccess, dialect: Dialect): CtyFunct
       const password = asString(argument(args, 0));
       if (utf8Bytes(password).length > longestPassword) return failure("bcrypt: password length exceeds 72 bytes");
       if (cost > highestCost) {
-        const allowed = dialect === "terraform" ? "range (4,31)" : "inclusive range 4..31";
+        const allowed = dialect !== "tofu" ? "range (4,31)" : "inclusive range 4..31";
         return failure(`crypto/bcrypt: cost ${cost} is outside allowed ${allowed}`);
       }
       return stringValue(crypto.bcrypt(password, cost < lowestCost ? defaultCost : cost));

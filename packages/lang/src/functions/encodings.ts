@@ -122,7 +122,7 @@ export function textdecodebase64Function({ dialect, charsets }: FunctionContext)
 }
 
 function unsupportedEncoding(name: string, dialect: Dialect) {
-  const product = dialect === "terraform" ? "Terraform" : "OpenTofu";
+  const product = dialect !== "tofu" ? "Terraform" : "OpenTofu";
   return argumentError(1, `${quoted(name)} is not a supported IANA encoding name or alias in this ${product} version`);
 }
 
@@ -199,7 +199,7 @@ export function jsondecodeFunction(dialect: Dialect): CtyFunction {
       return isKnown(text) ? dynamic : typeOfJsonStart(rangeOf(text).stringPrefix);
     },
     call(args) {
-      const value = impliedValueFromJson(asString(argument(args, 0)), dialect === "tofu" ? "refuse" : "takeLast");
+      const value = impliedValueFromJson(asString(argument(args, 0)), dialect !== "terraform" ? "refuse" : "takeLast");
       return value.kind === "jsonError" ? functionError(value.message) : value;
     },
   });

@@ -38,7 +38,7 @@ function valuesParameter(dialect: Dialect, description: string): Parameter {
     description,
     allowNull: true,
     allowUnknown: true,
-    allowDynamic: dialect === "tofu",
+    allowDynamic: dialect !== "terraform",
   };
 }
 

@@ -57,7 +57,7 @@ function walk(search: Search, directory: string, position: number): void {
       entry.kind === "directory" || (entry.kind === "link" && files.kindOf(path) === "directory");
     if (segment.kind === "anyDepth") {
       const isPassedOver = () =>
-        search.dialect === "terraform" && entry.kind === "link" && isFileProblem(files.kindOf(path));
+        search.dialect !== "tofu" && entry.kind === "link" && isFileProblem(files.kindOf(path));
       if (isLast && !isPassedOver()) matches.add(path);
       if (isDirectory()) walk(search, `${path}/`, position);
     } else if (segment.kind === "malformed") {
@@ -165,7 +165,7 @@ function parseSegments(pattern: string, dialect: Dialect): readonly Segment[] | 
   const segments: Segment[] = [];
   for (const step of pattern.split("/")) {
     if (step === "") continue;
-    const isRepeated = step === "**" && segments.at(-1)?.kind === "anyDepth" && dialect === "terraform";
+    const isRepeated = step === "**" && segments.at(-1)?.kind === "anyDepth" && dialect !== "tofu";
     const segment = parseSegment(isRepeated ? "*" : step, dialect);
     if (segment === undefined && dialect === "tofu") return undefined;
     const isNoticed = !segments.some(({ kind }) => kind === "wildcard");
@@ -181,7 +181,7 @@ function beforeMistake(step: string): string | undefined {
 
 function parseSegment(step: string, dialect: Dialect): Segment | undefined {
   if (step === "**") return { kind: "anyDepth" };
-  if (dialect === "terraform" && findOutside(step, 0, "{") !== step.length) return undefined;
+  if (dialect !== "tofu" && findOutside(step, 0, "{") !== step.length) return undefined;
   if (!/[*?[\\]/.test(step)) return { kind: "literal", name: step };
   let source = "";
   for (let position = 0; position < step.length; position++) {

@@ -81,7 +81,6 @@ export function convertFunction(dialect: Dialect): CtyFunction {
         allowNull: true,
         allowUnknown: true,
         allowDynamic: true,
-        allowMarked: true,
       },
       { name: "type", type: expressionClosureType, description: "A type, written as for a variable." },
     ],

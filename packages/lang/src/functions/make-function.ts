@@ -83,7 +83,7 @@ export function impure(make: MakeFunction): MakeFunction {
 export function keepingMarks(entry: CtyFunction | MakeFunction): MakeFunction {
   return (context) => {
     const fn = typeof entry === "function" ? entry(context) : entry;
-    return context.dialect === "terraform" ? calledForUnknowns(fn) : fn;
+    return context.dialect !== "tofu" ? calledForUnknowns(fn) : fn;
   };
 }
 

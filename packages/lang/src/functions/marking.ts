@@ -50,11 +50,11 @@ export function issensitiveFunction(dialect: Dialect): CtyFunction {
   return defineFunction({
     description: "Tells whether a value is not to be shown.",
     parameters: [anyValue],
-    ...(dialect === "terraform" ? { mayBeNull: true } : {}),
+    ...(dialect !== "tofu" ? { mayBeNull: true } : {}),
     returns: bool,
     call(args) {
       const value = argument(args, 0);
-      if (dialect === "terraform" && hasMark(value, "sensitive")) return trueValue;
+      if (dialect !== "tofu" && hasMark(value, "sensitive")) return trueValue;
       return value.kind === "unknown" ? unknownValue(bool) : boolValue(hasMark(value, "sensitive"));
     },
   });

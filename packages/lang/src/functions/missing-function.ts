@@ -4,7 +4,7 @@ import type { Dialect, MissingFunction } from "@landform/hcl";
 /** Why there is no function `name`, which has a namespace; `undefined` for names without one. */
 export function explainMissingFunction(name: string, dialect: Dialect): MissingFunction | undefined {
   if (!name.includes("::")) return undefined;
-  return dialect === "terraform" ? explainForTerraform(name) : explainForTofu(name);
+  return dialect !== "tofu" ? explainForTerraform(name) : explainForTofu(name);
 }
 
 function explainForTerraform(name: string): MissingFunction {

@@ -9,7 +9,7 @@ const replacements = {
 
 /** A function of old releases, of which only advice is left. */
 export function retired(name: "list" | "map", dialect: Dialect): CtyFunction {
-  const state = dialect === "terraform" ? "is no longer available" : "is not available in OpenTofu";
+  const state = dialect !== "tofu" ? "is no longer available" : "is not available in OpenTofu";
   const message = `the "${name}" function was deprecated in Terraform v0.12 and ${state}; ${replacements[name]}`;
   return defineFunction({
     description: "Not available any more.",

@@ -40,9 +40,10 @@ export function functionSignatures(
   dialect: Dialect,
   use: "list" | "diagnostics" = "list",
 ): readonly FunctionSignature[] {
-  const knowsTemplates = dialect === "terraform" && use === "list";
+  const knowsTemplates = dialect !== "tofu" && use === "list";
   const table = functionTable({ dialect, baseDirectory: "." });
   const unlisted = new Set([...retiredFunctions, ...Object.keys({ ...upcomingFunctions, ...upcomingTofuFunctions })]);
+  if (dialect === "terraform-1.15") unlisted.delete("convert");
   const signatures: FunctionSignature[] = [];
   for (const name of [...table.names()].sort()) {
     const fn = table.get(name);

@@ -72,6 +72,6 @@ function readText(context: TemplateContext, path: string, marks: Marks): string 
 
 /** A table in which the template functions know that they are inside another one. */
 function functionsInside(context: TemplateContext, depth: number, recursion: TemplateRecursion): FunctionTable {
-  if (context.dialect === "terraform") return replacing(context.functions, refusals);
+  if (context.dialect !== "tofu") return replacing(context.functions, refusals);
   return replacing(context.functions, new Map([["templatefile", templatefileAt(context, depth + 1, recursion)]]));
 }

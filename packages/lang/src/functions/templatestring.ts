@@ -23,7 +23,7 @@ import { readTemplate, renderTemplate } from "./render-template.js";
 import { refusals, replacing, type StringTemplateContext, varsParameter } from "./templates.js";
 
 export function templatestringFunction(context: StringTemplateContext): CtyFunction {
-  return context.dialect === "terraform" ? templatestringOfReference(context) : templatestringOfText(context);
+  return context.dialect !== "tofu" ? templatestringOfReference(context) : templatestringOfText(context);
 }
 
 /** OpenTofu's takes any string. */

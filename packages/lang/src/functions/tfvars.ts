@@ -29,14 +29,14 @@ import { describe } from "./render-template.js";
 /** The functions of the built-in provider `terraform`, by their names in it. */
 export function terraformProviderFunctions(dialect: Dialect): ReadonlyMap<string, CtyFunction> {
   return new Map([
-    ["decode_tfvars", dialect === "terraform" ? decodeForTerraform : decodeForTofu],
+    ["decode_tfvars", dialect !== "tofu" ? decodeForTerraform : decodeForTofu],
     ["encode_expr", encodeExpression(dialect)],
     ["encode_tfvars", encodeTfvars(dialect)],
   ]);
 }
 
 function valueParameter(dialect: Dialect, tofuName: string, description: string): Parameter {
-  return { name: dialect === "terraform" ? "value" : tofuName, type: dynamic, description };
+  return { name: dialect !== "tofu" ? "value" : tofuName, type: dynamic, description };
 }
 
 function encodeExpression(dialect: Dialect): CtyFunction {
@@ -47,7 +47,7 @@ function encodeExpression(dialect: Dialect): CtyFunction {
     call(args) {
       const value = argument(args, 0);
       if (isWhollyKnown(value)) return stringValue(formatValue(value));
-      return dialect === "terraform" ? unknownValue(string) : functionError("input is not wholly known");
+      return dialect !== "tofu" ? unknownValue(string) : functionError("input is not wholly known");
     },
   });
 }
@@ -59,9 +59,9 @@ function encodeTfvars(dialect: Dialect): CtyFunction {
     returns: string,
     call(args) {
       const value = argument(args, 0);
-      if (value.type.kind !== "object" && !(value.type.kind === "map" && dialect === "terraform")) {
+      if (value.type.kind !== "object" && !(value.type.kind === "map" && dialect !== "tofu")) {
         return functionError(
-          dialect === "terraform"
+          dialect !== "tofu"
             ? "invalid value to encode: must be an object whose attribute names will become the encoded variable names"
             : "invalid input: must be an object",
         );

@@ -29,6 +29,7 @@ import {
   deferredAddressField,
   deferredChangesField,
   ephemeralVariablesField,
+  functionResultsField,
   planFormatVersion,
 } from "./read-plan-message.js";
 import { MessageWriter } from "./wire.js";
@@ -56,7 +57,8 @@ export function encodePlan(plan: Plan, schemas: SchemaLookup, dialect: Dialect):
     .messages(18, changes(plan.drift))
     .messages(19, plan.checkResults.map(encodeCheckResult))
     .bool(20, plan.errored)
-    .string(21, formatTimestamp(plan.timestamp));
+    .string(21, formatTimestamp(plan.timestamp))
+    .messages(functionResultsField, [...(plan.functionResults ?? [])].map(encodeFunctionResult));
   if (dialect.name === "terraform") message.bool(25, isApplyable(plan)).bool(26, isComplete(plan));
   message.messages(
     deferredChangesField,
@@ -179,6 +181,10 @@ function encodeBackend({ type, config, workspace }: Plan["backend"], problems: P
 
 function encodeRelevantAttribute({ resource, path }: Plan["relevantAttributes"][number]): Uint8Array {
   return new MessageWriter().string(1, resource).message(2, writePath(path)).finish();
+}
+
+function encodeFunctionResult([call, result]: readonly [string, string]): Uint8Array {
+  return new MessageWriter().bytes(1, Buffer.from(call, "hex")).bytes(2, Buffer.from(result, "hex")).finish();
 }
 
 function encodeCheckResult({ objectKind, configAddress, status, objects = [] }: CheckResult): Uint8Array {

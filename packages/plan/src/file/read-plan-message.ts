@@ -33,6 +33,7 @@ class PlanDraft {
   errored = false;
   terraformVersion = "";
   timestamp = "";
+  readonly functionResults = new Map<string, string>();
   backend: StoredPlan["backend"] | undefined;
   readonly variables = new Map<string, Value>();
   readonly ephemeralVariables: string[] = [];
@@ -47,13 +48,13 @@ class PlanDraft {
   readonly relevantAttributes: RelevantAttribute[] = [];
 
   finish(): StoredPlan | string {
-    const { version: _, timestamp: timestampText, backend, ...rest } = this;
+    const { version: _, timestamp: timestampText, backend, functionResults, ...rest } = this;
     if (backend === undefined) return "plan file has no backend settings; backend settings are required";
     const timestamp = new Date(timestampText);
     if (Number.isNaN(timestamp.getTime())) {
       return `invalid value for timestamp ${timestampText}: parsing time ${quoted(timestampText)} as "2006-01-02T15:04:05Z07:00": cannot parse`;
     }
-    return { ...rest, timestamp, backend };
+    return { ...rest, timestamp, backend, ...(functionResults.size > 0 && { functionResults }) };
   }
 }
 
@@ -129,11 +130,16 @@ function readField(
     case ephemeralVariablesField(dialect):
       draft.ephemeralVariables.push(reader.string());
       return true;
+    case functionResultsField:
+      draft.functionResults.set(...readFunctionResult(reader.bytes()));
+      return true;
     default:
       return false;
   }
 }
 
+/** In Terraform; OpenTofu has the ephemeral variables there. */
+export const functionResultsField = 22;
 export const deferredChangesField = 27;
 /** Ours alone: addresses in plan files have no `[*]`. */
 export const deferredAddressField = 100;
@@ -220,6 +226,18 @@ function readRelevantAttribute(bytes: Uint8Array, problems: ProblemSink): Releva
     return true;
   });
   return { resource, path };
+}
+
+/** The hashes of a call (1) and of its result (2). */
+function readFunctionResult(bytes: Uint8Array): readonly [call: string, result: string] {
+  let [call, result] = ["", ""];
+  readMessage(bytes, (field, reader) => {
+    if (field === 1) call = Buffer.from(reader.bytes()).toString("hex");
+    else if (field === 2) result = Buffer.from(reader.bytes()).toString("hex");
+    else return false;
+    return true;
+  });
+  return [call, result];
 }
 
 /** `CheckResults { kind = 1; config_addr = 2; status = 3; repeated ObjectResult objects = 4 }` */

@@ -12,6 +12,7 @@ export interface StoredPlan {
   readonly errored: boolean;
   readonly terraformVersion: string;
   readonly timestamp: Date;
+  readonly functionResults?: ReadonlyMap<string, string>;
   readonly variables: ReadonlyMap<string, Value>;
   readonly ephemeralVariables: readonly string[];
   readonly changes: readonly StoredResourceChange[];

@@ -12,11 +12,13 @@ export interface PlanParts {
   readonly results: PlanResults;
   readonly schemas: Schemas;
   readonly startedAt: Date;
+  readonly functionResults: ReadonlyMap<string, string>;
   readonly errored: boolean;
 }
 
 /** The plan as one thing, everything in the order of addresses. */
-export function assemblePlan({ context, request, results, schemas, startedAt, errored }: PlanParts): Plan {
+export function assemblePlan(parts: PlanParts): Plan {
+  const { context, request, results, schemas, startedAt, functionResults, errored } = parts;
   const { variables, ephemeralVariables } = givenVariables(context, request);
   const changes = [...results.changes].sort(byAddress);
   const outputChanges = changesOfOutputs(context, request, results);
@@ -26,6 +28,7 @@ export function assemblePlan({ context, request, results, schemas, startedAt, er
     errored,
     terraformVersion: context.dialect.version,
     timestamp: startedAt,
+    ...(functionResults.size > 0 && { functionResults }),
     variables,
     ephemeralVariables,
     changes,

@@ -21,6 +21,8 @@ export interface PlanRunInput {
   readonly providers: ProviderInstances;
   readonly schemas: Schemas;
   readonly startedAt: Date;
+  /** Collects `Plan.functionResults`. */
+  readonly functionResults?: Map<string, string>;
   /** Found while validating. */
   readonly constants: ConstantLocals;
   /** From addresses in the state to those of the present configuration. */
@@ -46,6 +48,7 @@ export function createPlanRun(input: PlanRunInput, state: State, facts: PlanRun[
       isApply: false,
       planTime: startedAt,
       ...(request.allowDeferral === true && { unexpanded: "any", deferralAllowed: true }),
+      ...(input.functionResults && { functionResults: { kind: "record", hashes: input.functionResults } }),
     }),
     options: {
       refresh,

@@ -1,4 +1,4 @@
-import { formatConfigResource, unkeyedInstanceOf } from "@landform/addrs";
+import { formatConfigResource, hasFeature, unkeyedInstanceOf } from "@landform/addrs";
 import { dynamicUnknown, unknownValue, type Value, withMark, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
@@ -102,9 +102,9 @@ async function validateArguments(
   reportFromProvider(response.diagnostics, { body: config.body, address: name }, diags);
 }
 
-/** What references to the resource see. Terraform takes nothing for granted, not even the type. */
+/** What references to the resource see. Terraform 1.11 takes nothing for granted, not even the type. */
 function valueOfAny({ dialect, schema, type }: ResourceBlock): Value {
-  return dialect.name === "terraform" ? dynamicUnknown : markSensitive(unknownValue(type), schema.block);
+  return hasFeature(dialect, "typedValidation") ? markSensitive(unknownValue(type), schema.block) : dynamicUnknown;
 }
 
 function askProvider({ block, config: { mode } }: ConfiguredInstance, config: Value): Promise<DiagnosticsResponse> {

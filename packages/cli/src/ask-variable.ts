@@ -1,0 +1,19 @@
+import type { AskVariable } from "landform";
+import { parseBool } from "./arguments/flags.js";
+import type { CommandContext } from "./command.js";
+import { ask } from "./views/prompt.js";
+
+/**
+ * `context` with prompts for required variables, unless `-input=false`, `TF_INPUT=false` or `-json` forbids them. Answers
+ * come from whatever standard input is, and are remembered: loading and planning may need the same variable.
+ */
+export function withVariablePrompts(context: CommandContext, input: boolean, signal?: AbortSignal): CommandContext {
+  if (!input || context.jsonLog !== undefined || parseBool(context.env.TF_INPUT ?? "") === false) return context;
+  const answers = new Map<string, string | undefined>();
+  const askVariable: AskVariable = async ({ name, description = "", sensitive }) => {
+    const question = { query: `var.${name}`, description, secret: sensitive, isSpaced: false };
+    if (!answers.has(name)) answers.set(name, await ask(question, context, signal));
+    return answers.get(name);
+  };
+  return { ...context, askVariable };
+}

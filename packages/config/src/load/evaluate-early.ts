@@ -1,0 +1,52 @@
+import { hasFeature } from "@landform/addrs";
+import { DiagnosticList, type SourceRange, type WithDiagnostics } from "@landform/diagnostics";
+import type { DecodeContext } from "../decode/decode-context.js";
+import { ConstEvaluator } from "../evaluate/const-evaluator.js";
+import {
+  type CallEvaluator,
+  StaticEvaluator,
+  type StaticModule,
+  type StaticSurroundings,
+} from "../evaluate/static-evaluator.js";
+import { buildModuleCall } from "../merge/build-module-call.js";
+import type { ModuleDraft } from "../merge/module-draft.js";
+import type { ModuleCall } from "../module.js";
+
+/** What is evaluated of a module while it is loaded. */
+export interface EarlyValues {
+  readonly calls: ReadonlyMap<string, ModuleCall>;
+  /** For the backend and the encryption. */
+  readonly evaluator: StaticEvaluator;
+  readonly callEvaluator: CallEvaluator;
+}
+
+/** A module whose files are read. */
+export interface EarlyModule extends StaticModule {
+  readonly draft: ModuleDraft;
+  readonly callRange: SourceRange | undefined;
+}
+
+/** Evaluate `const` variables, the sources and versions of module calls, and `for_each` of providers. */
+export function evaluateEarly(
+  module: EarlyModule,
+  surroundings: StaticSurroundings,
+  context: DecodeContext,
+): WithDiagnostics<EarlyValues> {
+  const diags = new DiagnosticList();
+  const evaluator = new StaticEvaluator(module, surroundings);
+  const constants = hasFeature(context.dialect, "constModuleSources")
+    ? new ConstEvaluator(module, surroundings)
+    : undefined;
+  constants?.evaluateConstants(diags);
+  const callEvaluator = constants ?? evaluator;
+  // Problems of sources would only repeat those of the constants.
+  const callDiags = diags.hasErrors ? new DiagnosticList() : diags;
+  const calls = new Map<string, ModuleCall>();
+  for (const [name, block] of module.draft.moduleCalls)
+    calls.set(name, buildModuleCall(block, callEvaluator, context, callDiags));
+  for (const { name, alias, forEach } of module.draft.providers.values()) {
+    if (forEach !== undefined) evaluator.checkForEach(forEach, `provider.${name}.${alias ?? ""}.for_each`, diags);
+  }
+  if (constants === undefined) evaluator.checkConstants(module.callRange, diags);
+  return { value: { calls, evaluator, callEvaluator }, diagnostics: diags.items };
+}
