@@ -108,7 +108,7 @@ describe("console, from a pipe", () => {
     { dialect: "terraform", code: 1, stderr: "Error: Missing expression" },
   ] as const)("says of input that ends too early what $dialect says", async ({ dialect, code, stderr }) => {
     const result = await sandbox(files).run(["console", "-no-color"], { dialect, input: "1\n[2,\n(3 +\n" });
-    expect(result).toMatchObject({ code, stdout: "1\n" });
+    expect(result).toMatchObject({ code, stdout: dialect === "tofu" ? "1\n" : "" });
     expect(result.stderr).toContain(stderr);
   });
 });

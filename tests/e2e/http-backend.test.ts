@@ -159,7 +159,7 @@ describe("a state that is kept by a server", { timeout: 60_000 }, () => {
   it("is kept in a file when the server does not take it", async () => {
     const here = await applied();
     server.refusals.set("POST", 413);
-    here.write({ "main.tf": here.read("main.tf").replace("input = 1", "input = 2") });
+    here.write({ "main.tf": `${here.read("main.tf").replace("input = 1", "input = 2")}output "new" { value = 1 }\n` });
     const { code, stderr } = await run(here, ["apply", "-auto-approve"]);
     expect(code).toBe(1);
     expect(stderr).toContain("Error: Failed to save state\n\nError saving state: HTTP error: 413\n");

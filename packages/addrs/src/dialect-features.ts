@@ -25,6 +25,7 @@ export const featureReleases = {
   fixedWidthElapsedTime: { terraform: "1.12" },
   ignoreNestedDeprecations: { terraform: "1.15" },
   importsInModules: { terraform: "1.16" },
+  jsonInto: { tofu: "1.12" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
@@ -34,6 +35,7 @@ export const featureReleases = {
   resourceIdentity: { terraform: "1.12", tofu: "1.12" },
   /** Stands for the newer expression language as a whole; see `languageOf`. */
   shortCircuitOperators: { terraform: "1.12", tofu: "1.10" },
+  /** The newer wording of the warning; Terraform 1.11 has an older one. */
   stateFlagWarning: { terraform: "1.15" },
   /** Messages about backends were reworded for the experimental `state_store` block. */
   stateStoreWording: { terraform: "1.15" },

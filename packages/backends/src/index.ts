@@ -9,7 +9,6 @@ export {
 export { backendTypeNamed } from "./backend-types.js";
 export { createBackend } from "./create-backend.js";
 export { type ErroredState, saveErroredState } from "./local/errored-state.js";
-export { fileProblem } from "./local/file-problem.js";
 export { LocalBackend, type LocalBackendOptions, localBackendType } from "./local/local-backend.js";
 export type { LocalStatePaths } from "./local/local-state-store.js";
 export { located } from "./local/located.js";

@@ -1,6 +1,6 @@
 import type { AskVariable } from "landform";
-import { parseBool } from "./arguments/flags.js";
 import type { CommandContext } from "./command.js";
+import { mayPrompt } from "./views/output-mode.js";
 import { ask } from "./views/prompt.js";
 
 /**
@@ -8,7 +8,7 @@ import { ask } from "./views/prompt.js";
  * come from whatever standard input is, and are remembered: loading and planning may need the same variable.
  */
 export function withVariablePrompts(context: CommandContext, input: boolean, signal?: AbortSignal): CommandContext {
-  if (!input || context.jsonLog !== undefined || parseBool(context.env.TF_INPUT ?? "") === false) return context;
+  if (!input || !mayPrompt(context)) return context;
   const answers = new Map<string, string | undefined>();
   const askVariable: AskVariable = async ({ name, description = "", sensitive }) => {
     const question = { query: `var.${name}`, description, secret: sensitive, isSpaced: false };

@@ -33,8 +33,10 @@ export interface CommandContext {
   /** What the user asked to be told about how things are done. */
   readonly log: Log;
   readonly pluginLog: Logging["pluginLog"];
-  /** Set where `-json` was asked for: lines for programs take the place of text. */
+  /** The streaming log of `-json` or `-json-into`. Use `showsText` to decide whether to print text too. */
   readonly jsonLog?: JsonLog;
+  /** Writes to the file named by `-json-into`. */
+  readonly jsonInto?: (text: string) => void;
   /** Given for the root's variables; what is loaded may depend on them. */
   readonly variables?: readonly VariableOption[];
   /** Set where the user may be asked for variables. */

@@ -1,6 +1,6 @@
 import { fstatSync, statSync, writeSync } from "node:fs";
 import process from "node:process";
-import { codeOf } from "@landform/diagnostics";
+import { codeOf, fileProblem } from "@landform/diagnostics";
 
 /** Writes to a file descriptor at once; false when nobody reads it any more. */
 export type DirectWriter = (text: string) => boolean;
@@ -15,10 +15,22 @@ export function directWriter(fd: number): DirectWriter | undefined {
     try {
       writeAll(fd, Buffer.from(text));
       return true;
-    } catch {
+    } catch (error) {
+      if (fd === 1 && ["ENOSPC", "EDQUOT", "EFBIG", "EIO"].includes(codeOf(error))) {
+        isOutputLost = true;
+        const printError = directWriter(2) ?? ((message: string) => process.stderr.write(message));
+        printError(`Error: ${fileProblem(error, "/dev/stdout")}\n`);
+      }
       return false;
     }
   };
+}
+
+let isOutputLost = false;
+
+/** Whether standard output is a file that could not be written, as in `state pull > backup` on a full disk. */
+export function outputWasLost(): boolean {
+  return isOutputLost;
 }
 
 function canBeWrittenTo(fd: number): boolean {

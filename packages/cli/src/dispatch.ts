@@ -1,10 +1,8 @@
-import type { Diagnostic } from "@landform/diagnostics";
-import { takeEarlyVariables } from "./arguments/early-variables.js";
 import type { GlobalOptions } from "./arguments/global-options.js";
-import { takeSwitch } from "./arguments/view-flags.js";
 import type { CommandContext } from "./command.js";
 import { type CommandEntry, type CommandFamily, commandNamed, commands, isFamily } from "./commands/index.js";
 import { isWorkspaceName } from "./current-workspace.js";
+import { withSharedOptions } from "./shared-options.js";
 import { renderCommandList, renderFamily } from "./views/command-list.js";
 import { renderUsage } from "./views/usage.js";
 
@@ -62,7 +60,7 @@ async function runCommand(
   help: boolean,
   context: CommandContext,
 ): Promise<number> {
-  const command = await entry.load();
+  const command = withSharedOptions(await entry.load(), name, context.dialect);
   const asksHelp = help || args.some((argument) => /^--?(help|h)$/.test(argument));
   if (asksHelp) {
     context.terminal.out(renderUsage(command.usage, context.program));
@@ -72,25 +70,10 @@ async function runCommand(
   if (workspace !== "" && !isWorkspaceName(workspace) && !withoutState.has(name)) {
     const summary = "Invalid workspace name set using TF_WORKSPACE";
     const detail = `${JSON.stringify(workspace)} can't be the name of a workspace: it must contain only URL safe characters and no path separators.`;
-    return fail(context, [{ severity: "error", summary, detail }]);
+    const { reportError } = await import("./views/report.js");
+    return reportError(context, summary, detail);
   }
-  const { value: showSensitive = false, rest } = showsSecrets(name, context)
-    ? takeSwitch(args, "show-sensitive")
-    : { rest: args };
-  const early = takeEarlyVariables(name, rest, context.dialect);
-  const complete = { ...context, showSensitive, spacedDiagnostics: spaced.test(name), variables: early.options };
-  return early.diagnostics.length > 0 ? fail(complete, early.diagnostics) : command.run(complete, early.rest);
-}
-
-async function fail(context: CommandContext, errors: readonly Diagnostic[]): Promise<number> {
-  const { report } = await import("./views/report.js");
-  report(context, errors);
-  return 1;
-}
-
-/** The commands that OpenTofu has `-show-sensitive` for. */
-function showsSecrets(name: string, { dialect }: CommandContext): boolean {
-  return dialect.name === "tofu" && /^(?:plan|apply|destroy|refresh|show|output|state_show|console|import)$/.test(name);
+  return command.run({ ...context, spacedDiagnostics: spaced.test(name) }, args);
 }
 
 /** The commands whose diagnostics the reference tools still show in their older way. */

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { CommandContext } from "./command.js";
+import { showsText } from "./views/output-mode.js";
 
 /** Turns Ctrl-C into a polite stop first and an end after that. */
 export interface Interrupts {
@@ -24,8 +25,12 @@ const twoInterrupts = "Two interrupts received. Exiting immediately. Note that d
 
 const signals = ["SIGINT", "SIGTERM"] as const;
 
-export function watchInterrupts({ terminal, jsonLog, dialect }: CommandContext): Interrupts {
-  const say = (text: string): void => (jsonLog === undefined ? terminal.out(`\n${text}\n`) : jsonLog.message(text));
+export function watchInterrupts(context: CommandContext): Interrupts {
+  const { terminal, jsonLog, dialect } = context;
+  const say = (text: string, write = terminal.out): void => {
+    jsonLog?.message(text);
+    if (showsText(context)) write(`\n${text}\n`);
+  };
   const graceful = new AbortController();
   const forced = new AbortController();
   const onSignal = (): void => {
@@ -37,8 +42,7 @@ export function watchInterrupts({ terminal, jsonLog, dialect }: CommandContext):
       return;
     }
     if (forced.signal.aborted) return;
-    if (jsonLog !== undefined) say(twoInterrupts);
-    else terminal.err(`\n${twoInterrupts}\n`);
+    say(twoInterrupts, terminal.err);
     forced.abort();
   };
   for (const signal of signals) process.on(signal, onSignal);

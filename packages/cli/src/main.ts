@@ -2,7 +2,7 @@ import { closeSync, existsSync, openSync, readSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import { codeOf } from "@landform/diagnostics";
+import { codeOf, fileProblem } from "@landform/diagnostics";
 import type { EmbeddedProvider } from "landform";
 import { dialects } from "landform/dialects";
 import { environmentArguments } from "./arguments/environment-arguments.js";
@@ -13,6 +13,7 @@ import type { CommandContext } from "./command.js";
 import { commandNamed, commands, isFamily } from "./commands/index.js";
 import { completionLine } from "./completion/completion-line.js";
 import { chooseDialect, landformVersion } from "./dialect.js";
+import { outputWasLost } from "./direct-writer.js";
 import { dispatch } from "./dispatch.js";
 import { openLogging } from "./logging.js";
 import { readCliConfig } from "./read-cli-config.js";
@@ -31,7 +32,8 @@ export interface MainOptions {
 /** Run one command line; resolves to the exit code and never rejects. `argv` as Node gives it. */
 export async function main(argv: readonly string[], env: Environment, options: MainOptions = {}): Promise<number> {
   try {
-    return await run(path.resolve(argv[1] ?? "landform"), argv.slice(2), env, options);
+    const code = await run(path.resolve(argv[1] ?? "landform"), argv.slice(2), env, options);
+    return outputWasLost() ? 1 : code;
   } catch (error) {
     reportCrash(error);
     return 1;
@@ -54,7 +56,8 @@ async function run(
   const opened = openTerminal({ color: wantsColor(view, env) });
   // Nothing but answers may be read by a shell.
   const terminal: Terminal = typing === undefined ? opened : silent(opened);
-  const originalDirectory = process.cwd();
+  const originalDirectory = workingDirectory(terminal);
+  if (originalDirectory === undefined) return 1;
   if (options.error !== undefined) {
     terminal.err(`${options.error}\n`);
     return 1;
@@ -150,6 +153,16 @@ function commandPath([name, member]: readonly string[]): readonly string[] {
 /** Like the reference tools, colours stay on in pipes: CI systems show them. `NO_COLOR` turns them off for good. */
 function wantsColor({ noColor }: ViewFlags, env: Environment): boolean {
   return !noColor && (env.NO_COLOR ?? "") === "";
+}
+
+/** Undefined, after saying so, if the directory has been removed. */
+function workingDirectory(terminal: Terminal): string | undefined {
+  try {
+    return process.cwd();
+  } catch (error) {
+    terminal.err(`Failed to determine current working directory: ${fileProblem(error)}\n`);
+    return undefined;
+  }
 }
 
 function changeDirectory(directory: string, terminal: Terminal): boolean {

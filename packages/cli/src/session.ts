@@ -1,6 +1,6 @@
 import { type InputValue, parseInputs, type RawInput, type VariableConfig } from "@landform/config";
 import { dynamicNull, unknownValue } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import {
   collectInputs,
   openProject,
@@ -13,15 +13,21 @@ import {
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
 import { report } from "./views/report.js";
+import { tell } from "./views/tell.js";
 
 /** Load the configuration, here by default, and say what is wrong with it; `undefined` when it cannot be used. */
 export async function loadProject(context: CommandContext, directory = "."): Promise<Project | undefined> {
-  const { value, diagnostics } = await openProject({
+  const { value, diagnostics } = await openForOperation(context, directory);
+  return report(context, diagnostics, { sources: value.lookup }) ? undefined : value;
+}
+
+/** Like `loadProject`, but leaves the diagnostics to the caller. */
+export async function openForOperation(context: CommandContext, directory = "."): Promise<WithDiagnostics<Project>> {
+  return openProject({
     ...(await projectOptions(context)),
     forOperation: true,
     directory,
   });
-  return report(context, diagnostics, { sources: value.lookup }) ? undefined : value;
 }
 
 export function isEmptyConfiguration({ sources }: Project): boolean {
@@ -132,10 +138,9 @@ function stateOptions(
   };
 }
 
-function tellOfSlowLock({ terminal, jsonLog }: CommandContext): void {
+function tellOfSlowLock(context: CommandContext): void {
   const message = "Acquiring state lock. This may take a few moments...";
-  if (jsonLog === undefined) terminal.out(`${message}\n`);
-  else jsonLog.line({ level: "info", message, fields: { type: "state_lock_acquire" } });
+  tell(context, { text: `${message}\n`, line: { level: "info", message, fields: { type: "state_lock_acquire" } } });
 }
 
 /** Do `use`, then close the state whatever happened; problems with the lock are shown and make the exit code 1. */

@@ -25,6 +25,11 @@ export function withoutRepeats(diagnostics: readonly Diagnostic[]): readonly Dia
   });
 }
 
+export interface ConsolidatedDiagnostic extends Diagnostic {
+  /** How many other diagnostics were merged into this one, if any. */
+  readonly similar?: number;
+}
+
 /**
  * Show the first of the diagnostics of these severities that have one summary and tell how many more there are. Those
  * without a place are never merged: they would not say where else to look. Nor are failed assertions of `check` blocks.
@@ -32,7 +37,7 @@ export function withoutRepeats(diagnostics: readonly Diagnostic[]): readonly Dia
 export function consolidate(
   diagnostics: readonly Diagnostic[],
   severities: readonly Diagnostic["severity"][],
-): readonly Diagnostic[] {
+): readonly ConsolidatedDiagnostic[] {
   const groups = new Map<string, Diagnostic[]>();
   const result: (Diagnostic | readonly Diagnostic[])[] = [];
   for (const diagnostic of diagnostics) {
@@ -66,10 +71,10 @@ function isGroup(entry: Diagnostic | readonly Diagnostic[]): entry is readonly D
   return Array.isArray(entry);
 }
 
-function mergeGroup(group: readonly Diagnostic[]): readonly Diagnostic[] {
+function mergeGroup(group: readonly Diagnostic[]): readonly ConsolidatedDiagnostic[] {
   const [first, ...more] = group;
   if (first === undefined || more.length === 0) return group;
   const others =
     more.length === 1 ? `one more similar ${first.severity}` : `${more.length} more similar ${first.severity}s`;
-  return [{ ...first, detail: `${first.detail}\n\n(and ${others} elsewhere)` }];
+  return [{ ...first, similar: more.length, detail: `${first.detail}\n\n(and ${others} elsewhere)` }];
 }

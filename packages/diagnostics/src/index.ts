@@ -1,4 +1,4 @@
-export { consolidate, sortDiagnostics, withoutRepeats } from "./consolidate.js";
+export { type ConsolidatedDiagnostic, consolidate, sortDiagnostics, withoutRepeats } from "./consolidate.js";
 export type {
   CheckedKind,
   Diagnostic,
@@ -8,6 +8,7 @@ export type {
   Severity,
 } from "./diagnostic.js";
 export { engineLimitOf } from "./engine-limit.js";
+export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";
 export { InvariantError, invariant, unreachable } from "./invariant.js";
 export { isLogged, type Log, type LogEntry, type LogLevel, logFrom, silentLog } from "./log.js";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import type { Dialect } from "@landform/addrs";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import {
   type EncryptionProblem,
   formatStateFile,
@@ -8,7 +8,6 @@ import {
   type StateEncryption,
   type StateFile,
 } from "@landform/state";
-import { fileProblem } from "./file-problem.js";
 import { readSnapshot, writeSnapshot } from "./snapshot-file.js";
 
 /** `stateJson`: could not even be kept in a file, show it to the user. */

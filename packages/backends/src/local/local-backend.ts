@@ -1,10 +1,9 @@
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { asString, attributeOf, compareStrings, string, type Value } from "@landform/cty";
-import { codeOf, type Diagnostic, type Log, type WithDiagnostics } from "@landform/diagnostics";
+import { codeOf, type Diagnostic, fileProblem, type Log, type WithDiagnostics } from "@landform/diagnostics";
 import type { StateStore } from "@landform/state";
 import { type Backend, type BackendType, defaultWorkspace } from "../backend.js";
-import { fileProblem } from "./file-problem.js";
 import { type LocalStatePaths, LocalStateStore } from "./local-state-store.js";
 import { located } from "./located.js";
 import { makeDirectory } from "./make-directory.js";

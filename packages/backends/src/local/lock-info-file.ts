@@ -1,7 +1,7 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { fileProblem } from "@landform/diagnostics";
 import { formatLockInfoJson, type LockInfo, parseLockInfoJson } from "@landform/state";
-import { fileProblem } from "./file-problem.js";
 
 /** Where the tools say who holds the lock on the state at `statePath`: `.terraform.tfstate.lock.info` beside it. */
 export function lockInfoPath(statePath: string): string {

@@ -40,6 +40,7 @@ export const flag = {
     accept: (_, text) => text,
     boolean: false,
   }),
+  /** Undefined when absent or empty: scripts pass `-state="$UNSET"`. */
   optionalString: (): FlagSpec<string | undefined> => ({
     takesValue: true,
     initial: undefined,
@@ -113,11 +114,29 @@ export function parseFlags<Flags extends FlagSet>(
     }
     const next: unknown = spec.accept(values[parsed.name], text ?? "true");
     if (next === undefined) return result(refusal(spec, parsed.name, text ?? ""));
-    values[parsed.name] = next;
+    values[parsed.name] = next === "" && spec.initial === undefined ? undefined : next;
     given.add(parsed.name);
     onFlag?.({ name: parsed.name, value: text ?? "true" });
   }
   return result();
+}
+
+/** Remove the flags in `names`, each of which takes a value, from any position before `--`. */
+export function takeFlags(
+  argv: readonly string[],
+  names: readonly string[],
+): { readonly taken: readonly OrderedFlag[]; readonly rest: readonly string[] } {
+  const taken: OrderedFlag[] = [];
+  const rest: string[] = [];
+  let at = 0;
+  for (; at < argv.length && argv[at] !== "--"; at++) {
+    const argument = argv[at] ?? "";
+    const parsed = argument.startsWith("-") ? splitFlag(argument) : undefined;
+    const value = parsed !== undefined && names.includes(parsed.name) ? (parsed.value ?? argv[++at]) : undefined;
+    if (parsed === undefined || value === undefined) rest.push(argument);
+    else taken.push({ name: parsed.name, value });
+  }
+  return { taken, rest: [...rest, ...argv.slice(at)] };
 }
 
 function refusal(spec: FlagSpec<unknown>, name: string, text: string): string {

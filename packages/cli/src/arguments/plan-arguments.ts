@@ -1,4 +1,10 @@
-import { type Dialect, parseAbsResourceInstance, parseTarget, reportReservedKeyword } from "@landform/addrs";
+import {
+  type Dialect,
+  hasFeature,
+  parseAbsResourceInstance,
+  parseTarget,
+  reportReservedKeyword,
+} from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceLookup } from "@landform/diagnostics";
 import type { PlanMode } from "@landform/plan";
 import type { VariableOption } from "landform";
@@ -42,7 +48,7 @@ export async function planArguments(
     variables: variables.options,
     allowDeferral: flags["allow-deferral"],
     misuse: [...experimentProblems(flags, env), ...contradictions(flags), ...addressProblems(flags, dialect)],
-    diagnostics: [...fromFiles, ...variables.diagnostics],
+    diagnostics: [...stateFlagWarnings(flags, dialect), ...fromFiles, ...variables.diagnostics],
     sources: { source: (name) => targets?.sources.get(name) ?? excludes?.sources.get(name) },
   };
 }
@@ -59,6 +65,14 @@ function experimentProblems(flags: Flags, { LANDFORM_EXPERIMENTS = "" }: Command
   if (!flags["allow-deferral"] || LANDFORM_EXPERIMENTS.split(",").includes("deferral")) return [];
   const detail = "The -allow-deferral flag is only valid in experimental builds of Terraform.";
   return [{ severity: "error", summary: "Failed to parse command-line flags", detail }];
+}
+
+function stateFlagWarnings({ state }: Flags, dialect: Dialect): readonly Diagnostic[] {
+  if (state === undefined || dialect.name !== "terraform") return [];
+  const detail = hasFeature(dialect, "stateFlagWarning")
+    ? 'Use the "path" attribute within the "local" backend to specify a file for state storage'
+    : "Use `path` attribute within the `local` backend instead: https://developer.hashicorp.com/terraform/language/v1.10.x/settings/backends/local#path";
+  return [{ severity: "warning", summary: "Deprecated flag: -state", detail }];
 }
 
 function contradictions(flags: Flags): readonly Diagnostic[] {

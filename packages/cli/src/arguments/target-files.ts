@@ -1,7 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { parseTarget } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import { type Diagnostic, DiagnosticList, SourceText } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, fileProblem, SourceText } from "@landform/diagnostics";
 import { parseTraversal } from "@landform/hcl";
 
 export interface TargetsInFiles {

@@ -1,4 +1,4 @@
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, quoted } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import { actionLines, changeSummaryLine, outputsLine } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
@@ -16,9 +16,10 @@ import { savedPlanInputs } from "../saved-plan-inputs.js";
 import { andClose, openState } from "../session.js";
 import { type AppliedCounts, appliedSummary, countApplied, resultLine } from "../views/apply-result.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
+import { showsText } from "../views/output-mode.js";
 import { outputLines } from "../views/outputs.js";
 import { showProgress } from "../views/progress.js";
-import { report } from "../views/report.js";
+import { report, reportError } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
@@ -71,13 +72,17 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
   const ordered: OrderedFlag[] = [];
   const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
   if (parsed.error !== undefined) return usageError(context, usage, parsed.error);
-  const problem = argumentProblem(context, parsed.flags, parsed.args, destroying);
+  const problem = argumentProblem(context, parsed.flags, parsed.args, command);
   if (problem !== undefined) return usageDiagnostic(context, usage, problem);
   const asked = destroying ? { ...parsed.flags, destroy: true } : parsed.flags;
   const args = await planArguments({ flags: asked }, ordered, context);
   if (args.misuse.length > 0) return usageDiagnostic(context, usage, ...args.misuse);
   if (report(context, args.diagnostics, { sources: args.sources })) return 1;
   const [planFile] = parsed.args;
+  if (destroying && planFile !== undefined) {
+    const detail = `If this plan was created using plan -destroy, apply it using:\n  ${context.dialect.name} apply ${quoted(planFile)}`;
+    return reportError(context, "Destroy can't be called with a plan file", detail);
+  }
   const interrupts = watchInterrupts(context);
   try {
     const job: ApplyJob = { context, flags: parsed.flags, args, interrupts, command };
@@ -99,22 +104,18 @@ function argumentProblem(
   { dialect }: CommandContext,
   values: Flags,
   args: readonly string[],
-  destroying: boolean,
+  command: CommandName,
 ): Diagnostic | undefined {
   const error = (summary: string, detail: string): Diagnostic => ({ severity: "error", summary, detail });
-  if (destroying && (values.destroy || values["refresh-only"])) {
+  if (command === "destroy" && (values.destroy || values["refresh-only"])) {
     const option = values.destroy ? "-destroy" : "-refresh-only";
     return error(
       "Invalid mode option",
       `The ${option} option is not valid for "${dialect.name} destroy", because this command always runs in destroy mode.`,
     );
   }
-  if (args.length > (destroying ? 0 : 1)) {
-    return error(
-      "Too many command line arguments",
-      destroying ? "Expected no positional arguments." : "Expected at most one positional argument.",
-    );
-  }
+  if (args.length > (command === "refresh" ? 0 : 1))
+    return error("Too many command line arguments", "Expected at most one positional argument.");
   if (values.json && !values["auto-approve"] && args.length === 0) {
     const detail = `${dialect.productName} cannot ask for interactive approval when -json is set. You can either apply a saved plan file, or enable the -auto-approve option.`;
     return error("Plan file or auto-approve required", detail);
@@ -252,16 +253,18 @@ async function untilForced(
 function showResult({ context, command }: ApplyJob, counts: AppliedCounts, outputs: StateOutputs): void {
   const { terminal, jsonLog } = context;
   const destroying = command === "destroy";
-  if (jsonLog !== undefined) jsonLog.line(changeSummaryLine(appliedSummary(counts, destroying, context.dialect)));
-  else terminal.out(`\n${terminal.style.bold(terminal.style.green(resultLine(counts, destroying)))}\n`);
+  jsonLog?.line(changeSummaryLine(appliedSummary(counts, destroying, context.dialect)));
+  if (showsText(context))
+    terminal.out(`\n${terminal.style.bold(terminal.style.green(resultLine(counts, destroying)))}\n`);
   if (!destroying) showOutputs(context, outputs);
 }
 
 function showOutputs(context: CommandContext, outputs: StateOutputs): void {
   const { jsonLog, terminal } = context;
   const { out, style } = terminal;
-  if (jsonLog !== undefined) jsonLog.line(outputsLine(outputs));
-  else if (outputs.size > 0) out(`\n${style.bold(style.green("Outputs:"))}\n\n${outputLines(outputs, context)}`);
+  jsonLog?.line(outputsLine(outputs));
+  if (showsText(context) && outputs.size > 0)
+    out(`\n${style.bold(style.green("Outputs:"))}\n\n${outputLines(outputs, context)}`);
 }
 
 type StateOutputs = StateSession["manager"]["state"]["outputs"];

@@ -14,8 +14,9 @@ import { andClose, loadProject, openState, readInputs } from "../session.js";
 import { formatType } from "../views/format-type.js";
 import { formatValue } from "../views/format-value.js";
 import { report } from "../views/report.js";
-import { tell } from "../views/tell.js";
+import { sentence, tell } from "../views/tell.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
+import { withJsonLog } from "../views/with-json-log.js";
 
 const flags = { ...stateFlags, plan: flag.bool(), var: flag.list(), "var-file": flag.list() };
 const sourceName = "<console-input>";
@@ -35,13 +36,15 @@ export const console: Command = {
       ...stateOptions,
     ],
   },
-  async run(context, argv) {
+  async run(given, argv) {
+    // Only -json-into opens a log: -json is rejected below.
+    const context = await withJsonLog(given, []);
     const ordered: OrderedFlag[] = [];
     const isTofu = context.dialect.name === "tofu";
     const parsed = parseFlags(argv, isTofu ? { ...flags, json: flag.bool() } : flags, (one) => ordered.push(one));
     if (parsed.error !== undefined) return usageError(context, console.usage, parsed.error);
     if ("json" in parsed.flags && parsed.flags.json === true) {
-      report(context, [onlyForPeople]);
+      report(context, [jsonNotAllowed]);
       return 1;
     }
     const variables = variableOptions(ordered);
@@ -64,7 +67,7 @@ export const console: Command = {
   },
 };
 
-const onlyForPeople: Diagnostic = {
+const jsonNotAllowed: Diagnostic = {
   severity: "error",
   summary: "Output only in json is not allowed",
   detail: "",
@@ -119,31 +122,35 @@ const maybeUnexpected: Diagnostic = {
 };
 
 function evaluateAll(context: CommandContext, project: Project, inspection: Inspection): Promise<number> {
-  const evaluateOne = async (text: string) => {
-    if (text !== "help") return evaluateAndShow(context, project, inspection, text);
-    context.terminal.out(helpText);
-    return true;
-  };
+  const evaluateOne = async (text: string) =>
+    text === "help" ? helpText : evaluateAndReport(context, project, inspection, text);
   return context.terminal.interactive
-    ? converse(completeNames(project, inspection.scope), evaluateOne)
+    ? converse(context, completeNames(project, inspection.scope), evaluateOne)
     : evaluateInput(context, evaluateOne);
 }
 
 type Evaluation = Pick<Inspection, "scope" | "checkReferences" | "settle">;
 
-/** Show the value of an expression (help for the word `help`), or what is wrong with it: false. */
-type EvaluateOne = (text: string) => Promise<boolean>;
+/** The formatted value of an expression, or the help for `help`. Undefined after errors, which were shown. */
+type EvaluateOne = (text: string) => Promise<string | undefined>;
 
-/** Everything from standard input; ends at the first expression that cannot be evaluated. */
+/** Evaluate piped input up to the first error. OpenTofu prints every result, Terraform only the last. */
 async function evaluateInput(context: CommandContext, evaluateOne: EvaluateOne): Promise<number> {
   const input = Buffer.from(await context.terminal.readAll()).toString("utf8");
+  const isTofu = context.dialect.name === "tofu";
+  let last = "";
   for (const expression of expressionsOnLines(input)) {
     const text = expression.trim();
-    if (text === "exit") return 0;
+    if (text === "exit") break;
     // OpenTofu waits for the rest, and says nothing when none comes.
-    if (context.dialect.name === "tofu" && isUnfinished(text)) return 0;
-    if (text !== "" && !(await evaluateOne(text))) return 1;
+    if (isTofu && isUnfinished(text)) break;
+    if (text === "") continue;
+    const result = await evaluateOne(text);
+    if (result === undefined) return 1;
+    if (isTofu) tell(context, sentence(result));
+    last = result;
   }
+  if (!isTofu) tell(context, sentence(last));
   return 0;
 }
 
@@ -156,7 +163,7 @@ function isUnfinished(text: string): boolean {
 
 type Completer = (line: string) => [completions: string[], word: string];
 
-async function converse(completer: Completer, evaluateOne: EvaluateOne): Promise<number> {
+async function converse(context: CommandContext, completer: Completer, evaluateOne: EvaluateOne): Promise<number> {
   const reader = createInterface({ input: process.stdin, output: process.stdout, completer });
   let pending = new PendingInput();
   reader.setPrompt("> ");
@@ -168,7 +175,8 @@ async function converse(completer: Completer, evaluateOne: EvaluateOne): Promise
       const text = pending.text.trim();
       pending = new PendingInput();
       if (text === "exit") break;
-      if (text !== "") await evaluateOne(text);
+      const result = text === "" ? undefined : await evaluateOne(text);
+      if (result !== undefined) tell(context, sentence(result));
       reader.setPrompt("> ");
     }
     reader.prompt();
@@ -180,15 +188,14 @@ async function converse(completer: Completer, evaluateOne: EvaluateOne): Promise
 const helpText = `Type an expression and press Enter to see its value, such as
     var.region
     [for name in local.names : upper(name)]
-Resources and outputs have the values that the state has of them. "exit" leaves.
-`;
+Resources and outputs have the values that the state has of them. "exit" leaves.`;
 
-async function evaluateAndShow(
+async function evaluateAndReport(
   context: CommandContext,
   project: Project,
   { settle, ...inspection }: Evaluation,
   text: string,
-): Promise<boolean> {
+): Promise<string | undefined> {
   const { value, diags } = await settle(() => {
     const diags = new DiagnosticList();
     return { value: evaluateText(text, inspection, diags), diags };
@@ -199,8 +206,7 @@ async function evaluateAndShow(
     source: (name: string) => (name === sourceName ? source : project.lookup.source(name)),
   };
   const failed = report(context, diags.items, { sources: { source: sources.source } });
-  if (!failed && value !== undefined) tell(context, { text: `${value}\n`, line: value });
-  return !failed;
+  return failed ? undefined : value;
 }
 
 function evaluateText(

@@ -1,7 +1,6 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { fileProblem } from "@landform/backends";
-import { type Diagnostic, hasErrors, SourceText } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, hasErrors, SourceText } from "@landform/diagnostics";
 import { blockContextAt, formatConfig, formatSource } from "@landform/hcl";
 import { replaceFile } from "@landform/installer";
 import { flag, parseFlags } from "../arguments/flags.js";
@@ -127,13 +126,16 @@ class FormatJob {
       this.#problem(`Failed to read file ${file}`, fileProblem(error));
     });
     const result = bytes && this.#format(bytes, file);
-    if (result === undefined || result.formatted === result.text) return;
+    if (result === undefined) return;
     const { text, formatted } = result;
-    this.unformatted++;
     const { terminal } = this.#context;
-    if (this.#flags.list) terminal.out(`${file}\n`);
-    if (this.#flags.diff) terminal.out(unifiedDiff(text, formatted, file));
-    if (!this.#flags.write || this.#flags.check) return;
+    const { list, write, diff, check } = this.#flags;
+    if (!list && !write && !diff && !check) terminal.out(formatted);
+    if (formatted === text) return;
+    this.unformatted++;
+    if (list) terminal.out(`${file}\n`);
+    if (diff) terminal.out(unifiedDiff(text, formatted, file));
+    if (!write || check) return;
     await replaceFile(file, formatted).catch((error: unknown) => {
       this.#problem(`Failed to write ${file}`, fileProblem(error, file));
     });

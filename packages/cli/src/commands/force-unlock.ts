@@ -5,11 +5,13 @@ import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
+import { prose, refuse, tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = { force: flag.bool() };
 
-export const forceUnlock: Command = {
+export const forceUnlock: Command = withJsonOption({
   usage: {
     synopsis: "force-unlock [options] LOCK_ID",
     summary: "Release a stuck lock on the current workspace",
@@ -33,7 +35,7 @@ export const forceUnlock: Command = {
     }
     return unlock(context, id, parsed.flags.force);
   },
-};
+});
 
 async function unlock(context: CommandContext, id: string, force: boolean): Promise<number> {
   const { value: project, diagnostics } = await openProject(await projectOptions(context));
@@ -42,19 +44,20 @@ async function unlock(context: CommandContext, id: string, force: boolean): Prom
   if (report(context, found.diagnostics, { sources: project.lookup }) || found.value === undefined) return 1;
   const { locking, outlivesProcess } = found.value;
   if (!force) {
-    if (!outlivesProcess) return refuse(context, "Local state cannot be unlocked by another process");
+    if (!outlivesProcess) return refuse(context, prose("Local state cannot be unlocked by another process"));
     const answer = await ask(question(context), context);
-    if (answer === undefined) return refuse(context, "Error asking for confirmation: EOF");
-    if (answer !== "yes") return refuse(context, "force-unlock cancelled.");
+    if (answer === undefined) return refuse(context, prose("Error asking for confirmation: EOF"));
+    if (answer !== "yes") return refuse(context, prose("force-unlock cancelled."));
   }
   const result = await locking.unlock(id);
   if (result.kind === "failed") {
     const holder = result.holder === undefined ? "" : `\n${describeLock(result.holder)}`;
-    return refuse(context, `Failed to unlock state: ${result.message}${holder}`);
+    return refuse(context, prose(`Failed to unlock state: ${result.message}${holder}`));
   }
   const { dialect, terminal } = context;
-  const text = `${dialect.productName} state has been successfully unlocked!\n\nThe state has been unlocked, and ${dialect.productName} commands should now be able to\nobtain a new lock on the remote state.\n`;
-  terminal.out(terminal.style.green(text));
+  const detail = `The state has been unlocked, and ${dialect.productName} commands should now be able to\nobtain a new lock on the remote state.\n`;
+  const text = terminal.style.green(`${dialect.productName} state has been successfully unlocked!\n\n${detail}`);
+  tell(context, { ...prose(detail), text });
   return 0;
 }
 
@@ -63,9 +66,4 @@ function question({ dialect: { productName } }: CommandContext) {
     query: "Do you really want to force-unlock?",
     description: `${productName} will remove the lock on the remote state.\nThis will allow local ${productName} commands to modify this state, even though it\nmay still be in use. Only 'yes' will be accepted to confirm.`,
   };
-}
-
-function refuse({ terminal }: CommandContext, text: string): number {
-  terminal.err(`${terminal.style.red(text)}\n`);
-  return 1;
 }

@@ -3,15 +3,15 @@ import { installProjectModules, openModuleInstaller } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
-import { forPrograms } from "../views/for-programs.js";
 import { moduleLine } from "../views/module-lines.js";
 import { report } from "../views/report.js";
 import { tell } from "../views/tell.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = { update: flag.bool(), "test-directory": flag.string("tests") };
 
-export const get: Command = forPrograms({
+export const get: Command = withJsonOption({
   usage: {
     synopsis: "get [options]",
     summary: "Install or upgrade the modules of this configuration",

@@ -7,7 +7,7 @@ import {
   parseAbsResourceInstance,
   reportReservedKeyword,
 } from "@landform/addrs";
-import { DiagnosticList, hasErrors, SourceText } from "@landform/diagnostics";
+import { DiagnosticList, hasErrors, quoted, SourceText } from "@landform/diagnostics";
 import { parseTraversal } from "@landform/hcl";
 import { importIntoState, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -18,8 +18,11 @@ import type { Command, CommandContext } from "../command.js";
 import { operationCanceled, watchInterrupts } from "../interrupts.js";
 import { andClose, loadProject, openState, readInputs } from "../session.js";
 import { showImport } from "../views/import-progress.js";
+import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
+import { type Message, prose, tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = {
   ...stateFlags,
@@ -31,7 +34,7 @@ const flags = {
   "ignore-remote-version": flag.bool(),
 };
 
-export const importObject: Command = {
+export const importObject: Command = withJsonOption({
   usage: {
     synopsis: "import [options] ADDR ID",
     summary: "Associate existing infrastructure with a resource",
@@ -85,7 +88,7 @@ export const importObject: Command = {
         if (result.stateJson !== undefined) context.terminal.err(result.stateJson);
         const told = [...inputs.warnings, ...result.diagnostics];
         const failed = hasErrors(told);
-        if (!failed) context.terminal.out(success(context));
+        if (!failed) tell(context, success(context));
         report(context, told, { sources: project.lookup });
         return failed ? 1 : 0;
       });
@@ -93,7 +96,7 @@ export const importObject: Command = {
       interrupts.dispose();
     }
   },
-};
+});
 
 const addressSource = "<import-address>";
 
@@ -138,6 +141,9 @@ function isDeclared(context: CommandContext, { root }: Project, { module, resour
   const { style } = context.terminal;
   const name = formatConfigResource({ module: path, resource });
   const where = path.length === 0 ? "the root module" : formatModule(path);
+  const message = `Resource address ${quoted(name)} does not exist in the configuration. Before importing this resource, please create its configuration in ${where}`;
+  context.jsonLog?.line({ level: "error", message, fields: {} });
+  if (!showsText(context)) return false;
   // Not in a box, so that the example can be copied.
   context.terminal.err(
     `${style.red(style.bold("Error:"))}${style.bold(` resource address "${name}" does not exist in the configuration.`)}
@@ -153,8 +159,9 @@ resource "${resource.type}" "${resource.name}" {
   return false;
 }
 
-function success({ dialect, terminal: { style } }: CommandContext): string {
-  return style.green(
+function success({ dialect, terminal: { style } }: CommandContext): Message {
+  const text = style.green(
     `\nImport successful!\n\nThe resources that were imported are shown above. These resources are now in\nyour ${dialect.productName} state and will henceforth be managed by ${dialect.productName}.\n\n`,
   );
+  return { text, line: prose(text).line.replace(/\.$/, "") };
 }

@@ -1,7 +1,6 @@
 import type { Project } from "landform";
-import { type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
+import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";
-import { variableOptions } from "../arguments/variable-options.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { initFromModule } from "../init/init-from-module.js";
@@ -31,8 +30,6 @@ const flags = {
   cloud: flag.bool(true),
   "ignore-remote-version": flag.bool(),
   "test-directory": flag.string("tests"),
-  var: flag.list(),
-  "var-file": flag.list(),
 };
 
 export const init: Command = {
@@ -71,12 +68,9 @@ export const init: Command = {
     ],
   },
   async run(given, argv) {
-    const ordered: OrderedFlag[] = [];
-    const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
-    const { options: variables, diagnostics: problems } = variableOptions(ordered);
-    const context = { ...(await withJsonLog(given, argv)), variables };
+    const context = await withJsonLog(given, argv);
+    const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, init.usage, parsed.error);
-    if (report(context, problems)) return 1;
     if (parsed.args.length > 0) {
       if (context.dialect.name === "tofu") return tooManyArguments(context, init.usage);
       report(context, [

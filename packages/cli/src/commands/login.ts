@@ -20,8 +20,10 @@ import { tokenByCode, tokenByHand } from "../login/obtain-token.js";
 import type { TokenRequest } from "../login/token-request.js";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
+import { prose, tell } from "../views/tell.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
-export const login: Command = {
+export const login: Command = withJsonOption({
   usage: {
     synopsis: "login [hostname]",
     summary: "Obtain and save credentials for a remote host",
@@ -32,13 +34,13 @@ export const login: Command = {
     options: [],
   },
   run: (context, argv) => withHost({ context, argv, command: login, purpose: "log in to" }, logIn),
-};
+});
 
 async function logIn(context: CommandContext, hostname: string): Promise<number> {
-  const { terminal, dialect } = context;
+  const { dialect } = context;
   const way = await findWay(context, hostname);
   if (way === undefined) return 1;
-  terminal.out(introduction(way, context));
+  tell(context, prose(introduction(way, context)));
   const query = "Do you want to proceed?";
   const agreed = await ask({ query, description: "Only 'yes' will be accepted to confirm." }, context);
   if (agreed !== "yes") {
@@ -53,7 +55,7 @@ async function logIn(context: CommandContext, hostname: string): Promise<number>
     report(context, [{ severity: "error", summary: "Failed to save API token", detail }]);
     return 1;
   }
-  terminal.out(`${rule}\n${success(context, way)}\n`);
+  tell(context, prose(`${rule}\n${success(context, way)}\n`));
   return 0;
 }
 

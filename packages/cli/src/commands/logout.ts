@@ -2,8 +2,10 @@ import { emptyCliConfig, findTokenStorage, keepToken } from "@landform/installer
 import type { Command, CommandContext } from "../command.js";
 import { defaultHost, withHost } from "../login/hosts.js";
 import { report } from "../views/report.js";
+import { prose, tell } from "../views/tell.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
-export const logout: Command = {
+export const logout: Command = withJsonOption({
   usage: {
     synopsis: "logout [hostname]",
     summary: "Remove locally-stored credentials for a remote host",
@@ -14,7 +16,7 @@ export const logout: Command = {
     options: [],
   },
   run: (context, argv) => withHost({ context, argv, command: logout, purpose: "log out of" }, logOut),
-};
+});
 
 async function logOut(context: CommandContext, hostname: string): Promise<number> {
   const { dialect, env, terminal, cliConfig = emptyCliConfig } = context;
@@ -27,14 +29,14 @@ async function logOut(context: CommandContext, hostname: string): Promise<number
     return 1;
   }
   if (storage.kind === "file" && !storage.hasToken) {
-    terminal.out(`No credentials for ${hostname} are stored.\n\n`);
+    tell(context, prose(`No credentials for ${hostname} are stored.\n\n`));
     return 0;
   }
   const place =
     storage.kind === "helper"
       ? `configured\n"${storage.helper.name}" credentials helper.`
       : `following file:\n    ${storage.file}`;
-  terminal.out(`Removing the stored credentials for ${hostname} from the ${place}\n\n`);
+  tell(context, prose(`Removing the stored credentials for ${hostname} from the ${place}\n\n`));
   const problem = await keepToken(storage, hostname, undefined);
   if (problem !== undefined) {
     const summary = "Failed to remove API token";
@@ -42,6 +44,6 @@ async function logOut(context: CommandContext, hostname: string): Promise<number
     return 1;
   }
   const done = `${dialect.productName} has removed the stored API token for ${hostname}.`;
-  terminal.out(`${green(bold("Success!"))} ${bold(done)}\n\n`);
+  tell(context, prose(`${green(bold("Success!"))} ${bold(done)}\n\n`));
   return 0;
 }

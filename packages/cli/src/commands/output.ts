@@ -35,16 +35,14 @@ export const output: Command = {
     const found = await readStateOnly(context, parsed.flags.state);
     if (found === undefined) return 1;
     const { outputs } = found.state;
+    const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;
+    if (name === undefined) writeJson?.(formatOutputs(outputs));
     if (outputs.size === 0 && !parsed.flags.json) {
       report(context, [noOutputs(context)]);
       return 0;
     }
     if (name !== undefined) return showOne(context, outputs.get(name), name, parsed.flags);
-    if (parsed.flags.json) {
-      context.terminal.out(formatOutputs(outputs));
-    } else {
-      context.terminal.out(outputLines(outputs, context));
-    }
+    if (!parsed.flags.json) context.terminal.out(outputLines(outputs, context));
     return 0;
   },
 };
@@ -70,11 +68,12 @@ function showOne(context: CommandContext, found: OutputState | undefined, name: 
     report(context, [unknownOutput(context, name)]);
     return 1;
   }
-  if (values.json) {
+  const writeJson = values.json ? context.terminal.out : context.jsonInto;
+  if (writeJson !== undefined) {
     const json = valueToJson(found.value, found.value.type);
-    context.terminal.out(`${typeof json === "string" ? json : "null"}\n`);
-    return 0;
+    writeJson(`${typeof json === "string" ? json : "null"}\n`);
   }
+  if (values.json) return 0;
   if (!values.raw) {
     context.terminal.out(`${formatValue(found.value)}\n`);
     return 0;

@@ -9,6 +9,7 @@ import { type Interrupts, watchInterrupts } from "../interrupts.js";
 import { type PlanningJob, withPlan } from "../operations/run-plan.js";
 import { afterPlanNote } from "../views/after-plan.js";
 import { explanationText } from "../views/explanation.js";
+import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withJsonLog } from "../views/with-json-log.js";
@@ -86,10 +87,10 @@ function planHere(
     ...(out !== undefined && { save: (project, session, made) => writeProjectPlan(project, session, made, out) }),
   };
   return withPlan(job, async (project, _session, { plan: made, warnings, generatedTo }) => {
-    if (values.explain && context.jsonLog === undefined) context.terminal.out(await explanationsOf(project, made));
+    if (values.explain && showsText(context)) context.terminal.out(await explanationsOf(project, made));
     report(context, warnings, { sources: project.lookup });
     const changes = isApplyable(made);
-    if (changes && context.jsonLog === undefined) context.terminal.out(afterPlanNote(context, out, generatedTo));
+    if (changes && showsText(context)) context.terminal.out(afterPlanNote(context, out, generatedTo));
     return values["detailed-exitcode"] && changes ? 2 : 0;
   });
 }

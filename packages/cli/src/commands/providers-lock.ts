@@ -25,8 +25,10 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { report } from "../views/report.js";
+import { prose, tell } from "../views/tell.js";
 import { trustWords } from "../views/trust-words.js";
 import { usageError } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = {
   platform: flag.list(),
@@ -35,7 +37,7 @@ const flags = {
   "enable-plugin-cache": flag.bool(),
 };
 
-export const providersLock: Command = {
+export const providersLock: Command = withJsonOption({
   usage: {
     synopsis: "providers lock [options] [providers...]",
     summary: "Write out dependency locks for the configured providers",
@@ -61,7 +63,7 @@ export const providersLock: Command = {
     }
     return lockHere(context, parsed.flags, parsed.args);
   },
-};
+});
 
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 
@@ -111,12 +113,15 @@ async function lockHere(context: CommandContext, values: Flags, names: readonly 
     hasher: project.packages.hasher,
     dialect: project.dialect,
     hasStandIn: ({ provider }) => project.answers(provider)?.kind === "embedded",
-    onEvent: (event) => context.terminal.out(`- ${eventLine(event, context)}\n`),
+    onEvent: (event) => {
+      const line = eventLine(event, context);
+      tell(context, { text: `- ${line}\n`, line });
+    },
   });
   if (report(context, locked.diagnostics, sources)) return 1;
   const saved = await saveLocks(project, locked.locks);
   if (report(context, saved.diagnostics, sources)) return 1;
-  context.terminal.out(verdict(saved.outcome === "unchanged", context));
+  tell(context, prose(verdict(saved.outcome === "unchanged", context)));
   return 0;
 }
 

@@ -16,12 +16,14 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { report } from "../views/report.js";
+import { tell } from "../views/tell.js";
 import { usageError } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 import { invalidPlatform } from "./providers-lock.js";
 
 const flags = { platform: flag.list(), "lock-file": flag.bool(true) };
 
-export const providersMirror: Command = {
+export const providersMirror: Command = withJsonOption({
   usage: {
     synopsis: "providers mirror [options] <target-dir>",
     summary: "Save local copies of all required provider plugins",
@@ -51,12 +53,12 @@ export const providersMirror: Command = {
     report(context, [problem]);
     return 1;
   },
-};
+});
 
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 
 async function mirrorHere(context: CommandContext, values: Flags, directory: string): Promise<number> {
-  const { dialect, env, originalDirectory, cliConfig, terminal } = context;
+  const { dialect, env, originalDirectory, cliConfig } = context;
   const { value: project, diagnostics } = await openProject(await projectOptions(context));
   const sources = { sources: project.lookup };
   if (report(context, diagnostics, sources)) return 1;
@@ -71,7 +73,10 @@ async function mirrorHere(context: CommandContext, values: Flags, directory: str
     hasher: project.packages.hasher,
     dialect,
     hasStandIn: ({ provider }) => project.answers(provider)?.kind === "embedded",
-    onEvent: (event) => terminal.out(`${eventLine(event, context)}\n`),
+    onEvent: (event) => {
+      const text = eventLine(event, context);
+      tell(context, { text: `${text}\n`, line: text.replace(/^ *- /, "") });
+    },
   });
   return report(context, problems, sources) ? 1 : 0;
 }

@@ -166,10 +166,6 @@ async function showCurrentState(context: CommandContext, json: boolean): Promise
   if (project === undefined) return 1;
   const { value: session, diagnostics } = await StateSession.open(project, {});
   if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
-  if (!session.manager.exists && !json) {
-    context.terminal.out("No state.\n");
-    return 0;
-  }
   return showState(context, project, session.manager.exists ? session.manager.state : undefined, json);
 }
 
@@ -227,7 +223,9 @@ async function showState(
   );
   const { value, diagnostics } = stateDocument(state, schemas, context.dialect);
   if (report(context, diagnostics)) return 1;
-  context.terminal.out(json ? formatDocument(value) : stateText(value, schemas, context));
+  const writeJson = json ? context.terminal.out : context.jsonInto;
+  writeJson?.(formatDocument(value));
+  if (!json) context.terminal.out(state === undefined ? "No state.\n" : stateText(value, schemas, context));
   return 0;
 }
 
@@ -235,13 +233,12 @@ async function showPlanFile(context: CommandContext, file: string, json: boolean
   const { value, diagnostics } = await openPlanFile(file, context);
   // Warnings were shown when the plan was made; a program that reads the document has no use for them.
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
-  if (!json) {
-    context.terminal.out(planText(value.plan, value.schemas, context));
-    return 0;
-  }
+  if (!json) context.terminal.out(planText(value.plan, value.schemas, context));
+  const writeJson = json ? context.terminal.out : context.jsonInto;
+  if (writeJson === undefined) return 0;
   const document = planDocument(value.plan, value.project.root, value.schemas, context.dialect);
   if (report(context, document.diagnostics)) return 1;
-  context.terminal.out(formatDocument(document.value));
+  writeJson(formatDocument(document.value));
   return 0;
 }
 

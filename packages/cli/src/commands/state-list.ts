@@ -10,14 +10,14 @@ import type { State } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
 import { readStateOnly, reportNoState } from "../read-state.js";
-import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { tell } from "../views/tell.js";
 import { usageError } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = { state: flag.optionalString(), id: flag.optionalString() };
 
-export const stateList: Command = forPrograms({
+export const stateList: Command = withJsonOption({
   usage: {
     synopsis: "state list [options] [address...]",
     summary: "List resources in the state",
@@ -39,15 +39,16 @@ export const stateList: Command = forPrograms({
     const diags = new DiagnosticList();
     const targets = parsed.args.map((text) => parseTarget(text, diags));
     if (report(context, diags.items)) return 1;
-    const wanted = instancesIn(state).filter(
-      (entry) =>
-        (targets.length === 0 ||
-          targets.some((target) => target !== undefined && namesInState(target, entry.address))) &&
-        (parsed.flags.id === undefined || idOf(entry.attributesJson) === parsed.flags.id),
-    );
-    const missing = unmatched(parsed.args, targets, wanted, context.dialect.name);
-    if (report(context, missing)) return 1;
-    for (const { address } of wanted) {
+    const all = instancesIn(state);
+    const selected =
+      targets.length === 0
+        ? all
+        : targets.flatMap((target) =>
+            all.filter(({ address }) => target !== undefined && namesInState(target, address)),
+          );
+    if (report(context, unmatched(parsed.args, targets, selected, context.dialect.name))) return 1;
+    for (const { address, attributesJson } of selected) {
+      if (parsed.flags.id !== undefined && idOf(attributesJson) !== parsed.flags.id) continue;
       const name = formatAbsResourceInstance(address);
       tell(context, {
         text: `${name}\n`,
@@ -89,6 +90,10 @@ function unmatched(
     const target = targets[index];
     const matches = target !== undefined && found.some(({ address }) => namesInState(target, address));
     if (matches) return [];
+    if (target?.kind === "resourceInstance") {
+      const detail = `The current state contains no resource instance ${text}. If you've just added its resource to the configuration or have changed the count or for_each arguments, you must run "${program} apply" first to update the resource's entry in the state.`;
+      return [{ severity: "error", summary: "Unknown resource instance", detail }];
+    }
     const kind = target?.kind === "module" ? "module" : "resource";
     const detail = `The current state contains no ${kind === "module" ? "module at" : kind} ${text}. If you've just added this ${kind} to the configuration, you must run "${program} apply" first to create the ${kind}'s entry in the state.`;
     return [{ severity: "error", summary: `Unknown ${kind}`, detail }];

@@ -6,10 +6,10 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { changeState, type StateToChange, saveChanged, withStateToChange } from "../operations/change-state.js";
-import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { type Message, sentence, tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = {
   ...stateFlags,
@@ -18,7 +18,7 @@ const flags = {
   "ignore-remote-version": flag.bool(),
 };
 
-export const stateMv: Command = forPrograms({
+export const stateMv: Command = withJsonOption({
   usage: {
     synopsis: "state mv [options] SOURCE DESTINATION",
     summary: "Move an item in the state",

@@ -1,19 +1,18 @@
 import { readFile } from "node:fs/promises";
-import type { Diagnostic } from "@landform/diagnostics";
 import { type EncryptionProblem, isEncryptedState, isEncryptionProblem, readStateFile } from "@landform/state";
 import type { Project } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
-import type { Command, CommandContext } from "../command.js";
+import type { Command } from "../command.js";
 import { projectOfThisVersion } from "../operations/change-state.js";
 import { andClose, openState } from "../session.js";
-import { forPrograms } from "../views/for-programs.js";
-import { report } from "../views/report.js";
+import { report, reportError } from "../views/report.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = { ...stateFlags, force: flag.bool() };
 
-export const statePush: Command = forPrograms({
+export const statePush: Command = withJsonOption({
   usage: {
     synopsis: "state push [options] PATH",
     summary: "Update remote state from a local state file",
@@ -33,19 +32,21 @@ export const statePush: Command = forPrograms({
     const bytes =
       path === "-" ? Buffer.from(await context.terminal.readAll()) : await readFile(path).catch(() => undefined);
     if (bytes === undefined)
-      return fail(context, `Error reading source state "${path}"`, "The file does not exist or cannot be read.");
+      return reportError(context, `Error reading source state "${path}"`, "The file does not exist or cannot be read.");
     const project = await projectOfThisVersion(context);
     if (project === undefined) return 1;
     const decrypted = await decryptedState(bytes, project);
-    if (isEncryptionProblem(decrypted)) return fail(context, `Error reading source state "${path}"`, decrypted.message);
+    if (isEncryptionProblem(decrypted))
+      return reportError(context, `Error reading source state "${path}"`, decrypted.message);
     const { value: file, diagnostics } = readStateFile(decrypted, context.dialect);
     if (report(context, diagnostics)) return 1;
-    if (file === undefined) return fail(context, `Error reading source state "${path}"`, "There is no state in it.");
+    if (file === undefined)
+      return reportError(context, `Error reading source state "${path}"`, "There is no state in it.");
     const session = await openState(context, project, parsed.flags, "state-push");
     if (session === undefined) return 1;
     return andClose(context, session, async () => {
-      const refusal = session.manager.replace(file, { force: parsed.flags.force });
-      if (refusal !== undefined) return fail(context, "Failed to write state", `${refusal}.`);
+      const refusal = session.manager.replace(file, { force: parsed.flags.force || session.completesRecovery(file) });
+      if (refusal !== undefined) return reportError(context, "Failed to write state", `${refusal}.`);
       return report(context, await session.manager.persist()) ? 1 : 0;
     });
   },
@@ -57,10 +58,4 @@ async function decryptedState(bytes: Uint8Array, { encryption }: Project): Promi
   if (state === undefined || !isEncryptedState(bytes)) return bytes;
   const decrypted = await state.decrypt(bytes);
   return isEncryptionProblem(decrypted) ? decrypted : decrypted.plain;
-}
-
-function fail(context: CommandContext, summary: string, detail: string): number {
-  const problem: Diagnostic = { severity: "error", summary, detail };
-  report(context, [problem]);
-  return 1;
 }

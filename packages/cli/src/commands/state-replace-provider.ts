@@ -12,10 +12,10 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { changeState, type StateChange } from "../operations/change-state.js";
-import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const { "state-out": _, ...ownStateFlags } = stateFlags;
 const flags = {
@@ -24,7 +24,7 @@ const flags = {
   "ignore-remote-version": flag.bool(),
 };
 
-export const stateReplaceProvider: Command = forPrograms({
+export const stateReplaceProvider: Command = withJsonOption({
   usage: {
     synopsis: "state replace-provider [options] FROM_PROVIDER_FQN TO_PROVIDER_FQN",
     summary: "Replace provider in the state",

@@ -12,10 +12,10 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command } from "../command.js";
 import { changeState, type StateChange } from "../operations/change-state.js";
-import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { type Message, sentence } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const { "state-out": _, ...ownStateFlags } = stateFlags;
 const flags = {
@@ -24,7 +24,7 @@ const flags = {
   "ignore-remote-version": flag.bool(),
 };
 
-export const stateRm: Command = forPrograms({
+export const stateRm: Command = withJsonOption({
   usage: {
     synopsis: "state rm [options] ADDRESS...",
     summary: "Remove instances from the state",

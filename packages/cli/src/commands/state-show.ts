@@ -14,14 +14,15 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { readStateOnly, reportNoState } from "../read-state.js";
-import { forPrograms } from "../views/for-programs.js";
+import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
 import { resourceText } from "../views/show-state.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = { state: flag.optionalString() };
 
-export const stateShow: Command = forPrograms({
+export const stateShow: Command = withJsonOption({
   usage: {
     synopsis: "state show [options] ADDRESS",
     summary: "Show a resource in the state",
@@ -55,8 +56,8 @@ export const stateShow: Command = forPrograms({
     const wanted = formatAbsResourceInstance(address);
     const found = document.values && findResource(document.values.root_module, wanted);
     if (found === undefined) return notOneInstance(context, notThere);
-    const shown = context.jsonLog === undefined ? resourceText(found, schemas, context) : formatPlainJson(document);
-    context.terminal.out(`${shown}\n`);
+    if (showsText(context)) context.terminal.out(`${resourceText(found, schemas, context)}\n`);
+    if (context.jsonLog !== undefined) (context.jsonInto ?? context.terminal.out)(`${formatPlainJson(document)}\n`);
     return 0;
   },
 });

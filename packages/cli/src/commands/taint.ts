@@ -11,10 +11,10 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext, Usage } from "../command.js";
 import { changeState, type StateChange } from "../operations/change-state.js";
-import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { sentence } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = {
   ...stateFlags,
@@ -22,7 +22,7 @@ const flags = {
   "ignore-remote-version": flag.bool(),
 };
 
-export const taint: Command = forPrograms({
+export const taint: Command = withJsonOption({
   usage: usageOf(
     "taint",
     "Mark a resource instance as not fully functional",
@@ -31,7 +31,7 @@ export const taint: Command = forPrograms({
   run: (context, argv) => run(context, argv, taint.usage, "tainted"),
 });
 
-export const untaint: Command = forPrograms({
+export const untaint: Command = withJsonOption({
   usage: usageOf(
     "untaint",
     "Remove the 'tainted' state from a resource instance",

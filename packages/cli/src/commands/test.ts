@@ -1,7 +1,6 @@
 import { formatProvider, type Provider } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
 import type { TestRun } from "@landform/config";
-import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, hasErrors, quoted } from "@landform/diagnostics";
 import { replaceFile } from "@landform/installer";
 import { loadTests, type Project, SchemaCatalog, testProject } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";

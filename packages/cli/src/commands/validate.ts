@@ -51,7 +51,10 @@ export const validate: Command = {
     }
     found.push(...devOverrideWarnings(project.cliConfig, project.dialect));
     const { lookup } = tests?.value ?? project;
-    return parsed.flags.json ? showJson(context, lookup, found) : showText(context, lookup, found);
+    const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;
+    writeJson?.(formatValidation(found, lookup));
+    if (parsed.flags.json) return hasErrors(found) ? 1 : 0;
+    return showText(context, lookup, found);
   },
 };
 
@@ -66,13 +69,4 @@ function showText(context: CommandContext, sources: SourceLookup, diagnostics: r
   const gap = dialect.name === "terraform" ? "\n" : "";
   terminal.out(`${wrapParagraphs(`${success} ${verdict}`, terminal.width)}\n${gap}`);
   return 0;
-}
-
-async function showJson(
-  context: CommandContext,
-  sources: SourceLookup,
-  diagnostics: readonly Diagnostic[],
-): Promise<number> {
-  context.terminal.out(formatValidation(diagnostics, sources));
-  return hasErrors(diagnostics) ? 1 : 0;
 }

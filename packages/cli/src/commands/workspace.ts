@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { type Backend, defaultWorkspace, fileProblem } from "@landform/backends";
-import { hasErrors } from "@landform/diagnostics";
+import { type Backend, defaultWorkspace } from "@landform/backends";
+import { fileProblem, hasErrors } from "@landform/diagnostics";
 import { readStateFile, type State } from "@landform/state";
 import { openBackend, openProject, type Project, StateSession, selectWorkspace } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
@@ -11,10 +11,10 @@ import { currentWorkspace, isWorkspaceName } from "../current-workspace.js";
 import { projectOptions } from "../project-options.js";
 import { openForState } from "../read-state.js";
 import { andClose } from "../session.js";
-import { forPrograms } from "../views/for-programs.js";
 import { report } from "../views/report.js";
 import { refuse, tell } from "../views/tell.js";
 import { tooManyArguments, usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonOption } from "../views/with-json-log.js";
 import {
   activeWorkspace,
   alreadyThere,
@@ -152,7 +152,7 @@ function command(
     description: [description],
     options,
   };
-  return forPrograms({
+  return withJsonOption({
     usage,
     async run(context, argv) {
       const parsed = parseFlags(argv, flags);

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { fileProblem } from "@landform/backends";
+import { fileProblem } from "@landform/diagnostics";
 
 export interface Completed {
   /** What people type. */

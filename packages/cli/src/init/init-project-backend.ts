@@ -2,6 +2,7 @@ import { plain } from "@landform/diagnostics";
 import { initBackend, type MigrationAnswer, type MigrationQuestion, type Project, sourceLookup } from "landform";
 import type { CommandContext } from "../command.js";
 import { backendChangeText, migrationQuestion } from "../views/backend-messages.js";
+import { mayPrompt, showsText } from "../views/output-mode.js";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
 
@@ -30,8 +31,8 @@ export async function initProjectBackend(
     ...(flags.lock && { lock: { timeoutMs: flags["lock-timeout"] } }),
     ask: (question) => answerTo(question, flags, context),
     onChange: (change) => {
-      if (jsonLog === undefined) terminal.out(backendChangeText(change, terminal.style, dialect));
-      else jsonLog.message(backendChangeText(change, plain, dialect).trim());
+      if (showsText(context)) terminal.out(backendChangeText(change, terminal.style, dialect));
+      jsonLog?.message(backendChangeText(change, plain, dialect).trim());
     },
   });
   return !report(context, diagnostics, { sources: sourceLookup(new Map([...project.sources, ...sources])) });
@@ -46,7 +47,7 @@ async function answerTo(
   context: CommandContext,
 ): Promise<MigrationAnswer> {
   if (flags["force-copy"]) return "yes";
-  if (!flags.input || context.jsonLog !== undefined)
+  if (!flags.input || !mayPrompt(context))
     return {
       undecided:
         question.kind === "allWorkspaces" || question.kind === "oneWorkspace" ? "input is disabled" : inputDisabled,

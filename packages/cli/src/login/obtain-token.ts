@@ -2,6 +2,7 @@ import { isHttpProblem, readBytes } from "@landform/http";
 import type { CommandContext } from "../command.js";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
+import { prose, tell } from "../views/tell.js";
 import { fetchToken, startAuthorization } from "./authorization-code.js";
 import { pageWords, rule, storageWords } from "./login-messages.js";
 import { openBrowser } from "./open-browser.js";
@@ -10,7 +11,7 @@ import type { BrowserRequest, CodeRequest } from "./token-request.js";
 /** The host asks the user in a browser and tells us; `undefined` after problems, which were shown. */
 export async function tokenByCode(request: CodeRequest, context: CommandContext): Promise<string | undefined> {
   const { service, hostname, http } = request;
-  const { terminal, dialect, env } = context;
+  const { dialect, env } = context;
   const authorization = await startAuthorization(service, dialect);
   if (authorization === undefined) {
     const detail = `All ports from ${service.firstPort} to ${service.lastPort} that ${hostname} allows for its answer are in use.`;
@@ -18,8 +19,8 @@ export async function tokenByCode(request: CodeRequest, context: CommandContext)
     return undefined;
   }
   const isOpened = openBrowser(authorization.url, env);
-  terminal.out(`${pageWords(authorization.url, `login page for ${hostname}`, isOpened, context)}\n`);
-  terminal.out(`${dialect.productName} will now wait for the host to signal that login was successful.\n\n`);
+  tell(context, prose(`${pageWords(authorization.url, `login page for ${hostname}`, isOpened, context)}\n`));
+  tell(context, prose(`${dialect.productName} will now wait for the host to signal that login was successful.\n\n`));
   const code = await authorization.code;
   authorization.close();
   const result = await fetchToken(service, authorization, code, http);
@@ -35,11 +36,14 @@ export async function tokenByHand(request: BrowserRequest, context: CommandConte
   const { terminal, dialect, env } = context;
   const page = new URL(`https://${hostname}/app/settings/tokens?source=terraform-login`);
   const isOpened = openBrowser(page, env);
-  terminal.out(`${rule}\n${pageWords(page, `tokens page for ${hostname}`, isOpened, context)}\n${rule}\n`);
-  terminal.out(`Generate a token using your browser, and copy-paste it into this prompt.
+  tell(context, prose(`${rule}\n${pageWords(page, `tokens page for ${hostname}`, isOpened, context)}\n${rule}\n`));
+  tell(
+    context,
+    prose(`Generate a token using your browser, and copy-paste it into this prompt.
 
 ${storageWords(storage, dialect)}
-`);
+`),
+  );
   const answer = await ask({ query: `Token for ${hostname}:`, description: "", secret: true }, context);
   const token = answer?.trim() ?? "";
   const checked =
@@ -48,7 +52,7 @@ ${storageWords(storage, dialect)}
     report(context, [{ severity: "error", summary: checked.problem, detail: "" }]);
     return undefined;
   }
-  terminal.out(`\nRetrieved token for user ${terminal.style.bold(checked.username)}\n`);
+  tell(context, prose(`\nRetrieved token for user ${terminal.style.bold(checked.username)}\n`));
   return token;
 }
 

@@ -16,8 +16,16 @@ import type { PlanArguments } from "../arguments/plan-arguments.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { CommandContext } from "../command.js";
 import { type Interrupts, operationCanceled } from "../interrupts.js";
-import { andClose, isEmptyConfiguration, loadProject, openState, type ReadInputs, readInputs } from "../session.js";
+import {
+  andClose,
+  isEmptyConfiguration,
+  openForOperation,
+  openState,
+  type ReadInputs,
+  readInputs,
+} from "../session.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
+import { showsText } from "../views/output-mode.js";
 import { showProgress } from "../views/progress.js";
 import { report } from "../views/report.js";
 import { planText } from "../views/show-plan.js";
@@ -57,19 +65,27 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
   const { flags, args, interrupts, generateConfigPath } = job;
   const context = withVariablePrompts(job.context, flags.input, interrupts.graceful);
   if (job.operation === "OperationTypePlan") warnOfDevOverrides(context);
-  const project = await loadProject({ ...context, variables: args.variables });
-  if (project === undefined) return 1;
+  const { value: project, diagnostics } = await openForOperation({ ...context, variables: args.variables });
+  // Warnings about the configuration follow the plan, or the error that prevents one.
+  const fail = (...errors: readonly Diagnostic[]): number => {
+    report(context, [...diagnostics, ...errors], { sources: project.lookup });
+    return 1;
+  };
+  if (hasErrors(diagnostics)) return fail();
   if (job.operation === "OperationTypeApply" && job.isShown !== false) warnOfDevOverrides(context);
-  if (isEmptyConfiguration(project) && args.mode !== "destroy") return report(context, [job.noConfiguration]) ? 1 : 0;
+  if (isEmptyConfiguration(project) && args.mode !== "destroy") return fail(job.noConfiguration);
   const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath, context.dialect);
-  if (cannotGenerate) return report(context, [cannotGenerate]) ? 1 : 0;
+  if (cannotGenerate) return fail(cannotGenerate);
   const signal = interrupts.graceful;
   const inputs = await readInputs(context, project, { options: args.variables, missing: "require" });
-  if (inputs === undefined) return 1;
+  if (inputs === undefined) return fail();
   const session = await openState(context, project, flags, job.operation, signal);
-  if (session === undefined) return 1;
+  if (session === undefined) return fail();
   return andClose(context, session, async () => {
-    const planned = await showPlan(job, project, session, inputs);
+    const planned = await showPlan(job, project, session, {
+      ...inputs,
+      warnings: [...diagnostics, ...inputs.warnings],
+    });
     return planned === undefined ? 1 : use(project, session, planned);
   });
 }
@@ -121,8 +137,8 @@ function isWorthShowing({ errored, changes, outputChanges }: Plan, operation: Pl
 
 async function presentPlan(context: CommandContext, project: Project, plan: Plan): Promise<void> {
   const { jsonLog, terminal } = context;
-  if (jsonLog === undefined) terminal.out(planText(plan, await planSchemas(project, plan), context));
-  else for (const line of planLines(plan, context.dialect)) jsonLog.line(line);
+  if (showsText(context)) terminal.out(planText(plan, await planSchemas(project, plan), context));
+  if (jsonLog !== undefined) for (const line of planLines(plan, context.dialect)) jsonLog.line(line);
 }
 
 function planSchemas(project: Project, plan: Plan): Promise<SchemaCatalog> {

@@ -6,6 +6,7 @@ import { type LogLine, type TestObject, testInterruptLine } from "@landform/json
 import { isReplace, type Plan } from "@landform/plan";
 import type { CommandContext } from "../command.js";
 import { listOfObjects, objectsIn } from "./objects-left.js";
+import { showsText } from "./output-mode.js";
 
 /** A test file in the middle of its runs. */
 export interface OpenTestFile {
@@ -39,9 +40,10 @@ export function followTests(): TestFollower {
 }
 
 /** Say which objects may be left now that the tests of `file` are given up. */
-export function showAbandoned({ terminal, jsonLog, dialect }: CommandContext, file: OpenTestFile): void {
-  if (jsonLog === undefined) terminal.err(wrapParagraphs(abandonedText(file, dialect), terminal.width));
-  else jsonLog.line(abandonedLine(file, dialect));
+export function showAbandoned(context: CommandContext, file: OpenTestFile): void {
+  const { terminal, jsonLog, dialect } = context;
+  if (showsText(context)) terminal.err(wrapParagraphs(abandonedText(file, dialect), terminal.width));
+  jsonLog?.line(abandonedLine(file, dialect));
 }
 
 function abandonedText({ name, run, made, applied }: OpenTestFile, { productName }: Dialect): string {

@@ -1,12 +1,14 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { EngineEvent } from "@landform/engine";
 import type { CommandContext } from "../command.js";
+import { showsText } from "./output-mode.js";
 import { showProgress } from "./progress.js";
 
 /** Lines that tell what happens while one object is imported at once, without a plan. */
 export function showImport(context: CommandContext): (event: EngineEvent) => void {
   const { out, style } = context.terminal;
   const progress = showProgress(context);
+  if (!showsText(context)) return progress;
   return (event) => {
     if (event.kind === "importPrepare") {
       const text = `${formatAbsResourceInstance(event.address)}: Importing from ID ${JSON.stringify(event.id)}...`;

@@ -5,6 +5,7 @@ import type { ProviderEvent } from "landform";
 import type { CommandContext } from "../command.js";
 import type { JsonLog } from "./json-log.js";
 import { moduleLine } from "./module-lines.js";
+import { both, showsText } from "./output-mode.js";
 import { signingText, trustWords } from "./trust-words.js";
 
 /** A thing that `init` says once. */
@@ -35,11 +36,22 @@ export interface InitView {
 
 export function createInitView(context: CommandContext): InitView {
   const { jsonLog } = context;
-  if (jsonLog === undefined) return forPeople(context);
-  return context.dialect.name === "terraform" ? forPrograms(context, jsonLog) : asPlainLines(context, jsonLog);
+  if (jsonLog === undefined) return textView(context);
+  const json =
+    context.dialect.name === "terraform" ? terraformJsonView(context, jsonLog) : tofuJsonView(context, jsonLog);
+  if (!showsText(context)) return json;
+  const text = textView(context);
+  return {
+    message: both(text.message, json.message),
+    copying: both(text.copying, json.copying),
+    module: both(text.module, json.module),
+    copied: both(text.copied, json.copied),
+    provider: both(text.provider, json.provider),
+    gap: text.gap,
+  };
 }
 
-function forPeople(context: CommandContext): InitView {
+function textView(context: CommandContext): InitView {
   const { terminal, dialect } = context;
   const isSpaced = (message: InitMessage): boolean =>
     dialect.name === "tofu" && (message === "backend" || message === "providers");
@@ -54,7 +66,7 @@ function forPeople(context: CommandContext): InitView {
 }
 
 /** OpenTofu's lines for programs are those for people. */
-function asPlainLines(context: CommandContext, { line }: JsonLog): InitView {
+function tofuJsonView(context: CommandContext, { line }: JsonLog): InitView {
   const message = (text: string): void => line({ level: "info", message: text, fields: {} });
   return {
     message: (one) => message(textOf(one, context).trim().replaceAll(/\n+/g, " ")),
@@ -67,7 +79,7 @@ function asPlainLines(context: CommandContext, { line }: JsonLog): InitView {
 }
 
 /** Terraform's have codes, and words of their own about providers. */
-function forPrograms(context: CommandContext, { line, message }: JsonLog): InitView {
+function terraformJsonView(context: CommandContext, { line, message }: JsonLog): InitView {
   return {
     message: (one) => {
       const code = messageCodes[one];

@@ -2,10 +2,16 @@ import { type Dialect, formatAbsResourceInstance } from "@landform/addrs";
 import type { EngineEvent, ObjectId } from "@landform/engine";
 import type { Action } from "@landform/plan";
 import type { CommandContext } from "../command.js";
+import { both, showsText } from "./output-mode.js";
 
 /** Lines that tell what happens to each object while it happens. */
-export function showProgress({ terminal, jsonLog, dialect, concise }: CommandContext): (event: EngineEvent) => void {
-  if (jsonLog !== undefined) return (event) => jsonLog.event(event);
+export function showProgress(context: CommandContext): (event: EngineEvent) => void {
+  const { jsonLog } = context;
+  if (jsonLog === undefined) return textProgress(context);
+  return showsText(context) ? both(textProgress(context), jsonLog.event) : jsonLog.event;
+}
+
+function textProgress({ terminal, dialect, concise }: CommandContext): (event: EngineEvent) => void {
   if (concise) return () => {};
   const { style } = terminal;
   return (event) => {

@@ -22,5 +22,5 @@ export async function ask(
   terminal.out(`${space}${style.bold(question.query)}\n${description === "" ? "" : `${description}\n\n`}`);
   const answer = await terminal.readLine(`  ${style.bold("Enter a value:")} `, { secret, ...(signal && { signal }) });
   terminal.out("\n");
-  return answer;
+  return answer?.trimEnd();
 }

@@ -1,5 +1,6 @@
 import type { Dialect } from "@landform/addrs";
 import {
+  type ConsolidatedDiagnostic,
   consolidate,
   type Diagnostic,
   hasErrors,
@@ -11,6 +12,7 @@ import {
 } from "@landform/diagnostics";
 import type { DeprecationLevel } from "../arguments/view-flags.js";
 import type { CommandContext } from "../command.js";
+import { showsText } from "./output-mode.js";
 
 export interface ReportOptions {
   readonly sources?: SourceLookup;
@@ -20,16 +22,15 @@ const noSources: SourceLookup = { source: () => undefined };
 
 /** Show problems: errors on standard error, warnings on standard output. Tells whether there were errors. */
 export function report(
-  { terminal, jsonLog, compactWarnings, consolidated, deprecations, dialect, spacedDiagnostics }: CommandContext,
+  context: CommandContext,
   diagnostics: readonly Diagnostic[],
   options: ReportOptions = {},
 ): boolean {
+  const { terminal, jsonLog, compactWarnings, consolidated, deprecations, dialect, spacedDiagnostics } = context;
   const failed = hasErrors(diagnostics);
   const sorted = sortDiagnostics(diagnostics);
-  if (jsonLog !== undefined) {
-    for (const diagnostic of sorted) jsonLog.diagnostic(diagnostic, options.sources ?? noSources);
-    return failed;
-  }
+  for (const diagnostic of sorted) jsonLog?.diagnostic(diagnostic, options.sources ?? noSources);
+  if (!showsText(context)) return failed;
   const shown = consolidate(withoutNeedless(withoutRepeats(sorted), deprecations), consolidated);
   const compact = compactWarnings && !failed;
   if (compact && shown.length > 0) terminal.out(compactText(shown, terminal.style, dialect));
@@ -46,6 +47,12 @@ export function report(
   return failed;
 }
 
+/** Show one error that has no source range, and return the exit code. */
+export function reportError(context: CommandContext, summary: string, detail = ""): number {
+  report(context, [{ severity: "error", summary, detail }]);
+  return 1;
+}
+
 /** Leaves out what nobody wants to know about deprecated things, and what was said of one already. */
 function withoutNeedless(diagnostics: readonly Diagnostic[], level: DeprecationLevel): readonly Diagnostic[] {
   const told = new Set<string>();
@@ -57,10 +64,15 @@ function withoutNeedless(diagnostics: readonly Diagnostic[], level: DeprecationL
   });
 }
 
-function compactText(warnings: readonly Diagnostic[], { bold, yellow }: TextStyle, { productName }: Dialect): string {
-  const lines = warnings.map(
-    ({ summary, subject }) =>
-      `- ${summary}${subject === undefined ? "" : `\n  on ${subject.filename} line ${subject.start.line}`}`,
-  );
+function compactText(
+  warnings: readonly ConsolidatedDiagnostic[],
+  { bold, yellow }: TextStyle,
+  { productName }: Dialect,
+): string {
+  const lines = warnings.map(({ summary, subject, similar }) => {
+    if (subject === undefined) return `- ${summary}`;
+    const more = similar === undefined ? "" : ` (and ${similar} more)`;
+    return `- ${summary}\n  on ${subject.filename} line ${subject.start.line}${more}`;
+  });
   return `\n${bold(yellow("Warnings:"))}\n\n${lines.join("\n")}\n\nTo see the full warning notes, run ${productName} without -compact-warnings.\n`;
 }

@@ -32,6 +32,7 @@ import type { CommandContext } from "../command.js";
 import { followTests, showAbandoned } from "./abandoned-tests.js";
 import type { JsonLog } from "./json-log.js";
 import { listOfObjects, objectsIn } from "./objects-left.js";
+import { both, showsText } from "./output-mode.js";
 import { report } from "./report.js";
 import { planText } from "./show-plan.js";
 import { stateText } from "./show-state.js";
@@ -55,9 +56,7 @@ export interface VerboseTests {
 
 /** With `verbose`, plans and states of runs are shown too. */
 export function showTests(context: CommandContext, sources: SourceLookup, verbose?: VerboseTests): TestView {
-  const { jsonLog } = context;
-  const view =
-    jsonLog === undefined ? textView(context, sources, verbose?.schemas) : jsonView(context, jsonLog, sources, verbose);
+  const view = progressView(context, sources, verbose);
   const open = followTests();
   return {
     ...view,
@@ -73,6 +72,16 @@ export function showTests(context: CommandContext, sources: SourceLookup, verbos
 }
 
 type Progress = Omit<TestView, "abandon">;
+
+function progressView(context: CommandContext, sources: SourceLookup, verbose: VerboseTests | undefined): Progress {
+  // The JSON view logs diagnostics itself, with their file and run.
+  const { jsonLog, ...textContext } = context;
+  const text = textView(textContext, sources, verbose?.schemas);
+  if (jsonLog === undefined) return text;
+  const json = jsonView(context, jsonLog, sources, verbose);
+  if (!showsText(context)) return json;
+  return { start: json.start, onEvent: both(text.onEvent, json.onEvent), conclude: both(text.conclude, json.conclude) };
+}
 
 /** Terraform tells of each run as it ends, OpenTofu of all when the last of a file has ended. */
 function textView(context: CommandContext, sources: SourceLookup, schemas: SchemaCatalog | undefined): Progress {

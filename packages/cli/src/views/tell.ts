@@ -1,5 +1,7 @@
+import { stripVTControlCharacters } from "node:util";
 import type { LogLine } from "@landform/json-output";
 import type { CommandContext } from "../command.js";
+import { showsText } from "./output-mode.js";
 
 /** Something to say: in text for people, and as a line for programs, which may be other words. */
 export interface Message {
@@ -12,14 +14,19 @@ export function sentence(words: string): Message {
   return { text: `${words}\n`, line: words };
 }
 
-export function tell({ terminal, jsonLog }: CommandContext, { text, line }: Message): void {
-  if (jsonLog === undefined) terminal.out(text);
-  else jsonLog.line(typeof line === "string" ? { level: "info", message: line, fields: {} } : line);
+/** Formatted text whose log line is the same words without styles, rules or line breaks. */
+export function prose(text: string): Message & { readonly line: string } {
+  return { text, line: stripVTControlCharacters(text).replaceAll(/^-+$/gm, "").trim().replaceAll(/\s+/g, " ") };
+}
+
+export function tell(context: CommandContext, { text, line }: Message): void {
+  if (showsText(context)) context.terminal.out(text);
+  context.jsonLog?.line(typeof line === "string" ? { level: "info", message: line, fields: {} } : line);
 }
 
 /** What can't be done, and why, where the reference has no diagnostic for it; the exit code. */
-export function refuse({ terminal, jsonLog }: CommandContext, { text, line }: Message): number {
-  if (jsonLog === undefined) terminal.err(`${terminal.style.red(text)}\n`);
-  else jsonLog.line(typeof line === "string" ? { level: "error", message: line, fields: {} } : line);
+export function refuse(context: CommandContext, { text, line }: Message): number {
+  if (showsText(context)) context.terminal.err(`${context.terminal.style.red(text)}\n`);
+  context.jsonLog?.line(typeof line === "string" ? { level: "error", message: line, fields: {} } : line);
   return 1;
 }

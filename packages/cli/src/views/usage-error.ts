@@ -1,5 +1,6 @@
 import { type Diagnostic, renderDiagnostic } from "@landform/diagnostics";
 import type { CommandContext, Usage } from "../command.js";
+import { showsText } from "./output-mode.js";
 import { report } from "./report.js";
 import { renderUsage } from "./usage.js";
 
@@ -26,7 +27,7 @@ export function wrongArguments(
     // What stands under this summary are no whole sentences there.
     const detail = summary === numberOfArguments ? problem.replace(/\.$/, "") : problem;
     report(context, [{ severity: "error", summary, detail }]);
-    if (context.jsonLog === undefined) terminal.out(help);
+    if (showsText(context)) terminal.out(help);
   } else terminal.err(`${problem}\n\n${help}`);
   return 1;
 }
@@ -43,10 +44,8 @@ export function tooManyArguments(context: CommandContext, usage: Usage): number 
 export function usageDiagnostic(context: CommandContext, usage: Usage, ...diagnostics: readonly Diagnostic[]): number {
   const { terminal, program, jsonLog } = context;
   const sources = { source: () => undefined };
-  if (jsonLog !== undefined) {
-    for (const diagnostic of diagnostics) jsonLog.diagnostic(diagnostic, sources);
-    return 1;
-  }
+  for (const diagnostic of diagnostics) jsonLog?.diagnostic(diagnostic, sources);
+  if (!showsText(context)) return 1;
   for (const diagnostic of diagnostics) {
     terminal.err(renderDiagnostic(diagnostic, { sources, style: terminal.style, width: terminal.width }));
   }

@@ -1,8 +1,21 @@
-import type { CommandContext } from "../command.js";
+import { takeSwitch } from "../arguments/view-flags.js";
+import type { Command, CommandContext } from "../command.js";
 
-/** The context with a JSON log where `-json` is among the flags: asked before they are parsed, so that what is wrong with them is told as JSON too. */
+/** Open the log of `-json` or `-json-into`. Call this before parsing flags, so that flag errors are logged as JSON too. */
 export async function withJsonLog(context: CommandContext, argv: readonly string[]): Promise<CommandContext> {
-  if (!argv.some((argument) => /^--?json(=(1|t|T|TRUE|true|True))?$/.test(argument))) return context;
+  const write = takeSwitch(argv, "json").value === true ? context.terminal.out : context.jsonInto;
+  if (write === undefined) return context;
   const { openJsonLog } = await import("./json-log.js");
-  return { ...context, jsonLog: openJsonLog(context.terminal.out, context.dialect) };
+  return { ...context, jsonLog: openJsonLog(write, context.dialect) };
+}
+
+/** Add OpenTofu's `-json` to a command that prints only through `tell`, `refuse` and `report`. */
+export function withJsonOption(command: Command): Command {
+  return {
+    ...command,
+    async run(context, argv) {
+      if (context.dialect.name !== "tofu") return command.run(context, argv);
+      return command.run(await withJsonLog(context, argv), takeSwitch(argv, "json").rest);
+    },
+  };
 }

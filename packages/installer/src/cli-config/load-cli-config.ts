@@ -1,8 +1,14 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import type { Dialect } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, messageOf, quoted } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  type DiagnosticSink,
+  fileProblem,
+  messageOf,
+  quoted,
+} from "@landform/diagnostics";
 import { isMissing } from "../write-file.js";
 import { type CliConfig, type CliConfigProblems, emptyCliConfig } from "./cli-config.js";
 import { cliConfigLocations, isConfigFileName } from "./cli-config-locations.js";

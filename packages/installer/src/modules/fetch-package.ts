@@ -1,7 +1,7 @@
 import { cp, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { splitSubdirectory } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
+import { fileProblem } from "@landform/diagnostics";
 import { archiveFormatOf } from "./archive-format.js";
 import { type Checksum, checksumInList, checksumProblem, parseChecksum } from "./checksum.js";
 import { expandSubdirectory } from "./expand-subdirectory.js";

@@ -1,6 +1,6 @@
 import { rename, rm } from "node:fs/promises";
 import path from "node:path";
-import { fileProblem } from "@landform/backends";
+import { fileProblem } from "@landform/diagnostics";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import type { PackageGetter } from "./package-getter.js";
 import { type PackageUrl, splitFileName } from "./package-url.js";

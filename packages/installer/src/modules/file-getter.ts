@@ -1,5 +1,5 @@
 import { copyFile, stat, symlink } from "node:fs/promises";
-import { fileProblem } from "@landform/backends";
+import { fileProblem } from "@landform/diagnostics";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import type { PackageGetter } from "./package-getter.js";
 import { pathOf } from "./package-url.js";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
-import { fileProblem, located } from "@landform/backends";
+import { located } from "@landform/backends";
 import { directoryFromRoot } from "@landform/config";
-import { codeOf, type Diagnostic, type WithDiagnostics } from "@landform/diagnostics";
+import { codeOf, type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { writeFileAtomically } from "../write-file.js";
 
 /** Which directory each module call was installed to: `.terraform/modules/modules.json`. */

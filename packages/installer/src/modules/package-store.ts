@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { rename, rm } from "node:fs/promises";
 import path from "node:path";
-import { fileProblem, makeDirectory } from "@landform/backends";
+import { makeDirectory } from "@landform/backends";
 import { Limiter } from "@landform/dag";
+import { fileProblem } from "@landform/diagnostics";
 import { copyPackage } from "./copy-package.js";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 

@@ -1,8 +1,7 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { type Dialect, formatProviderForDisplay, formatVersion } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import type { Authentication } from "./authenticity/authenticate-archive.js";
 import { fetchPackage } from "./fetch-package.js";

@@ -1,6 +1,5 @@
 import { formatProvider } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import { DiagnosticList, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import { DiagnosticList, fileProblem, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import { contentOf, parseConfig } from "@landform/hcl";
 import { readFileIfThere, writeFileAtomically } from "../write-file.js";
 import { decodeLock, lockProblem } from "./decode-lock.js";

@@ -1,6 +1,5 @@
 import { type Dialect, formatProvider, formatVersion, type Provider, type Version } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
 import { mapConcurrently } from "../map-concurrently.js";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import { withTemporaryDirectory } from "../temporary-directory.js";

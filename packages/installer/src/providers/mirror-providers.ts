@@ -8,8 +8,7 @@ import {
   type Provider,
   type Version,
 } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import { writeFileAtomically } from "../write-file.js";

@@ -1,6 +1,5 @@
 import { rm } from "node:fs/promises";
-import { fileProblem } from "@landform/backends";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import type { DataDirectory } from "../data-directory.js";
 import { writeFileAtomically } from "../write-file.js";
 

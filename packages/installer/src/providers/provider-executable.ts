@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import type { Provider } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
+import { fileProblem } from "@landform/diagnostics";
 
 /** The program in an unpacked package, or why there is none. */
 export type ExecutableSearch =

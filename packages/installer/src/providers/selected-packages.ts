@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
 import { type Dialect, formatProvider, formatProviderForDisplay } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
+import { fileProblem } from "@landform/diagnostics";
 import type { DataDirectory } from "../data-directory.js";
 import { matchesHashes } from "./matches-hashes.js";
 import type { PackageHasher } from "./package-hasher.js";

@@ -1,6 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import { type Diagnostic, messageOf, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, messageOf, type WithDiagnostics } from "@landform/diagnostics";
 import { readFileIfThere, writeFileAtomically } from "@landform/installer";
 import { formatJson } from "@landform/json-output";
 

@@ -1,6 +1,5 @@
 import path from "node:path";
-import { fileProblem } from "@landform/backends";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { type DataDirectory, writeFileAtomically } from "@landform/installer";
 
 /** Note for later commands which workspace is meant. */

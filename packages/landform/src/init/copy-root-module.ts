@@ -1,11 +1,11 @@
 import { mkdir, readdir, realpath, rm } from "node:fs/promises";
 import path from "node:path";
 import { type Dialect, languageOf, parseModuleSource, splitSubdirectory } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
 import { type LoadedConfig, loadConfig, nodeConfigFiles, selectFiles } from "@landform/config";
 import {
   type Diagnostic,
   DiagnosticList,
+  fileProblem,
   hasErrors,
   type SourceLookup,
   type SourceRange,

@@ -1,8 +1,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import { fileProblem } from "@landform/backends";
 import { isAutoVariablesFile, parseVariablesFile, type RawInput } from "@landform/config";
-import { codeOf, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import { codeOf, DiagnosticList, type DiagnosticSink, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 
 /** One `-var` or `-var-file`; they count in the order given. */
 export type VariableOption =

@@ -1,8 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { fileProblem } from "@landform/backends";
 import { type ConfigFiles, type ModuleNode, resolveInstalledModules } from "@landform/config";
-import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { lockFileName, parseLockFile, providerRequirements, readFileIfThere, replaceFile } from "@landform/installer";
 import {

@@ -1,7 +1,6 @@
 import path from "node:path";
 import { formatProvider } from "@landform/addrs";
-import { fileProblem } from "@landform/backends";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import { type LockFile, lockFileName, type ProviderLock, writeLockFile } from "@landform/installer";
 import type { Project } from "../project.js";
 

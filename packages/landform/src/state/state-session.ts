@@ -7,6 +7,7 @@ import {
   acquireStateLock,
   releaseStateLock,
   type State,
+  type StateFile,
   type StateLocking,
   StateManager,
   type StateStore,
@@ -68,6 +69,7 @@ export class StateSession {
   readonly #journalFile: string;
   #journalCipher: JournalCipher | undefined;
   #journal: JournalFile | undefined;
+  #hasRecovered = false;
   #lockId: string | undefined;
   #writing: Promise<readonly Diagnostic[]> | undefined;
   #saving: Promise<SavedState> | undefined;
@@ -116,8 +118,24 @@ export class StateSession {
     return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
   }
 
-  #recover(): Promise<readonly Diagnostic[]> {
-    return recoverJournal(this.#journalFile, this.manager, this.#dialect, this.#encryption.journal);
+  async #recover(): Promise<readonly Diagnostic[]> {
+    const before = this.manager.serial;
+    const diagnostics = await recoverJournal(this.#journalFile, this.manager, this.#dialect, this.#encryption.journal);
+    this.#hasRecovered = this.manager.serial !== before;
+    return diagnostics;
+  }
+
+  /**
+   * Whether `file` may replace the snapshot that opening this session recovered from a journal, although their serials are
+   * equal. That is so for the `errored.tfstate` of the same run: it has every recovered instance, and also the outputs.
+   */
+  completesRecovery(file: StateFile): boolean {
+    const { lineage, serial, state } = this.manager;
+    if (!this.#hasRecovered || file.lineage !== lineage || file.serial !== serial) return false;
+    return [...state.resources].every(([address, { resource, instances }]) => {
+      const others = file.state.resources.get(address)?.instances;
+      return resource.mode !== "managed" || [...instances.keys()].every((key) => others?.has(key));
+    });
   }
 
   /** Have what saving needs, so that nothing can keep the state from being saved once something has happened. */

@@ -1,5 +1,6 @@
 import path from "node:path";
-import { fileProblem, makeDirectory } from "@landform/backends";
+import { makeDirectory } from "@landform/backends";
+import { fileProblem } from "@landform/diagnostics";
 import { type FetchProblem, fetchProblem } from "../fetch-problem.js";
 
 const atOnce = 8;

@@ -1,0 +1,43 @@
+import { closeSync, openSync, writeFileSync } from "node:fs";
+import { fileProblem, quoted } from "@landform/diagnostics";
+import { takeSwitch } from "./arguments/view-flags.js";
+import type { Command, CommandContext } from "./command.js";
+import { reportError } from "./views/report.js";
+
+/** JSON output contains sensitive values. */
+const ownerOnly = 0o600;
+
+/** Run a command with its JSON output sent to `file`. A failed write does not stop the command, but makes its exit code 1. */
+export async function runWithJsonInto(
+  file: string,
+  run: Command["run"],
+  context: CommandContext,
+  argv: readonly string[],
+): Promise<number> {
+  if (takeSwitch(argv, "json").value === true)
+    return reportError(context, "Invalid output format", "The -json and -json-into arguments are mutually exclusive");
+  let descriptor: number;
+  try {
+    descriptor = openSync(file, "w", ownerOnly);
+  } catch (error) {
+    const detail = `Unable to open the file ${quoted(file)} specified by -json-into for writing: ${fileProblem(error)}`;
+    return reportError(context, "Invalid argument", detail);
+  }
+  let failure: string | undefined;
+  let isOpen = true;
+  const jsonInto = (text: string): void => {
+    try {
+      if (isOpen && failure === undefined) writeFileSync(descriptor, text);
+    } catch (error) {
+      failure = fileProblem(error, file);
+    }
+  };
+  try {
+    const code = await run({ ...context, jsonInto }, argv);
+    return failure === undefined ? code : reportError(context, "Failed to write JSON output", failure);
+  } finally {
+    // Work abandoned after a second interrupt can still log, and the descriptor's number may be reused.
+    isOpen = false;
+    closeSync(descriptor);
+  }
+}

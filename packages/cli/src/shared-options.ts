@@ -1,0 +1,74 @@
+import { type Dialect, hasFeature } from "@landform/addrs";
+import { takeFlags } from "./arguments/flags.js";
+import { variableOptions } from "./arguments/variable-options.js";
+import { takeSwitch } from "./arguments/view-flags.js";
+import type { Command, OptionHelp } from "./command.js";
+
+/** An option that many commands accept. It is removed from the arguments, and takes effect through the context. */
+interface SharedOption {
+  readonly help: readonly OptionHelp[];
+  /** `command` is a name such as `plan` or `state_list`. */
+  appliesTo(command: string, dialect: Dialect): boolean;
+  wrap(run: Command["run"]): Command["run"];
+}
+
+/** Add to a command, and to its help, the shared options that it has in `dialect`. */
+export function withSharedOptions(command: Command, name: string, dialect: Dialect): Command {
+  const options = [showSensitive, earlyVariables, jsonInto].filter((option) => option.appliesTo(name, dialect));
+  return {
+    usage: { ...command.usage, options: [...command.usage.options, ...options.flatMap(({ help }) => help)] },
+    run: options.reduce<Command["run"]>(
+      (run, option) => option.wrap(run),
+      (context, argv) => command.run(context, argv),
+    ),
+  };
+}
+
+const showSensitive: SharedOption = {
+  help: [{ flag: "-show-sensitive", text: "Show sensitive values instead of redacting them." }],
+  appliesTo: (command, { name }) =>
+    name === "tofu" && /^(?:plan|apply|destroy|refresh|show|output|state_show|console|import)$/.test(command),
+  wrap: (run) => (context, argv) => {
+    const { value = false, rest } = takeSwitch(argv, "show-sensitive");
+    return run({ ...context, showSensitive: value }, rest);
+  },
+};
+
+/** Commands that need variables only to find modules, and those that need them only to find the state. */
+const loadingModules =
+  /^(?:get|graph|modules|providers(?:_.+)?|show|state_(?:mv|pull|push|replace-provider|rm|show)|taint|validate)$/;
+const openingBackend = /^(?:force-unlock|login|output|state_list|untaint|(?:env|workspace)_.+)$/;
+
+const earlyVariables: SharedOption = {
+  help: [
+    { flag: "-var 'NAME=VALUE'", text: "Set a variable that is needed to load the configuration. Can be repeated." },
+    { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
+  ],
+  appliesTo: (command, dialect) =>
+    command === "init" ||
+    (hasFeature(dialect, "moduleSourceVariables") && loadingModules.test(command)) ||
+    (hasFeature(dialect, "backendVariables") && openingBackend.test(command)),
+  wrap: (run) => async (context, argv) => {
+    const { taken, rest } = takeFlags(argv, ["var", "var-file"]);
+    const { options, diagnostics } = variableOptions(taken);
+    if (diagnostics.length === 0) return run({ ...context, variables: options }, rest);
+    const { report } = await import("./views/report.js");
+    report(context, diagnostics);
+    return 1;
+  },
+};
+
+const withoutJsonInto =
+  /^(?:fmt|graph|metadata_functions|modules|providers|providers_schema|push|state_pull|version|why|(?:env|workspace)_show)$/;
+
+const jsonInto: SharedOption = {
+  help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],
+  appliesTo: (command, dialect) => hasFeature(dialect, "jsonInto") && !withoutJsonInto.test(command),
+  wrap: (run) => async (context, argv) => {
+    const { taken, rest } = takeFlags(argv, ["json-into"]);
+    const file = taken.at(-1)?.value ?? "";
+    if (file === "") return run(context, rest);
+    const { runWithJsonInto } = await import("./json-into.js");
+    return runWithJsonInto(file, run, context, rest);
+  },
+};
