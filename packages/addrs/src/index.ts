@@ -1,3 +1,12 @@
+export {
+  type AbsActionInstance,
+  type ActionAddress,
+  formatAbsActionInstance,
+  formatAction,
+  parseAbsActionInstance,
+  type TriggerEvent,
+  triggerEvents,
+} from "./action.js";
 export type { AddressSource } from "./address-steps.js";
 export type { Dialect } from "./dialect.js";
 export { type Feature, type FeatureReleases, featureReleases, hasFeature } from "./dialect-features.js";

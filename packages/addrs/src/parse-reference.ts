@@ -2,6 +2,7 @@ import { type DiagnosticSink, nowhere, type SourceRange } from "@landform/diagno
 import { span, type Traversal, type TraversalStep } from "@landform/hcl";
 import { addressError } from "./address-steps.js";
 import type { Dialect } from "./dialect.js";
+import { hasFeature } from "./dialect-features.js";
 import { instanceKeyOf, isInstanceKeyError } from "./instance-key.js";
 import type { Reference, Referenceable } from "./reference.js";
 import type { ResourceMode } from "./resource.js";
@@ -53,6 +54,9 @@ export function parseReference(
   }
   if (root === "tofu" && options.dialect?.name !== "terraform") {
     return namedReference(traversal, diags, options, (attribute) => ({ kind: "terraform", attribute, root }));
+  }
+  if (root === "action" && options.dialect !== undefined && hasFeature(options.dialect, "actions")) {
+    return actionReference(traversal, diags);
   }
   if (options.inTest && (root === "output" || root === "check" || root === "run")) {
     return namedReference(traversal, diags, options, (name) => ({ kind: root, name }));
@@ -151,6 +155,30 @@ function resourceReference(
     range: span(range, keyStep.range),
     remaining: steps.slice(2),
   };
+}
+
+function actionReference({ rootRange, steps, range }: Traversal, diags: DiagnosticSink): Reference | undefined {
+  const [type, name] = steps;
+  const invalid = (detail: string, subject: SourceRange): undefined => {
+    diags.add(addressError("Invalid reference", detail, subject));
+  };
+  if (type === undefined || name === undefined) {
+    return invalid(
+      'The "action" object must be followed by two attribute names: the action type and the action name.',
+      range,
+    );
+  }
+  if (type.kind !== "attribute") return invalid("The left operand does not support this operation.", type.range);
+  if (name.kind !== "attribute") {
+    return invalid(
+      "A reference to an action must be followed by at least one attribute access, specifying the action name.",
+      name.range,
+    );
+  }
+  // Instance keys follow the rules of resources.
+  const reference = resourceReference("managed", rootRange, type, steps.slice(1), diags);
+  const key = reference?.subject.kind === "resourceInstance" ? reference.subject.key : undefined;
+  return reference && { ...reference, subject: { kind: "action", action: { type: type.name, name: name.name }, key } };
 }
 
 function moduleReference(traversal: Traversal, diags: DiagnosticSink): Reference | undefined {

@@ -1,5 +1,6 @@
 import { type SourceRange, unreachable } from "@landform/diagnostics";
 import { formatSteps, type TraversalStep } from "@landform/hcl";
+import { type ActionAddress, formatAction } from "./action.js";
 import { formatInstanceKey, type InstanceKey } from "./instance-key.js";
 import { formatResource, formatResourceInstance, type Resource } from "./resource.js";
 
@@ -31,6 +32,8 @@ export type Referenceable =
   /** `root` is how it was written: OpenTofu also knows it as `tofu`. */
   | { readonly kind: "terraform"; readonly attribute: string; readonly root: "terraform" | "tofu" }
   | { readonly kind: "self" }
+  /** Has no value: only the `actions` of a trigger may refer to one. */
+  | { readonly kind: "action"; readonly action: ActionAddress; readonly key: InstanceKey }
   /** `provider::LOCAL_NAME::FUNCTION()`; made from calls, not from traversals. */
   | {
       readonly kind: "providerFunction";
@@ -69,6 +72,8 @@ export function formatReferenceable(subject: Referenceable): string {
       return `${subject.kind}.${subject.attribute}`;
     case "terraform":
       return `${subject.root}.${subject.attribute}`;
+    case "action":
+      return formatAction(subject.action, subject.key);
     case "self":
       return "self";
     case "providerFunction":

@@ -1,3 +1,4 @@
+export type { ActionConfig, ActionTrigger, TriggeredAction } from "./action.js";
 export { allResources } from "./all-resources.js";
 export type { CheckRule } from "./check-rule.js";
 export type {

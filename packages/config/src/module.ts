@@ -13,6 +13,7 @@ import type {
 } from "@landform/addrs";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Block, Body, Expression, Traversal } from "@landform/hcl";
+import type { ActionConfig, ActionTrigger } from "./action.js";
 import type { CheckRule } from "./check-rule.js";
 import type { EncryptionConfig } from "./encryption/encryption.js";
 import type { TypeConstraint } from "./evaluate/convert-to-constraint.js";
@@ -56,6 +57,8 @@ export interface Module {
   readonly dataResources: ReadonlyMap<string, ResourceConfig>;
   /** By resource address: `ephemeral.aws_x.y`. */
   readonly ephemeralResources: ReadonlyMap<string, ResourceConfig>;
+  /** By address: `action.aws_x.y`. */
+  readonly actions: ReadonlyMap<string, ActionConfig>;
   readonly checks: ReadonlyMap<string, CheckConfig>;
   readonly moved: readonly MovedConfig[];
   readonly removed: readonly RemovedConfig[];
@@ -194,6 +197,7 @@ export interface LifecycleConfig {
   /** Relative to the resource: `tags["x"]`. */
   readonly ignoreChanges: readonly Traversal[] | "all";
   readonly replaceTriggeredBy: readonly Expression[];
+  readonly actionTriggers?: readonly ActionTrigger[];
   readonly enabled?: Expression;
   readonly destroy?: boolean;
 }

@@ -13,6 +13,7 @@ export type {
   OperationContext,
   PlanRequest,
   ProviderSource,
+  ResourceEvent,
 } from "./operation.js";
 export { apply } from "./operations/apply.js";
 export { evaluationScope } from "./operations/console.js";

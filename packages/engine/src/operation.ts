@@ -4,7 +4,7 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, Log } from "@landform/diagnostics";
 import type { Expression, Scope } from "@landform/hcl";
 import type { FunctionOptions } from "@landform/lang";
-import type { Action, Plan, PlanMode } from "@landform/plan";
+import type { Action, InvocationEvent, Plan, PlanMode } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
 import type { ApplyJournal } from "./journal.js";
@@ -76,6 +76,8 @@ export interface PlanRequest {
   readonly targets: readonly string[];
   readonly excludes: readonly string[];
   readonly forceReplace: readonly string[];
+  /** The address of an action to invoke. Only what it depends on is refreshed; `mode` must be `refresh-only`. */
+  readonly invoke?: string;
   /** Leave to a later plan what can't be planned as long as `count` or `for_each` are not known, instead of failing. */
   readonly allowDeferral?: boolean;
   readonly backend: Plan["backend"];
@@ -102,8 +104,11 @@ export interface ApplyResult {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** What happens, as it happens: for progress lines and logs. `idValue`/`idKey` as people recognise the object. */
-export type EngineEvent =
+/** What happens, as it happens: for progress lines and logs. */
+export type EngineEvent = ResourceEvent | InvocationEvent;
+
+/** What happens to a resource instance. `id` is how people recognise the object. */
+export type ResourceEvent =
   | {
       readonly kind: "refreshStart" | "refreshDone";
       readonly address: AbsResourceInstance;

@@ -55,7 +55,7 @@ function changeDocument(
 }
 
 /** Marks of configuration are on the value; what the schema calls sensitive is added. */
-function withSchemaMarks(value: Value, schema: BlockSchema | undefined): Value {
+export function withSchemaMarks(value: Value, schema: BlockSchema | undefined): Value {
   return schema === undefined || value.kind !== "known" ? value : markSensitive(value, schema);
 }
 

@@ -1,11 +1,13 @@
 import {
   type Dialect,
+  formatAction,
   formatReferenceable,
   formatResource,
   type Module as ModulePath,
   type Reference,
 } from "@landform/addrs";
 import type {
+  ActionConfig,
   ModuleCall,
   ModuleNode,
   OutputConfig,
@@ -16,6 +18,7 @@ import type {
 import { compareStrings, dynamic, typeToJson } from "@landform/cty";
 import type { AttributeSchema, BlockSchema } from "@landform/schema";
 import type {
+  ActionConfigDocument,
   ConfigurationDocument,
   ModuleCallDocument,
   ModuleDocument,
@@ -57,6 +60,7 @@ function moduleDocument({ module, path, children }: ModuleNode, context: Context
       .map((resource) => resourceDocument(resource, path, context))
       .sort((a, b) => compareStrings(a.address, b.address)),
   );
+  const actions = sortedByName(module.actions).map(([, action]) => actionDocument(action, path, context));
   const outputs = documentsOf(module.outputs, (output) => outputDocument(output, context));
   const calls = documentsOf(module.moduleCalls, (call) => moduleCallDocument(call, children.get(call.name), context));
   const variables = documentsOf(module.variables, (variable) => variableDocument(variable, context));
@@ -65,6 +69,7 @@ function moduleDocument({ module, path, children }: ModuleNode, context: Context
     ...(resources.length > 0 && { resources }),
     ...(calls !== undefined && { module_calls: calls }),
     ...(variables !== undefined && { variables }),
+    ...(actions.length > 0 && { actions }),
   };
 }
 
@@ -115,6 +120,17 @@ function resourceDocument(config: ResourceConfig, module: ModulePath, context: C
     ...(schema !== undefined && { schema_version: schema.version }),
     ...repetitionMembers(config, context),
     ...dependsOnMember(config.dependsOn),
+  };
+}
+
+/** Terraform leaves out the `config` block, and does not follow the provider key to the module that configures it. */
+function actionDocument(config: ActionConfig, module: ModulePath, context: Context): ActionConfigDocument {
+  return {
+    address: formatAction(config),
+    type: config.type,
+    name: config.name,
+    provider_config_key: providerConfigKey(config.providerLocal, module),
+    ...repetitionMembers(config, context),
   };
 }
 

@@ -24,7 +24,13 @@ export interface ModuleDocument {
   readonly resources?: readonly ResourceConfigDocument[];
   readonly module_calls?: Readonly<Record<string, ModuleCallDocument>>;
   readonly variables?: Readonly<Record<string, VariableDocument>>;
+  readonly actions?: readonly ActionConfigDocument[];
 }
+
+export type ActionConfigDocument = Pick<
+  ResourceConfigDocument,
+  "address" | "type" | "name" | "provider_config_key" | "count_expression" | "for_each_expression"
+>;
 
 export interface OutputConfigDocument {
   readonly sensitive?: boolean;

@@ -23,8 +23,10 @@ export { type DiagnosticDocument, diagnosticDocument, type SnippetDocument } fro
 export { type ExplanationsDocument, explanationsDocument } from "./explanation-document.js";
 export { formatDocument, formatJson, formatPlainJson, type JsonLayout } from "./format-json.js";
 export { type FunctionsDocument, functionsDocument } from "./functions-document.js";
+export { invocationDocument } from "./invocation-document.js";
 export { ExactNumber, isJsonArray, isJsonObject, type Json, type JsonObject, jsonEqual } from "./json.js";
 export { type HookEvent, type HookId, hookLine } from "./log/hook-line.js";
+export { invocationLine } from "./log/invocation-lines.js";
 export { diagnosticLine, formatLogLine, type LogLine, messageLine, versionLine } from "./log/log-line.js";
 export {
   actionLines,
@@ -59,6 +61,7 @@ export type {
   ActionWord,
   ChangeDocument,
   DeferredChangeDocument,
+  InvocationDocument,
   ModuleValues,
   OutputDocument,
   PlanDocument,

@@ -13,6 +13,7 @@ export interface PlanDocument {
   readonly output_changes?: Readonly<Record<string, ChangeDocument>>;
   /** Left to a later plan. */
   readonly deferred_changes?: readonly DeferredChangeDocument[];
+  readonly action_invocations?: readonly InvocationDocument[];
   readonly prior_state?: StateDocument;
   readonly configuration?: ConfigurationDocument;
   readonly relevant_attributes?: readonly RelevantAttributeDocument[];
@@ -43,6 +44,24 @@ export interface DeferredChangeDocument {
   readonly reason: string;
   /** `[*]` in addresses stands for keys that are not known yet. */
   readonly resource_change: ResourceChangeDocument;
+}
+
+/** An element of `action_invocations` in a plan document. It has exactly one of the two triggers. */
+export interface InvocationDocument {
+  readonly address: string;
+  readonly type: string;
+  readonly name: string;
+  readonly config_values: Json;
+  readonly config_sensitive: Json;
+  readonly config_unknown: Json;
+  readonly provider_name: string;
+  readonly lifecycle_action_trigger?: {
+    readonly triggering_resource_address: string;
+    readonly action_trigger_event: `${"Before" | "After"}${"Create" | "Update"}`;
+    readonly action_trigger_block_index: number;
+    readonly actions_list_index: number;
+  };
+  readonly invoke_action_trigger?: Readonly<Record<string, never>>;
 }
 
 export type ActionWord = "no-op" | "create" | "read" | "update" | "delete" | "forget";

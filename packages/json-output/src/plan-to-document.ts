@@ -7,6 +7,7 @@ import { outputChangeDocument, pathSteps, resourceChangeDocument } from "./chang
 import { checkDocuments } from "./checks-document.js";
 import { configurationDocument } from "./configuration-document.js";
 import { deferredChangeDocument } from "./deferred-document.js";
+import { invocationDocument } from "./invocation-document.js";
 import type { Json } from "./json.js";
 import type {
   ChangeDocument,
@@ -47,6 +48,9 @@ export function planDocument(
     ...(resourceChanges.length > 0 && { resource_changes: resourceChanges }),
     ...(plan.deferred.length > 0 && { deferred_changes: deferredDocuments(plan, schemas) }),
     ...(plan.outputChanges.length > 0 && { output_changes: outputChangeDocuments(plan) }),
+    ...(plan.invocations.length > 0 && {
+      action_invocations: plan.invocations.map((each) => invocationDocument(each, schemas)),
+    }),
     ...(prior.value.values !== undefined && { prior_state: prior.value }),
     configuration: configurationDocument(root, schemas, dialect, fail),
     ...(plan.relevantAttributes.length > 0 && { relevant_attributes: relevantAttributeDocuments(plan) }),

@@ -157,6 +157,7 @@ export class ProviderConfigs {
     for (const resources of [module.managedResources, module.dataResources, module.ephemeralResources]) {
       for (const { provider } of resources.values()) need(provider);
     }
+    for (const { provider } of module.actions.values()) need(provider);
     for (const { provider } of module.imports) need(provider);
     return constraints;
   }

@@ -1,4 +1,4 @@
-import { type Dialect, formatProvider, isBuiltInProvider, type Provider } from "@landform/addrs";
+import { type Dialect, formatProvider, hasFeature, isBuiltInProvider, type Provider } from "@landform/addrs";
 import { type JsonType, type Parameter, typeToJson } from "@landform/cty";
 import type { FunctionSignature, ProviderSchemas, SchemaMap } from "@landform/provider-protocol";
 import type {
@@ -25,6 +25,7 @@ export interface ProviderSchemaDocument {
   readonly ephemeral_resource_schemas?: Readonly<Record<string, SchemaDocument>>;
   readonly functions?: Readonly<Record<string, ProviderFunctionDocument>>;
   readonly resource_identity_schemas?: Readonly<Record<string, IdentitySchemaDocument>>;
+  readonly action_schemas?: Readonly<Record<string, Pick<SchemaDocument, "block">>>;
 }
 
 export interface SchemaDocument {
@@ -97,7 +98,7 @@ export interface IdentitySchemaDocument {
 
 export function providerSchemasDocument(
   providers: Iterable<readonly [Provider, ProviderSchemas]>,
-  dialect: Pick<Dialect, "name">,
+  dialect: Pick<Dialect, "name" | "version">,
 ): ProviderSchemasDocument {
   const documents = new Map(
     [...providers].map(([provider, schemas]) => [
@@ -114,13 +115,16 @@ export function providerSchemasDocument(
 function providerDocument(
   provider: Provider,
   schemas: ProviderSchemas,
-  dialect: Pick<Dialect, "name">,
+  dialect: Pick<Dialect, "name" | "version">,
 ): ProviderSchemaDocument {
   const { version, block } = schemas.provider;
   const resources = schemaDocuments(schemas.resourceTypes, schemaDocument);
   const dataSources = schemaDocuments(schemas.dataSources, schemaDocument);
   const ephemeral = schemaDocuments(schemas.ephemeralResourceTypes, schemaDocument);
   const identities = schemaDocuments(schemas.identities, identityDocument);
+  const actions = hasFeature(dialect, "actions")
+    ? schemaDocuments(schemas.actions, (action) => ({ block: blockDocument(action.block) }))
+    : undefined;
   const functions = sortedByName(schemas.functions).map(
     ([name, each]) => [name, functionDocument(each, dialect)] as const,
   );
@@ -132,6 +136,7 @@ function providerDocument(
     ...(ephemeral !== undefined && { ephemeral_resource_schemas: ephemeral }),
     ...(functions.length > 0 && { functions: Object.fromEntries(functions) }),
     ...(identities !== undefined && { resource_identity_schemas: identities }),
+    ...(actions !== undefined && { action_schemas: actions }),
   };
 }
 

@@ -156,10 +156,12 @@ describe("providerSchemasDocument", () => {
 
   it("tells everything that a schema says", () => {
     const provider = { hostname: "h.example", namespace: "n", type: "a" };
-    expect(formatDocument(providerSchemasDocument([[provider, schemas]], { name: "terraform" }))).toMatchSnapshot();
+    expect(
+      formatDocument(providerSchemasDocument([[provider, schemas]], { name: "terraform", version: "1.11.4" })),
+    ).toMatchSnapshot();
   });
 
   it("is only the format without providers", () => {
-    expect(providerSchemasDocument([], { name: "terraform" })).toEqual({ format_version: "1.0" });
+    expect(providerSchemasDocument([], { name: "terraform", version: "1.11.4" })).toEqual({ format_version: "1.0" });
   });
 });

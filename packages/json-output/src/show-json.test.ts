@@ -196,7 +196,7 @@ async function showPlan(name: string): Promise<string> {
   if (isPlanFileError(file)) throw new Error(file.message);
   const states = { priorState: file.priorState.state, previousRunState: file.previousRunState.state };
   const { value: plan } = decodePlan(file.plan, states, (provider, mode, type) =>
-    schemasOf(schemas, provider, { mode, type }),
+    mode === "action" ? undefined : schemasOf(schemas, provider, { mode, type }),
   );
   const { value, diagnostics } = planDocument(plan, await loadRoot(), schemas, dialect);
   expect(diagnostics).toEqual([]);

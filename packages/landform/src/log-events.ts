@@ -1,4 +1,4 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsActionInstance, formatAbsResourceInstance } from "@landform/addrs";
 import type { Log } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 
@@ -14,6 +14,11 @@ export function withEventLog(listener: Listener | undefined, log: Log): Listener
 }
 
 function logEvent(event: EngineEvent, log: Log): void {
+  if ("invocation" in event) {
+    // The messages of an action may be secret.
+    log.debug?.(`${formatAbsActionInstance(event.invocation.address)}: ${event.kind}`);
+    return;
+  }
   const name = formatAbsResourceInstance(event.address);
   switch (event.kind) {
     case "applyStart":

@@ -41,6 +41,8 @@ export interface PlanOptions extends RunOptions {
   readonly targets?: readonly string[];
   readonly excludes?: readonly string[];
   readonly forceReplace?: readonly string[];
+  /** The address of an action: plan to invoke it and to change nothing else. Implies the mode `refresh-only`. */
+  readonly invoke?: string;
   /** Leave to a later plan what can't be planned as long as `count` or `for_each` are not known, instead of failing. */
   readonly allowDeferral?: boolean;
   readonly generateConfigPath?: string;
@@ -64,7 +66,7 @@ export async function planProject(
   session: StateSession,
   options: PlanOptions,
 ): Promise<WithDiagnostics<Plan | undefined>> {
-  const { mode = "normal" } = options;
+  const { mode = options.invoke === undefined ? "normal" : "refresh-only" } = options;
   if (project.sources.size === 0 && mode !== "destroy")
     return { value: undefined, diagnostics: [noConfigurationFiles(project.dialect)] };
   const problems = await selectionProblems(project);
@@ -83,6 +85,7 @@ export async function planProject(
       excludes: options.excludes ?? [],
       forceReplace: options.forceReplace ?? [],
       backend: await backendInPlan(project),
+      ...(options.invoke !== undefined && { invoke: options.invoke }),
       ...(options.allowDeferral === true && { allowDeferral: true }),
       ...(options.inspect && { inspect: options.inspect }),
       ...(options.generateConfigPath !== undefined && { generateConfigPath: options.generateConfigPath }),

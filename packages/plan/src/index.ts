@@ -1,3 +1,9 @@
+export {
+  type ActionInvocation,
+  compareInvocations,
+  type InvocationEvent,
+  type InvocationTrigger,
+} from "./action-invocation.js";
 export type { AttributeCause, Cause, Explanation, Origin, OutputExplanation, Written } from "./explanation.js";
 export type { ConfigSnapshot, ModuleSnapshot } from "./file/config-snapshot.js";
 export { decodePlan, type PlanStates, type SchemaLookup } from "./file/decode-plan.js";

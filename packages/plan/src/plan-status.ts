@@ -5,6 +5,7 @@ import type { OutputChange, Plan, PlanMode } from "./plan.js";
 /** Is there something that applying would do? Never for a plan that failed. */
 export function isApplyable(plan: Plan): boolean {
   if (plan.errored) return false;
+  if (plan.invocations.length > 0) return true;
   if (plan.mode === "refresh-only" && !statesEqual(managedPart(plan.priorState), managedPart(plan.previousRunState))) {
     return true;
   }

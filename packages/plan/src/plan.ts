@@ -1,6 +1,7 @@
 import type { AbsProviderConfig, AbsResourceInstance } from "@landform/addrs";
 import type { Path, Value } from "@landform/cty";
 import type { CheckResult, State } from "@landform/state";
+import type { ActionInvocation } from "./action-invocation.js";
 
 /** What applying would do. Everything that `apply` and `show` need, with the values as they were planned. */
 export interface Plan {
@@ -20,10 +21,13 @@ export interface Plan {
   readonly deferred: readonly DeferredChange[];
   readonly drift: readonly ResourceInstanceChange[];
   readonly outputChanges: readonly OutputChange[];
+  readonly invocations: readonly ActionInvocation[];
   readonly checkResults: readonly CheckResult[];
   readonly targets: readonly string[];
   readonly excludes: readonly string[];
   readonly forceReplace: readonly string[];
+  /** The address of the action that the plan is limited to. */
+  readonly invoke?: string;
   readonly relevantAttributes: readonly RelevantAttribute[];
   /** State when planning began, after schema upgrades and moves. */
   readonly previousRunState: State;

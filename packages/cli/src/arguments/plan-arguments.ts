@@ -1,6 +1,7 @@
 import {
   type Dialect,
   hasFeature,
+  parseAbsActionInstance,
   parseAbsResourceInstance,
   parseTarget,
   reportReservedKeyword,
@@ -21,6 +22,7 @@ export interface PlanArguments {
   readonly targets: readonly string[];
   readonly excludes: readonly string[];
   readonly forceReplace: readonly string[];
+  readonly invoke?: string;
   readonly allowDeferral: boolean;
   readonly variables: readonly VariableOption[];
   /** Options that make no sense, alone or together. */
@@ -45,9 +47,15 @@ export async function planArguments(
     targets: [...flags.target, ...(targets?.addresses ?? [])],
     excludes: [...flags.exclude, ...(excludes?.addresses ?? [])],
     forceReplace: flags.replace,
+    ...(flags.invoke[0] !== undefined && { invoke: flags.invoke[0] }),
     variables: variables.options,
     allowDeferral: flags["allow-deferral"],
-    misuse: [...experimentProblems(flags, env), ...contradictions(flags), ...addressProblems(flags, dialect)],
+    misuse: [
+      ...experimentProblems(flags, env),
+      ...contradictions(flags),
+      ...addressProblems(flags, dialect),
+      ...invokeProblems(flags, dialect),
+    ],
     diagnostics: [...stateFlagWarnings(flags, dialect), ...fromFiles, ...variables.diagnostics],
     sources: { source: (name) => targets?.sources.get(name) ?? excludes?.sources.get(name) },
   };
@@ -57,7 +65,7 @@ type Flags = FlagValues<typeof planFlags>;
 
 function planMode(flags: Flags): PlanMode {
   if (flags.destroy) return "destroy";
-  return flags["refresh-only"] ? "refresh-only" : "normal";
+  return flags["refresh-only"] || flags.invoke.length > 0 ? "refresh-only" : "normal";
 }
 
 /** What Terraform has in experimental builds is here for who asks for it: `LANDFORM_EXPERIMENTS=deferral`. */
@@ -98,6 +106,21 @@ function contradictions(flags: Flags): readonly Diagnostic[] {
     );
   }
   return [...problems, ...parallelismProblems(flags)];
+}
+
+function invokeProblems({ invoke }: Flags, dialect: Dialect): readonly Diagnostic[] {
+  if (invoke.length > 0 && !hasFeature(dialect, "actions")) {
+    return [
+      {
+        severity: "error",
+        summary: "Failed to parse command-line flags",
+        detail: "flag provided but not defined: -invoke",
+      },
+    ];
+  }
+  if (invoke.length > 1)
+    return [{ severity: "error", summary: "Invalid arguments", detail: "Only one action can be invoked at a time." }];
+  return invalidAddresses("target", invoke, parseAbsActionInstance);
 }
 
 type ParseAddress = (text: string, diags: DiagnosticSink) => unknown;

@@ -77,6 +77,7 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
   const asked = destroying ? { ...parsed.flags, destroy: true } : parsed.flags;
   const args = await planArguments({ flags: asked }, ordered, context);
   if (args.misuse.length > 0) return usageDiagnostic(context, usage, ...args.misuse);
+  if (args.invoke !== undefined && command !== "apply") return usageDiagnostic(context, usage, cannotInvoke[command]);
   if (report(context, args.diagnostics, { sources: args.sources })) return 1;
   const [planFile] = parsed.args;
   if (destroying && planFile !== undefined) {
@@ -91,6 +92,20 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
     interrupts.dispose();
   }
 }
+
+/** `-invoke` implies `-refresh-only`, which is the option that Terraform names. */
+const cannotInvoke: Readonly<Record<"destroy" | "refresh", Diagnostic>> = {
+  destroy: {
+    severity: "error",
+    summary: "Invalid mode option",
+    detail: 'The -refresh-only option is not valid for "terraform destroy".',
+  },
+  refresh: {
+    severity: "error",
+    summary: "Invalid arguments",
+    detail: "Actions cannot be specified during refresh operations.",
+  },
+};
 
 interface ApplyJob {
   readonly context: CommandContext;

@@ -141,7 +141,7 @@ async function saveReport(file: string, text: string): Promise<Diagnostic | unde
 async function allSchemas(project: Project): Promise<Pick<VerboseTests, "schemas" | "providers">> {
   const providers = new Map<string, Provider>();
   const visit = ({ module, children }: Project["root"]): void => {
-    for (const resources of [module.managedResources, module.dataResources]) {
+    for (const resources of [module.managedResources, module.dataResources, module.actions]) {
       for (const { provider } of resources.values()) providers.set(formatProvider(provider), provider);
     }
     for (const child of children.values()) visit(child);

@@ -25,6 +25,12 @@ export async function askForApproval(
 function approvalQuestion({ dialect }: CommandContext, { workspace }: Project, plan: Plan) {
   const product = dialect.productName;
   const where = workspace === "default" ? "" : ` in workspace "${workspace}"`;
+  if (plan.invoke !== undefined) {
+    return {
+      query: "Would you like to invoke the specified actions?",
+      description: `${product} will invoke the actions described above, and any changes will be written to the state without modifying real infrastructure\nThere is no undo. Only 'yes' will be accepted to confirm.`,
+    };
+  }
   switch (plan.mode) {
     case "destroy":
       return {

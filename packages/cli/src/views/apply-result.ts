@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/addrs";
 import type { EngineEvent } from "@landform/engine";
 import type { ChangeSummaryDocument } from "@landform/json-output";
 
@@ -9,6 +9,8 @@ export interface AppliedCounts {
   readonly changed: number;
   readonly destroyed: number;
   readonly forgotten: number;
+  /** Action invocations that completed. */
+  readonly invoked: number;
 }
 
 export interface AppliedCounter {
@@ -17,11 +19,12 @@ export interface AppliedCounter {
 }
 
 export function countApplied(): AppliedCounter {
-  let counts: AppliedCounts = { imported: 0, added: 0, changed: 0, destroyed: 0, forgotten: 0 };
+  let counts: AppliedCounts = { imported: 0, added: 0, changed: 0, destroyed: 0, forgotten: 0, invoked: 0 };
   return {
     add(event) {
       if (event.kind === "importDone") counts = { ...counts, imported: counts.imported + 1 };
       if (event.kind === "forgotten") counts = { ...counts, forgotten: counts.forgotten + 1 };
+      if (event.kind === "invocationDone") counts = { ...counts, invoked: counts.invoked + 1 };
       if (event.kind !== "applyDone") return;
       if (event.action === "create") counts = { ...counts, added: counts.added + 1 };
       else if (event.action === "update") counts = { ...counts, changed: counts.changed + 1 };
@@ -35,18 +38,19 @@ export function countApplied(): AppliedCounter {
 
 /** `Apply complete! Resources: 1 added, 0 changed, 0 destroyed.` */
 export function resultLine(counts: AppliedCounts, destroying: boolean): string {
-  const { imported, added, changed, destroyed, forgotten } = counts;
+  const { imported, added, changed, destroyed, forgotten, invoked } = counts;
   const forgottenPart = forgotten > 0 ? `, ${forgotten} forgotten` : "";
   if (destroying) return `Destroy complete! Resources: ${destroyed} destroyed${forgottenPart}.`;
   const importedPart = imported > 0 ? `${imported} imported, ` : "";
-  return `Apply complete! Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.`;
+  const invokedPart = invoked > 0 ? ` Actions: ${invoked} invoked.` : "";
+  return `Apply complete! Resources: ${importedPart}${added} added, ${changed} changed, ${destroyed} destroyed${forgottenPart}.${invokedPart}`;
 }
 
 /** The counts as the JSON log has them. */
 export function appliedSummary(
-  { imported, added, changed, destroyed, forgotten }: AppliedCounts,
+  { imported, added, changed, destroyed, forgotten, invoked }: AppliedCounts,
   destroying: boolean,
-  dialect: Pick<Dialect, "name">,
+  dialect: Pick<Dialect, "name" | "version">,
 ): ChangeSummaryDocument {
   return {
     add: added,
@@ -54,6 +58,7 @@ export function appliedSummary(
     import: imported,
     remove: destroyed,
     ...(dialect.name === "tofu" && { forget: forgotten }),
+    ...(hasFeature(dialect, "actions") && { action_invocation: invoked }),
     operation: destroying ? "destroy" : "apply",
   };
 }

@@ -1,7 +1,15 @@
 import type { Dialect } from "@landform/addrs";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
-import { diagnosticLine, formatLogLine, hookLine, type LogLine, messageLine, versionLine } from "@landform/json-output";
+import {
+  diagnosticLine,
+  formatLogLine,
+  hookLine,
+  invocationLine,
+  type LogLine,
+  messageLine,
+  versionLine,
+} from "@landform/json-output";
 
 /** What `-json` prints in the place of text: one JSON object a line. */
 export interface JsonLog {
@@ -21,7 +29,7 @@ export function openJsonLog(out: (text: string) => void, dialect: Dialect): Json
     diagnostic: (diagnostic, sources) => line(diagnosticLine(diagnostic, sources)),
     event: (event) => {
       if (hasNoLine(event) || isBlankOutput(event)) return;
-      const told = hookLine(event, dialect);
+      const told = "invocation" in event ? invocationLine(event) : hookLine(event, dialect);
       if (told !== undefined) line(told);
     },
   };

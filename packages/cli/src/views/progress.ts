@@ -1,7 +1,8 @@
 import { type Dialect, formatAbsResourceInstance } from "@landform/addrs";
-import type { EngineEvent, ObjectId } from "@landform/engine";
+import type { EngineEvent, ObjectId, ResourceEvent } from "@landform/engine";
 import type { Action } from "@landform/plan";
 import type { CommandContext } from "../command.js";
+import { invocationProgress } from "./invocation-progress.js";
 import { both, showsText } from "./output-mode.js";
 
 /** Lines that tell what happens to each object while it happens. */
@@ -15,6 +16,7 @@ function textProgress({ terminal, dialect, concise }: CommandContext): (event: E
   if (concise) return () => {};
   const { style } = terminal;
   return (event) => {
+    if ("invocation" in event) return terminal.out(`${invocationProgress(event, style)}\n`);
     const line = progressLine(event, dialect);
     if (line !== undefined) terminal.out(`${style.bold(line.subject)}${style.bold(line.text)}\n`);
   };
@@ -27,7 +29,7 @@ interface ProgressLine {
 
 const ephemeralNouns = { open: "Opening", renew: "Renewal", close: "Closing" };
 
-function progressLine(event: EngineEvent, dialect: Dialect): ProgressLine | undefined {
+function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | undefined {
   const withDeposed = namesDeposed(event, dialect);
   const subject = subjectOf(event, withDeposed);
   switch (event.kind) {
@@ -86,7 +88,7 @@ function namesDeposed({ kind }: EngineEvent, { name }: Dialect): boolean {
   return name === "tofu" || kind !== "applyDone";
 }
 
-function subjectOf(event: EngineEvent, withDeposed: boolean): string {
+function subjectOf(event: ResourceEvent, withDeposed: boolean): string {
   const deposed =
     withDeposed && "deposedKey" in event && event.deposedKey !== undefined
       ? ` (deposed object ${event.deposedKey})`

@@ -1,5 +1,6 @@
 import {
   deferredChangeDocument,
+  invocationDocument,
   outputChangeDocument,
   type PlanDocument,
   pathSteps,
@@ -24,6 +25,7 @@ export function planSummary(plan: Plan, schemas: SchemaCatalog): PlanDocument {
     deferred_changes: plan.deferred.map((each) =>
       deferredChangeDocument(each, schemas.blockOf(each.change.provider.provider, each.change.address.resource)),
     ),
+    action_invocations: plan.invocations.map((each) => invocationDocument(each, schemas)),
     resource_drift: documents(plan.drift),
     output_changes: Object.fromEntries(plan.outputChanges.map((change) => [change.name, outputChangeDocument(change)])),
     relevant_attributes: plan.relevantAttributes.map(({ resource, path }) => ({
@@ -47,6 +49,7 @@ export function planText(
     dialect: dialect.name,
     mode: plan.mode,
     showSensitive,
+    actionSchemaOf: ({ type, provider_name }) => schemas.blockNamed(provider_name, "action", type),
     schemaOf: ({ type, mode, provider_name }) => schemas.blockNamed(provider_name, mode, type),
   });
 }

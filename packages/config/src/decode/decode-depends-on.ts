@@ -15,7 +15,11 @@ export function decodeDependsOn(
   for (const element of asStaticList(attribute.expression, diags) ?? []) {
     const traversal = asTraversal(unquoteReference(element, "reference", context, diags), diags);
     const reference = traversal && parseReference(traversal, context.deferred, { dialect: context.dialect });
-    if (reference !== undefined) references.push(reference);
+    if (reference?.subject.kind === "action") {
+      const detail =
+        "The depends_on attribute cannot reference action blocks directly. You must reference a resource or data source instead.";
+      diags.add({ severity: "error", summary: "Invalid depends_on Action Reference", detail, subject: element.range });
+    } else if (reference !== undefined) references.push(reference);
   }
   return references;
 }

@@ -1,8 +1,11 @@
+import { hasFeature } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Block, type Body, type BodySchema, contentOf } from "@landform/hcl";
+import type { ActionBlock } from "../action.js";
 import { requiredVersionsIn } from "../load/version-requirements.js";
 import type { LocalConfig, MovedConfig, RemovedConfig, VersionRequirement } from "../module.js";
 import { checkExperiments } from "./check-experiments.js";
+import { decodeAction } from "./decode-action.js";
 import { type CheckBlock, decodeCheck } from "./decode-check.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeImport, type ImportBlock } from "./decode-import.js";
@@ -29,6 +32,7 @@ export interface DecodedFile {
   readonly outputs: readonly OutputBlock[];
   readonly moduleCalls: readonly ModuleCallBlock[];
   readonly resources: readonly ResourceBlock[];
+  readonly actions: readonly ActionBlock[];
   readonly checks: readonly CheckBlock[];
   readonly moved: readonly Ranged<MovedConfig>[];
   readonly removed: readonly Ranged<RemovedConfig>[];
@@ -57,18 +61,18 @@ const commonBlocks = [
   { type: "removed", labels: [] },
   { type: "terraform", labels: [] },
 ];
-const terraformFile: BodySchema = { attributes: [], blocks: commonBlocks };
-const tofuFile: BodySchema = { attributes: [], blocks: [{ type: "language", labels: [] }, ...commonBlocks] };
+
+function fileSchema({ dialect }: DecodeContext): BodySchema {
+  const language = hasFeature(dialect, "languageBlock") ? [{ type: "language", labels: [] }] : [];
+  const action = hasFeature(dialect, "actions") ? [{ type: "action", labels: ["type", "name"] }] : [];
+  return { attributes: [], blocks: [...language, ...commonBlocks, ...action] };
+}
 
 /** Decode the top level of a configuration file. What is wrong in one block leaves the others as they are. */
 export function decodeFile(body: Body, filename: string, context: DecodeContext, diags: DiagnosticSink): DecodedFile {
   const file = emptyFile(requiredVersionsIn(body, filename, context, diags));
   if (!isTofu(context)) checkExperiments(body, diags);
-  const content = contentOf(
-    body,
-    isTofu(context) ? tofuFile : terraformFile,
-    tellingOfFeatures("file", context, diags),
-  );
+  const content = contentOf(body, fileSchema(context), tellingOfFeatures("file", context, diags));
   for (const block of content.blocks) decodeBlock(block, file, context, diags);
   return file;
 }
@@ -85,6 +89,7 @@ function emptyFile(requiredVersions: readonly VersionRequirement[]): FileDraft {
     outputs: [],
     moduleCalls: [],
     resources: [],
+    actions: [],
     checks: [],
     moved: [],
     removed: [],
@@ -131,6 +136,9 @@ function decodeBlock(block: Block, file: FileDraft, context: DecodeContext, diag
     case "data":
     case "ephemeral":
       file.resources.push(decodeResource(block, block.type, context, diags));
+      return;
+    case "action":
+      file.actions.push(decodeAction(block, context, diags));
       return;
     case "check": {
       const check = decodeCheck(block, context, diags);

@@ -1,7 +1,8 @@
-import type { Resource, ResourceMode } from "@landform/addrs";
+import { hasFeature, type Resource, type ResourceMode } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, type Block, type BodyContent, type BodySchema, contentOf } from "@landform/hcl";
 import type { CheckRule } from "../check-rule.js";
+import { decodeActionTrigger } from "./decode-action-trigger.js";
 import { checkNoSelfReference, decodeCheckRule } from "./decode-check-rule.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeIgnoreChanges } from "./decode-ignore-changes.js";
@@ -26,6 +27,15 @@ const tofuSchema: BodySchema = {
   attributes: [...managedOnly, "destroy", "enabled"].map((name) => ({ name })),
   blocks: conditions,
 };
+const schemaWithTriggers: BodySchema = {
+  ...terraformSchema,
+  blocks: [...conditions, { type: "action_trigger", labels: [] }],
+};
+
+function lifecycleSchema(context: DecodeContext): BodySchema {
+  if (isTofu(context)) return tofuSchema;
+  return hasFeature(context.dialect, "actions") ? schemaWithTriggers : terraformSchema;
+}
 
 /** Decode the `lifecycle` block of the resource `address`. */
 export function decodeLifecycle(
@@ -34,11 +44,7 @@ export function decodeLifecycle(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): Lifecycle {
-  const content = contentOf(
-    block.body,
-    isTofu(context) ? tofuSchema : terraformSchema,
-    tellingOfFeatures("lifecycle", context, diags),
-  );
+  const content = contentOf(block.body, lifecycleSchema(context), tellingOfFeatures("lifecycle", context, diags));
   const enabled = content.attributes.get("enabled");
   if (address.mode !== "managed") reportManagedArguments(content, address.mode, block, context, diags);
   return {
@@ -46,6 +52,7 @@ export function decodeLifecycle(
       ...(address.mode === "managed" && managedArguments(content, context, diags)),
       ...(enabled && { enabled: enabled.expression }),
       ...customConditions(content, address, context, diags),
+      ...actionTriggers(content, address, context, diags),
     },
     ...(enabled && { enabledAttribute: enabled }),
   };
@@ -86,6 +93,7 @@ function customConditions(content: BodyContent, address: Resource, context: Deco
   const preconditions: CheckRule[] = [];
   const postconditions: CheckRule[] = [];
   for (const block of content.blocks) {
+    if (block.type === "action_trigger") continue;
     const kind = block.type === "precondition" ? "precondition" : "postcondition";
     const rule = decodeCheckRule(block, kind, context, diags);
     if (rule === undefined) continue;
@@ -96,6 +104,26 @@ function customConditions(content: BodyContent, address: Resource, context: Deco
     ...(preconditions.length > 0 && { preconditions }),
     ...(postconditions.length > 0 && { postconditions }),
   };
+}
+
+function actionTriggers(
+  content: BodyContent,
+  { mode }: Resource,
+  context: DecodeContext,
+  diags: DiagnosticSink,
+): LifecycleBlock {
+  const blocks = content.blocks.filter(({ type }) => type === "action_trigger");
+  if (blocks.length === 0) return {};
+  if (mode === "managed") return { actionTriggers: blocks.map((block) => decodeActionTrigger(block, context, diags)) };
+  const detail = `The lifecycle nested block "action_trigger" is defined only for managed resources ("resource" blocks), and is not valid for ${mode} resources.`;
+  for (const { headerRange } of blocks)
+    diags.add({
+      severity: "error",
+      summary: `Invalid ${mode} resource lifecycle nested block`,
+      detail,
+      subject: headerRange,
+    });
+  return {};
 }
 
 function reportManagedArguments(

@@ -1,6 +1,7 @@
 import type { Reference, Resource } from "@landform/addrs";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Block, Body, Expression, Traversal } from "@landform/hcl";
+import type { ActionTrigger } from "../action.js";
 import type { CheckRule } from "../check-rule.js";
 import type { ProviderRef, ProvisionerConfig } from "../module.js";
 
@@ -28,6 +29,7 @@ export interface LifecycleBlock {
   readonly preventDestroy?: boolean | Expression;
   readonly ignoreChanges?: readonly Traversal[] | "all";
   readonly replaceTriggeredBy?: readonly Expression[];
+  readonly actionTriggers?: readonly ActionTrigger[];
   readonly enabled?: Expression;
   readonly destroy?: boolean;
   readonly preconditions?: readonly CheckRule[];

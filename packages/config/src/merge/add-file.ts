@@ -12,6 +12,7 @@ import type { ImportBlock } from "../decode/decode-import.js";
 import type { ProviderBlock } from "../decode/decode-provider.js";
 import type { TerraformBlock } from "../decode/decode-terraform.js";
 import type { ResourceBlock } from "../decode/resource-block.js";
+import { addAction } from "./merge-actions.js";
 import type { ModuleDraft } from "./module-draft.js";
 
 /** Put what a normal (not override) file declares into the module. Names may be declared once only. */
@@ -24,6 +25,7 @@ export function addFile(draft: ModuleDraft, file: DecodedFile, context: DecodeCo
   addNamed(draft.outputs, file.outputs, outputWords, diags);
   addNamed(draft.moduleCalls, file.moduleCalls, moduleCallWords, diags);
   for (const resource of file.resources) addResource(draft, resource, context, diags);
+  for (const action of file.actions) addAction(draft, action, diags);
   for (const check of file.checks) addCheck(draft, check, context, diags);
   for (const { decoded } of file.moved) if (decoded !== undefined) draft.moved.push(decoded);
   for (const { decoded } of file.removed) if (decoded !== undefined) draft.removed.push(decoded);

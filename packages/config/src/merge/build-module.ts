@@ -2,6 +2,7 @@ import { impliedLocalName, impliedProvider, type LocalProviderConfig, type Provi
 import { dynamic, dynamicUnknown, withoutOptionalAttributes } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
+import type { ActionBlock, ActionConfig } from "../action.js";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ImportBlock } from "../decode/decode-import.js";
 import type { OutputBlock } from "../decode/decode-output.js";
@@ -37,6 +38,7 @@ export function buildModule(
     managedResources: resources.managed,
     dataResources: resources.data,
     ephemeralResources: resources.ephemeral,
+    actions: mapValues(draft.actions, (block) => buildAction(block, providerFor)),
     checks: mapValues(draft.checks, ({ dataResource, ...check }) => ({
       ...check,
       ...(dataResource && { dataResource: buildResource(dataResource, providerFor) }),
@@ -127,6 +129,11 @@ function buildLifecycle({
   ...rules
 }: ResourceBlock["lifecycle"]): ResourceConfig["lifecycle"] {
   return { ...defaultLifecycle, ...rules };
+}
+
+function buildAction(block: ActionBlock, providerFor: ProviderLookup): ActionConfig {
+  const providerLocal = block.providerRef ?? { localName: impliedLocalName(block.type) };
+  return { ...block, providerLocal, provider: providerFor(providerLocal) };
 }
 
 function buildImport(block: ImportBlock, providerFor: ProviderLookup): ImportConfig {

@@ -1,5 +1,6 @@
 import type { Provider } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
+import type { ActionBlock } from "../action.js";
 import type { CheckBlock } from "../decode/decode-check.js";
 import type { ImportBlock } from "../decode/decode-import.js";
 import type { ModuleCallBlock } from "../decode/decode-module-call.js";
@@ -39,6 +40,8 @@ export interface ModuleDraft {
   moduleCalls: Map<string, ModuleCallBlock>;
   /** By address, of all modes; those of `check` blocks too. */
   resources: Map<string, ResourceBlock>;
+  /** By address. */
+  actions: Map<string, ActionBlock>;
   checks: Map<string, CheckBlock>;
   moved: MovedConfig[];
   removed: RemovedConfig[];
@@ -63,6 +66,7 @@ export function emptyDraft(deferred = new DiagnosticList()): ModuleDraft {
     outputs: new Map(),
     moduleCalls: new Map(),
     resources: new Map(),
+    actions: new Map(),
     checks: new Map(),
     moved: [],
     removed: [],

@@ -9,6 +9,7 @@ import type { ProviderBlock } from "../decode/decode-provider.js";
 import type { ResourceBlock } from "../decode/resource-block.js";
 import { mergeEncryption } from "../encryption/merge-encryption.js";
 import { duplicateCloud } from "./add-file.js";
+import { overrideAction } from "./merge-actions.js";
 import type { ModuleDraft } from "./module-draft.js";
 import { overrideVariable } from "./override-variable.js";
 
@@ -39,6 +40,7 @@ export function overrideFile(
     if (base !== undefined) draft.moduleCalls.set(base.name, overrideModuleCall(base, call, diags));
   }
   for (const resource of file.resources) overrideResource(draft, resource, context, diags);
+  for (const action of file.actions) overrideAction(draft, action, diags);
   reportStatements(file, context, diags);
 }
 

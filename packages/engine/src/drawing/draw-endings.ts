@@ -47,12 +47,17 @@ function closeEphemeralResources(sketch: Sketch, vertices: readonly Vertex[]): C
 
 function closeProviders(sketch: Sketch, vertices: readonly Vertex[], ephemerals: Closings): void {
   const users = usersOf(sketch);
+  const invoking = vertices.filter((vertex) => vertex.kind === "actionBlock" || "action" in vertex);
   for (const vertex of vertices) {
     const provider = vertex.kind === "provider" ? sketch.parts.get(vertex)?.first : undefined;
     if (provider === undefined) continue;
     const closing = sketch.add({ name: `${provider.name} (close)` });
     sketch.connect(closing, provider);
     for (const user of users.get(provider) ?? []) sketch.connect(closing, user);
+    for (const user of invoking) {
+      const action = user.kind === "actionBlock" ? user : user.action;
+      if (sketch.provider(action.provider) === provider) sketch.connect(closing, sketch.parts.get(user)?.last);
+    }
     for (const [resource, ephemeral] of ephemerals) {
       if (formatAbsProviderConfig(resource.provider) === provider.name) sketch.connect(closing, ephemeral);
     }

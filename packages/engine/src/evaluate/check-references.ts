@@ -13,7 +13,7 @@ import { errorAt } from "../diagnostics.js";
 import { resourceSchema, type Schemas } from "../providers/schemas.js";
 import { reportDeprecatedAttributes } from "./deprecated-attributes.js";
 import { resourceConfig } from "./resource-config.js";
-import { selfUnavailable, undeclaredModule, undeclaredResource } from "./undeclared.js";
+import { actionUnavailable, selfUnavailable, undeclaredModule, undeclaredResource } from "./undeclared.js";
 
 export interface ReferenceCheck {
   readonly module: ModuleNode;
@@ -35,6 +35,9 @@ export function checkReferences(references: readonly Reference[], check: Referen
     switch (subject.kind) {
       case "self":
         checkSelf(reference, check, diags);
+        break;
+      case "action":
+        diags.add(actionUnavailable(reference.range));
         break;
       case "resource":
       case "resourceInstance":

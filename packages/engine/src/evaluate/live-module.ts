@@ -1,4 +1,10 @@
-import { childModuleInstance, type InstanceKey, type ModuleInstance } from "@landform/addrs";
+import {
+  type ActionAddress,
+  childModuleInstance,
+  formatAction,
+  type InstanceKey,
+  type ModuleInstance,
+} from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { LiveResource } from "./live-resource.js";
@@ -11,6 +17,9 @@ export interface LiveCall {
   readonly repetition: Repetition;
   readonly instances: ReadonlyMap<InstanceKey, LiveModule>;
 }
+
+/** The evaluated configuration of each instance of an `action` block. */
+export type ActionInstances = ReadonlyMap<InstanceKey, Value>;
 
 /** One instance of a module while a walk goes on: what is known of its names so far. */
 export class LiveModule {
@@ -25,6 +34,7 @@ export class LiveModule {
     output: new Map(),
   };
   readonly #calls = new Map<string, LiveCall>();
+  #actions: Map<string, ActionInstances> | undefined;
   readonly #resources = new Map<string, LiveResource>();
 
   constructor(node: ModuleNode, address: ModuleInstance, parent?: LiveModule, callData = noInstanceData) {
@@ -56,6 +66,15 @@ export class LiveModule {
     const call = { repetition, instances };
     this.#calls.set(name, call);
     return call;
+  }
+
+  action(address: ActionAddress): ActionInstances | undefined {
+    return this.#actions?.get(formatAction(address));
+  }
+
+  setAction(address: ActionAddress, instances: ActionInstances): void {
+    this.#actions ??= new Map();
+    this.#actions.set(formatAction(address), instances);
   }
 
   /** `name` as in `formatResource`. */

@@ -103,3 +103,12 @@ export function instanceData(repetition: Repetition, key: InstanceKey): Instance
       return noInstanceData;
   }
 }
+
+/** Which argument repeats a block, if any. */
+export function repeatedBy(block: {
+  readonly count?: unknown;
+  readonly forEach?: unknown;
+}): "count" | "forEach" | undefined {
+  if (block.count !== undefined) return "count";
+  return block.forEach === undefined ? undefined : "forEach";
+}

@@ -1,4 +1,11 @@
-import { type Dialect, formatResource, instanceKeyOf, isInstanceKeyError, type Resource } from "@landform/addrs";
+import {
+  type Dialect,
+  formatResource,
+  hasFeature,
+  instanceKeyOf,
+  isInstanceKeyError,
+  type Resource,
+} from "@landform/addrs";
 import { directoryFromRoot, type ResourceConfig, undeclaredLocal, undeclaredVariable } from "@landform/config";
 import { boolValue, emptyObjectValue, emptyTupleValue, stringValue, type Value, withMark } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
@@ -10,7 +17,7 @@ import { noInstanceData } from "./repetition.js";
 import { resolveInstanceName } from "./resolve-instance-name.js";
 import { resolveModule } from "./resolve-module.js";
 import { attributeName, malformed, referenceRange, unresolved } from "./resolved.js";
-import { undeclaredResource } from "./undeclared.js";
+import { actionUnavailable, undeclaredResource } from "./undeclared.js";
 
 /** What names stand for besides what the module declares. */
 export interface NameContext {
@@ -46,6 +53,10 @@ export function resolveName(
     case "tofu":
       if (context.dialect.name === "tofu") return resolveProduct(context, reference, diags);
       return resolveResource(context, module, "managed", reference, diags);
+    case "action":
+      if (!hasFeature(context.dialect, "actions")) return resolveResource(context, module, "managed", reference, diags);
+      diags.add(actionUnavailable(referenceRange(reference, 2)));
+      return unresolved(reference);
     case "count":
     case "each":
     case "self":

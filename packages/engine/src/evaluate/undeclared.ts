@@ -52,3 +52,9 @@ function otherMode(module: ModuleConfig, resource: Resource): string {
 export function moduleWords(path: Module): string {
   return path.length === 0 ? "the root module" : formatModule(path);
 }
+
+export function actionUnavailable(range: SourceRange): Diagnostic {
+  const detail =
+    "Actions can not be referenced in this context. They can only be referenced from within a resource's lifecycle actions list.";
+  return errorAt(range, "Invalid reference", detail);
+}

@@ -1,6 +1,7 @@
 import type { Graph } from "@landform/dag";
 import { connectChecks } from "../ordering/connect-checks.js";
 import { connectDestroys } from "../ordering/connect-destroys.js";
+import { connectTriggers } from "../ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "../ordering/drop-edges-between-providers.js";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
 import type { GraphRecipe } from "./build-graph.js";
@@ -18,6 +19,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       connectDestroys,
       connectChecks,
       dropEdgesBetweenProviders,
+      connectTriggers,
       dropIdleProviders,
       keepForDestroyActions,
     },

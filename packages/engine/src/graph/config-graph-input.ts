@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { AbsActionInstance, Dialect } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { Schemas } from "../providers/schemas.js";
 import type { StateIndex } from "../state-index.js";
@@ -12,6 +12,10 @@ export interface ConfigGraphInput {
   readonly schemas: Schemas;
   readonly dialect: Dialect;
   readonly isValidation?: boolean;
+  /** Triggers are placed around the changes of their resource, for invoking, instead of after them, for planning. */
+  readonly invokesTriggers?: boolean;
+  /** The action that the operation is limited to. */
+  readonly invoke?: AbsActionInstance | undefined;
   /** None: everything. */
   readonly selection?: Selection | undefined;
   /** Where objects are to be destroyed; none: all of them. */

@@ -1,11 +1,13 @@
 import type { Dialect } from "@landform/addrs";
 import type { GraphRecipe, GraphTransform } from "./build-graph.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
+import { addActionBlocks } from "./transforms/add-action-blocks.js";
 import { addModuleCalls } from "./transforms/add-module-calls.js";
 import { addNamedValues } from "./transforms/add-named-values.js";
 import { addOrphans } from "./transforms/add-orphans.js";
 import { addProviders } from "./transforms/add-providers.js";
 import { addResources } from "./transforms/add-resources.js";
+import { addTriggers } from "./transforms/add-triggers.js";
 import { checkPassedProviders } from "./transforms/check-passed-providers.js";
 import { checkProviderFunctions } from "./transforms/check-provider-functions.js";
 import { connectModules } from "./transforms/connect-modules.js";
@@ -20,6 +22,8 @@ export const mirrorSteps: Readonly<Record<string, GraphTransform<ConfigVertex, C
   addNamedValues,
   addResources,
   addOrphans,
+  addActionBlocks,
+  addTriggers,
   addProviders,
   checkProviderFunctions,
   connectReferences,

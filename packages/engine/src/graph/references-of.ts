@@ -70,6 +70,14 @@ function findReferences(vertex: ConfigVertex, input: Input): readonly VertexRefe
       ];
     case "check":
       return [{ module, references: [...inRules(vertex.config.asserts), ...ownData(vertex.config)] }];
+    case "actionBlock": {
+      const { count, forEach, body } = vertex.config;
+      const inConfig = body === undefined ? [] : inBody(body, vertex.schema, input);
+      return [{ module, references: [...inExpressions([count, forEach]), ...inConfig] }];
+    }
+    case "trigger":
+      return [{ module, references: inExpressions([vertex.config.condition]) }];
+    case "directInvocation":
     case "resource":
     case "orphan":
     case "moduleEnd":

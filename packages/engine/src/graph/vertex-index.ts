@@ -1,7 +1,7 @@
-import { formatResource, type Reference } from "@landform/addrs";
+import { type ActionAddress, formatAction, formatResource, type Reference } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { callerOf } from "../config-tree.js";
-import type { ConfigVertex } from "./vertex.js";
+import type { ActionBlockVertex, ConfigVertex } from "./vertex.js";
 
 const none: readonly ConfigVertex[] = [];
 
@@ -38,6 +38,10 @@ export class VertexIndex {
     }
   }
 
+  action(module: ModuleNode, address: ActionAddress): ActionBlockVertex | undefined {
+    return this.#named(module, formatAction(address)).find((vertex) => vertex.kind === "actionBlock");
+  }
+
   #named(module: ModuleNode, name: string): readonly ConfigVertex[] {
     return this.#byName.get(module)?.get(name) ?? none;
   }
@@ -52,6 +56,9 @@ export class VertexIndex {
         break;
       case "resource":
         this.#register(vertex.module, vertex.localName, vertex);
+        break;
+      case "actionBlock":
+        this.#register(vertex.module, formatAction(vertex.config), vertex);
         break;
       case "moduleCall":
       case "moduleEnd":

@@ -1,12 +1,18 @@
 import {
+  type AbsActionInstance,
   type AbsProviderConfig,
+  type ActionAddress,
   type ConfigResource,
+  formatAbsActionInstance,
   formatAbsProviderConfig,
   formatAbsResourceInstance,
+  formatAction,
   formatConfigResource,
   formatModule,
 } from "@landform/addrs";
 import type {
+  ActionConfig,
+  ActionTrigger,
   CheckConfig,
   LocalConfig,
   ModuleCall,
@@ -14,10 +20,12 @@ import type {
   OutputConfig,
   ProviderConfig,
   ResourceConfig,
+  TriggeredAction,
   VariableConfig,
 } from "@landform/config";
 import type { Expression } from "@landform/hcl";
-import type { ResourceInstanceChange } from "@landform/plan";
+import type { InvocationTrigger, ResourceInstanceChange } from "@landform/plan";
+import type { BlockSchema } from "@landform/schema";
 import type { ResourceState } from "@landform/state";
 
 /** What a graph is made of. */
@@ -34,7 +42,11 @@ export type ConfigVertex =
   | ExpansionVertex
   | ResourceVertex
   | OrphanVertex
-  | CheckVertex;
+  | CheckVertex
+  | InvocationVertex;
+
+/** What it takes to invoke the actions of providers. */
+export type InvocationVertex = ActionBlockVertex | TriggerVertex | DirectInvocationVertex;
 
 /** A planned change being carried out. */
 export type ActionVertex = ApplyVertex | DestroyVertex | ForgetVertex | BarrierVertex;
@@ -93,6 +105,29 @@ export interface CheckVertex extends InModule<"check"> {
   readonly config: CheckConfig;
 }
 
+/** The instances of an `action` block being found and their configurations evaluated. Nothing is invoked here. */
+export interface ActionBlockVertex extends InModule<"actionBlock"> {
+  readonly config: ActionConfig;
+  readonly provider: AbsProviderConfig;
+  readonly schema: BlockSchema;
+}
+
+/** One element of the `actions` of an `action_trigger` block, for all instances of the resource. */
+export interface TriggerVertex extends InModule<"trigger">, Pick<InvocationTrigger, "blockIndex" | "listIndex"> {
+  /** Invocations are planned after the resource's changes, and applied before or after them. */
+  readonly stage: "plan" | "before" | "after";
+  readonly resource: ResourceVertex;
+  readonly config: ActionTrigger;
+  readonly element: TriggeredAction;
+  readonly action: ActionBlockVertex;
+}
+
+/** The action that `-invoke` names; all its instances if `target` has no key. */
+export interface DirectInvocationVertex extends InModule<"directInvocation"> {
+  readonly target: AbsActionInstance;
+  readonly action: ActionBlockVertex;
+}
+
 /** Create, update or read one instance, or check its conditions; the making part of a replacement too. */
 export interface ApplyVertex {
   readonly kind: "apply";
@@ -147,6 +182,14 @@ export function formatVertex(vertex: Vertex): string {
       return `${formatConfigResource(vertex.address)} (orphan)`;
     case "check":
       return expandable(vertex, `check.${vertex.config.name}`);
+    case "actionBlock":
+      return expandable(vertex, formatAction(vertex.config));
+    case "trigger": {
+      const stage = vertex.stage === "plan" ? "plan" : `apply - ${vertex.stage}`;
+      return `${formatActionBlock(vertex.action)} triggered by ${formatConfigResource(vertex.resource.address)} (${stage})`;
+    }
+    case "directInvocation":
+      return `${formatAbsActionInstance(vertex.target)} (instance)`;
     case "apply":
       return formatAbsResourceInstance(vertex.change.address);
     case "destroy":
@@ -160,6 +203,10 @@ export function formatVertex(vertex: Vertex): string {
 
 function expandable(vertex: { readonly module: ModuleNode }, name: string): string {
   return `${inModule(vertex, name)} (expand)`;
+}
+
+export function formatActionBlock(vertex: { readonly module: ModuleNode; readonly config: ActionAddress }): string {
+  return inModule(vertex, formatAction(vertex.config));
 }
 
 export function formatVariable(vertex: VariableVertex): string {

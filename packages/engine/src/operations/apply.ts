@@ -16,6 +16,8 @@ import { resourceFacts } from "../graph/resource-facts.js";
 import { isPlanned, parseSelection, partialApplyWarning } from "../graph/selection.js";
 import { keepSelected } from "../graph/transforms/keep-selected.js";
 import type { Vertex } from "../graph/vertex.js";
+import { indexInvocations } from "../invocations/index-invocations.js";
+import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { ApplyJournal } from "../journal.js";
 import type { ApplyRequest, ApplyResult, InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
@@ -64,11 +66,11 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     state: prior,
     schemas,
     dialect,
-    ...(plan.mode !== "destroy" && { selection }),
+    ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, diags), invokesTriggers: true }),
   };
   const whole = buildGraph(wholeGraph, input, diags, log);
   const mirrored =
-    whole === undefined || input.selection === undefined
+    whole === undefined || (input.selection ?? input.invoke) === undefined
       ? whole
       : buildGraph({ ...configGraph, start: whole, steps: { keepSelected } }, input, diags, log);
   const facts = whole === undefined ? new Map() : resourceFacts(whole, input, { countsOrphans: false });
@@ -94,6 +96,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     isSelected: (block, address) => isPlanned(input.selection, block, address),
     deferred: deferredInstances(plan),
     working,
+    invocationsOf: indexInvocations(plan.invocations),
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
     record: (effect) => {

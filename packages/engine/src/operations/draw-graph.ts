@@ -10,6 +10,7 @@ import { buildGraph, cycleProblem, takeSteps } from "../graph/build-graph.js";
 import { configGraph } from "../graph/config-graph.js";
 import type { ConfigGraphInput } from "../graph/config-graph-input.js";
 import { resourceFacts } from "../graph/resource-facts.js";
+import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
@@ -38,7 +39,9 @@ export function drawGraph(
     const config =
       operation === "plan" || operation === "plan-destroy" ? context.config : withoutImports(context.config);
     const stored = operation === "apply" && plan === undefined ? emptyState : (plan?.priorState ?? state);
-    const input = { config, dialect, schemas, state: indexState(stored) };
+    const invokesTriggers = operation === "apply" && plan?.mode !== "destroy";
+    const invoke = plan && parseInvoke(plan, diags);
+    const input = { config, dialect, schemas, state: indexState(stored), invokesTriggers, invoke };
     const graph = diags.hasErrors ? undefined : drawn(input, request, diags);
     if (graph === undefined) return { value: undefined, diagnostics: diags.items };
     const cycles = findCycles(graph);

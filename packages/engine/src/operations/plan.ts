@@ -1,4 +1,9 @@
-import { type AbsResourceInstance, type ConfigResource, formatAbsResource } from "@landform/addrs";
+import {
+  type AbsActionInstance,
+  type AbsResourceInstance,
+  type ConfigResource,
+  formatAbsResource,
+} from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
@@ -15,6 +20,7 @@ import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
 import { concerns, parseSelection, type Selection, selectionWarning } from "../graph/selection.js";
 import type { ConfigVertex } from "../graph/vertex.js";
+import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
@@ -48,6 +54,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     const schemas = await loadSchemas(planned.context, request.priorState, providers, diags);
     if (!diags.hasErrors) await validateConfig(context, providers, schemas, diags, constants);
     if (!diags.hasErrors && request.mode !== "normal" && request.forceReplace.length > 0) diags.add(unsupportedMode);
+    const invoke = parseInvoke(request, diags);
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const moves = moveObjects(context.config, request.priorState, context.dialect);
     const selection = parseSelection(request, diags);
@@ -70,6 +77,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
       moves,
       removed,
       selection,
+      invoke,
       startedAt,
       functionResults,
     };
@@ -137,6 +145,7 @@ function withGeneratedConfig(
 
 interface Planning extends PlanRunInput {
   readonly request: PlanRequest;
+  readonly invoke: AbsActionInstance | undefined;
   /** The state at the addresses of the present configuration. */
   readonly moves: Moves;
 }
@@ -145,7 +154,7 @@ interface Planning extends PlanRunInput {
 async function planConfig(planning: Planning, diags: DiagnosticList): Promise<PlanResults | undefined> {
   const { context, schemas, request, moves, selection } = planning;
   const { config, dialect } = context;
-  const input = { config, state: indexState(moves.state), schemas, dialect, selection };
+  const input = { config, state: indexState(moves.state), schemas, dialect, selection, invoke: planning.invoke };
   const graph = buildGraph(configGraph, input, diags, context.log);
   if (graph === undefined || diags.hasErrors) return undefined;
   const run = createPlanRun(planning, moves.state, resourceFacts(graph, input, { countsOrphans: true }));

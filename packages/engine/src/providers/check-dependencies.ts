@@ -33,6 +33,7 @@ function requiredProviders(config: ModuleNode, dialect: Dialect): ReadonlyMap<st
 function* providersOf(module: Module, dialect: Dialect): Iterable<Provider> {
   for (const { source } of module.requiredProviders.values()) yield source;
   yield* new Set(allResources(module).map(({ provider }) => provider));
+  for (const { provider } of module.actions.values()) yield provider;
   // What they are for may have no block yet.
   for (const { target, provider } of module.imports) if (target.module.length === 0) yield provider;
   for (const { name } of module.providerConfigs.values()) yield providerNamed(module, name, dialect);

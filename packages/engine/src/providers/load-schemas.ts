@@ -46,6 +46,7 @@ function usedProviders(
     // They may have functions only.
     for (const { source } of module.requiredProviders.values()) add(source);
     for (const resource of allResources(module)) add(resource.provider);
+    for (const action of module.actions.values()) add(action.provider);
     for (const { name } of module.providerConfigs.values()) add(providerNamed(module, name, dialect));
   }
   for (const resource of state.resources.values()) add(resource.provider.provider);

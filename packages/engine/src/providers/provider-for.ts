@@ -9,10 +9,11 @@ import {
   type Provider,
   providersEqual,
 } from "@landform/addrs";
-import type { Module, ModuleNode, ProviderConfig, ResourceConfig } from "@landform/config";
+import type { ActionConfig, Module, ModuleNode, ProviderConfig, ResourceConfig } from "@landform/config";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { callerOf, moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
+import { formatActionBlock } from "../graph/vertex.js";
 
 /** Where provider configurations are looked up. */
 export interface ProviderLookup {
@@ -22,19 +23,21 @@ export interface ProviderLookup {
   readonly isValidation?: boolean;
 }
 
-/** The provider configuration that manages a resource; what is missing is reported. */
+/** The provider configuration that manages a resource or runs an action; what is missing is reported. */
 export function providerFor(
   lookup: ProviderLookup,
   module: ModuleNode,
-  config: ResourceConfig,
+  config: ResourceConfig | ActionConfig,
   diags: DiagnosticSink,
 ): AbsProviderConfig | undefined {
   const found = findProvider(lookup, module, config.providerLocal, config.provider);
   if (found === undefined) {
     const { alias } = config.providerLocal;
     const needed = formatAbsProviderConfig(absConfig(module, config.provider, alias));
-    const { mode, type, name } = config;
-    const resource = formatConfigResource({ module: module.path, resource: { mode, type, name } });
+    const resource =
+      "mode" in config
+        ? formatConfigResource({ module: module.path, resource: config })
+        : formatActionBlock({ module, config });
     const detail = `To work with ${resource} its original provider configuration at ${needed} is required, but it has been removed. This occurs when a provider configuration is removed while objects created by that provider still exist in the state. Re-add the provider configuration to destroy ${resource}, after which you can remove the provider configuration again.`;
     diags.add(errorAt(undefined, "Provider configuration not present", detail));
   }

@@ -195,6 +195,7 @@ function hollow(node: ModuleNode, { outputs: given }: OverrideModule): ModuleNod
     managedResources: new Map(),
     dataResources: new Map(),
     ephemeralResources: new Map(),
+    actions: new Map(),
     checks: new Map(),
     moved: [],
     removed: [],

@@ -29,6 +29,9 @@ export function consoleVertex(vertex: ConfigVertex, run: Run, state: StateIndex)
     case "provider":
     case "orphan":
     case "check":
+    case "actionBlock":
+    case "trigger":
+    case "directInvocation":
     case "moduleEnd":
       return nothingFound;
   }

@@ -1,10 +1,10 @@
-import type { InstanceKey } from "@landform/addrs";
+import type { ActionAddress, InstanceKey } from "@landform/addrs";
 import type { Type, Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
+import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
 import type { CheckObjectResult, CheckResult, ResourceState } from "@landform/state";
 import type { OpenedObject } from "../ephemeral/open-objects.js";
-import type { LiveModule, NamedValueKind } from "../evaluate/live-module.js";
+import type { ActionInstances, LiveModule, NamedValueKind } from "../evaluate/live-module.js";
 import type { LazyValue } from "../evaluate/live-resource.js";
 import type { Repetition } from "../evaluate/repetition.js";
 import type { ObjectChange, ProviderOperation } from "../journal.js";
@@ -45,6 +45,13 @@ export type Effect =
       readonly key: InstanceKey;
       readonly value: Value | LazyValue;
     }
+  | {
+      readonly kind: "actionExpanded";
+      readonly module: LiveModule;
+      readonly action: ActionAddress;
+      readonly instances: ActionInstances;
+    }
+  | { readonly kind: "invocation"; readonly invocation: ActionInvocation }
   | { readonly kind: "ephemeralOpened"; readonly opened: OpenedObject }
   | { readonly kind: "providerConfigured"; readonly provider: ConfiguredProvider }
   | { readonly kind: "change"; readonly change: ResourceInstanceChange }

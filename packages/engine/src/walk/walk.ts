@@ -60,6 +60,9 @@ export function recordValue(effect: Effect, run: Run): boolean {
     case "instanceValue":
       effect.module.resource(effect.resource)?.setInstance(effect.key, effect.value);
       return true;
+    case "actionExpanded":
+      effect.module.setAction(effect.action, effect.instances);
+      return true;
     case "ephemeralOpened":
       run.openObjects.add(effect.opened);
       return true;

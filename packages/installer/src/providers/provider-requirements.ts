@@ -51,6 +51,7 @@ function collectFromModule(module: Module, found: Collector): void {
     if (config.versionConstraint !== undefined) requirement.constraints.push(config.versionConstraint.constraint);
   }
   for (const resource of allResources(module)) requirementFor(found, resource.provider);
+  for (const action of module.actions.values()) requirementFor(found, action.provider);
   // What they are for may have no block yet.
   for (const { target, provider } of module.imports) if (target.module.length === 0) requirementFor(found, provider);
 }

@@ -1,4 +1,4 @@
-import { type Dialect, formatAbsResourceInstance } from "@landform/addrs";
+import { type Dialect, formatAbsResourceInstance, hasFeature } from "@landform/addrs";
 import { compareStrings, type JsonType, typeToJson, withoutMarksDeep } from "@landform/cty";
 import {
   type Action,
@@ -11,6 +11,7 @@ import {
 import type { OutputState } from "@landform/state";
 import type { Json } from "../json.js";
 import { valueJson } from "../value-json.js";
+import { plannedInvocationLine } from "./invocation-lines.js";
 import type { LogLine } from "./log-line.js";
 import { type ResourceAddressDocument, resourceAddressDocument } from "./resource-address.js";
 
@@ -35,17 +36,20 @@ export interface ChangeSummaryDocument {
   readonly remove: number;
   /** OpenTofu. */
   readonly forget?: number;
+  /** Dialects that have actions. */
+  readonly action_invocation?: number;
   readonly operation: "plan" | "apply" | "destroy";
 }
 
 /** What a plan has to tell: drift, changes, how many, and outputs. */
-export function planLines(plan: Plan, dialect: Pick<Dialect, "name">): readonly LogLine[] {
+export function planLines(plan: Plan, dialect: Pick<Dialect, "name" | "version">): readonly LogLine[] {
   const drift = plan.drift.filter(({ change }) => plan.mode === "refresh-only" || change.action !== "no-op");
   const changes = plan.changes.filter(isOfObject);
   return [
     ...drift.map(driftLine),
     ...changes.filter(isShown).map(plannedChangeLine),
-    changeSummaryLine(countChanges(changes, dialect)),
+    ...plan.invocations.map(plannedInvocationLine),
+    changeSummaryLine(countChanges(changes, plan.invocations.length, dialect)),
     ...(plan.outputChanges.length > 0 ? [plannedOutputsLine(plan)] : []),
   ];
 }
@@ -139,7 +143,8 @@ function importingDocument({ id, identity }: NonNullable<Change["importing"]>): 
 
 function countChanges(
   changes: readonly ResourceInstanceChange[],
-  dialect: Pick<Dialect, "name">,
+  invocations: number,
+  dialect: Pick<Dialect, "name" | "version">,
 ): ChangeSummaryDocument {
   const count = (...actions: readonly Action[]) =>
     changes.filter(({ change }) => actions.includes(change.action)).length;
@@ -150,6 +155,7 @@ function countChanges(
     import: changes.filter(({ change }) => change.importing !== undefined).length,
     remove: count("delete", "delete-then-create", "create-then-delete"),
     ...(dialect.name === "tofu" && { forget: count("forget", "forget-then-create") }),
+    ...(hasFeature(dialect, "actions") && { action_invocation: invocations }),
     operation: "plan",
   };
 }
@@ -166,17 +172,20 @@ function summaryMessage({
   import: imported,
   remove,
   forget = 0,
+  action_invocation: invocations = 0,
 }: ChangeSummaryDocument): string {
   switch (operation) {
     case "plan": {
       const importing = imported > 0 ? `${imported} to import, ` : "";
       const forgetting = forget > 0 ? `, ${forget} to forget` : "";
-      return `Plan: ${importing}${add} to add, ${change} to change, ${remove} to destroy${forgetting}.`;
+      const invoking = invocations > 0 ? ` Actions: ${invocations} to invoke.` : "";
+      return `Plan: ${importing}${add} to add, ${change} to change, ${remove} to destroy${forgetting}.${invoking}`;
     }
     case "apply": {
       const importing = imported > 0 ? `${imported} imported, ` : "";
       const forgetting = forget > 0 ? `, ${forget} forgotten` : "";
-      return `Apply complete! Resources: ${importing}${add} added, ${change} changed, ${remove} destroyed${forgetting}.`;
+      const invoked = invocations > 0 ? ` Actions: ${invocations} invoked.` : "";
+      return `Apply complete! Resources: ${importing}${add} added, ${change} changed, ${remove} destroyed${forgetting}.${invoked}`;
     }
     case "destroy":
       return `Destroy complete! Resources: ${remove} destroyed.`;

@@ -169,14 +169,15 @@ function problem(summary: string, detail: string): Diagnostic {
 
 function schemaLookup(schemas: SchemaCatalog): SchemaLookup {
   return (provider, mode, type) => {
-    const schema = schemas.schemaOf(provider, { mode, type });
+    const schema =
+      mode === "action" ? schemas.get(provider)?.actions.get(type) : schemas.schemaOf(provider, { mode, type });
     const identity = schemas.get(provider)?.identities.get(type);
     return schema && { schema, ...(identity && { identity }) };
   };
 }
 
 function providersIn(plan: Plan) {
-  return changedIn(plan).map(({ provider }) => provider.provider);
+  return [...changedIn(plan), ...plan.invocations].map(({ provider }) => provider.provider);
 }
 
 /** All changes in a plan, whether they are made with it or not. */

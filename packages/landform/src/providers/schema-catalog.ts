@@ -47,12 +47,13 @@ export class SchemaCatalog {
   }
 
   /** By `HOST/NAMESPACE/TYPE`, as documents name providers. */
-  blockNamed(provider: string, mode: Resource["mode"], type: string): BlockSchema | undefined {
+  blockNamed(provider: string, mode: Resource["mode"] | "action", type: string): BlockSchema | undefined {
     return this.#lookUp(provider, mode, type)?.block;
   }
 
-  #lookUp(provider: string, mode: Resource["mode"], type: string): Schema | undefined {
+  #lookUp(provider: string, mode: Resource["mode"] | "action", type: string): Schema | undefined {
     const schemas = this.#schemas.get(provider);
+    if (mode === "action") return schemas?.actions.get(type);
     if (mode === "data") return schemas?.dataSources.get(type);
     return mode === "ephemeral" ? schemas?.ephemeralResourceTypes.get(type) : schemas?.resourceTypes.get(type);
   }

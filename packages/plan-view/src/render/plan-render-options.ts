@@ -1,5 +1,5 @@
 import type { TextStyle } from "@landform/diagnostics";
-import type { ResourceChangeDocument } from "@landform/json-output";
+import type { InvocationDocument, ResourceChangeDocument } from "@landform/json-output";
 import type { BlockSchema } from "@landform/schema";
 
 export interface PlanRenderOptions {
@@ -10,4 +10,5 @@ export interface PlanRenderOptions {
   /** Show sensitive values too. */
   readonly showSensitive?: boolean;
   readonly schemaOf: (change: ResourceChangeDocument) => BlockSchema | undefined;
+  readonly actionSchemaOf?: (invocation: InvocationDocument) => BlockSchema | undefined;
 }

@@ -1,10 +1,11 @@
 import { wrapParagraphs } from "@landform/diagnostics";
-import type { PlanDocument, ResourceChangeDocument } from "@landform/json-output";
+import type { InvocationDocument, PlanDocument, ResourceChangeDocument } from "@landform/json-output";
 import type { DiffOptions } from "../diff/diff-value.js";
 import { noChangesText, refreshOnlyText } from "./no-changes.js";
 import type { PlanRenderOptions } from "./plan-render-options.js";
 import { renderDeferred } from "./render-deferred.js";
 import { renderDrift } from "./render-drift.js";
+import { type InvocationRenderOptions, renderDirect, renderTriggered } from "./render-invocations.js";
 import { renderOutputChanges } from "./render-outputs.js";
 import { type ResourceRenderOptions, renderResourceChange } from "./render-resource.js";
 import { productName, type ResourceAction, resourceAction, resourceSymbol } from "./resource-header.js";
@@ -32,14 +33,17 @@ export function renderPlan(plan: PlanDocument, options: PlanRenderOptions): stri
   const outputs = renderOutputChanges(plan.output_changes ?? {}, resources);
   const drift = renderDrift(plan, { ...options, resources });
   const deferred = renderDeferred(plan.deferred_changes ?? [], resources, options);
-  if (changes.length === 0 && outputs === "" && deferred === "")
-    return `${drift}${noChangesText(plan, drift !== "", options)}`;
+  const hasWork = changes.length > 0 || (plan.action_invocations ?? []).length > 0;
+  if (!hasWork && outputs === "" && deferred === "") return `${drift}${noChangesText(plan, drift !== "", options)}`;
   const parts = [drift];
   if (drift !== "" && options.mode === "refresh-only") parts.push(refreshOnlyText(options));
   if (drift !== "") parts.push(`\n${rule(options)}\n`);
-  if (changes.length > 0)
-    parts.push(legend(changes, product, options), heading(plan, product), changeList(changes, resources));
-  if (changes.length > 0) parts.push(`\n${countsLine(countChanges(changes), options)}\n`);
+  if (hasWork)
+    parts.push(
+      legend(changes, product, options),
+      heading(plan, product),
+      changeList(changes, plan.action_invocations ?? [], { ...options, ...resources }),
+    );
   parts.push(deferred);
   if (outputs !== "") parts.push(`\nChanges to Outputs:\n${outputs}\n`);
   if (outputs !== "" && changes.length === 0) parts.push(onlyOutputs(product, options));
@@ -93,8 +97,19 @@ function heading(plan: PlanDocument, product: string): string {
     : `\n${product} will perform the following actions:\n`;
 }
 
-function changeList(changes: readonly ResourceChangeDocument[], resources: ResourceRenderOptions): string {
-  return changes.map((change) => `\n${renderResourceChange(change, resources)}\n`).join("");
+/** Each change with the actions that it triggers, the totals, and the actions that are invoked directly. */
+function changeList(
+  changes: readonly ResourceChangeDocument[],
+  invocations: readonly InvocationDocument[],
+  options: ResourceRenderOptions & InvocationRenderOptions,
+): string {
+  const triggered = renderTriggered(invocations, options);
+  const blocks = changes.map((change) => {
+    const actions = change.deposed === undefined ? triggered.get(change.address) : undefined;
+    return `\n${renderResourceChange(change, options)}\n${actions ?? ""}`;
+  });
+  const invoking = invocations.length > 0 ? ` Actions: ${invocations.length} to invoke.` : "";
+  return `${blocks.join("")}\n${countsLine(countChanges(changes), options)}${invoking}\n${renderDirect(invocations, options)}`;
 }
 
 export function countChanges(changes: readonly ResourceChangeDocument[]): ChangeCounts {

@@ -1,4 +1,5 @@
 import type { CheckResult, CheckStatus } from "@landform/state";
+import type { InvocationTrigger } from "../action-invocation.js";
 import type { Action, ActionReason, DeferredReason, PlanMode } from "../plan.js";
 
 /** Two-way tables of the enums in plan files (`tfplan.proto`). 0 is what a missing field means. */
@@ -72,4 +73,11 @@ export const checkKinds = codeTable<CheckResult["objectKind"]>([
   ["output", 2],
   ["check", 3],
   ["var", 4],
+]);
+
+export const triggerEvents = codeTable<InvocationTrigger["event"]>([
+  ["before_create", 1],
+  ["after_create", 2],
+  ["before_update", 3],
+  ["after_update", 4],
 ]);

@@ -1,4 +1,4 @@
-import { formatAbsResourceInstance, type Provider, type ResourceMode } from "@landform/addrs";
+import { formatAbsActionInstance, formatAbsResourceInstance, type Provider, type ResourceMode } from "@landform/addrs";
 import { decodeMsgpack, dynamic, markAtPaths, nullValue, type Path, type Type, type Value } from "@landform/cty";
 import {
   type Diagnostic,
@@ -9,11 +9,22 @@ import {
 } from "@landform/diagnostics";
 import { impliedType, markSensitive } from "@landform/schema";
 import { identityType, type ObjectSchemas, type State } from "@landform/state";
+import { type ActionInvocation, compareInvocations } from "../action-invocation.js";
 import type { Change, OutputChange, Plan, ResourceInstanceChange } from "../plan.js";
-import type { StoredChange, StoredOutputChange, StoredPlan, StoredResourceChange } from "./stored-plan.js";
+import type {
+  StoredChange,
+  StoredInvocation,
+  StoredOutputChange,
+  StoredPlan,
+  StoredResourceChange,
+} from "./stored-plan.js";
 
-/** The schemas of a resource type or data source. */
-export type SchemaLookup = (provider: Provider, mode: ResourceMode, type: string) => ObjectSchemas | undefined;
+/** The schemas of a resource type, data source or action type. */
+export type SchemaLookup = (
+  provider: Provider,
+  mode: ResourceMode | "action",
+  type: string,
+) => ObjectSchemas | undefined;
 
 /** The states that a plan file has beside the plan. */
 export interface PlanStates {
@@ -35,6 +46,9 @@ export function decodePlan(stored: StoredPlan, states: PlanStates, schemas: Sche
     }),
     drift: decodeAll(stored.drift),
     outputChanges: stored.outputChanges.flatMap((each) => decodeOutputChange(each, diags) ?? []),
+    invocations: stored.invocations
+      .flatMap((each) => decodeInvocation(each, schemas, diags) ?? [])
+      .sort(compareInvocations),
     ...states,
   };
   return { value, diagnostics: diags.items };
@@ -98,6 +112,21 @@ function decodeExtras(
     ...(beforeIdentity !== undefined && { beforeIdentity }),
     ...(afterIdentity !== undefined && { afterIdentity }),
   };
+}
+
+function decodeInvocation(
+  { sensitivePaths, ...stored }: StoredInvocation,
+  schemas: SchemaLookup,
+  diags: DiagnosticSink,
+): ActionInvocation | undefined {
+  const found = schemas(stored.provider.provider, "action", stored.address.action.type);
+  const config =
+    found === undefined
+      ? "no schema available"
+      : decodeValue(stored.config, impliedType(found.schema.block), sensitivePaths);
+  if (typeof config !== "string") return { ...stored, config };
+  diags.add(invalidPlan(`failed to decode the invocation of ${formatAbsActionInstance(stored.address)}: ${config}`));
+  return undefined;
 }
 
 function decodeOutputChange(stored: StoredOutputChange, diags: DiagnosticSink): OutputChange | undefined {

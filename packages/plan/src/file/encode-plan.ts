@@ -1,4 +1,9 @@
-import { type Dialect, formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
+import {
+  type Dialect,
+  formatAbsActionInstance,
+  formatAbsProviderConfig,
+  formatAbsResourceInstance,
+} from "@landform/addrs";
 import {
   compareStrings,
   dynamic,
@@ -12,6 +17,7 @@ import {
 import { quoted } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
 import { type CheckResult, identityType, type ObjectSchemas } from "@landform/state";
+import type { ActionInvocation } from "../action-invocation.js";
 import {
   type Change,
   type DeferredChange,
@@ -23,6 +29,7 @@ import {
 import { isApplyable, isComplete } from "../plan-status.js";
 import { actionReasons, actions, checkKinds, checkStatuses, deferredReasons, planModes } from "./codes.js";
 import type { SchemaLookup } from "./decode-plan.js";
+import { writeInvocation } from "./invocation-message.js";
 import { writeDynamicValue, writePath } from "./path-message.js";
 import { FirstProblem, type ProblemSink } from "./problem-sink.js";
 import {
@@ -65,6 +72,8 @@ export function encodePlan(plan: Plan, schemas: SchemaLookup, dialect: Dialect):
     plan.deferred.map((each) => encodeDeferredChange(each, schemas, problem)),
   );
   message.strings(ephemeralVariablesField(dialect), plan.ephemeralVariables);
+  const invocations = plan.invocations.flatMap((each) => encodeInvocation(each, schemas, problem) ?? []);
+  message.messages(30, invocations).string(32, plan.invoke ?? "");
   return problem.message ?? message.finish();
 }
 
@@ -121,6 +130,21 @@ function encodeDeferredChange(
     .message(2, encodeResourceChange(change, schemas, problems))
     .string(deferredAddressField, address)
     .finish();
+}
+
+function encodeInvocation(
+  invocation: ActionInvocation,
+  schemas: SchemaLookup,
+  problems: ProblemSink,
+): Uint8Array | undefined {
+  const { address, provider } = invocation;
+  const found = schemas(provider.provider, "action", address.action.type);
+  const { value, paths } = withoutMarksDeepWithPaths(invocation.config);
+  const config = found && encodeMsgpack(value, impliedType(found.schema.block));
+  if (config instanceof Uint8Array)
+    return writeInvocation({ ...invocation, config, sensitivePaths: sensitiveAmong(paths) });
+  problems.add(`failed to serialize ${formatAbsActionInstance(address)}: ${config?.message ?? "no schema available"}`);
+  return undefined;
 }
 
 function encodeOutputChange({ name, sensitive, ...change }: OutputChange, problems: ProblemSink): Uint8Array {

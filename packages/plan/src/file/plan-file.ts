@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, joinDiagnostics } from "@landform/diagnostics";
 import { formatStateFile, readStateFile, type StateFile, unstorableOutputs } from "@landform/state";
 import type { Plan } from "../plan.js";
 import { type ArchiveEntry, readArchive, writeArchive } from "./archive.js";
@@ -47,9 +47,7 @@ export async function formatPlanFile(
 }
 
 function unstorableText(problems: readonly Diagnostic[]): string {
-  const lines = problems.map(({ summary, detail }) => `${summary}: ${detail}`);
-  const list = lines.length === 1 ? lines[0] : `${lines.length} problems:\n\n- ${lines.join("\n- ")}`;
-  return `The plan file could not be written: failed to write state snapshot: ${list}.`;
+  return `The plan file could not be written: failed to write state snapshot: ${joinDiagnostics(problems)}.`;
 }
 
 /** Only the prior state is compared with the one there is when the plan is applied. */

@@ -70,14 +70,14 @@ export function readResourceChange(
   );
 }
 
-function readAddress(text: string, what: string, problems: ProblemSink): AbsResourceInstance | undefined {
+export function readAddress(text: string, what: string, problems: ProblemSink): AbsResourceInstance | undefined {
   const found = new DiagnosticList();
   const address = parseAbsResourceInstance(text, found);
   if (address === undefined) problems.add(`invalid ${what} ${quoted(text)}: ${wordsOf(found)}`);
   return address;
 }
 
-function readProvider(text: string, dialect: Dialect, problems: ProblemSink): AbsProviderConfig | undefined {
+export function readProvider(text: string, dialect: Dialect, problems: ProblemSink): AbsProviderConfig | undefined {
   const found = new DiagnosticList();
   const provider = parseAbsProviderConfig(text, dialect.registryHost, found);
   if (provider === undefined) problems.add(wordsOf(found));

@@ -5,10 +5,17 @@ import { InvariantError, quoted } from "@landform/diagnostics";
 import type { CheckObjectResult, CheckResult } from "@landform/state";
 import type { PlanMode, RelevantAttribute } from "../plan.js";
 import { checkKinds, checkStatuses, deferredReasons, planModes } from "./codes.js";
+import { readInvocation } from "./invocation-message.js";
 import { readDynamicValue, readPath, readSelfDescribing } from "./path-message.js";
 import { FirstProblem, type ProblemSink } from "./problem-sink.js";
 import { readOutputChange, readResourceChange } from "./read-change.js";
-import type { StoredDeferredChange, StoredOutputChange, StoredPlan, StoredResourceChange } from "./stored-plan.js";
+import type {
+  StoredDeferredChange,
+  StoredInvocation,
+  StoredOutputChange,
+  StoredPlan,
+  StoredResourceChange,
+} from "./stored-plan.js";
 import { readMessage } from "./wire.js";
 
 export const planFormatVersion = 3;
@@ -33,6 +40,7 @@ class PlanDraft {
   errored = false;
   terraformVersion = "";
   timestamp = "";
+  invoke = "";
   readonly functionResults = new Map<string, string>();
   backend: StoredPlan["backend"] | undefined;
   readonly variables = new Map<string, Value>();
@@ -41,6 +49,7 @@ class PlanDraft {
   readonly deferred: StoredDeferredChange[] = [];
   readonly drift: StoredResourceChange[] = [];
   readonly outputChanges: StoredOutputChange[] = [];
+  readonly invocations: StoredInvocation[] = [];
   readonly checkResults: CheckResult[] = [];
   readonly targets: string[] = [];
   readonly excludes: string[] = [];
@@ -48,13 +57,19 @@ class PlanDraft {
   readonly relevantAttributes: RelevantAttribute[] = [];
 
   finish(): StoredPlan | string {
-    const { version: _, timestamp: timestampText, backend, functionResults, ...rest } = this;
+    const { version: _, timestamp: timestampText, backend, functionResults, invoke, ...rest } = this;
     if (backend === undefined) return "plan file has no backend settings; backend settings are required";
     const timestamp = new Date(timestampText);
     if (Number.isNaN(timestamp.getTime())) {
       return `invalid value for timestamp ${timestampText}: parsing time ${quoted(timestampText)} as "2006-01-02T15:04:05Z07:00": cannot parse`;
     }
-    return { ...rest, timestamp, backend, ...(functionResults.size > 0 && { functionResults }) };
+    return {
+      ...rest,
+      timestamp,
+      backend,
+      ...(functionResults.size > 0 && { functionResults }),
+      ...(invoke !== "" && { invoke }),
+    };
   }
 }
 
@@ -123,6 +138,12 @@ function readField(
       return true;
     case 21:
       draft.timestamp = reader.string();
+      return true;
+    case 30:
+      addIfRead(draft.invocations, readInvocation(reader.bytes(), dialect, problems));
+      return true;
+    case 32:
+      draft.invoke = reader.string();
       return true;
     case deferredChangesField:
       addIfRead(draft.deferred, readDeferredChange(reader.bytes(), dialect, problems));

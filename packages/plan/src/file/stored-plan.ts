@@ -1,6 +1,7 @@
 import type { AbsProviderConfig, AbsResourceInstance } from "@landform/addrs";
 import type { Path, Value } from "@landform/cty";
 import type { CheckResult } from "@landform/state";
+import type { ActionInvocation } from "../action-invocation.js";
 import type { Action, ActionReason, DeferredChange, PlanMode, RelevantAttribute } from "../plan.js";
 
 /**
@@ -19,10 +20,12 @@ export interface StoredPlan {
   readonly deferred: readonly StoredDeferredChange[];
   readonly drift: readonly StoredResourceChange[];
   readonly outputChanges: readonly StoredOutputChange[];
+  readonly invocations: readonly StoredInvocation[];
   readonly checkResults: readonly CheckResult[];
   readonly targets: readonly string[];
   readonly excludes: readonly string[];
   readonly forceReplace: readonly string[];
+  readonly invoke?: string;
   readonly relevantAttributes: readonly RelevantAttribute[];
   readonly backend: { readonly type: string; readonly config: Value; readonly workspace: string };
 }
@@ -40,6 +43,11 @@ export interface StoredResourceChange {
 
 export interface StoredDeferredChange extends Omit<DeferredChange, "change"> {
   readonly change: StoredResourceChange;
+}
+
+export interface StoredInvocation extends Omit<ActionInvocation, "config"> {
+  readonly config: Uint8Array | undefined;
+  readonly sensitivePaths: readonly Path[];
 }
 
 export interface StoredOutputChange {

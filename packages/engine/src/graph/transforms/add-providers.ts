@@ -20,7 +20,7 @@ export function addProviders(draft: GraphDraft<ConfigVertex>, input: Pick<Config
     return vertex;
   };
   for (const vertex of [...draft.vertices()]) {
-    if (vertex.kind !== "resource" && vertex.kind !== "orphan") continue;
+    if (vertex.kind !== "resource" && vertex.kind !== "orphan" && vertex.kind !== "actionBlock") continue;
     // What was read from a data source is dropped without asking anybody.
     if (vertex.kind === "orphan" && vertex.address.resource.mode !== "managed") continue;
     draft.connect({ vertex, waitsFor: vertexFor(vertex.provider) });

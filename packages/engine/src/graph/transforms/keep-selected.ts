@@ -1,17 +1,16 @@
-import { type GraphDraft, reachable } from "@landform/dag";
+import { GraphDraft, reachable } from "@landform/dag";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import { concerns, type Selection } from "../selection.js";
 import type { ConfigVertex } from "../vertex.js";
 
 /**
  * Drop all but the chosen resources, what they need, and outputs of the root module that depend on these and nothing else.
- * Chosen are targets, or all that is neither excluded nor depends on what is. Needs all edges.
+ * Chosen are the action to invoke, targets, or all that is neither excluded nor depends on what is. Needs all edges.
  */
-export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection }: ConfigGraphInput): void {
-  if (selection === undefined) return;
+export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection, invoke }: ConfigGraphInput): void {
+  if (selection === undefined && invoke === undefined) return;
   const graph = draft.finish();
-  const chosen = selection.targets.length > 0 ? targeted(graph, selection) : notExcluded(graph, selection);
-  const kept = new Set(reachable(graph, chosen, "dependencies"));
+  const kept = new Set(reachable(withTriggersNeeded(graph), chosen(graph, selection), "dependencies"));
   for (const output of graph.vertices) {
     if (output.kind !== "output" || output.module.path.length > 0) continue;
     const needed = reachable(graph, [output], "dependencies");
@@ -23,6 +22,20 @@ export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection }: Con
 }
 
 type ConfigGraph = ReturnType<GraphDraft<ConfigVertex>["finish"]>;
+
+function chosen(graph: ConfigGraph, selection: Selection | undefined): readonly ConfigVertex[] {
+  if (selection === undefined) return graph.vertices.filter(({ kind }) => kind === "directInvocation");
+  return selection.targets.length > 0 ? targeted(graph, selection) : notExcluded(graph, selection);
+}
+
+/** A resource is never changed without its triggers. The result has cycles and only serves to find what is needed. */
+function withTriggersNeeded(graph: ConfigGraph): ConfigGraph {
+  const triggers = graph.vertices.filter((vertex) => vertex.kind === "trigger");
+  if (triggers.length === 0) return graph;
+  const draft = GraphDraft.from(graph);
+  for (const trigger of triggers) draft.connect({ vertex: trigger.resource, waitsFor: trigger });
+  return draft.finish();
+}
 
 function targeted({ vertices }: ConfigGraph, { targets }: Selection): readonly ConfigVertex[] {
   return vertices.filter(

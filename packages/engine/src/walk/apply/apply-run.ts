@@ -5,6 +5,7 @@ import type { WorkingState } from "@landform/state";
 import type { CheckResults } from "../../checks/check-results.js";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
+import type { InvocationLookup } from "../../invocations/index-invocations.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
 import type { StateIndex } from "../../state-index.js";
 import type { Effect } from "../findings.js";
@@ -26,6 +27,7 @@ export interface ApplyRun extends Run {
   readonly isSelected: (block: ConfigResource, address: AbsResourceInstance) => boolean;
   /** What is true by now. */
   readonly working: WorkingState;
+  readonly invocationsOf: InvocationLookup;
   readonly checks: CheckResults;
   readonly removed: readonly RemovedBlock[];
   /** Writes down what is so already, before an executor is through. */

@@ -1,6 +1,8 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { unknownAsNull } from "@landform/state";
 import { isEphemeral, type Vertex } from "../../graph/vertex.js";
+import { expandAction } from "../../invocations/action-config.js";
+import { invokeActions } from "../../invocations/invoke-actions.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
@@ -37,6 +39,11 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
       return configureProvider(vertex, run);
     case "expansion":
       return expandPlanned(vertex, run);
+    case "actionBlock":
+      return run.plan.mode === "destroy" ? nothingFound : expandAction(vertex, run, { allowUnknown: true });
+    case "trigger":
+    case "directInvocation":
+      return invokeActions(vertex, run);
     case "check":
       return evaluateCheck(vertex, run, { hasFailed: (config, address) => run.checks.hasFailed(config, address) });
     case "apply":

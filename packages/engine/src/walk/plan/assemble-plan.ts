@@ -1,6 +1,6 @@
 import { compareAbsResourceInstances } from "@landform/addrs";
 import { compareStrings, dynamicNull, type Value } from "@landform/cty";
-import type { OutputChange, Plan, ResourceInstanceChange } from "@landform/plan";
+import { compareInvocations, type OutputChange, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import type { OperationContext, PlanRequest } from "../../operation.js";
 import type { Schemas } from "../../providers/schemas.js";
 import { relevantAttributes } from "../../relevance/relevant-attributes.js";
@@ -35,10 +35,12 @@ export function assemblePlan(parts: PlanParts): Plan {
     deferred: [...results.deferred].sort((a, b) => compareStrings(a.address, b.address)),
     drift: [...results.drift].sort(byAddress),
     outputChanges,
+    invocations: [...results.invocations].sort(compareInvocations),
     checkResults: results.checks.results(),
     targets: request.targets,
     excludes: request.excludes,
     forceReplace: request.forceReplace,
+    ...(request.invoke !== undefined && { invoke: request.invoke }),
     relevantAttributes: relevantAttributes(context.config, schemas, { ...results, changes, outputChanges }),
     previousRunState: results.previousRun.snapshot(),
     priorState: results.refreshed.snapshot(),
@@ -56,12 +58,14 @@ function byAddress(a: ResourceInstanceChange, b: ResourceInstanceChange): number
  */
 function changesOfOutputs(
   { config }: OperationContext,
-  { mode, priorState, targets, excludes }: PlanRequest,
+  { mode, priorState, targets, excludes, invoke }: PlanRequest,
   results: PlanResults,
 ): readonly OutputChange[] {
   const changes = [...results.outputChanges];
   const { outputs } = mode === "destroy" ? results.refreshed : priorState;
-  for (const [name, { value, sensitive }] of targets.length + excludes.length > 0 ? [] : outputs) {
+  for (const [name, { value, sensitive }] of targets.length + excludes.length > 0 || invoke !== undefined
+    ? []
+    : outputs) {
     if (mode !== "destroy" && config.module.outputs.has(name)) continue;
     changes.push({ name, action: "delete", before: value, after: dynamicNull, sensitive });
   }

@@ -31,6 +31,9 @@ export function planDestroyVertex(vertex: ConfigVertex, run: PlanRun): Findings 
     case "orphan":
       return planToDestroy(vertex, run);
     case "check":
+    case "actionBlock":
+    case "trigger":
+    case "directInvocation":
     case "moduleEnd":
       return nothingFound;
   }

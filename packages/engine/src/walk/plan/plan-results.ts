@@ -9,7 +9,7 @@ import {
   type ModuleInstance,
 } from "@landform/addrs";
 import { isWhollyKnown } from "@landform/cty";
-import type { DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
+import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
 import { type State, WorkingState } from "@landform/state";
 import { CheckResults } from "../../checks/check-results.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
@@ -26,6 +26,7 @@ export class PlanResults {
   #changes: ResourceInstanceChange[] = [];
   readonly deferred: DeferredChange[] = [];
   readonly drift: ResourceInstanceChange[] = [];
+  readonly invocations: ActionInvocation[] = [];
   readonly outputChanges: OutputChange[] = [];
   /** Outputs of called modules that have a value. */
   readonly moduleOutputs: ModuleOutput[] = [];

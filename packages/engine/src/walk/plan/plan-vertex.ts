@@ -1,6 +1,9 @@
 import type { OutputState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import type { ConfigVertex } from "../../graph/vertex.js";
+import { expandAction } from "../../invocations/action-config.js";
+import { planDirectInvocation } from "../../invocations/plan-direct-invocation.js";
+import { planTrigger } from "../../invocations/plan-trigger.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
@@ -40,6 +43,12 @@ export function planVertex(
       return planResource(vertex, run);
     case "orphan":
       return planOrphans(vertex, run);
+    case "actionBlock":
+      return expandAction(vertex, run);
+    case "trigger":
+      return planTrigger(vertex, run);
+    case "directInvocation":
+      return planDirectInvocation(vertex, run);
     case "check":
       return evaluateCheck(vertex, run, {
         hasFailed: (config, address) => run.results.checks.hasFailed(config, address),
@@ -63,6 +72,9 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
       break;
     case "deferred":
       run.results.addDeferred(effect.deferred);
+      break;
+    case "invocation":
+      run.results.invocations.push(effect.invocation);
       break;
     case "drift":
       run.results.drift.push(effect.change);

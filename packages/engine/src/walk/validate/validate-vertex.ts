@@ -5,7 +5,7 @@ import { impliedType } from "@landform/schema";
 import { checkValidations } from "../../checks/variable-validation.js";
 import { errorAt } from "../../diagnostics.js";
 import { checkDependsOn } from "../../evaluate/check-depends-on.js";
-import { type Repetition, single } from "../../evaluate/repetition.js";
+import { type Repetition, repeatedBy, single } from "../../evaluate/repetition.js";
 import { referencesOf } from "../../graph/references-of.js";
 import {
   type ConfigVertex,
@@ -16,6 +16,7 @@ import {
   type OutputVertex,
   type VariableVertex,
 } from "../../graph/vertex.js";
+import { validateAction } from "../../invocations/action-config.js";
 import { resourceSchema } from "../../providers/schemas.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
@@ -49,6 +50,10 @@ export function validateVertex(vertex: ConfigVertex, run: Run): Findings | Promi
       return validateResource(vertex, run);
     case "check":
       return evaluateCheck(vertex, run, { isValidation: true });
+    case "actionBlock":
+      return validateAction(vertex, run);
+    case "trigger":
+    case "directInvocation":
     case "orphan":
     case "moduleEnd":
       return nothingFound;
@@ -128,9 +133,4 @@ function validateExpansion({ module: node, resource }: ExpansionVertex, run: Run
     .instancesOf(node)
     .map((module): Effect => ({ kind: "resourceExpanded", module, resource: localName(resource), repetition, type }));
   return { diagnostics: [], effects };
-}
-
-function repeatedBy(block: { readonly count?: unknown; readonly forEach?: unknown }): "count" | "forEach" | undefined {
-  if (block.count !== undefined) return "count";
-  return block.forEach === undefined ? undefined : "forEach";
 }

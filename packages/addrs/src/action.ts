@@ -1,0 +1,71 @@
+import type { DiagnosticSink } from "@landform/diagnostics";
+import {
+  type AddressSource,
+  type AddressSteps,
+  addressError,
+  addressSteps,
+  ignoreProblems,
+  nameOf,
+  rangeOfSteps,
+} from "./address-steps.js";
+import { formatInstanceKey, type InstanceKey, instanceKeyOf, isInstanceKeyError } from "./instance-key.js";
+import { formatModuleInstance, type ModuleInstance } from "./module.js";
+import { readModuleInstance } from "./parse-module.js";
+
+/** An `action` block, relative to its module. */
+export interface ActionAddress {
+  readonly type: string;
+  readonly name: string;
+}
+
+/** One instance of an `action` block in one instance of its module. */
+export interface AbsActionInstance {
+  readonly module: ModuleInstance;
+  readonly action: ActionAddress;
+  readonly key: InstanceKey;
+}
+
+/** When a resource can trigger actions. */
+export const triggerEvents = ["before_create", "after_create", "before_update", "after_update"] as const;
+
+export type TriggerEvent = (typeof triggerEvents)[number];
+
+/** `action.aws_lambda_invoke.warm`, with `[0]` if there is a key. */
+export function formatAction({ type, name }: ActionAddress, key?: InstanceKey): string {
+  return `action.${type}.${name}${formatInstanceKey(key)}`;
+}
+
+/** `module.a[0].action.aws_lambda_invoke.warm["k"]`. */
+export function formatAbsActionInstance({ module, action, key }: AbsActionInstance): string {
+  const local = formatAction(action, key);
+  return module.length === 0 ? local : `${formatModuleInstance(module)}.${local}`;
+}
+
+/** Parse what `formatAbsActionInstance` writes. */
+export function parseAbsActionInstance(
+  source: AddressSource,
+  diags: DiagnosticSink = ignoreProblems,
+): AbsActionInstance | undefined {
+  const steps = addressSteps(source, diags);
+  const prefix = steps && readModuleInstance(steps, diags);
+  if (steps === undefined || prefix === undefined) return undefined;
+  const found = readActionInstance(prefix.instance, prefix.rest);
+  if (typeof found !== "string") return found;
+  diags.add(addressError("Invalid address", found, rangeOfSteps(steps)));
+  return undefined;
+}
+
+/** A string says what is wrong. */
+function readActionInstance(module: ModuleInstance, steps: AddressSteps): AbsActionInstance | string {
+  const [keyword, type, name, index, extra] = steps;
+  if (keyword === undefined) return "Action addresses must contain an action reference after the module reference.";
+  if (nameOf(keyword) !== "action") return "Action specification must start with `action`.";
+  if (type === undefined || name === undefined) return "Action specification must include an action type and name.";
+  if (type.kind !== "attribute") return "Action type is required.";
+  if (name.kind !== "attribute") return "An action name is required.";
+  if (extra !== undefined) return "Unexpected extra operators after address.";
+  if (index !== undefined && index.kind !== "index") return "Action instance key must be given in square brackets.";
+  const key = index && instanceKeyOf(index.key);
+  if (isInstanceKeyError(key)) return `Invalid action instance key: ${key.message}.`;
+  return { module, action: { type: type.name, name: name.name }, key };
+}

@@ -1,0 +1,20 @@
+import { formatAbsActionInstance, formatAbsResourceInstance } from "@landform/addrs";
+import type { TextStyle } from "@landform/diagnostics";
+import type { InvocationEvent } from "@landform/plan";
+
+/** The line that tells people what a running action does. */
+export function invocationProgress(event: InvocationEvent, { bold, green, red }: TextStyle): string {
+  const { address, trigger } = event.invocation;
+  const cause = trigger === undefined ? "CLI" : formatAbsResourceInstance(trigger.resource);
+  const subject = `${formatAbsActionInstance(address)} (triggered by ${cause})`;
+  switch (event.kind) {
+    case "invocationStart":
+      return bold(`Action started: ${subject}`);
+    case "invocationProgress":
+      return `${bold(`Action ${subject}:`)} ${event.message}`;
+    case "invocationDone":
+      return bold(green(`Action complete: ${subject}`));
+    case "invocationFailed":
+      return bold(red(`Action failed: ${subject} - ${event.message}`));
+  }
+}

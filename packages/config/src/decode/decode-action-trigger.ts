@@ -1,0 +1,116 @@
+import { type Referenceable, type TriggerEvent, triggerEvents } from "@landform/addrs";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import {
+  type Attribute,
+  asStaticList,
+  type Block,
+  type BodySchema,
+  contentOf,
+  type Expression,
+  keywordOf,
+} from "@landform/hcl";
+import { referencesIn } from "@landform/lang";
+import type { ActionTrigger, TriggeredAction } from "../action.js";
+import type { DecodeContext } from "./decode-context.js";
+import { expressionInJson } from "./quoted-reference.js";
+
+const schema: BodySchema = {
+  attributes: [{ name: "events", required: true }, { name: "condition" }, { name: "actions", required: true }],
+  blocks: [],
+};
+
+/** Decode an `action_trigger` block. Whether its actions are declared is checked when the graph is built. */
+export function decodeActionTrigger(block: Block, context: DecodeContext, diags: DiagnosticSink): ActionTrigger {
+  const { attributes } = contentOf(block.body, schema, diags);
+  const condition = attributes.get("condition")?.expression;
+  const events = decodeEvents(elementsOf(attributes.get("events"), diags), diags);
+  const elements = elementsOf(attributes.get("actions"), diags);
+  const actions = decodeActions(elements, context, diags);
+  if (elements.length === 0) diags.add(noneSpecified("action", block.headerRange));
+  if (events.length === 0) diags.add(noneSpecified("event", block.headerRange));
+  return { events, actions, ...(condition && { condition }) };
+}
+
+function elementsOf(attribute: Attribute | undefined, diags: DiagnosticSink): readonly Expression[] {
+  return (attribute && asStaticList(attribute.expression, diags)) ?? [];
+}
+
+function decodeEvents(elements: readonly Expression[], diags: DiagnosticSink): readonly TriggerEvent[] {
+  const events: TriggerEvent[] = [];
+  for (const element of elements) {
+    const keyword = keywordOf(element) ?? "";
+    const event = triggerEvents.find((known) => known === keyword);
+    if (event === undefined) {
+      const detail = `The "event" argument supports the following values: ${triggerEvents.join(", ")}.`;
+      diags.add({ severity: "error", summary: `Invalid "event" value ${keyword}`, detail, subject: element.range });
+    } else if (events.includes(event)) {
+      const detail = "The event is already defined in this action_trigger block.";
+      diags.add({ severity: "error", summary: `Duplicate "${event}" event`, detail, subject: element.range });
+    } else events.push(event);
+  }
+  return events;
+}
+
+/** Like Terraform, stops at the first element that is wrong. */
+function decodeActions(
+  elements: readonly Expression[],
+  context: DecodeContext,
+  diags: DiagnosticSink,
+): readonly TriggeredAction[] {
+  const found = new DiagnosticList();
+  const actions = elements.flatMap((element) =>
+    found.hasErrors ? [] : (decodeTriggeredAction(element, context, found) ?? []),
+  );
+  for (const diagnostic of found.items) diags.add(diagnostic);
+  return actions;
+}
+
+function decodeTriggeredAction(
+  written: Expression,
+  context: DecodeContext,
+  diags: DiagnosticSink,
+): TriggeredAction | undefined {
+  const expression = expressionInJson(written, context, diags);
+  if (expression === undefined) return undefined;
+  const { range } = expression;
+  const problems = new DiagnosticList();
+  const subjects = referencesIn(expression, problems, { dialect: context.dialect }).map(({ subject }) => subject);
+  for (const problem of problems.items) diags.add({ ...problem, subject: range });
+  if (problems.hasErrors) return undefined;
+  for (const subject of subjects) checkSubject(subject, range, diags);
+  const [first, second] = subjects.filter((subject) => subject.kind === "action");
+  if (first === undefined) diags.add(noneSpecified("action", range));
+  if (second !== undefined) {
+    diags.add({
+      severity: "error",
+      summary: "Invalid action expression",
+      detail: "Multiple action references in actions expression.",
+      subject: range,
+    });
+  }
+  return first && { action: first.action, key: first.key, expression };
+}
+
+function checkSubject({ kind }: Referenceable, range: SourceRange, diags: DiagnosticSink): void {
+  if (kind === "resource" || kind === "resourceInstance") {
+    const detail = "action_triggers.actions must only refer to actions in the current module.";
+    diags.add({ severity: "error", summary: "Invalid action argument inside action_triggers", detail, subject: range });
+  } else if (kind === "moduleCall" || kind === "moduleCallInstance" || kind === "moduleCallOutput") {
+    const detail = "Actions can only be referenced in the module they are declared in.";
+    diags.add({
+      severity: "error",
+      summary: "Invalid reference to action outside this module",
+      detail,
+      subject: range,
+    });
+  }
+}
+
+function noneSpecified(noun: "action" | "event", range: SourceRange): Diagnostic {
+  return {
+    severity: "error",
+    summary: `No ${noun}s specified`,
+    detail: `At least one ${noun} must be specified for an action_trigger.`,
+    subject: range,
+  };
+}

@@ -1,0 +1,51 @@
+import { formatAbsActionInstance, formatAction, formatProvider, moduleOf, modulesEqual } from "@landform/addrs";
+import type { ActionConfig, ModuleNode } from "@landform/config";
+import type { GraphDraft } from "@landform/dag";
+import type { DiagnosticSink } from "@landform/diagnostics";
+import { modulesIn } from "../../config-tree.js";
+import { errorAt } from "../../diagnostics.js";
+import { providerFor } from "../../providers/provider-for.js";
+import type { ConfigGraphInput } from "../config-graph-input.js";
+import {
+  type ActionBlockVertex,
+  type ConfigVertex,
+  type DirectInvocationVertex,
+  formatActionBlock,
+} from "../vertex.js";
+
+/** Add each `action` block, and the invocation that `-invoke` asks for. */
+export function addActionBlocks(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput, diags: DiagnosticSink): void {
+  const actions = [...modulesIn(input.config)].flatMap((module) =>
+    [...module.module.actions.values()].flatMap((config) => actionVertex(module, config, input, diags) ?? []),
+  );
+  for (const action of actions) draft.add(action);
+  const target = input.invoke;
+  if (target === undefined) return;
+  const action = actions.find(
+    ({ module, config }) =>
+      modulesEqual(module.path, moduleOf(target.module)) && formatAction(config) === formatAction(target.action),
+  );
+  if (action === undefined) {
+    diags.add(errorAt(undefined, `action ${formatAbsActionInstance(target)} does not exist in the configuration`, ""));
+    return;
+  }
+  const vertex: DirectInvocationVertex = { kind: "directInvocation", module: action.module, target, action };
+  draft.add(vertex);
+  draft.connect({ vertex, waitsFor: action });
+}
+
+function actionVertex(
+  module: ModuleNode,
+  config: ActionConfig,
+  input: ConfigGraphInput,
+  diags: DiagnosticSink,
+): ActionBlockVertex | undefined {
+  const provider = providerFor(input, module, config, diags);
+  if (provider === undefined) return undefined;
+  const schema = input.schemas.get(provider.provider)?.actions.get(config.type)?.block;
+  if (schema !== undefined) return { kind: "actionBlock", module, config, provider, schema };
+  const name = formatProvider(provider.provider);
+  const summary = `failed to read schema for ${formatActionBlock({ module, config })} in ${name}: provider ${name} does not have an action schema for ${config.type}`;
+  diags.add(errorAt(undefined, summary, ""));
+  return undefined;
+}

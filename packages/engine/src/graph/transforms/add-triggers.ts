@@ -1,0 +1,77 @@
+import { hasFeature } from "@landform/addrs";
+import type { ModuleNode, TriggeredAction } from "@landform/config";
+import type { GraphDraft } from "@landform/dag";
+import { type Diagnostic, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { didYouMean } from "@landform/hcl";
+import { errorAt } from "../../diagnostics.js";
+import { timingOf } from "../../invocations/trigger-events.js";
+import type { ConfigGraphInput } from "../config-graph-input.js";
+import {
+  type ConfigVertex,
+  type ExpansionVertex,
+  formatActionBlock,
+  type ResourceVertex,
+  type TriggerVertex,
+} from "../vertex.js";
+import { VertexIndex } from "../vertex-index.js";
+
+/**
+ * Add a vertex for each action that a resource's triggers list, chained in the order in which they are written. What
+ * refers to the resource does not wait for the actions after it. Needs resources and action blocks.
+ */
+export function addTriggers(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput, diags: DiagnosticSink): void {
+  if (!hasFeature(input.dialect, "actions") || input.invoke !== undefined) return;
+  const expansions = [...draft.vertices()].filter(hasTriggers);
+  if (expansions.length === 0) return;
+  const index = new VertexIndex(draft.vertices(), input.config);
+  for (const expansion of expansions) {
+    const { resource } = expansion;
+    const triggers = triggersOf(resource, index, diags);
+    if (input.invokesTriggers === true) {
+      chain(draft, [...atStage("before", triggers), expansion]);
+      chain(draft, [resource, ...atStage("after", triggers)]);
+    } else chain(draft, [resource, ...triggers]);
+  }
+}
+
+function hasTriggers(vertex: ConfigVertex): vertex is ExpansionVertex {
+  return vertex.kind === "expansion" && vertex.resource.config.lifecycle.actionTriggers !== undefined;
+}
+
+function triggersOf(resource: ResourceVertex, index: VertexIndex, diags: DiagnosticSink): readonly TriggerVertex[] {
+  const { module } = resource;
+  return (resource.config.lifecycle.actionTriggers ?? []).flatMap((config, blockIndex) =>
+    config.actions.flatMap((element, listIndex): readonly TriggerVertex[] => {
+      const action = index.action(module, element.action);
+      if (action !== undefined)
+        return [{ kind: "trigger", stage: "plan", module, resource, config, element, action, blockIndex, listIndex }];
+      diags.add(undeclaredAction(module, element));
+      return [];
+    }),
+  );
+}
+
+function atStage(stage: "before" | "after", triggers: readonly TriggerVertex[]): readonly TriggerVertex[] {
+  return triggers
+    .filter(({ config }) => config.events.some((event) => timingOf(event) === stage))
+    .map((trigger) => ({ ...trigger, stage }));
+}
+
+function chain(draft: GraphDraft<ConfigVertex>, vertices: readonly ConfigVertex[]): void {
+  let previous: ConfigVertex | undefined;
+  for (const vertex of vertices) {
+    if (vertex.kind === "trigger") {
+      draft.add(vertex);
+      draft.connect({ vertex, waitsFor: vertex.action });
+    }
+    if (previous !== undefined) draft.connect({ vertex, waitsFor: previous });
+    previous = vertex;
+  }
+}
+
+function undeclaredAction(module: ModuleNode, { action, expression }: TriggeredAction): Diagnostic {
+  const name = formatActionBlock({ module, config: action });
+  const declared = Array.from(module.module.actions.values(), (config) => formatActionBlock({ module, config }));
+  const detail = `The lifecycle action_trigger actions list contains a reference to the action ${quoted(name)} that does not exist in the configuration of this module.${didYouMean(name, declared)}`;
+  return errorAt(expression.range, "action_trigger actions references non-existent action", detail);
+}
