@@ -23,6 +23,8 @@ export const featureReleases = {
   enabledArgument: { tofu: "1.11" },
   encryption: { tofu: "1.7" },
   fixedWidthElapsedTime: { terraform: "1.12" },
+  generateResourceConfig: { terraform: "1.14" },
+  identityVersionInState: { terraform: "1.12" },
   ignoreNestedDeprecations: { terraform: "1.15" },
   importsInModules: { terraform: "1.16" },
   jsonInto: { tofu: "1.12" },

@@ -9,7 +9,7 @@ import type { ResourceMode } from "./resource.js";
 
 /** What decides how a name is understood. */
 export interface ReferenceOptions {
-  /** OpenTofu's `tofu.workspace` is a resource in Terraform. Default: understood. */
+  /** OpenTofu's `tofu.workspace` is a resource in Terraform. Default: understood. `list.x.y` needs a dialect with queries. */
   readonly dialect?: Pick<Dialect, "name" | "productName" | "version">;
   /** `output.x`, `check.x` and `run.x` mean something in test files only. */
   readonly inTest?: boolean;
@@ -58,6 +58,9 @@ export function parseReference(
   if (root === "action" && options.dialect !== undefined && hasFeature(options.dialect, "actions")) {
     return actionReference(traversal, diags);
   }
+  if (root === "list" && options.dialect !== undefined && hasFeature(options.dialect, "queries")) {
+    return prefixedResourceReference(traversal, root, diags);
+  }
   if (options.inTest && (root === "output" || root === "check" || root === "run")) {
     return namedReference(traversal, diags, options, (name) => ({ kind: root, name }));
   }
@@ -95,12 +98,13 @@ function namedReference(
 const whatFollows = {
   data: "the data source type and the resource name",
   ephemeral: "the ephemeral resource type and its name",
+  list: "the list resource type and the list resource name",
   resource: "the resource type and the resource name",
 } as const;
 
 function prefixedResourceReference(
   traversal: Traversal,
-  prefix: "data" | "ephemeral" | "resource",
+  prefix: keyof typeof whatFollows,
   diags: DiagnosticSink,
 ): Reference | undefined {
   const [typeStep, ...steps] = traversal.steps;
@@ -110,7 +114,8 @@ function prefixedResourceReference(
     return undefined;
   }
   if (typeStep.kind !== "attribute") {
-    diags.add(addressError("Invalid reference", 'The "data" object does not support this operation.', typeStep.range));
+    const operand = prefix === "list" ? "left operand" : '"data" object';
+    diags.add(addressError("Invalid reference", `The ${operand} does not support this operation.`, typeStep.range));
     return undefined;
   }
   return resourceReference(prefix === "resource" ? "managed" : prefix, traversal.rootRange, typeStep, steps, diags);
@@ -120,6 +125,7 @@ const modeWords: Readonly<Record<ResourceMode, string>> = {
   managed: "a resource type",
   data: "a data source",
   ephemeral: "an ephemeral resource",
+  list: "a resource type",
 };
 
 function resourceReference(

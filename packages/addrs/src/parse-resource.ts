@@ -119,7 +119,7 @@ export function reportReservedKeyword(source: AddressSource, diags: DiagnosticSi
   return true;
 }
 
-const missingType: Readonly<Record<ResourceMode, string>> = {
+const missingType = {
   managed: "A resource type name is required.",
   data: "A data source name is required.",
   ephemeral: "An ephemeral resource name is required.",
@@ -138,7 +138,7 @@ function readResource(
   const steps = isPrefixed ? given.slice(1) : given;
   const keyword = nameOf(steps[0]);
   const isMode = (keyword === "data" || keyword === "ephemeral") && modeKeywords.has(keyword);
-  const mode: ResourceMode = isMode ? keyword : "managed";
+  const mode = isMode ? keyword : "managed";
   const named = mode === "managed" ? steps : steps.slice(1);
   const [typeStep, nameStep] = named;
   if (typeStep === undefined || nameStep === undefined) {

@@ -9,9 +9,9 @@ import {
   moduleOf,
 } from "./module.js";
 
-export type ResourceMode = "managed" | "data" | "ephemeral";
+export type ResourceMode = "managed" | "data" | "ephemeral" | "list";
 
-/** A `resource`, `data` or `ephemeral` block, relative to its module. */
+/** A `resource`, `data`, `ephemeral` or `list` block, relative to its module. */
 export interface Resource {
   readonly mode: ResourceMode;
   readonly type: string;
@@ -34,7 +34,12 @@ export interface AbsResourceInstance {
   readonly key: InstanceKey;
 }
 
-const modePrefix: Readonly<Record<ResourceMode, string>> = { managed: "", data: "data.", ephemeral: "ephemeral." };
+const modePrefix: Readonly<Record<ResourceMode, string>> = {
+  managed: "",
+  data: "data.",
+  ephemeral: "ephemeral.",
+  list: "list.",
+};
 
 /** `aws_instance.web`, `data.aws_ami.web`, `ephemeral.x.y`. */
 export function formatResource(resource: Resource): string {
@@ -75,7 +80,7 @@ export function resourcesEqual(a: Resource, b: Resource): boolean {
   return a === b || (a.mode === b.mode && a.type === b.type && a.name === b.name);
 }
 
-const modeOrder: Readonly<Record<ResourceMode, number>> = { ephemeral: 0, data: 1, managed: 2 };
+const modeOrder: Readonly<Record<ResourceMode, number>> = { ephemeral: 0, data: 1, list: 2, managed: 3 };
 
 /** Ephemeral resources first, managed ones last; then by type and name. */
 export function compareResources(a: Resource, b: Resource): number {

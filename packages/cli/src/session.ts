@@ -5,6 +5,7 @@ import {
   collectInputs,
   openProject,
   type Project,
+  type ProjectOptions,
   type StateOptions,
   StateSession,
   sourceLookup,
@@ -16,16 +17,25 @@ import { report } from "./views/report.js";
 import { tell } from "./views/tell.js";
 
 /** Load the configuration, here by default, and say what is wrong with it; `undefined` when it cannot be used. */
-export async function loadProject(context: CommandContext, directory = "."): Promise<Project | undefined> {
-  const { value, diagnostics } = await openForOperation(context, directory);
+export async function loadProject(
+  context: CommandContext,
+  directory = ".",
+  options: Pick<ProjectOptions, "queryFiles"> = {},
+): Promise<Project | undefined> {
+  const { value, diagnostics } = await openForOperation(context, directory, options);
   return report(context, diagnostics, { sources: value.lookup }) ? undefined : value;
 }
 
 /** Like `loadProject`, but leaves the diagnostics to the caller. */
-export async function openForOperation(context: CommandContext, directory = "."): Promise<WithDiagnostics<Project>> {
+export async function openForOperation(
+  context: CommandContext,
+  directory = ".",
+  options: Pick<ProjectOptions, "queryFiles"> = {},
+): Promise<WithDiagnostics<Project>> {
   return openProject({
     ...(await projectOptions(context)),
     forOperation: true,
+    ...options,
     directory,
   });
 }

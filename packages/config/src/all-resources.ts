@@ -6,4 +6,5 @@ export const allResources = memoize((module: Module): readonly ResourceConfig[] 
   ...module.managedResources.values(),
   ...module.dataResources.values(),
   ...module.ephemeralResources.values(),
+  ...module.listResources.values(),
 ]);

@@ -27,7 +27,7 @@ export { type InputContext, markInput, prepareInputValue } from "./inputs/prepar
 export { isAutoVariablesFile, parseVariablesFile } from "./inputs/variables-file.js";
 export type { ConfigFiles } from "./load/config-files.js";
 export { directoryFromRoot } from "./load/directory-from-root.js";
-export { type SelectedFiles, selectFiles } from "./load/file-selection.js";
+export { isQueryFile, type SelectedFiles, selectFiles } from "./load/file-selection.js";
 export { type InstalledModule, resolveInstalledModules } from "./load/installed-modules.js";
 export {
   type LoadedConfig,

@@ -59,6 +59,8 @@ export interface Module {
   readonly ephemeralResources: ReadonlyMap<string, ResourceConfig>;
   /** By address: `action.aws_x.y`. */
   readonly actions: ReadonlyMap<string, ActionConfig>;
+  /** From query files, which are read on request and in the root module only. */
+  readonly listResources: ReadonlyMap<string, ResourceConfig>;
   readonly checks: ReadonlyMap<string, CheckConfig>;
   readonly moved: readonly MovedConfig[];
   readonly removed: readonly RemovedConfig[];
@@ -184,10 +186,20 @@ export interface ResourceConfig {
   readonly connection?: Block;
   readonly preconditions: readonly CheckRule[];
   readonly postconditions: readonly CheckRule[];
+  /** Set for a `list` block, whose `body` is that of its `config` block. */
+  readonly list?: ListConfig;
   /** Set for a data source inside a `check` block. */
   readonly checkName?: string;
   readonly range: SourceRange;
   readonly typeRange: SourceRange;
+}
+
+export interface ListConfig {
+  readonly includeResource?: Expression;
+  readonly limit?: Expression;
+  readonly hasConfigBlock: boolean;
+  /** Of the whole `list` block, for diagnostics to point at. */
+  readonly body: Body;
 }
 
 export interface LifecycleConfig {

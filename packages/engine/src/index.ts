@@ -20,9 +20,11 @@ export { evaluationScope } from "./operations/console.js";
 export { type DrawRequest, drawGraph } from "./operations/draw-graph.js";
 export { type ImportRequest, importObject } from "./operations/import.js";
 export { plan } from "./operations/plan.js";
+export { type QueryRequest, query } from "./operations/query.js";
 export { type TestRequest, test } from "./operations/test.js";
 export { validate } from "./operations/validate.js";
 export type { Provisioner, ProvisionerSource, ProvisionRequest } from "./provisioners/provisioner.js";
+export { formatIdentity } from "./resource/format-identity.js";
 export { rangeAtPath } from "./resource/range-at-path.js";
 export type {
   CleanupResult,

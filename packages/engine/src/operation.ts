@@ -164,7 +164,9 @@ export type ResourceEvent =
   | {
       readonly kind: "importPrepare" | "importFound" | "importStart" | "importDone";
       readonly address: AbsResourceInstance;
+      /** Empty where the object is named by its `identity`. */
       readonly id: string;
+      readonly identity?: Value;
     }
   /** Not managed any more, though it is still there. */
   | { readonly kind: "forgotten"; readonly address: AbsResourceInstance };

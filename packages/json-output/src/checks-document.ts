@@ -1,4 +1,4 @@
-import { formatModuleInstance, parseAbsResourceInstance } from "@landform/addrs";
+import { formatModuleInstance, parseAbsResourceInstance, type ResourceMode } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import type { CheckObjectResult, CheckResult, CheckStatus } from "@landform/state";
 
@@ -12,7 +12,7 @@ export interface CheckDocument {
 export interface CheckAddress {
   readonly kind: "resource" | "output_value" | "check" | "var";
   /** Of resources. */
-  readonly mode?: "managed" | "data" | "ephemeral";
+  readonly mode?: ResourceMode;
   /** Not for the root module. */
   readonly module?: string;
   readonly name: string;

@@ -1,3 +1,4 @@
+import type { ResourceMode } from "@landform/addrs";
 import type { JsonType } from "@landform/cty";
 import type { Json } from "./json.js";
 
@@ -44,7 +45,7 @@ export interface OutputConfigDocument {
 export interface ResourceConfigDocument {
   /** Within its module. */
   readonly address: string;
-  readonly mode: "managed" | "data" | "ephemeral";
+  readonly mode: ResourceMode;
   readonly type: string;
   readonly name: string;
   /** A key of `provider_config`. */

@@ -23,6 +23,7 @@ export interface ProviderSchemaDocument {
   readonly resource_schemas?: Readonly<Record<string, SchemaDocument>>;
   readonly data_source_schemas?: Readonly<Record<string, SchemaDocument>>;
   readonly ephemeral_resource_schemas?: Readonly<Record<string, SchemaDocument>>;
+  readonly list_resource_schemas?: Readonly<Record<string, SchemaDocument>>;
   readonly functions?: Readonly<Record<string, ProviderFunctionDocument>>;
   readonly resource_identity_schemas?: Readonly<Record<string, IdentitySchemaDocument>>;
   readonly action_schemas?: Readonly<Record<string, Pick<SchemaDocument, "block">>>;
@@ -121,9 +122,12 @@ function providerDocument(
   const resources = schemaDocuments(schemas.resourceTypes, schemaDocument);
   const dataSources = schemaDocuments(schemas.dataSources, schemaDocument);
   const ephemeral = schemaDocuments(schemas.ephemeralResourceTypes, schemaDocument);
-  const identities = schemaDocuments(schemas.identities, identityDocument);
   const actions = hasFeature(dialect, "actions")
     ? schemaDocuments(schemas.actions, (action) => ({ block: blockDocument(action.block) }))
+    : undefined;
+  const lists = hasFeature(dialect, "queries") ? schemaDocuments(schemas.listResourceTypes, schemaDocument) : undefined;
+  const identities = hasFeature(dialect, "resourceIdentity")
+    ? schemaDocuments(schemas.identities, identityDocument)
     : undefined;
   const functions = sortedByName(schemas.functions).map(
     ([name, each]) => [name, functionDocument(each, dialect)] as const,
@@ -134,6 +138,7 @@ function providerDocument(
     ...(resources !== undefined && { resource_schemas: resources }),
     ...(dataSources !== undefined && { data_source_schemas: dataSources }),
     ...(ephemeral !== undefined && { ephemeral_resource_schemas: ephemeral }),
+    ...(lists !== undefined && { list_resource_schemas: lists }),
     ...(functions.length > 0 && { functions: Object.fromEntries(functions) }),
     ...(identities !== undefined && { resource_identity_schemas: identities }),
     ...(actions !== undefined && { action_schemas: actions }),

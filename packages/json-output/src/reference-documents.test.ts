@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { dialects } from "@landform/addrs";
 import { listOf, number, objectOf, string } from "@landform/cty";
 import { type Diagnostic, SourceText } from "@landform/diagnostics";
 import type { ProviderSchemas } from "@landform/provider-protocol";
@@ -33,9 +34,7 @@ describe("functionsDocument", () => {
       encoding: "utf8",
     });
     const { function_signatures: wanted } = JSON.parse(printed);
-    const { function_signatures: ours } = JSON.parse(
-      formatDocument(functionsDocument({ name: "terraform", version: "1.11.4" })),
-    );
+    const { function_signatures: ours } = JSON.parse(formatDocument(functionsDocument(dialects.terraform)));
     expect(Object.keys(ours)).toEqual(Object.keys(wanted));
     expect(withoutDescriptions(ours)).toEqual(withoutDescriptions(wanted));
   });
@@ -157,7 +156,7 @@ describe("providerSchemasDocument", () => {
   it("tells everything that a schema says", () => {
     const provider = { hostname: "h.example", namespace: "n", type: "a" };
     expect(
-      formatDocument(providerSchemasDocument([[provider, schemas]], { name: "terraform", version: "1.11.4" })),
+      formatDocument(providerSchemasDocument([[provider, schemas]], dialects["terraform-1.15"])),
     ).toMatchSnapshot();
   });
 

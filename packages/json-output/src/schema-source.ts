@@ -18,6 +18,7 @@ export function schemasOf(
     managed: schemas?.resourceTypes,
     data: schemas?.dataSources,
     ephemeral: schemas?.ephemeralResourceTypes,
+    list: schemas?.listResourceTypes,
   };
   const schema = byType[mode]?.get(type);
   const identity = mode === "managed" ? schemas?.identities.get(type) : undefined;

@@ -128,6 +128,14 @@ function objectDocument(
   { state, key, deposedKey, object }: ObjectInState,
   schemas: ObjectSchemas,
 ): ResourceValues | string {
+  const { identityJson, identitySchemaVersion = 0 } = object;
+  if (
+    identityJson !== undefined &&
+    schemas.identity !== undefined &&
+    identitySchemaVersion !== schemas.identity.version
+  ) {
+    return `resource identity schema version ${identitySchemaVersion} for ${formatAbsResource(state)} in state does not match version ${schemas.identity.version} from the provider`;
+  }
   const decoded = decodeObject(object, schemas);
   if (isObjectError(decoded)) return decoded.message;
   const { mode, type, name } = state.resource;

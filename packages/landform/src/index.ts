@@ -1,6 +1,7 @@
 export { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 export { type DrawnVertex, type DrawRequest, resourceGraph } from "@landform/engine";
 export type { EmbeddedProvider } from "@landform/installer";
+export type { FoundResource, ListResults, ListSearch } from "@landform/plan";
 export {
   type BackendChange,
   type InitBackendOptions,
@@ -20,7 +21,7 @@ export { type CollectOptions, collectInputs, type VariableOption } from "./input
 export { readVariables } from "./inputs/read-variables.js";
 export type { AskVariable } from "./inputs/variable-questions.js";
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
-export { generationProblem, writeGeneratedConfig } from "./plan/generated-config.js";
+export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { type OpenedPlan, openPlanFile, writeProjectPlan } from "./plan/plan-files.js";
 export { openProject, type Project, sourceLookup } from "./project.js";
 export type { ProjectOptions } from "./project-options.js";
@@ -50,6 +51,8 @@ export {
   operationContext,
   type PlanOptions,
   planProject,
+  type QueryOptions,
+  queryProject,
   type RunOptions,
   saveRefreshed,
   validateProject,

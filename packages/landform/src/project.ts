@@ -97,6 +97,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     resolveModule,
     forInstalling: (installer ?? options.resolveModule) !== undefined,
     ...(options.forOperation && { forOperation: true }),
+    ...(options.queryFiles && { queryFiles: true }),
     ...(installer && { onLoaded: installer.onLoaded }),
     rootInputs,
     askForInputs,

@@ -15,9 +15,11 @@ import {
   importObject,
   type OperationContext,
   plan,
+  type QueryRequest,
+  query,
   validate,
 } from "@landform/engine";
-import type { Plan, PlanMode } from "@landform/plan";
+import type { ListResults, Plan, PlanMode } from "@landform/plan";
 import type { State } from "@landform/state";
 import { backendInPlan } from "./backend/open-backend.js";
 import { withEventLog } from "./log-events.js";
@@ -155,6 +157,19 @@ export async function importIntoState(
   if (hasErrors(diagnostics)) return { state, diagnostics };
   const saved = await session.save(state);
   return { ...saved, state, diagnostics: [...diagnostics, ...saved.diagnostics] };
+}
+
+export type QueryOptions = RunOptions & Omit<QueryRequest, "state">;
+
+/** Search for existing objects as the `list` blocks say. The project must have been opened with `queryFiles`. Nothing is changed. */
+export async function queryProject(
+  project: Project,
+  state: State,
+  options: QueryOptions,
+): Promise<WithDiagnostics<readonly ListResults[]>> {
+  const problems = await selectionProblems(project);
+  if (problems.length > 0) return { value: [], diagnostics: problems };
+  return query(operationContext(project, options), { ...options, state });
 }
 
 /** Let `use` look at the root module with the values that the state has, for evaluating expressions by hand. */

@@ -32,3 +32,4 @@ export type {
 } from "./plan.js";
 export { isReplace } from "./plan.js";
 export { isApplyable, isComplete } from "./plan-status.js";
+export type { FoundResource, ListResults, ListSearch } from "./query-results.js";

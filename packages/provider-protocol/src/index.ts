@@ -1,7 +1,6 @@
 export { createDiskSchemaStore } from "./client/disk-schema-store.js";
 export { joinSchemaProblems } from "./client/rpc-failure.js";
 export { createMemorySchemaStore, type SchemaStore } from "./client/schema-store.js";
-export { unsupportedCalls } from "./client/unsupported-calls.js";
 export type { PluginLog } from "./plugin/plugin-log.js";
 export type { PluginOptions, ReattachOptions } from "./plugin/plugin-options.js";
 export { createPluginProvider, reattachedProvider, unavailableProvider } from "./plugin/plugin-provider.js";

@@ -27,9 +27,11 @@ export {
 } from "./provider-function.js";
 export { Deferral, type Place, ProviderError, type Reporter } from "./report.js";
 export type { IdentityDefinition, IdentityOf } from "./resource/identity.js";
+export type { ListContext, ListDefinition, ListResult } from "./resource/list-resource.js";
 export { replaceOnMapChange } from "./resource/replace-conditions.js";
 export { defineResource, type Resource } from "./resource/resource.js";
 export type {
+  ListableDefinition,
   MoveSource,
   ResourceDefinition,
   StateMove,

@@ -92,11 +92,15 @@ export class Report implements Reporter {
     try {
       return await hook();
     } catch (thrown) {
-      if (thrown instanceof Deferral) this.defer(thrown);
-      else if (thrown instanceof ProviderError) this.error(thrown.summary, thrown.message, thrown.place);
-      else this.error(summary, messageOf(thrown));
-      return undefined;
+      return this.caught(summary, thrown);
     }
+  }
+
+  /** Report what a hook threw, as `summary` unless it has its own. */
+  caught(summary: string, thrown: unknown): undefined {
+    if (thrown instanceof Deferral) this.defer(thrown);
+    else if (thrown instanceof ProviderError) this.error(thrown.summary, thrown.message, thrown.place);
+    else this.error(summary, messageOf(thrown));
   }
 }
 

@@ -9,6 +9,7 @@ import {
   formatAbsResourceInstance,
   formatConfigResource,
   formatInstanceKey,
+  hasFeature,
   type InstanceKey,
   type ModuleInstance,
   parseAbsProviderConfig,
@@ -177,7 +178,7 @@ function decodeObjectDocument(
     invalidMetadata(`Instance ${nameOf(address, key)} has invalid status ${quoted(status)}.`, decoder.diags);
     return undefined;
   }
-  const { attributesJson, attributesFlat, identityJson, identitySchemaVersion = 0, dependsOn } = document;
+  const { attributesJson, attributesFlat, dependsOn } = document;
   return {
     status: status === "" ? "ready" : status,
     schemaVersion: document.schemaVersion,
@@ -190,8 +191,18 @@ function decodeObjectDocument(
     createBeforeDestroy: document.createBeforeDestroy,
     ...(dependsOn.length > 0 && { instanceDependencies: decodeInstanceDependencies(dependsOn, decoder.diags) }),
     ...(document.skipDestroy && { skipDestroy: true }),
-    ...(identityJson !== undefined && { identityJson, identitySchemaVersion }),
+    ...decodeIdentity(document, decoder.dialect),
   };
+}
+
+/** A release without identities drops them: it could not keep them up to date. */
+function decodeIdentity(
+  { identityJson, identitySchemaVersion = 0 }: InstanceDocument,
+  dialect: Dialect,
+): Pick<StoredObject, "identityJson" | "identitySchemaVersion"> | undefined {
+  if (identityJson === undefined && identitySchemaVersion === 0) return undefined;
+  if (!hasFeature(dialect, "resourceIdentity")) return undefined;
+  return { ...(identityJson !== undefined && { identityJson }), identitySchemaVersion };
 }
 
 function decodeDependencies(decoder: Decoder, documents: readonly string[]): readonly string[] {

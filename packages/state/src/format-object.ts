@@ -1,4 +1,4 @@
-import type { InstanceKey } from "@landform/addrs";
+import { type Dialect, hasFeature, type InstanceKey } from "@landform/addrs";
 import { compareStrings, jsonString } from "@landform/cty";
 import type { Layout } from "./layout.js";
 import { formatSensitivePaths } from "./sensitive-paths.js";
@@ -14,7 +14,11 @@ export interface ObjectEntry {
 
 const objectDepth = 5;
 
-export function formatObject({ key, object, deposed, provider }: ObjectEntry, layout: Layout): string {
+export function formatObject(
+  { key, object, deposed, provider }: ObjectEntry,
+  layout: Layout,
+  dialect?: Dialect,
+): string {
   const members: string[] = [];
   const add = (name: string, json: string) => members.push(layout.member(name, json));
   if (key !== undefined) add("index_key", typeof key === "number" ? `${key}` : jsonString(key));
@@ -25,12 +29,18 @@ export function formatObject({ key, object, deposed, provider }: ObjectEntry, la
   if (object.attributesJson !== undefined) add("attributes", layout.raw(object.attributesJson, objectDepth));
   if (object.attributesFlat !== undefined) add("attributes_flat", formatFlat(object.attributesFlat, layout));
   add("sensitive_attributes", layout.raw(formatSensitivePaths(object.sensitivePaths), objectDepth));
+  // Terraform writes the version for every object, and both members earlier than OpenTofu does.
+  const isAlwaysVersioned = dialect !== undefined && hasFeature(dialect, "identityVersionInState");
+  if (isAlwaysVersioned) {
+    add("identity_schema_version", `${object.identitySchemaVersion ?? 0}`);
+    if (object.identityJson !== undefined) add("identity", layout.raw(object.identityJson, objectDepth));
+  }
   if (object.private.length > 0) add("private", `"${Buffer.from(object.private).toString("base64")}"`);
   addStrings("dependencies", object.dependencies);
   addStrings("depends_on", object.instanceDependencies ?? []);
   if (object.createBeforeDestroy) add("create_before_destroy", "true");
   if (object.skipDestroy === true) add("skip_destroy", "true");
-  if (object.identityJson !== undefined) {
+  if (object.identityJson !== undefined && !isAlwaysVersioned) {
     add("identity", layout.raw(object.identityJson, objectDepth));
     add("identity_schema_version", `${object.identitySchemaVersion ?? 0}`);
   }

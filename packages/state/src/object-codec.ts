@@ -1,7 +1,6 @@
 import {
   compareStrings,
   containsUnknown,
-  type JsonError,
   jsonErrorMessage,
   markAtPaths,
   nullValue,
@@ -47,7 +46,7 @@ export function decodeObject(stored: StoredObject, schemas: ObjectSchemas): Deco
   const value = valueFromJson(stored.attributesJson, impliedType(schema.block));
   if (value.kind === "jsonError") return objectError(jsonErrorMessage(value));
   const identity = decodeIdentity(stored, schemas.identity);
-  if (identity?.kind === "jsonError") return objectError(jsonErrorMessage(identity));
+  if (identity?.kind === "objectError") return identity;
   return {
     status: stored.status,
     value: markSensitive(markAtSensitivePaths(value, stored.sensitivePaths), schema.block),
@@ -80,6 +79,7 @@ export function encodeObject(object: DecodedObject, schemas: ObjectSchemas): Sto
     dependencies: sortedOnce(object.dependencies),
     createBeforeDestroy: object.createBeforeDestroy,
     ...(object.skipDestroy === true && { skipDestroy: true }),
+    ...(schemas.identity?.version && { identitySchemaVersion: schemas.identity.version }),
     ...identityParts,
   };
 }
@@ -101,9 +101,17 @@ function markAtSensitivePaths(value: Value, paths: readonly Path[]): Value {
 
 const sensitive: ReadonlySet<string> = new Set(["sensitive"]);
 
-function decodeIdentity(stored: StoredObject, schema: IdentitySchema | undefined): Value | JsonError | undefined {
+/** The identity of a stored object, if it has one and its type has a schema for it. */
+export function decodeIdentity(
+  stored: StoredObject,
+  schema: IdentitySchema | undefined,
+): Value | ObjectError | undefined {
   if (stored.identityJson === undefined || schema === undefined) return undefined;
-  return valueFromJson(stored.identityJson, identityType(schema));
+  const identity = valueFromJson(stored.identityJson, identityType(schema));
+  if (identity.kind !== "jsonError") return identity.kind === "null" ? undefined : identity;
+  return objectError(
+    `failed to decode identity: ${identity.message}. This is most likely a bug in the Provider, providers must not change the identity schema without updating the identity schema version`,
+  );
 }
 
 type IdentityParts = Required<Pick<StoredObject, "identityJson" | "identitySchemaVersion">>;

@@ -128,7 +128,7 @@ export class StateManager {
 
   /** As it is stored: files on disk are laid out for people. */
   async #encrypt(file: StateFile): Promise<Uint8Array | EncryptionProblem> {
-    const snapshot = Buffer.from(formatStateFile(file, "indented"));
+    const snapshot = Buffer.from(formatStateFile(file, "indented", this.#dialect));
     return this.#encryption?.encrypt(snapshot, this.#store.writesUnchanged ? "indented" : "compact") ?? snapshot;
   }
 

@@ -12,8 +12,8 @@ export const terraformDialect: Dialect = {
 };
 
 /** Read text that must be a good state file. */
-export function stateFileOf(text: string): StateFile {
-  const { value, diagnostics } = readStateFile(Buffer.from(text), terraformDialect);
+export function stateFileOf(text: string, dialect: Dialect = terraformDialect): StateFile {
+  const { value, diagnostics } = readStateFile(Buffer.from(text), dialect);
   if (value === undefined) throw new Error(render(diagnostics).join("\n"));
   return value;
 }

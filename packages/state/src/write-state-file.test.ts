@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { dialects } from "@landform/addrs";
 import { describe, expect, it } from "vitest";
 import { stateFileOf } from "./testing.js";
 import { formatStateFile } from "./write-state-file.js";
@@ -75,13 +76,16 @@ describe("formatStateFile", () => {
 
   it("keeps what only OpenTofu writes", () => {
     const source = formatStateFile(
-      stateFileOf(`{"version":4,"serial":1,"lineage":"x","outputs":{"a":{"value":1,"type":"number","deprecated":"old"}},
+      stateFileOf(
+        `{"version":4,"serial":1,"lineage":"x","outputs":{"a":{"value":1,"type":"number","deprecated":"old"}},
       "resources":[{"mode":"managed","type":"null_resource","name":"a","instances":[
-        {"index_key":0,${provider(`.by[\\"eu\\"]`)},"attributes":{},"skip_destroy":true,"identity":{"id":"<"},"depends_on":["null_resource.b[0]"]}]}]}`),
+        {"index_key":0,${provider(`.by[\\"eu\\"]`)},"attributes":{},"skip_destroy":true,"identity":{"id":"<"},"depends_on":["null_resource.b[0]"]}]}]}`,
+        dialects.tofu,
+      ),
       "indented",
     );
     expect(source).toMatchSnapshot();
-    expect(formatStateFile(stateFileOf(source), "indented")).toBe(source);
+    expect(formatStateFile(stateFileOf(source, dialects.tofu), "indented")).toBe(source);
   });
 
   it.skipIf(terraform.status !== 0)("writes what terraform writes (skipped where it is not installed)", () => {

@@ -1,5 +1,6 @@
 import {
   compareInstanceKeys,
+  type Dialect,
   formatAbsProviderConfig,
   formatAbsProviderInstance,
   formatModuleInstance,
@@ -26,10 +27,11 @@ export type StateLayout = "indented" | "compact";
 
 /**
  * A snapshot in format 4, with a final line break, as the reference tools write it to the byte: order of resources and
- * instances, of keys, and escapes. Raw attributes keep the form of their literals.
+ * instances, of keys, and escapes. Raw attributes keep the form of their literals. Without a `dialect`,
+ * identities are written as OpenTofu does.
  */
-export function formatStateFile(file: StateFile, layout: StateLayout): string {
-  return `${formatDocument(file, layout === "indented" ? indented : compact)}\n`;
+export function formatStateFile(file: StateFile, layout: StateLayout, dialect?: Dialect): string {
+  return `${formatDocument(file, layout === "indented" ? indented : compact, dialect)}\n`;
 }
 
 /** Outputs that have no JSON form, such as infinity; `formatStateFile` writes null for them. */
@@ -44,20 +46,20 @@ export function unstorableOutputs(state: State): readonly Diagnostic[] {
   return problems;
 }
 
-function formatDocument(file: StateFile, layout: Layout): string {
+function formatDocument(file: StateFile, layout: Layout, dialect: Dialect | undefined): string {
   const header = [
     layout.member("version", "4"),
     layout.member("terraform_version", jsonString(file.terraformVersion)),
     layout.member("serial", `${file.serial}`),
     layout.member("lineage", jsonString(file.lineage)),
   ];
-  return layout.object([...header, ...contentMembers(file.state, layout)], 1);
+  return layout.object([...header, ...contentMembers(file.state, layout, dialect)], 1);
 }
 
-function contentMembers(state: State, layout: Layout): readonly string[] {
+function contentMembers(state: State, layout: Layout, dialect: Dialect | undefined): readonly string[] {
   return [
     layout.member("outputs", formatOutputs(state, layout)),
-    layout.member("resources", formatResources(state, layout)),
+    layout.member("resources", formatResources(state, layout, dialect)),
     layout.member("check_results", formatCheckResults(state.checkResults, layout)),
   ];
 }
@@ -86,14 +88,14 @@ interface SortedResource {
   readonly state: ResourceState;
 }
 
-function formatResources(state: State, layout: Layout): string {
+function formatResources(state: State, layout: Layout, dialect: Dialect | undefined): string {
   const resources: SortedResource[] = [];
   for (const each of state.resources.values()) {
     if (each.resource.mode !== "ephemeral") resources.push({ module: formatModuleInstance(each.module), state: each });
   }
   resources.sort(compareForFile);
   return layout.array(
-    resources.map((each) => formatResource(each, layout)),
+    resources.map((each) => formatResource(each, layout, dialect)),
     2,
   );
 }
@@ -110,7 +112,7 @@ function compareForFile(a: SortedResource, b: SortedResource): number {
   );
 }
 
-function formatResource({ module, state }: SortedResource, layout: Layout): string {
+function formatResource({ module, state }: SortedResource, layout: Layout, dialect: Dialect | undefined): string {
   const { mode, type, name } = state.resource;
   const hasProviderKeys = [...state.instances.values()].some((instance) => instance.providerKey !== undefined);
   const members = module === "" ? [] : [layout.member("module", jsonString(module))];
@@ -125,7 +127,7 @@ function formatResource({ module, state }: SortedResource, layout: Layout): stri
   for (const [key, instance] of instances) {
     const provider = hasProviderKeys ? providerOf(state, instance) : undefined;
     const add = (object: StoredObject, deposed?: string) => {
-      objects.push(formatObject({ key, object, deposed, provider }, layout));
+      objects.push(formatObject({ key, object, deposed, provider }, layout, dialect));
     };
     if (instance.current !== undefined) add(instance.current);
     for (const [deposed, object] of sortedByKey(instance.deposed)) add(object, deposed);

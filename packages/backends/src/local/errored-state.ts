@@ -23,7 +23,7 @@ export async function saveErroredState(
   dialect: Dialect,
   encryption?: StateEncryption,
 ): Promise<ErroredState> {
-  const snapshot = Buffer.from(formatStateFile(file, "indented"));
+  const snapshot = Buffer.from(formatStateFile(file, "indented", dialect));
   const stored = await (encryption?.encrypt(snapshot, "indented") ?? snapshot);
   if (isEncryptionProblem(stored)) return { diagnostics: [notEncrypted(stored)] };
   const stateJson = Buffer.from(stored).toString("utf8");

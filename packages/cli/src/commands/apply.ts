@@ -204,7 +204,7 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   if (session === undefined) return 1;
   return andClose(context, session, async () => {
     if (report(context, value.mismatches(session))) return 1;
-    if (context.jsonLog !== undefined) actionLines(value.plan).forEach(context.jsonLog.line);
+    if (context.jsonLog !== undefined) actionLines(value.plan, context.dialect).forEach(context.jsonLog.line);
     return applyAndShow(job, value.project, session, { plan: value.plan, variables });
   });
 }

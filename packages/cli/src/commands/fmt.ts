@@ -1,5 +1,6 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
+import { hasFeature } from "@landform/addrs";
 import { type Diagnostic, fileProblem, hasErrors, SourceText } from "@landform/diagnostics";
 import { blockContextAt, formatConfig, formatSource } from "@landform/hcl";
 import { replaceFile } from "@landform/installer";
@@ -100,6 +101,7 @@ class FormatJob {
   }
 
   #isFormattable(name: string): boolean {
+    if (name.endsWith(".tfquery.hcl")) return hasFeature(this.#context.dialect, "queries");
     const own = this.#context.dialect.name === "tofu" ? tofuExtensions : extensions;
     return own.some((extension) => name.endsWith(extension));
   }

@@ -93,12 +93,14 @@ export const commands: CommandTable = {
       ),
     },
   },
+  query: entry("Search and list remote infrastructure", async () => (await manage()).query),
   refresh: entry("Update the state to match remote systems", async () => (await operate()).refresh),
   show: entry("Show the current state or a saved plan", async () => (await inspect()).show),
   state: {
     summary: "Advanced state management",
     description: "Commands to look at the objects in the state and to change what is stored of them.",
     members: {
+      identities: entry("List the identities of resources in the state", async () => (await inspect()).stateIdentities),
       list: entry("List resources in the state", async () => (await inspect()).stateList),
       mv: entry("Move an item in the state", async () => (await manage()).stateMv),
       pull: entry("Print the stored state", async () => (await inspect()).statePull),

@@ -21,7 +21,8 @@ export const statePull: Command = {
     const { value: session, diagnostics } = await StateSession.open(project, {});
     if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
     const layout = context.dialect.name === "tofu" ? "compact" : "indented";
-    if (session.manager.exists) context.terminal.out(`${formatStateFile(session.manager.file(), layout)}\n`);
+    if (session.manager.exists)
+      context.terminal.out(`${formatStateFile(session.manager.file(), layout, context.dialect)}\n`);
     return 0;
   },
 };

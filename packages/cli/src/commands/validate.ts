@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
 import { formatValidation } from "@landform/json-output";
 import { devOverrideWarnings, loadTests, openProject, validateProject } from "landform";
@@ -9,6 +10,7 @@ import { usageDiagnostic, usageError } from "../views/usage-error.js";
 
 const flags = {
   json: flag.bool(),
+  query: flag.bool(),
   "no-tests": flag.bool(),
   "test-directory": flag.string("tests"),
 };
@@ -25,12 +27,16 @@ export const validate: Command = {
       { flag: "-json", text: "Print the result as a JSON object." },
       { flag: "-no-color", text: "No colours." },
       { flag: "-no-tests", text: "Do not look at test files." },
+      { flag: "-query", text: "Check .tfquery.hcl files too (dialect terraform-1.15)." },
       { flag: "-test-directory=path", text: 'Where to look for test files besides here; "tests" by default.' },
     ],
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, validate.usage, parsed.error);
+    if (parsed.flags.query && !hasFeature(context.dialect, "queries")) {
+      return usageError(context, validate.usage, "flag provided but not defined: -query");
+    }
     if (parsed.args.length > 1) {
       return usageDiagnostic(context, validate.usage, {
         severity: "error",
@@ -41,6 +47,7 @@ export const validate: Command = {
     const { value: project, diagnostics } = await openProject({
       ...(await projectOptions(context)),
       directory: parsed.args[0] ?? ".",
+      queryFiles: parsed.flags.query,
     });
     const tests = parsed.flags["no-tests"] ? undefined : await loadTests(project, parsed.flags["test-directory"]);
     const found = [...diagnostics, ...(tests?.diagnostics ?? [])];

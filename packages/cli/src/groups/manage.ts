@@ -11,6 +11,7 @@ export { providers } from "../commands/providers.js";
 export { providersLock } from "../commands/providers-lock.js";
 export { providersMirror } from "../commands/providers-mirror.js";
 export { providersSchema } from "../commands/providers-schema.js";
+export { query } from "../commands/query.js";
 export { stateMv } from "../commands/state-mv.js";
 export { statePush } from "../commands/state-push.js";
 export { stateReplaceProvider } from "../commands/state-replace-provider.js";

@@ -1,5 +1,6 @@
 import { type Dialect, formatAbsResourceInstance } from "@landform/addrs";
-import type { EngineEvent, ObjectId, ResourceEvent } from "@landform/engine";
+import type { Value } from "@landform/cty";
+import { type EngineEvent, formatIdentity, type ObjectId, type ResourceEvent } from "@landform/engine";
 import type { Action } from "@landform/plan";
 import type { CommandContext } from "../command.js";
 import { invocationProgress } from "./invocation-progress.js";
@@ -73,14 +74,18 @@ function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | un
       return { subject, text: `${ephemeralNouns[event.action]} complete${timed}` };
     }
     case "importPrepare":
-      return { subject, text: `Preparing import... [id=${event.id}]` };
+      return { subject, text: `Preparing import... [${importedBy(event)}]` };
     case "importStart":
-      return { subject, text: `Importing... [id=${event.id}]` };
+      return { subject, text: `Importing... [${importedBy(event)}]` };
     case "importDone":
-      return { subject, text: `Import complete [id=${event.id}]` };
+      return { subject, text: `Import complete [${importedBy(event)}]` };
     default:
       return undefined;
   }
+}
+
+function importedBy({ id, identity }: { readonly id: string; readonly identity?: Value }): string {
+  return identity === undefined ? `id=${id}` : `identity=${formatIdentity(identity)}`;
 }
 
 /** Terraform names a deposed object when it starts on it, but not when it is done. */

@@ -10,6 +10,7 @@ import { type CheckBlock, decodeCheck } from "./decode-check.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeImport, type ImportBlock } from "./decode-import.js";
 import { checkLanguageBlock } from "./decode-language.js";
+import { checkListNames, decodeList } from "./decode-list.js";
 import { decodeLocals } from "./decode-locals.js";
 import { decodeModuleCall, type ModuleCallBlock } from "./decode-module-call.js";
 import { decodeMoved } from "./decode-moved.js";
@@ -77,6 +78,24 @@ export function decodeFile(body: Body, filename: string, context: DecodeContext,
   return file;
 }
 
+const queryFile: BodySchema = {
+  attributes: [],
+  blocks: [
+    { type: "list", labels: ["type", "name"] },
+    { type: "provider", labels: ["name"] },
+    { type: "variable", labels: ["name"] },
+    { type: "locals", labels: [] },
+  ],
+};
+
+/** Decode the top level of a `.tfquery.hcl` or `.tfquery.json` file. */
+export function decodeQueryFile(body: Body, context: DecodeContext, diags: DiagnosticSink): DecodedFile {
+  const file = emptyFile([]);
+  for (const block of contentOf(body, queryFile, diags).blocks) decodeBlock(block, file, context, diags);
+  checkListNames(file.resources, diags);
+  return file;
+}
+
 type FileDraft = { readonly [Key in keyof DecodedFile]: DecodedFile[Key][number][] };
 
 function emptyFile(requiredVersions: readonly VersionRequirement[]): FileDraft {
@@ -139,6 +158,9 @@ function decodeBlock(block: Block, file: FileDraft, context: DecodeContext, diag
       return;
     case "action":
       file.actions.push(decodeAction(block, context, diags));
+      return;
+    case "list":
+      file.resources.push(decodeList(block, context, diags));
       return;
     case "check": {
       const check = decodeCheck(block, context, diags);

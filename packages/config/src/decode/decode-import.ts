@@ -2,6 +2,7 @@ import {
   type AbsResourceInstance,
   type ConfigResource,
   configResourceOf,
+  hasFeature,
   parseAbsResourceInstance,
   reportReservedKeyword,
 } from "@landform/addrs";
@@ -36,7 +37,7 @@ export interface ImportBlock {
   readonly range: SourceRange;
 }
 
-const terraformSchema: BodySchema = {
+const idSchema: BodySchema = {
   attributes: [
     { name: "provider" },
     { name: "for_each" },
@@ -45,7 +46,7 @@ const terraformSchema: BodySchema = {
   ],
   blocks: [],
 };
-const tofuSchema: BodySchema = {
+const identitySchema: BodySchema = {
   attributes: [
     { name: "provider" },
     { name: "to", required: true },
@@ -59,9 +60,10 @@ const tofuSchema: BodySchema = {
 /** Decode an `import` block; `undefined` when it does not say what to import. */
 export function decodeImport(block: Block, context: DecodeContext, diags: DiagnosticSink): ImportBlock | undefined {
   const problems = new DiagnosticList();
+  const hasIdentities = hasFeature(context.dialect, "resourceIdentity");
   const content = contentOf(
     block.body,
-    isTofu(context) ? tofuSchema : terraformSchema,
+    hasIdentities ? identitySchema : idSchema,
     tellingOfFeatures("import", context, problems),
   );
   const toAttribute = content.attributes.get("to");
@@ -85,6 +87,13 @@ export function decodeImport(block: Block, context: DecodeContext, diags: Diagno
   const id = content.attributes.get("id");
   const identity = content.attributes.get("identity");
   if (isTofu(context)) checkIdentification(content, block, diags);
+  else if (hasIdentities && (id === undefined) === (identity === undefined)) {
+    const detail =
+      id === undefined
+        ? "At least one of 'id' or 'identity' must be specified."
+        : "Only one of 'id' or 'identity' can be specified.";
+    diags.add({ severity: "error", summary: "Invalid import block", detail, subject: block.headerRange });
+  }
   if (target === undefined) return undefined;
   const forEach = content.attributes.get("for_each");
   return {

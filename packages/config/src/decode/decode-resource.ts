@@ -1,4 +1,4 @@
-import type { Resource, ResourceMode } from "@landform/addrs";
+import type { Resource } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, type Block, type BodyContent, type BodySchema, partialContentOf } from "@landform/hcl";
 import type { ProvisionerConfig } from "../module.js";
@@ -36,10 +36,13 @@ const words = {
   },
 } as const;
 
+type BlockMode = keyof typeof words;
+type BlockAddress = Resource & { readonly mode: BlockMode };
+
 /** Decode a `resource`, `data` or `ephemeral` block. */
 export function decodeResource(
   block: Block,
-  mode: ResourceMode,
+  mode: BlockMode,
   context: DecodeContext,
   diags: DiagnosticSink,
 ): ResourceBlock {
@@ -98,14 +101,14 @@ export function decodeNestedData(
   };
 }
 
-function checkNames(block: Block, address: Resource, context: DecodeContext, diags: DiagnosticSink): void {
+function checkNames(block: Block, address: BlockAddress, context: DecodeContext, diags: DiagnosticSink): void {
   const { type, name } = words[address.mode];
   const isTerraformEphemeral = address.mode === "ephemeral" && !isTofu(context);
   checkName(address.type, isTerraformEphemeral ? "ephemeral resource type" : type, block.labelRanges[0], diags);
   checkName(address.name, name, block.labelRanges[1], diags);
 }
 
-function addressOf(block: Block, mode: ResourceMode): Resource {
+function addressOf(block: Block, mode: BlockMode): BlockAddress {
   const [type = "", name = ""] = block.labels;
   return { mode, type, name };
 }

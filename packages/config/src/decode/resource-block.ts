@@ -3,10 +3,10 @@ import type { SourceRange } from "@landform/diagnostics";
 import type { Block, Body, Expression, Traversal } from "@landform/hcl";
 import type { ActionTrigger } from "../action.js";
 import type { CheckRule } from "../check-rule.js";
-import type { ProviderRef, ProvisionerConfig } from "../module.js";
+import type { ListConfig, ProviderRef, ProvisionerConfig } from "../module.js";
 
 /**
- * A `resource`, `data` or `ephemeral` block as written: what was not given has no key, so that spreading an override
+ * A `resource`, `data`, `ephemeral` or `list` block as written: what was not given has no key, so that spreading an override
  * over it replaces exactly what the override says.
  */
 export interface ResourceBlock {
@@ -22,6 +22,7 @@ export interface ResourceBlock {
   readonly provisioners?: readonly ProvisionerConfig[];
   readonly connection?: Block;
   readonly checkName?: string;
+  readonly list?: ListConfig;
 }
 
 export interface LifecycleBlock {

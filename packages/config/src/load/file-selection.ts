@@ -26,6 +26,15 @@ export function selectFiles(names: readonly string[], dialect: Pick<Dialect, "na
   return { primary, overrides };
 }
 
+export function isQueryFile(name: string): boolean {
+  return name.endsWith(".tfquery.hcl") || name.endsWith(".tfquery.json");
+}
+
+/** The query files among `names`, in name order. */
+export function selectQueryFiles(names: readonly string[]): readonly string[] {
+  return names.filter((name) => isQueryFile(name) && !isIgnored(name)).sort();
+}
+
 /** Hidden files, and what editors leave behind. */
 export function isIgnored(name: string): boolean {
   return name.startsWith(".") || name.endsWith("~") || (name.startsWith("#") && name.endsWith("#"));

@@ -34,6 +34,8 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly forInstalling?: boolean;
   /** OpenTofu: for planning and the like. Called modules are looked at although the source of one can't be evaluated. */
   readonly forOperation?: boolean;
+  /** Read the query files of the root module too, in a dialect that has them. */
+  readonly queryFiles?: boolean;
   /** Called for each called module when it and all below it are loaded, or cannot be. */
   readonly onLoaded?: (path: ModulePath) => void;
   /** Called when something could not be evaluated, which is then tried again. */
@@ -166,7 +168,8 @@ class TreeLoader {
 
   async loadRoot(diags: DiagnosticSink): Promise<ModuleDraft> {
     const { rootDirectory } = this.#surroundings;
-    const draft = await this.#loadDirectory(rootDirectory, diags);
+    const queryFiles = this.#options.queryFiles === true && hasFeature(this.context.dialect, "queries");
+    const draft = await this.#loadDirectory(rootDirectory, diags, queryFiles);
     if (draft !== undefined) return draft;
     const detail = `Module directory ${rootDirectory} does not exist or cannot be read.`;
     diags.add({ severity: "error", summary: "Failed to read module directory", detail });
@@ -249,9 +252,10 @@ class TreeLoader {
     return node;
   }
 
-  async #loadDirectory(directory: string, diags: DiagnosticSink): Promise<ModuleDraft | undefined> {
+  async #loadDirectory(directory: string, diags: DiagnosticSink, queryFiles = false): Promise<ModuleDraft | undefined> {
     const known = this.#directories.get(directory);
-    const loading = known ?? loadModuleFiles(directory, this.#options.files, this.context, this.sources);
+    const loading =
+      known ?? loadModuleFiles(directory, this.#options.files, { ...this.context, queryFiles }, this.sources);
     this.#directories.set(directory, loading);
     const loaded = await loading;
     if (loaded === undefined) return undefined;

@@ -2,12 +2,12 @@ import { cleanPath } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { parseConfig, parseJson } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
-import { type DecodedFile, decodeFile } from "../decode/decode-file.js";
+import { type DecodedFile, decodeFile, decodeQueryFile } from "../decode/decode-file.js";
 import { addFile, addRequiredProviders } from "../merge/add-file.js";
 import { emptyDraft, type ModuleDraft } from "../merge/module-draft.js";
 import { overrideFile, overrideRequiredProviders } from "../merge/override-file.js";
 import type { ConfigFiles } from "./config-files.js";
-import { selectFiles } from "./file-selection.js";
+import { isQueryFile, selectFiles, selectQueryFiles } from "./file-selection.js";
 import { incompatibilities } from "./version-requirements.js";
 
 /** Each file that was read, by its path as messages have it. Filled while loading. */
@@ -25,7 +25,7 @@ export interface LoadedFiles {
 export async function loadModuleFiles(
   directory: string,
   files: ConfigFiles,
-  { dialect }: Pick<DecodeContext, "dialect">,
+  { dialect, queryFiles }: Pick<DecodeContext, "dialect"> & { readonly queryFiles?: boolean },
   sources: Sources,
 ): Promise<LoadedFiles | undefined> {
   const names = await files.list(directory);
@@ -39,11 +39,15 @@ export async function loadModuleFiles(
       chosen.map((name) => readFile(cleanPath(`${directory}/${name}`), files, { ...context, isOverride }, sources)),
     );
   const [primary, overrides] = await Promise.all([readAll(selected.primary, false), readAll(selected.overrides, true)]);
-  for (const file of [...primary, ...overrides]) problems.addAll(file.problems.items);
+  const queries = queryFiles === true ? await readAll(selectQueryFiles(names), false) : [];
+  const all = [...primary, ...overrides, ...queries];
+  for (const file of all) problems.addAll(file.problems.items);
   const draft = assemble(emptyDraft(deferred), decodedOf(primary), decodedOf(overrides), context, problems);
+  // After the override files, which do not apply to query files.
+  for (const file of decodedOf(queries)) addFile(draft, file, context, problems);
   const incompatible = isTofu(context) ? incompatibilities(draft.requiredVersions, context) : [];
   if (incompatible.length > 0) return { draft, syntaxProblems: [], problems: incompatible };
-  const syntaxProblems = [...primary, ...overrides].flatMap((file) => file.syntaxProblems);
+  const syntaxProblems = all.flatMap((file) => file.syntaxProblems);
   return { draft, syntaxProblems, problems: problems.items };
 }
 
@@ -64,7 +68,10 @@ async function readFile(path: string, files: ConfigFiles, context: DecodeContext
   sources.set(path, bytes);
   // Files whose names end in `.json` are JSON. What could be made out is read in spite of syntax errors.
   const { value, diagnostics } = path.endsWith(".json") ? parseJson(bytes, path) : parseConfig(bytes, path);
-  return { decoded: decodeFile(value, path, context, problems), syntaxProblems: diagnostics, problems };
+  const decoded = isQueryFile(path)
+    ? decodeQueryFile(value, context, problems)
+    : decodeFile(value, path, context, problems);
+  return { decoded, syntaxProblems: diagnostics, problems };
 }
 
 function decodedOf(files: readonly ReadFile[]): readonly DecodedFile[] {

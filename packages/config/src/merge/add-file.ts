@@ -107,9 +107,10 @@ const modeWords = {
   managed: { block: "resource", noun: "resource" },
   data: { block: "data", noun: "data resource" },
   ephemeral: { block: "ephemeral resource", noun: "ephemeral resource" },
+  list: { block: "list", noun: "list" },
 } as const;
 
-const blockTypes = { managed: "resource", data: "data", ephemeral: "ephemeral" } as const;
+const blockTypes = { managed: "resource", data: "data", ephemeral: "ephemeral", list: "list" } as const;
 
 function addResource(
   draft: ModuleDraft,
@@ -126,11 +127,12 @@ function addResource(
   const { noun } = modeWords[resource.address.mode];
   const block = isTofu(context) ? modeWords[resource.address.mode].block : blockTypes[resource.address.mode];
   const { type, name } = resource.address;
+  const names = resource.list === undefined ? "Resource names" : "List names";
   const where = resource.checkName === undefined ? "" : ", including within check blocks";
   diags.add({
     severity: "error",
     summary: `Duplicate ${block} "${type}" configuration`,
-    detail: `A ${type} ${noun} named "${name}" was already declared at ${formatRange(existing.range)}. Resource names must be unique per type in each module${where}.`,
+    detail: `A ${type} ${noun} named "${name}" was already declared at ${formatRange(existing.range)}. ${names} must be unique per type in each module${where}.`,
     subject: resource.range,
   });
   return false;

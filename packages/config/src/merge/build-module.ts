@@ -39,6 +39,7 @@ export function buildModule(
     dataResources: resources.data,
     ephemeralResources: resources.ephemeral,
     actions: mapValues(draft.actions, (block) => buildAction(block, providerFor)),
+    listResources: resources.list,
     checks: mapValues(draft.checks, ({ dataResource, ...check }) => ({
       ...check,
       ...(dataResource && { dataResource: buildResource(dataResource, providerFor) }),
@@ -88,6 +89,7 @@ function buildResources(blocks: ReadonlyMap<string, ResourceBlock>, providerFor:
     managed: new Map(),
     data: new Map(),
     ephemeral: new Map(),
+    list: new Map(),
   };
   blocks.forEach((block, key) => {
     byMode[block.address.mode].set(key, buildResource(block, providerFor));

@@ -1,5 +1,5 @@
 import { formatLocalProviderConfig, formatResource, type Reference } from "@landform/addrs";
-import { type DiagnosticSink, formatRange, type SourceRange } from "@landform/diagnostics";
+import { type DiagnosticSink, formatRange, invariant, type SourceRange } from "@landform/diagnostics";
 import { overrideBody } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import type { DecodedFile } from "../decode/decode-file.js";
@@ -167,6 +167,7 @@ function overrideResource(
   const base = draft.resources.get(key);
   if (base === undefined) {
     const { type, name, mode } = override.address;
+    invariant(mode !== "list", "override files have no list blocks");
     // Terraform looks at overrides of neither ephemeral resources nor `removed` blocks.
     if (mode === "ephemeral" && !isTofu(context)) return;
     const { summary, noun, block } = missingResourceWords[mode];

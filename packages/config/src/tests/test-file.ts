@@ -103,7 +103,7 @@ export interface MockProvider {
   readonly range: SourceRange;
 }
 export interface MockDefaults {
-  readonly mode: Exclude<ResourceMode, "ephemeral">;
+  readonly mode: Exclude<ResourceMode, "ephemeral" | "list">;
   readonly type: string;
   readonly values: ReadonlyMap<string, Value>;
   readonly during?: OverridePhase;

@@ -93,6 +93,7 @@ const groups: ReadonlySet<string> = new Set([
 
 function typeIn({ subject }: Reference): readonly string[] {
   const isResource = subject.kind === "resource" || subject.kind === "resourceInstance";
+  if (isResource && subject.resource.mode === "list") return ["list"];
   return isResource && subject.resource.mode === "managed" ? [subject.resource.type] : [];
 }
 

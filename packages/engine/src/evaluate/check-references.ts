@@ -11,6 +11,7 @@ import { type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { checkSteps } from "@landform/lang";
 import { errorAt } from "../diagnostics.js";
 import { resourceSchema, type Schemas } from "../providers/schemas.js";
+import { checkListSteps } from "../query/check-list-steps.js";
 import { reportDeprecatedAttributes } from "./deprecated-attributes.js";
 import { resourceConfig } from "./resource-config.js";
 import { actionUnavailable, selfUnavailable, undeclaredModule, undeclaredResource } from "./undeclared.js";
@@ -100,6 +101,10 @@ function checkStepsInto(
   const schema = resourceSchema(schemas, config.provider, config);
   const step = remaining[0];
   if (step?.kind !== "attribute" || schema === undefined) return;
+  if (config?.mode === "list") {
+    checkListSteps(remaining, schemas.get(config.provider), config.type, diags);
+    return;
+  }
   if (step.name !== "count") {
     checkSteps(remaining, schema.block, diags);
     return;

@@ -1,17 +1,9 @@
 import type { Dialect } from "@landform/addrs";
-import {
-  asNumber,
-  compareNumbers,
-  convert,
-  isConversionError,
-  number,
-  toSafeInteger,
-  withoutMarks,
-} from "@landform/cty";
+import { asNumber, compareNumbers, number, toSafeInteger, withoutMarks } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { conversionWords, type Expression } from "@landform/hcl";
+import type { Expression } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
-import { evaluateValue } from "./evaluate-value.js";
+import { convertArgument, evaluateValue } from "./evaluate-value.js";
 import type { Repetition } from "./repetition.js";
 import type { RepetitionContext } from "./repetition-context.js";
 
@@ -38,12 +30,8 @@ export function evaluateCount(
     diags.add({ ...problem, extra: { kind: "expression", causedByUnknown: true } });
     return undefined;
   }
-  const converted = convert(value, number);
-  if (isConversionError(converted)) {
-    const detail = `Invalid expression value: ${conversionWords(converted, context.scope)}.`;
-    diags.add(errorAt(expression.range, "Incorrect value type", detail));
-    return undefined;
-  }
+  const converted = convertArgument(value, number, expression, context.scope, diags);
+  if (converted === undefined) return undefined;
   const given = asNumber(converted);
   if (compareNumbers(given, maxCount) > 0) return refuse(unsuitable(`must be less than or equal to ${maxCount}`));
   const count = toSafeInteger(given);

@@ -1,8 +1,9 @@
-import { dynamicUnknown, type Value } from "@landform/cty";
+import { convert, dynamicUnknown, isConversionError, type Type, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Body, type Expression, evaluate } from "@landform/hcl";
+import { type Body, conversionWords, type Expression, evaluate } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
+import { errorAt } from "../diagnostics.js";
 import { reportDeprecated, reportDeprecatedArguments, type ValueUse } from "./deprecation.js";
 import type { ModuleScope } from "./module-scope.js";
 
@@ -19,6 +20,21 @@ export function evaluateValue(
       ? dynamicUnknown
       : reportDeprecated(evaluate(expression, scope, found), expression, found, use);
   });
+}
+
+/** The value of `expression` as a `type`; `undefined`, and reported, where it is none. */
+export function convertArgument(
+  value: Value,
+  type: Type,
+  expression: Expression,
+  scope: ModuleScope,
+  diags: DiagnosticSink,
+): Value | undefined {
+  const converted = convert(value, type);
+  if (!isConversionError(converted)) return converted;
+  const detail = `Invalid expression value: ${conversionWords(converted, scope)}.`;
+  diags.add(errorAt(expression.range, "Incorrect value type", detail));
+  return undefined;
 }
 
 /** As `decodeBody`; `undefined` when there was an error. `address` of what has the body, if messages should tell it. */

@@ -17,6 +17,7 @@ import { noInstanceData } from "./repetition.js";
 import { resolveInstanceName } from "./resolve-instance-name.js";
 import { resolveModule } from "./resolve-module.js";
 import { attributeName, malformed, referenceRange, unresolved } from "./resolved.js";
+import { resourceConfig } from "./resource-config.js";
 import { actionUnavailable, undeclaredResource } from "./undeclared.js";
 
 /** What names stand for besides what the module declares. */
@@ -64,6 +65,14 @@ export function resolveName(
     case "data":
     case "ephemeral":
       return resolveResource(context, module, reference.root, reference, diags);
+    case "list":
+      return resolveResource(
+        context,
+        module,
+        hasFeature(context.dialect, "queries") ? "list" : "managed",
+        reference,
+        diags,
+      );
     default:
       return resolveResource(context, module, "managed", reference, diags);
   }
@@ -98,11 +107,11 @@ function resolveResource(
   const nameIndex = hasPrefix ? 1 : 0;
   const type = hasPrefix ? attributeName(reference, 0) : reference.root;
   const name = attributeName(reference, nameIndex);
-  if (type === undefined || name === undefined) return malformed(reference, diags);
+  if (type === undefined || name === undefined) return malformed(reference, diags, context.dialect);
   const address: Resource = { mode, type, name };
   const resource = module.resource(formatResource(address));
   if (resource !== undefined) return resourceValue(resource, reference.steps, nameIndex + 1);
-  const config = module.node.module[blocksOf[mode]].get(formatResource(address));
+  const config = resourceConfig(module.node.module, address);
   if (config !== undefined) {
     const value = valueWhileExpanding(config, context);
     return value === undefined ? unresolved(reference) : { value, stepsTaken: nameIndex + 1 };
@@ -110,8 +119,6 @@ function resolveResource(
   diags.add(undeclaredResource(module.node, address, referenceRange(reference, nameIndex + 1), context.dialect));
   return unresolved(reference);
 }
-
-const blocksOf = { managed: "managedResources", data: "dataResources", ephemeral: "ephemeralResources" } as const;
 
 /** What a resource is to its own `count` or `for_each`: in OpenTofu something that has no instances so far. */
 function valueWhileExpanding(

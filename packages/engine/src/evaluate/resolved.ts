@@ -1,4 +1,4 @@
-import { parseReference } from "@landform/addrs";
+import { type Dialect, parseReference } from "@landform/addrs";
 import { dynamicUnknown } from "@landform/cty";
 import { type DiagnosticSink, rangeBetween, type SourceRange } from "@landform/diagnostics";
 import type { ResolvedReference, ScopeReference } from "@landform/hcl";
@@ -9,8 +9,8 @@ export function unresolved(reference: ScopeReference): ResolvedReference {
 }
 
 /** The answer for a reference that is no such thing in itself, whatever is declared; tells why. */
-export function malformed(reference: ScopeReference, diags: DiagnosticSink): ResolvedReference {
-  parseReference(reference.traversal, diags);
+export function malformed(reference: ScopeReference, diags: DiagnosticSink, dialect?: Dialect): ResolvedReference {
+  parseReference(reference.traversal, diags, dialect && { dialect });
   return unresolved(reference);
 }
 

@@ -14,5 +14,7 @@ export function resourcesOf(module: Module, mode: ResourceMode): ReadonlyMap<str
       return module.dataResources;
     case "ephemeral":
       return module.ephemeralResources;
+    case "list":
+      return module.listResources;
   }
 }

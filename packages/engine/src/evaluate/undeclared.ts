@@ -40,6 +40,7 @@ export function selfUnavailable(range: SourceRange): Diagnostic {
 
 /** Forgetting `data.` before a reference is a common mistake. */
 function otherMode(module: ModuleConfig, resource: Resource): string {
+  if (resource.mode === "list") return "";
   for (const mode of ["managed", "data", "ephemeral"] as const) {
     if (mode === resource.mode || resourceConfig(module, { ...resource, mode }) === undefined) continue;
     const words = mode === "managed" ? "resource" : mode;

@@ -1,10 +1,12 @@
-import { formatLocalProviderConfig, impliedLocalName, type LocalProviderConfig } from "@landform/addrs";
+import { formatLocalProviderConfig, hasFeature, impliedLocalName, type LocalProviderConfig } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
-import type { Value } from "@landform/cty";
+import { type Value, withoutMarksDeep } from "@landform/cty";
 import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import { formatSource, parseConfig } from "@landform/hcl";
-import type { BlockSchema } from "@landform/schema";
-import type { ConfiguredInstance } from "../resource/resource-block.js";
+import { type BlockSchema, configFromState, emptyValue } from "@landform/schema";
+import { unknownAsNull } from "@landform/state";
+import { reportFromProvider } from "../resource/provider-diagnostics.js";
+import type { ConfiguredInstance, ResourceBlock } from "../resource/resource-block.js";
 import { writeBody } from "./write-body.js";
 
 /** A resource block that was written for an object. */
@@ -14,12 +16,13 @@ export interface GeneratedConfig {
 }
 
 /** Write the block that a placeholder stands for, so that it declares the instance's object as it is. */
-export function generateConfig(
+export async function generateConfig(
   { block, config }: ConfiguredInstance,
   object: Value,
   diags: DiagnosticSink,
-): GeneratedConfig | undefined {
-  const written = writeBody(withoutLegacyId(block.schema.block), object, block.dialect.name === "tofu");
+): Promise<GeneratedConfig | undefined> {
+  const written = await generateBody(block, object, diags);
+  if (written === undefined) return undefined;
   const { value: body, diagnostics } = parseConfig(formatSource(written), config.body.range.filename);
   for (const diagnostic of diagnostics) diags.add(diagnostic);
   if (hasErrors(diagnostics)) return undefined;
@@ -29,6 +32,32 @@ export function generateConfig(
   const providerArgument = isImplied ? "" : `provider = ${formatLocalProviderConfig(local)}\n`;
   const text = formatSource(`resource "${config.type}" "${config.name}" {\n${providerArgument}${written}}`);
   return { config: { ...config, body }, text };
+}
+
+/** The arguments and blocks that declare `object`, chosen by its provider if that can. `undefined` after an error. */
+export async function generateBody(
+  block: ResourceBlock,
+  object: Value,
+  diags: DiagnosticSink,
+): Promise<string | undefined> {
+  const { dialect, schema } = block;
+  const marksWriteOnly = dialect.name === "tofu";
+  if (!hasFeature(dialect, "generateResourceConfig"))
+    return writeBody(withoutLegacyId(schema.block), object, { from: "state", marksWriteOnly });
+  const config = await configOf(block, withoutMarksDeep(object).value, diags);
+  return config && writeBody(schema.block, config, { from: "config", marksWriteOnly });
+}
+
+async function configOf(
+  { provider, schema, typeName }: ResourceBlock,
+  state: Value,
+  diags: DiagnosticSink,
+): Promise<Value | undefined> {
+  if (provider.schemas.capabilities.generateResourceConfig !== true) return configFromState(state, schema.block);
+  const { config, diagnostics } = await provider.provider.generateResourceConfig({ typeName, state });
+  reportFromProvider(diagnostics, {}, diags);
+  if (hasErrors(diagnostics)) return undefined;
+  return config.kind === "known" ? unknownAsNull(config) : emptyValue(schema.block);
 }
 
 /** The old SDK gives each resource an `id` that is no argument in truth. */

@@ -13,7 +13,7 @@ const some = stringValue("x");
 /** What is written for one attribute of this schema and value. */
 function written(attribute: AttributeSchema, value: Value, marksWriteOnly = false): string {
   const schema = { attributes: new Map([["a", attribute]]), blockTypes: new Map() };
-  return formatSource(writeBody(schema, objectValue({ a: value }), marksWriteOnly));
+  return formatSource(writeBody(schema, objectValue({ a: value }), { from: "state", marksWriteOnly: marksWriteOnly }));
 }
 
 describe("writeBody, an attribute", () => {
@@ -102,7 +102,7 @@ describe("writeBody, nested", () => {
       schema,
     );
     invariant(object.kind !== "conversionError", "the object is of the schema");
-    expect(formatSource(writeBody(schema, object, false))).toMatchInlineSnapshot(`
+    expect(formatSource(writeBody(schema, object, { from: "state", marksWriteOnly: false }))).toMatchInlineSnapshot(`
       "list = [
         {
           b = "x"
@@ -136,7 +136,7 @@ describe("writeBody, nested", () => {
   it("what is not there", () => {
     const object = coerceValue(objectValue({ list: tupleValue([]) }), schema);
     invariant(object.kind !== "conversionError", "the object is of the schema");
-    expect(formatSource(writeBody(schema, object, false))).toMatchInlineSnapshot(`
+    expect(formatSource(writeBody(schema, object, { from: "state", marksWriteOnly: false }))).toMatchInlineSnapshot(`
       "list = [
       ]
       map    = null

@@ -4,44 +4,53 @@ import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSche
 
 type Attributes = ReadonlyMap<string, AttributeSchema>;
 
-/**
- * The arguments and blocks that make `object` what it is, as far as they can be written; not in canonical style.
- * `marksWriteOnly`: a comment tells which arguments are write-only.
- */
-export function writeBody(schema: BlockSchema, object: Value, marksWriteOnly: boolean): string {
-  const blocks = Array.from(schema.blockTypes, ([name, nested]) => {
-    const isWritten = nested.block.deprecated !== true;
-    return isWritten ? writeBlocks(name, nested, asMap(object).get(name), marksWriteOnly) : "";
-  });
-  return writeAttributes(schema.attributes, object, marksWriteOnly) + blocks.join("");
+export interface BodyStyle {
+  /** What the object is. In a `config`, what is not to be written is null already. */
+  readonly from: "state" | "config";
+  /** A comment tells which arguments are write-only. */
+  readonly marksWriteOnly: boolean;
 }
 
-function writeAttributes(attributes: Attributes, object: Value, marksWriteOnly: boolean): string {
+/** The arguments and blocks that make `object` what it is, as far as they can be written; not in canonical style. */
+export function writeBody(schema: BlockSchema, object: Value, style: BodyStyle): string {
+  const blocks = Array.from(schema.blockTypes, ([name, nested]) => {
+    const isWritten = style.from === "config" || nested.block.deprecated !== true;
+    return isWritten ? writeBlocks(name, nested, asMap(object).get(name), style) : "";
+  });
+  return writeAttributes(schema.attributes, object, style) + blocks.join("");
+}
+
+function writeAttributes(attributes: Attributes, object: Value, style: BodyStyle): string {
   const members = asMap(object);
   return Array.from(attributes, ([name, schema]) => {
     const value = members.get(name);
-    if (value === undefined || !isWritten(schema)) return "";
-    return `${name} = ${writeAttribute(schema, value, marksWriteOnly)}\n`;
+    if (value === undefined || !isWritten(schema, value, style)) return "";
+    return `${name} = ${writeAttribute(schema, value, style)}\n`;
   }).join("");
 }
 
 /** What providers alone set can't be written. */
-function isWritten({ required, optional, deprecated }: AttributeSchema): boolean {
-  return (required === true || optional === true) && deprecated !== true;
+function isWritten(
+  { required, optional, computed, deprecated }: AttributeSchema,
+  value: Value,
+  { from }: BodyStyle,
+): boolean {
+  if (deprecated === true) return false;
+  return from === "config" ? computed !== true || value.kind !== "null" : required === true || optional === true;
 }
 
-function writeAttribute(schema: AttributeSchema, value: Value, marksWriteOnly: boolean): string {
+function writeAttribute(schema: AttributeSchema, value: Value, style: BodyStyle): string {
   const { nestedType } = schema;
   const isSensitive = schema.sensitive || isMarked(value);
   const remarks = [
     ...(isSensitive ? ["sensitive"] : []),
-    ...(marksWriteOnly && schema.writeOnly ? ["write-only"] : []),
+    ...(style.marksWriteOnly && schema.writeOnly ? ["write-only"] : []),
   ];
   const text = isSensitive
     ? emptyOf(nestedType)
     : nestedType === undefined
-      ? writePlain(schema, value)
-      : writeNested(nestedType, value, marksWriteOnly);
+      ? writePlain(schema, value, style)
+      : writeNested(nestedType, value, style);
   return remarks.length === 0 ? text : `${text} # ${remarks.join(" ")}`;
 }
 
@@ -51,18 +60,17 @@ function emptyOf(nested: NestedAttributeType | undefined): string {
 }
 
 /** The old SDK says `""` where it means that there is no value. */
-function writePlain({ optional }: AttributeSchema, value: Value): string {
+function writePlain({ optional }: AttributeSchema, value: Value, { from }: BodyStyle): string {
   if (value.kind === "null" || value.type.kind !== "string") return formatValue(value);
   const text = asString(value);
-  if (text === "" && optional) return "null";
+  if (text === "" && optional && from === "state") return "null";
   const json = /^\s*[[{]/.test(text) ? impliedValueFromJson(text, "takeLast") : undefined;
   return json === undefined || json.kind === "jsonError" ? formatValue(value) : `jsonencode(${formatValue(json)})`;
 }
 
-function writeNested({ nesting, attributes }: NestedAttributeType, value: Value, marksWriteOnly: boolean): string {
+function writeNested({ nesting, attributes }: NestedAttributeType, value: Value, style: BodyStyle): string {
   if (value.kind === "null") return "null";
-  const written = (element: Value) =>
-    isMarked(element) ? "{}" : `{\n${writeAttributes(attributes, element, marksWriteOnly)}}`;
+  const written = (element: Value) => (isMarked(element) ? "{}" : `{\n${writeAttributes(attributes, element, style)}}`);
   switch (nesting) {
     case "single":
       return written(value);
@@ -86,11 +94,11 @@ function writeBlocks(
   name: string,
   { nesting, block }: NestedBlockSchema,
   value: Value | undefined,
-  marksWriteOnly: boolean,
+  style: BodyStyle,
 ): string {
   if (value === undefined || value.kind === "null") return "";
   const written = (header: string, element: Value) =>
-    isMarked(element) ? `${header} {} # sensitive\n` : `${header} {\n${writeBody(block, element, marksWriteOnly)}}\n`;
+    isMarked(element) ? `${header} {} # sensitive\n` : `${header} {\n${writeBody(block, element, style)}}\n`;
   if (isMarked(value) || nesting === "single" || nesting === "group") return written(name, value);
   if (nesting === "map") {
     return Array.from(asMap(value), ([key, element]) => written(`${name} ${JSON.stringify(key)}`, element)).join("");

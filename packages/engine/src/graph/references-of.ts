@@ -39,29 +39,31 @@ function findReferences(vertex: ConfigVertex, input: Input): readonly VertexRefe
   switch (vertex.kind) {
     case "variable": {
       const caller = callerOf(input.config, module) ?? module;
-      const rules = inRules(vertex.config.validations).filter(
+      const rules = inRules(vertex.config.validations, input).filter(
         ({ subject }) => !isVariable(subject, vertex.config.name),
       );
       return [
-        { module: caller, references: inExpressions([vertex.input]) },
+        { module: caller, references: inExpressions([vertex.input], input) },
         { module, references: rules },
       ];
     }
     case "local":
-      return [{ module, references: inExpressions([vertex.config.expression]) }];
+      return [{ module, references: inExpressions([vertex.config.expression], input) }];
     case "output": {
       const { expression, dependsOn, preconditions } = vertex.config;
-      return [{ module, references: [...inExpressions([expression]), ...dependsOn, ...inRules(preconditions)] }];
+      return [
+        { module, references: [...inExpressions([expression], input), ...dependsOn, ...inRules(preconditions, input)] },
+      ];
     }
     case "moduleCall": {
       const { count, forEach, enabled, dependsOn } = vertex.call;
-      return [{ module, references: [...inExpressions([count, forEach, enabled]), ...dependsOn] }];
+      return [{ module, references: [...inExpressions([count, forEach, enabled], input), ...dependsOn] }];
     }
     case "provider": {
       const schema = input.schemas.get(vertex.address.provider)?.provider.block;
       if (vertex.config === undefined || schema === undefined) return [{ module, references: [] }];
       const { body, forEach } = vertex.config;
-      return [{ module, references: [...inExpressions([forEach]), ...inBody(body, schema, input)] }];
+      return [{ module, references: [...inExpressions([forEach], input), ...inBody(body, schema, input)] }];
     }
     case "expansion":
       return [
@@ -69,14 +71,14 @@ function findReferences(vertex: ConfigVertex, input: Input): readonly VertexRefe
         { module: input.config, references: inImports(vertex.resource, input) },
       ];
     case "check":
-      return [{ module, references: [...inRules(vertex.config.asserts), ...ownData(vertex.config)] }];
+      return [{ module, references: [...inRules(vertex.config.asserts, input), ...ownData(vertex.config)] }];
     case "actionBlock": {
       const { count, forEach, body } = vertex.config;
       const inConfig = body === undefined ? [] : inBody(body, vertex.schema, input);
-      return [{ module, references: [...inExpressions([count, forEach]), ...inConfig] }];
+      return [{ module, references: [...inExpressions([count, forEach], input), ...inConfig] }];
     }
     case "trigger":
-      return [{ module, references: inExpressions([vertex.config.condition]) }];
+      return [{ module, references: inExpressions([vertex.config.condition], input) }];
     case "directInvocation":
     case "resource":
     case "orphan":
@@ -101,33 +103,40 @@ function inResource(vertex: ResourceVertex, input: Input): readonly Reference[] 
   const { config } = vertex;
   const schema = resourceSchema(input.schemas, vertex.provider.provider, config);
   return [
-    ...inExpressions([config.count, config.forEach, config.providerRef?.key]),
+    ...inExpressions(
+      [config.count, config.forEach, config.providerRef?.key, config.list?.limit, config.list?.includeResource],
+      input,
+    ),
     ...inBody(config.body, schema?.block, input),
     ...config.dependsOn,
-    ...inRules(config.preconditions),
-    ...inRules(config.postconditions),
-    ...inLifecycle(config),
+    ...inRules(config.preconditions, input),
+    ...inRules(config.postconditions, input),
+    ...inLifecycle(config, input),
     ...inProvisioners(config, input),
   ];
 }
 
 /** What the `import` blocks for a resource refer to, in the root module. */
-function inImports({ address }: ResourceVertex, { config }: Input): readonly Reference[] {
+function inImports({ address }: ResourceVertex, input: Input): readonly Reference[] {
+  const { config } = input;
   if (config.module.imports.length === 0) return [];
   const imports = importsByTarget(config).get(formatConfigResource(address)) ?? [];
-  return imports.flatMap(({ to, id, identity, forEach }) => [...inExpressions([id, identity, forEach]), ...inKeys(to)]);
+  return imports.flatMap(({ to, id, identity, forEach }) => [
+    ...inExpressions([id, identity, forEach], input),
+    ...inKeys(to, input),
+  ]);
 }
 
 /** In an address only computed keys are references. */
-function inKeys(address: Expression): readonly Reference[] {
-  if (address.kind === "relativeTraversal") return inKeys(address.source);
-  return address.kind === "index" ? [...inKeys(address.collection), ...inExpressions([address.key])] : [];
+function inKeys(address: Expression, input: Input): readonly Reference[] {
+  if (address.kind === "relativeTraversal") return inKeys(address.source, input);
+  return address.kind === "index" ? [...inKeys(address.collection, input), ...inExpressions([address.key], input)] : [];
 }
 
-function inLifecycle({ lifecycle }: ResourceConfig): readonly Reference[] {
+function inLifecycle({ lifecycle }: ResourceConfig, input: Input): readonly Reference[] {
   const { preventDestroy, enabled, replaceTriggeredBy } = lifecycle;
   const prevent = typeof preventDestroy === "boolean" ? undefined : preventDestroy;
-  return inExpressions([prevent, enabled, ...replaceTriggeredBy]);
+  return inExpressions([prevent, enabled, ...replaceTriggeredBy], input);
 }
 
 /** Provisioners for destroying see nothing but their own resource. */
@@ -143,12 +152,17 @@ function inProvisioners(config: ResourceConfig, input: Input): readonly Referenc
   ];
 }
 
-function inRules(rules: readonly CheckRule[]): readonly Reference[] {
-  return inExpressions(rules.flatMap((rule) => [rule.condition, rule.errorMessage]));
+function inRules(rules: readonly CheckRule[], input: Input): readonly Reference[] {
+  return inExpressions(
+    rules.flatMap((rule) => [rule.condition, rule.errorMessage]),
+    input,
+  );
 }
 
-function inExpressions(expressions: readonly (Expression | undefined)[]): readonly Reference[] {
-  return expressions.flatMap((expression) => (expression === undefined ? [] : referencesIn(expression, reportedLater)));
+function inExpressions(expressions: readonly (Expression | undefined)[], input: Input): readonly Reference[] {
+  return expressions.flatMap((expression) =>
+    expression === undefined ? [] : referencesIn(expression, reportedLater, { dialect: input.dialect }),
+  );
 }
 
 function inBody(body: Body, schema: BlockSchema | undefined, { dialect }: Input): readonly Reference[] {

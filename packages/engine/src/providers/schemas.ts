@@ -38,5 +38,7 @@ export function schemasByMode(schemas: ProviderSchemas, mode: ResourceConfig["mo
       return schemas.dataSources;
     case "ephemeral":
       return schemas.ephemeralResourceTypes;
+    case "list":
+      return schemas.listResourceTypes;
   }
 }

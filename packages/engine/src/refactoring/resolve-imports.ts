@@ -3,20 +3,22 @@ import type { ImportConfig } from "@landform/config";
 import {
   asString,
   containsMark,
-  convert,
-  isConversionError,
   isWhollyKnown,
+  objectOf,
   string,
   type Value,
   withoutMarks,
   withoutMarksDeep,
 } from "@landform/cty";
 import { type DiagnosticSink, formatRange, quoted } from "@landform/diagnostics";
-import { conversionWords, type Expression } from "@landform/hcl";
+import type { Expression } from "@landform/hcl";
+import { identityType } from "@landform/state";
+import { moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
-import { evaluateValue } from "../evaluate/evaluate-value.js";
+import { convertArgument, evaluateValue } from "../evaluate/evaluate-value.js";
 import { importRepetitions } from "../evaluate/import-repetitions.js";
 import type { InstanceData } from "../evaluate/repetition.js";
+import { resourceConfig } from "../evaluate/resource-config.js";
 import type { Run } from "../walk/run.js";
 import { importAddress } from "./import-address.js";
 
@@ -59,12 +61,12 @@ function resolveImport(
 ): ResolvedImport | undefined {
   const address = importAddress(config, data, run, diags);
   const id = config.id && importId(config.id, data, run, diags);
-  const identity = config.identity && importValue(config.identity, "identity", data, run, diags);
+  const identity = importIdentity(config, data, run, diags);
   if (address === undefined || (id === undefined && identity === undefined)) return undefined;
   return {
     address,
     ...(id === undefined ? {} : { id }),
-    ...(identity === undefined ? {} : { identity: withoutMarksDeep(identity).value }),
+    ...(identity === undefined ? {} : { identity }),
   };
 }
 
@@ -78,23 +80,41 @@ export function importId(
 ): string | undefined {
   const value = importValue(expression, "id", data, run, diags, allowUnknown);
   if (value === undefined) return undefined;
-  const converted = convert(value, string);
+  const converted = convertArgument(value, string, expression, run.scopes.in(run.modules.root), diags);
+  if (converted === undefined) return undefined;
   const refuse = (detail: string): undefined => {
     diags.add(errorAt(expression.range, "Invalid import id argument", detail));
     return undefined;
   };
-  if (isConversionError(converted)) {
-    const why = conversionWords(converted, run.scopes.in(run.modules.root));
-    diags.add(errorAt(expression.range, "Incorrect value type", `Invalid expression value: ${why}.`));
-    return undefined;
-  }
   const id = asString(withoutMarks(converted).value);
   if (id !== "" || run.context.dialect.name === "tofu") return id;
   return refuse("The import ID value evaluates to an empty string, please provide a non-empty value.");
 }
 
+/** The block's `identity`, if it has one, as a value of the resource type's identity schema. `allowUnknown` as for `importId`. */
+export function importIdentity(
+  config: ImportConfig,
+  data: InstanceData,
+  run: Run,
+  diags: DiagnosticSink,
+  allowUnknown = false,
+): Value | undefined {
+  const { identity: expression, target } = config;
+  const marked = expression && importValue(expression, "identity", data, run, diags, allowUnknown);
+  if (expression === undefined || marked === undefined) return undefined;
+  const { value } = withoutMarksDeep(marked);
+  const module = moduleAt(run.context.config, target.module)?.module;
+  const { provider } = (module && resourceConfig(module, target.resource)) ?? config;
+  const schema = run.schemas.get(provider)?.identities.get(target.resource.type);
+  // A type without an identity is reported when something is to be imported.
+  if (schema === undefined) return value;
+  const optional = [...schema.attributes].flatMap(([name, { requiredForImport }]) => (requiredForImport ? [] : [name]));
+  const type = objectOf(identityType(schema).attributes, new Set(optional));
+  return convertArgument(value, type, expression, run.scopes.in(run.modules.root), diags);
+}
+
 /** The value of `id` or `identity`: known, and in OpenTofu nobody's secret. */
-export function importValue(
+function importValue(
   expression: Expression,
   field: "id" | "identity",
   data: InstanceData,
@@ -117,7 +137,9 @@ export function importValue(
       `The import block "${field}" argument depends on resource attributes that cannot be determined until apply, so ${productName} cannot plan to import this resource.`,
     );
   }
-  for (const mark of name === "tofu" ? ["sensitive", "ephemeral"] : []) {
+  // An identity is saved in the plan. Terraform crashes on an ephemeral one.
+  const refusedByTerraform = field === "identity" ? ["ephemeral"] : [];
+  for (const mark of name === "tofu" ? ["sensitive", "ephemeral"] : refusedByTerraform) {
     if (containsMark(value, mark)) return refuse(`The import ${noun} cannot be ${mark}.`);
   }
   return value;

@@ -8,7 +8,7 @@ import { type InstanceData, noInstanceData } from "../evaluate/repetition.js";
 import type { Run } from "../walk/run.js";
 import { importAddress } from "./import-address.js";
 import { generationProblem, undeclaredTargets } from "./import-targets.js";
-import { importId, importValue } from "./resolve-imports.js";
+import { importId, importIdentity } from "./resolve-imports.js";
 
 /**
  * Look at the `import` blocks for a resource as far as that is possible before anything is known; in Terraform up to the
@@ -39,6 +39,7 @@ export function validateUndeclaredImports(run: Run, diags: DiagnosticSink): void
     const problem = generationProblem(block);
     if (problem !== undefined && !found.hasErrors) found.add(problem);
     if (!found.hasErrors && block.id !== undefined && data !== undefined) importId(block.id, data, run, found, true);
+    if (!found.hasErrors && data !== undefined) importIdentity(block, data, run, found, true);
     for (const diagnostic of found.items) diags.add(diagnostic);
   }
 }
@@ -53,7 +54,7 @@ function validateImport(
   // In OpenTofu a plan may generate configuration for addresses that do not make sense yet.
   if (run.context.dialect.name === "terraform" && !isAddressFine(block, data, config, run, diags)) return;
   if (block.id !== undefined) importId(block.id, data, run, diags, true);
-  else if (block.identity !== undefined) importValue(block.identity, "identity", data, run, diags, true);
+  else importIdentity(block, data, run, diags, true);
 }
 
 function isAddressFine(

@@ -1,7 +1,7 @@
 import { isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { isStepProblem, type StepProblem } from "@landform/hcl";
-import { type Action, isReplace, type ResourceInstanceChange } from "@landform/plan";
+import { type Action, type Change, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
 import { conditionsHold } from "../checks/instance-conditions.js";
 import { errorAt } from "../diagnostics.js";
@@ -42,7 +42,7 @@ export async function applyManaged(
   const effects: Effect[] = [];
   if (!(await conditionsHold(instance, "precondition", undefined, "error", effects, diags))) return { effects };
   const { planned } = task;
-  if (planned.change.importing !== undefined) tellOfImport(instance, planned.change.importing.id ?? "");
+  if (planned.change.importing !== undefined) tellOfImport(instance, planned.change.importing);
   if (planned.change.action === "no-op") return checked(instance, planned.change.after, effects, diags);
   const prior = await priorObject(instance, task, diags);
   const final = prior && (await finalPlan(instance, planned, prior.object, diags));
@@ -59,9 +59,9 @@ export async function applyManaged(
 }
 
 /** The object came into the state when it was planned for. */
-function tellOfImport({ block, address }: ConfiguredInstance, id: string): void {
-  block.emit({ kind: "importStart", address, id });
-  block.emit({ kind: "importDone", address, id });
+function tellOfImport({ block, address }: ConfiguredInstance, importing: NonNullable<Change["importing"]>): void {
+  block.emit({ kind: "importStart", address, id: "", ...importing });
+  block.emit({ kind: "importDone", address, id: "", ...importing });
 }
 
 async function checked(

@@ -14,6 +14,7 @@ import { assertObjectCompatible, formatProblem } from "@landform/schema";
 import { unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
+import { knownIdentity } from "./identity.js";
 import { withConfigMarks } from "./marks.js";
 import type { PlannedChange } from "./plan-change.js";
 import { type ProviderDiagnosticContext, reportFromProvider } from "./provider-diagnostics.js";
@@ -50,12 +51,13 @@ export async function carryOut(
   });
   const found = new DiagnosticList();
   reportFromProvider(response.diagnostics, context, found);
+  const identity = knownIdentity(instance, response.newIdentity, found);
   const value = acceptedValue(instance, change.action, plannedState, response, found);
   for (const diagnostic of found.items) diags.add(diagnostic);
   return {
     value: value && withConfigMarks(value, paths, block.schema.block),
     private: response.private,
-    ...(response.newIdentity === undefined ? {} : { identity: response.newIdentity }),
+    ...(identity && { identity }),
     failed: found.hasErrors,
   };
 }

@@ -19,7 +19,7 @@ export function evaluateConfig(
   const schema = block.schema.block;
   const evaluate = (found: DiagnosticSink): Value | undefined => {
     const value = evaluateBody(config.body, schema, scope, found, name);
-    if (value === undefined || config.mode === "ephemeral") return value;
+    if (value === undefined || config.mode === "ephemeral" || config.mode === "list") return value;
     const isFine = checkEphemeral(value, schema, { body: config.body, dialect: block.dialect, address: name }, found);
     return isFine || ephemeralValues === "reported" ? value : undefined;
   };

@@ -1,8 +1,9 @@
-import { type Value, valueFromJson } from "@landform/cty";
+import { isWhollyKnown, type Value } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { identityType, type StoredObject } from "@landform/state";
+import { decodeIdentity, type StoredObject } from "@landform/state";
+import { errorAt } from "../diagnostics.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
-import type { ResourceInstance } from "./resource-block.js";
+import { providerAddress, providerBug, type ResourceInstance } from "./resource-block.js";
 
 /**
  * The identity of a stored object, when there is one that fits the schema. Its provider brings one of an older version
@@ -10,10 +11,11 @@ import type { ResourceInstance } from "./resource-block.js";
  */
 export async function readIdentity(
   instance: ResourceInstance,
-  { identityJson, identitySchemaVersion = 0 }: StoredObject,
+  object: StoredObject,
   diags: DiagnosticSink,
 ): Promise<Value | undefined> {
-  const { identity: schema, provider, typeName } = instance.block;
+  const { identityJson, identitySchemaVersion = 0 } = object;
+  const { identity: schema, provider, typeName, dialect } = instance.block;
   if (identityJson === undefined || schema === undefined) return undefined;
   if (identitySchemaVersion < schema.version) {
     const stored = { json: identityJson, version: identitySchemaVersion };
@@ -21,6 +23,26 @@ export async function readIdentity(
     reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
     return response.upgradedIdentity;
   }
-  const identity = valueFromJson(identityJson, identityType(schema));
-  return identity.kind === "jsonError" ? undefined : identity;
+  const identity = decodeIdentity(object, schema);
+  if (identity?.kind !== "objectError") return identity;
+  if (dialect.name === "terraform") diags.add(errorAt(undefined, identity.message, ""));
+  return undefined;
+}
+
+/** An identity in a provider's answer. Providers send one also to releases that do not know of identities, which ignore it. */
+export function answeredIdentity({ block }: ResourceInstance, identity: Value | undefined): Value | undefined {
+  return block.identity === undefined || identity?.kind === "null" ? undefined : identity;
+}
+
+/** As `answeredIdentity`, for an object that exists, whose identity must be known. */
+export function knownIdentity(
+  instance: ResourceInstance,
+  answered: Value | undefined,
+  diags: DiagnosticSink,
+): Value | undefined {
+  const identity = answeredIdentity(instance, answered);
+  if (identity === undefined || isWhollyKnown(identity) || instance.block.dialect.name === "tofu") return identity;
+  const detail = `Provider ${providerAddress(instance.block)} returned an identity with unknown values for ${instance.name}. \n\n${providerBug}`;
+  diags.add(errorAt(undefined, "Provider produced invalid identity", detail));
+  return undefined;
 }

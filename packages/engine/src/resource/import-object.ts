@@ -6,6 +6,8 @@ import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import type { ResolvedImport } from "../refactoring/resolve-imports.js";
 import { keepsToItself } from "./check-write-only.js";
+import { formatIdentity } from "./format-identity.js";
+import { knownIdentity } from "./identity.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { refreshObject } from "./refresh.js";
 import { providerName, type ResourceInstance } from "./resource-block.js";
@@ -17,7 +19,11 @@ export async function importObject(
   diags: DiagnosticSink,
 ): Promise<DecodedObject | undefined> {
   const { block, address } = instance;
-  block.emit({ kind: "importPrepare", address, id: id ?? "" });
+  block.emit({ kind: "importPrepare", address, id: id ?? "", ...(identity && { identity }) });
+  if (identity !== undefined && block.identity === undefined) {
+    diags.add(errorAt(undefined, `unknown identity type ${quoted(block.typeName)}`, ""));
+    return undefined;
+  }
   const response = await block.provider.provider.importResourceState({
     typeName: block.typeName,
     ...(id === undefined ? {} : { id }),
@@ -27,21 +33,27 @@ export async function importObject(
   reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
   if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return undefined;
   const [imported, ...others] = response.imported;
-  const problem = problemWith(id, imported?.state.kind === "null", response.imported.length, block.dialect);
+  const means = identity === undefined ? `ID ${id}` : `Identity ${formatIdentity(identity)}`;
+  const problem = problemWith(means, imported?.state.kind === "null", response.imported.length, block.dialect);
   if (imported === undefined || others.length > 0 || problem !== undefined) {
     if (problem !== undefined) diags.add(problem);
     return undefined;
   }
-  const intro = `While attempting to import with ID ${id ?? "the given identity"}, the provider ${providerName(block)}`;
+  const intro = `While attempting to import with ${means}, the provider ${providerName(block)}`;
   if (!keepsToItself(instance, imported.state, toldWriteOnly, { intro }, diags)) return undefined;
-  block.emit({ kind: "importFound", address, id: id ?? "" });
+  const foundIdentity = knownIdentity(instance, imported.identity, diags);
+  if (identity !== undefined && foundIdentity === undefined && block.dialect.name === "terraform") {
+    diags.add(errorAt(undefined, `import of ${instance.name} didn't return an identity`, ""));
+    return undefined;
+  }
+  block.emit({ kind: "importFound", address, id: id ?? "", ...(identity && { identity }) });
   const found: DecodedObject = {
     status: "ready",
     value: markSensitive(imported.state, block.schema.block),
     private: imported.private,
     dependencies: [],
     createBeforeDestroy: false,
-    ...(imported.identity === undefined ? {} : { identity: imported.identity }),
+    ...(foundIdentity && { identity: foundIdentity }),
   };
   const read = await refreshObject(instance, found, diags);
   if (read !== undefined && read.object === undefined) diags.add(missingObject(instance));
@@ -50,19 +62,18 @@ export async function importObject(
 
 const toldWriteOnly = "Import returned a non-null value for a write-only attribute";
 
-function problemWith(id: string | undefined, isNull: boolean, count: number, { name }: Dialect) {
-  const words = id ?? "the given identity";
+function problemWith(means: string, isNull: boolean, count: number, { name }: Dialect) {
   if (count === 0) {
-    const detail = `While attempting to import with ID ${words}, the providerreturned no instance states.`;
+    const detail = `While attempting to import with ${means}, the providerreturned no instance states.`;
     return errorAt(undefined, "Import returned no resources", detail);
   }
   if (count > 1) {
-    const detail = `While attempting to import with ID ${words}, the provider returned multiple resource instance states. This is not currently supported.`;
+    const detail = `While attempting to import with ${means}, the provider returned multiple resource instance states. This is not currently supported.`;
     return errorAt(undefined, "Multiple import states not supported", detail);
   }
   if (!isNull) return undefined;
-  const means = name === "terraform" ? `ID ${words}, the provider` : `${words}, the provider `;
-  const detail = `While attempting to import with ${means}returned an instance with no state.`;
+  const words = name === "terraform" ? `${means}, the provider` : `${means.replace(/^ID /, "")}, the provider `;
+  const detail = `While attempting to import with ${words}returned an instance with no state.`;
   return errorAt(undefined, "Import returned null resource", detail);
 }
 

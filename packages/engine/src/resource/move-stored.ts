@@ -6,6 +6,7 @@ import type { DecodedObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";
 import type { FoundObject } from "./found-object.js";
+import { knownIdentity } from "./identity.js";
 import { reportFromProvider } from "./provider-diagnostics.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 
@@ -39,13 +40,14 @@ export async function moveStored(
       found.add(errorAt(undefined, "Invalid resource state move", detail));
     }
     const { status, dependencies, createBeforeDestroy } = stored;
+    const identity = knownIdentity(instance, response.targetIdentity, found);
     return {
       status,
       value: markSensitive(value, block.schema.block),
       private: response.targetPrivate,
       dependencies,
       createBeforeDestroy,
-      ...(response.targetIdentity && { identity: response.targetIdentity }),
+      ...(identity && { identity }),
     };
   });
 }

@@ -24,6 +24,7 @@ import type { DecodedObject } from "@landform/state";
 import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
+import { answeredIdentity } from "./identity.js";
 import { ignoreChanges } from "./ignore-changes.js";
 import { sameSensitivity, withConfigMarks } from "./marks.js";
 import { reportFromProvider } from "./provider-diagnostics.js";
@@ -75,13 +76,15 @@ export async function planChange(
   const { action, reason: found } = isTainted ? tainted : decided;
   // Told also where something else decides, and of new objects.
   const reason = options.forced === "replace_by_triggers" ? options.forced : found;
+  const beforeIdentity = (block.dialect.name === "terraform" ? start : prior)?.identity;
+  const afterIdentity = answeredIdentity(instance, last.response.plannedIdentity);
   return {
     change: {
       action: action === "no-op" && !sameSensitivity(before, last.planned) ? "update" : action,
       before,
       after: last.planned,
-      ...(prior?.identity === undefined ? {} : { beforeIdentity: prior.identity }),
-      ...(last.response.plannedIdentity === undefined ? {} : { afterIdentity: last.response.plannedIdentity }),
+      ...(beforeIdentity && { beforeIdentity }),
+      ...(afterIdentity && { afterIdentity }),
     },
     ...(reason === undefined ? {} : { reason }),
     requiredReplace: paths,
@@ -225,12 +228,15 @@ async function planReplacement(
   const schema = block.schema.block;
   const { value: config, paths: configMarks } = withoutMarksDeepWithPaths(markedConfig);
   const prior = nullValue(block.type);
+  const priorIdentity =
+    block.dialect.name === "terraform" ? answeredIdentity(instance, first.response.plannedIdentity) : undefined;
   const response = await block.provider.provider.planResourceChange({
     typeName: block.typeName,
     priorState: prior,
     proposedNewState: proposedNew(schema, prior, config),
     config,
     priorPrivate: first.response.plannedPrivate,
+    ...(priorIdentity && { priorIdentity }),
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
   });

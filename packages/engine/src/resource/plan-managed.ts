@@ -134,7 +134,7 @@ async function planGenerated(
   diags: DiagnosticSink,
 ): Promise<InstanceFindings> {
   const { current } = present;
-  const generated = current && generateConfig(placeholder, current.value, diags);
+  const generated = current && (await generateConfig(placeholder, current.value, diags));
   if (current === undefined || generated === undefined) return { effects: [] };
   const instance = { ...placeholder, config: generated.config };
   const findings = await planPresent(instance, history, present, options, diags);

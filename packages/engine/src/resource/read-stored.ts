@@ -1,6 +1,6 @@
 import { formatProvider, impliedLocalName } from "@landform/addrs";
 import { conforms, markAtPaths, type Path, type Type, type Value } from "@landform/cty";
-import { type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject, StoredObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -18,7 +18,8 @@ export async function readStored(
   diags: DiagnosticSink,
 ): Promise<DecodedObject | undefined> {
   const { block, name } = instance;
-  if (stored.schemaVersion > block.schema.version) {
+  const hasNewerIdentity = block.identity !== undefined && (stored.identitySchemaVersion ?? 0) > block.identity.version;
+  if (stored.schemaVersion > block.schema.version || hasNewerIdentity) {
     diags.add(errorAt(undefined, "Resource instance managed by newer provider version", newerVersion(instance)));
     return undefined;
   }
@@ -32,8 +33,10 @@ export async function readStored(
       ...(stored.attributesFlat === undefined ? {} : { flatmap: stored.attributesFlat }),
     },
   });
-  const identity = await readIdentity(instance, stored, diags);
+  const ofIdentity = new DiagnosticList();
+  const identity = await readIdentity(instance, stored, ofIdentity);
   return orUndefined(diags, (found) => {
+    found.addAll(ofIdentity.items);
     reportFromProvider(response.diagnostics, aboutInstance(instance), found);
     const value = response.upgradedState;
     if (!conforms(value.type, block.type)) {

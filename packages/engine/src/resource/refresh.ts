@@ -5,6 +5,7 @@ import type { DecodedObject } from "@landform/state";
 import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
+import { knownIdentity } from "./identity.js";
 import { objectId } from "./object-id.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
@@ -60,13 +61,14 @@ export async function refreshObject(
   block.emit({ kind: "refreshDone", ...about(newValue) });
   if (newValue.kind === "null") return { object: undefined };
   const { identity: _, ...rest } = prior;
+  const identity = knownIdentity(instance, response.newIdentity, diags);
   const marked = paths.length === 0 ? newValue : markAtPaths(newValue, paths);
   return {
     object: {
       ...rest,
       value: markSensitive(marked, block.schema.block),
       private: response.private,
-      ...(response.newIdentity === undefined ? {} : { identity: response.newIdentity }),
+      ...(identity && { identity }),
     },
   };
 }

@@ -18,7 +18,7 @@ export function expandResource({ resource }: ExpansionVertex, run: Run, allowUnk
   const effects: Effect[] = [];
   const { config, address, provider } = resource;
   const schema = resourceSchema(run.schemas, provider.provider, config);
-  const type = schema === undefined ? dynamic : impliedType(schema.block);
+  const type = schema === undefined || config.mode === "list" ? dynamic : impliedType(schema.block);
   for (const module of run.modules.instancesOf(resource.module)) {
     const excludable = formatAbsResource({ module: module.address, resource: address.resource });
     const context = { ...repetitionContext(run, module, excludable), ...(allowUnknown && { allowUnknown }) };

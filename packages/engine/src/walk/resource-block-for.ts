@@ -1,4 +1,4 @@
-import type { AbsProviderConfig, Resource } from "@landform/addrs";
+import { type AbsProviderConfig, hasFeature, type Resource } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
@@ -23,11 +23,12 @@ export function resourceBlockFor(
     diags.add(errorAt(undefined, "Invalid resource type", detail));
     return undefined;
   }
+  const hasIdentity = resource.mode === "managed" && hasFeature(run.context.dialect, "resourceIdentity");
   return {
     typeName: resource.type,
     schema,
     type: impliedType(schema.block),
-    identity: provider.schemas.identities.get(resource.type),
+    identity: hasIdentity ? provider.schemas.identities.get(resource.type) : undefined,
     provider,
     dialect: run.context.dialect,
     root: run.context.config,

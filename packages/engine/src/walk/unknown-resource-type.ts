@@ -15,6 +15,7 @@ const words = {
   managed: { summary: "Invalid resource type", type: "resource type", block: "resource" },
   data: { summary: "Invalid data source", type: "data source", block: "data" },
   ephemeral: { summary: "Invalid ephemeral resource", type: "ephemeral resource", block: "ephemeral" },
+  list: { summary: "Invalid list resource", type: "list resource", block: "list" },
 } as const;
 
 /** That the provider of a block does not have its type; `undefined` when it has. */
@@ -33,6 +34,7 @@ export function unknownResourceType({ config, provider }: ResourceVertex, run: R
 }
 
 function suggestionFor({ mode, type }: ResourceConfig, schemas: ProviderSchemas, dialect: Dialect): string {
+  if (mode === "list") return "";
   const modes: readonly Mode[] = ["managed", "data", "ephemeral"];
   const other = modes.find((candidate) => schemasByMode(schemas, candidate).has(type));
   if (other === undefined) return didYouMean(type, schemas.resourceTypes.keys());

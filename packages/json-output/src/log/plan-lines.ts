@@ -46,8 +46,8 @@ export function planLines(plan: Plan, dialect: Pick<Dialect, "name" | "version">
   const drift = plan.drift.filter(({ change }) => plan.mode === "refresh-only" || change.action !== "no-op");
   const changes = plan.changes.filter(isOfObject);
   return [
-    ...drift.map(driftLine),
-    ...changes.filter(isShown).map(plannedChangeLine),
+    ...drift.map((change) => driftLine(change, dialect)),
+    ...changes.filter(isShown).map((change) => plannedChangeLine(change, dialect)),
     ...plan.invocations.map(plannedInvocationLine),
     changeSummaryLine(countChanges(changes, plan.invocations.length, dialect)),
     ...(plan.outputChanges.length > 0 ? [plannedOutputsLine(plan)] : []),
@@ -55,9 +55,11 @@ export function planLines(plan: Plan, dialect: Pick<Dialect, "name" | "version">
 }
 
 /** What is about to be done by a saved plan, which told the rest when it was made: nothing if it has errors. */
-export function actionLines(plan: Plan): readonly LogLine[] {
+export function actionLines(plan: Plan, dialect: Pick<Dialect, "name">): readonly LogLine[] {
   if (plan.errored) return [];
-  return plan.changes.filter((change) => isOfObject(change) && change.change.action !== "no-op").map(plannedChangeLine);
+  return plan.changes
+    .filter((change) => isOfObject(change) && change.change.action !== "no-op")
+    .map((change) => plannedChangeLine(change, dialect));
 }
 
 /** What a data source gave is dropped without a word. */
@@ -73,24 +75,22 @@ function isShown({ change, address, previousAddress }: ResourceInstanceChange): 
   );
 }
 
-function plannedChangeLine(change: ResourceInstanceChange): LogLine {
-  const document = plannedChangeDocument(change);
+function plannedChangeLine(change: ResourceInstanceChange, dialect: Pick<Dialect, "name">): LogLine {
+  const document = plannedChangeDocument(change, dialect);
   const message = `${document.resource.addr}: Plan to ${document.action}`;
   return { level: "info", message, fields: { type: "planned_change", change: document } };
 }
 
-function driftLine(change: ResourceInstanceChange): LogLine {
-  const document = plannedChangeDocument(change);
+function driftLine(change: ResourceInstanceChange, dialect: Pick<Dialect, "name">): LogLine {
+  const document = plannedChangeDocument(change, dialect);
   const message = `${document.resource.addr}: Drift detected (${document.action})`;
   return { level: "info", message, fields: { type: "resource_drift", change: document } };
 }
 
-function plannedChangeDocument({
-  address,
-  previousAddress,
-  change,
-  reason,
-}: ResourceInstanceChange): PlannedChangeDocument {
+function plannedChangeDocument(
+  { address, previousAddress, change, reason }: ResourceInstanceChange,
+  dialect: Pick<Dialect, "name">,
+): PlannedChangeDocument {
   const resource = resourceAddressDocument(address);
   const previous = resourceAddressDocument(previousAddress);
   const isMoved = previous.addr !== resource.addr;
@@ -99,7 +99,7 @@ function plannedChangeDocument({
     ...(isMoved && { previous_resource: previous }),
     action: plannedAction(change, isMoved),
     ...(reason !== undefined && { reason: reasonWords.get(reason) ?? reason }),
-    ...(change.importing !== undefined && { importing: importingDocument(change.importing) }),
+    ...(change.importing !== undefined && { importing: importingDocument(change.importing, dialect) }),
     ...(change.generatedConfig !== undefined && { generated_config: change.generatedConfig }),
   };
 }
@@ -136,9 +136,12 @@ const reasonWords: ReadonlyMap<ActionReason, string> = new Map([
   ["replace_by_triggers", "replace_triggered_by"],
 ]);
 
-function importingDocument({ id, identity }: NonNullable<Change["importing"]>): { id?: string; identity?: Json } {
+function importingDocument(
+  { id, identity }: NonNullable<Change["importing"]>,
+  { name }: Pick<Dialect, "name">,
+): { id?: string; identity?: Json } {
   if (id !== undefined) return { id };
-  return identity === undefined ? {} : { identity: valueJson(identity) ?? null };
+  return identity === undefined || name === "terraform" ? {} : { identity: valueJson(identity) ?? null };
 }
 
 function countChanges(

@@ -192,8 +192,8 @@ async function askAboutBoth(
   try {
     const fromFile = path.join(directory, `1-${from}.tfstate`);
     const toFile = path.join(directory, `2-${to}.tfstate`);
-    await writeFile(fromFile, formatStateFile(source.file(), "indented"));
-    await writeFile(toFile, formatStateFile(target.file(), "indented"));
+    await writeFile(fromFile, formatStateFile(source.file(), "indented", migration.dialect));
+    await writeFile(toFile, formatStateFile(target.file(), "indented", migration.dialect));
     return await migration.ask({ kind: "overOther", from, to, files: { from: fromFile, to: toFile } });
   } finally {
     await rm(directory, { recursive: true, force: true });

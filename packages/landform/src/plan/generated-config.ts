@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, fileProblem, quoted } from "@landform/diagnostics";
-import type { Plan } from "@landform/plan";
+import type { ListResults, Plan } from "@landform/plan";
 
 /** Why configuration can't be generated into `file`: only a new one will do, and only a normal plan imports anything. */
 export function generationProblem(
@@ -30,20 +30,46 @@ export async function writeGeneratedConfig(plan: Plan, file: string, dialect: Di
   const blocks = plan.changes.flatMap(({ change: { generatedConfig, importing } }) =>
     generatedConfig === undefined ? [] : [{ text: generatedConfig, id: importing?.id ?? "" }],
   );
-  if (blocks.length === 0) return { isWritten: false, diagnostics: [] };
+  const written = await writeSections(blocks, plan, file, dialect);
+  return written.isWritten ? { ...written, diagnostics: [experimental] } : written;
+}
+
+/** Write the blocks that a query generated for its results to `file`; no file where there are none. */
+export function writeQueryConfig(
+  results: readonly ListResults[],
+  file: string,
+  dialect: Dialect,
+): Promise<GeneratedConfigFile> {
+  const sections = results.flatMap(({ found }) => {
+    const text = found
+      .map(({ generated }) => (generated ? `${generated.resource}\n\n${generated.import}\n\n` : ""))
+      .join("");
+    return text === "" ? [] : [{ text, id: "" }];
+  });
+  return writeSections(sections, { mode: "normal" }, file, dialect);
+}
+
+/** Each section gets a comment, which names the import `id` unless that is empty. */
+async function writeSections(
+  sections: readonly { readonly text: string; readonly id: string }[],
+  plan: Pick<Plan, "mode">,
+  file: string,
+  dialect: Dialect,
+): Promise<GeneratedConfigFile> {
+  if (sections.length === 0) return { isWritten: false, diagnostics: [] };
   const problem = generationProblem(plan, file, dialect);
   if (problem !== undefined) return { isWritten: false, diagnostics: [problem] };
   const mark = `# __generated__ by ${dialect.productName}`;
   const parts = [
     `${mark}\n# Please review these resources and move them into your main configuration files.\n`,
-    ...blocks.map(({ text, id }) => `\n${mark}${id === "" ? "" : ` from ${quoted(id)}`}\n${text}\n`),
+    ...sections.map(({ text, id }) => `\n${mark}${id === "" ? "" : ` from ${quoted(id)}`}\n${text}\n`),
   ];
   try {
     await writeFile(file, parts.join(""), { flag: "wx" });
   } catch (error) {
     return { isWritten: false, diagnostics: [notWritten(file, error, dialect)] };
   }
-  return { isWritten: true, diagnostics: [experimental] };
+  return { isWritten: true, diagnostics: [] };
 }
 
 const experimental: Diagnostic = {

@@ -45,7 +45,7 @@ import { MessageWriter } from "./wire.js";
 export function encodePlan(plan: Plan, schemas: SchemaLookup, dialect: Dialect): Uint8Array | string {
   const problem = new FirstProblem();
   const changes = (list: readonly ResourceInstanceChange[]) =>
-    list.map((each) => encodeResourceChange(each, schemas, problem));
+    list.map((each) => encodeResourceChange(each, schemas, dialect, problem));
   const message = new MessageWriter()
     .number(1, planFormatVersion)
     .messages(2, encodeVariables(plan.variables, problem))
@@ -69,7 +69,7 @@ export function encodePlan(plan: Plan, schemas: SchemaLookup, dialect: Dialect):
   if (dialect.name === "terraform") message.bool(25, isApplyable(plan)).bool(26, isComplete(plan));
   message.messages(
     deferredChangesField,
-    plan.deferred.map((each) => encodeDeferredChange(each, schemas, problem)),
+    plan.deferred.map((each) => encodeDeferredChange(each, schemas, dialect, problem)),
   );
   message.strings(ephemeralVariablesField(dialect), plan.ephemeralVariables);
   const invocations = plan.invocations.flatMap((each) => encodeInvocation(each, schemas, problem) ?? []);
@@ -98,6 +98,7 @@ function encodeVariables(variables: ReadonlyMap<string, Value>, problems: Proble
 function encodeResourceChange(
   resource: ResourceInstanceChange,
   schemas: SchemaLookup,
+  dialect: Dialect,
   problems: ProblemSink,
 ): Uint8Array {
   const { address, previousAddress, provider } = resource;
@@ -106,7 +107,7 @@ function encodeResourceChange(
   const sink = { add: (text: string) => problems.add(`failed to serialize resource ${name} change: ${text}`) };
   const found = schemas(provider.provider, address.resource.mode, address.resource.type);
   if (found === undefined) sink.add("no schema available");
-  const change = found === undefined ? new Uint8Array() : encodeChange(resource.change, found, sink);
+  const change = found === undefined ? new Uint8Array() : encodeChange(resource.change, found, dialect, sink);
   return new MessageWriter()
     .string(7, resource.deposedKey ?? "")
     .string(8, formatAbsProviderConfig(provider))
@@ -123,11 +124,12 @@ function encodeResourceChange(
 function encodeDeferredChange(
   { reason, address, change }: DeferredChange,
   schemas: SchemaLookup,
+  dialect: Dialect,
   problems: ProblemSink,
 ): Uint8Array {
   return new MessageWriter()
     .message(1, new MessageWriter().number(1, deferredReasons.codeOf(reason)).finish())
-    .message(2, encodeResourceChange(change, schemas, problems))
+    .message(2, encodeResourceChange(change, schemas, dialect, problems))
     .string(deferredAddressField, address)
     .finish();
 }
@@ -156,7 +158,12 @@ function encodeOutputChange({ name, sensitive, ...change }: OutputChange, proble
   return new MessageWriter().string(1, name).message(2, message.finish()).bool(3, sensitive).finish();
 }
 
-function encodeChange(change: Change, { schema, identity }: ObjectSchemas, problems: ProblemSink): Uint8Array {
+function encodeChange(
+  change: Change,
+  { schema, identity }: ObjectSchemas,
+  dialect: Dialect,
+  problems: ProblemSink,
+): Uint8Array {
   const before = withoutMarksDeepWithPaths(change.before);
   const after = withoutMarksDeepWithPaths(change.after);
   const type = impliedType(schema.block);
@@ -176,7 +183,11 @@ function encodeChange(change: Change, { schema, identity }: ObjectSchemas, probl
       : [encodeValue(withoutMarksDeep(value).value, typeOfIdentity ?? value.type, problems)];
   if (change.importing !== undefined) {
     const { id = "", identity: importIdentity } = change.importing;
-    message.message(5, new MessageWriter().string(1, id).messages(2, encodeIdentity(importIdentity)).finish());
+    const identityField = dialect.name === "terraform" ? 3 : 2;
+    message.message(
+      5,
+      new MessageWriter().string(1, id).messages(identityField, encodeIdentity(importIdentity)).finish(),
+    );
   }
   return message
     .string(6, change.generatedConfig ?? "")

@@ -37,8 +37,8 @@ export async function formatPlanFile(
   return writeArchive(
     [
       { name: "tfplan", content: message },
-      text("tfstate", formatStateFile({ ...state, state: plan.priorState }, layout)),
-      text("tfstate-prev", formatStateFile({ ...state, ...nowhere, state: plan.previousRunState }, layout)),
+      text("tfstate", formatStateFile({ ...state, state: plan.priorState }, layout, dialect)),
+      text("tfstate-prev", formatStateFile({ ...state, ...nowhere, state: plan.previousRunState }, layout, dialect)),
       ...snapshotEntries(content.config),
       text(lockFileName, content.lockFile),
     ],

@@ -1,3 +1,4 @@
+import { WireType } from "@bufbuild/protobuf/wire";
 import {
   type AbsProviderConfig,
   type AbsResourceInstance,
@@ -160,13 +161,14 @@ function readChange(bytes: Uint8Array | undefined, problems: ProblemSink): Store
   };
 }
 
-/** `Importing { string id = 1; DynamicValue identity = 2 }` */
+/** `Importing { string id = 1; DynamicValue identity = 2 }`; in Terraform's plans the identity is field 3, and 2 is a flag. */
 function readImporting(bytes: Uint8Array): NonNullable<StoredChange["importing"]> {
   let id = "";
   let identity: Uint8Array | undefined;
-  readMessage(bytes, (field, reader) => {
+  readMessage(bytes, (field, reader, type) => {
     if (field === 1) id = reader.string();
-    else if (field === 2) identity = readDynamicValue(reader.bytes());
+    else if ((field === 2 || field === 3) && type === WireType.LengthDelimited)
+      identity = readDynamicValue(reader.bytes());
     else return false;
     return true;
   });

@@ -4,12 +4,15 @@ import { BinaryReader, BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
  * Go through the fields of a protobuf message; fields that `read` does not take (false) are passed over. Throws on
  * what is no protobuf.
  */
-export function readMessage(bytes: Uint8Array, read: (field: number, reader: BinaryReader) => boolean): void {
+export function readMessage(
+  bytes: Uint8Array,
+  read: (field: number, reader: BinaryReader, type: WireType) => boolean,
+): void {
   const reader = new BinaryReader(bytes);
   while (reader.pos < reader.len) {
     const [field, type] = reader.tag();
     const start = reader.pos;
-    if (read(field, reader)) continue;
+    if (read(field, reader, type)) continue;
     reader.pos = start;
     reader.skip(type, field);
   }

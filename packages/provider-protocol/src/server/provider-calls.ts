@@ -2,6 +2,7 @@ import type { Protocol } from "../client/protocol.js";
 import type { Provider } from "../provider.js";
 import { actionCalls } from "./action-calls.js";
 import { configCalls } from "./config-calls.js";
+import { listCalls } from "./list-calls.js";
 import { ephemeralCalls, functionCalls } from "./other-calls.js";
 import { resourceCalls } from "./resource-calls.js";
 import type { RpcMethod } from "./rpc-server.js";
@@ -16,6 +17,7 @@ export async function providerCalls(provider: Provider, protocol: Protocol): Pro
     ...configCalls(served, protocol),
     ...resourceCalls(served),
     ...stateCalls(served),
+    ...listCalls(served),
     ...ephemeralCalls(served),
     ...functionCalls(served),
     ...actionCalls(served),

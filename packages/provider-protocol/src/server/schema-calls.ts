@@ -9,11 +9,12 @@ import { answering, type ServedCalls, type ServedProvider } from "./served-provi
 /** What the provider has. */
 export function schemaCalls({ schemas }: ServedProvider, { attributeFields }: Protocol): ServedCalls {
   const encoder = createSchemaEncoder(attributeFields);
-  const { planDestroy, getProviderSchemaOptional, moveResourceState } = schemas.capabilities;
+  const { planDestroy, getProviderSchemaOptional, moveResourceState, generateResourceConfig } = schemas.capabilities;
   const response = {
     provider: encoder.schema(schemas.provider),
     providerMeta: schemas.providerMeta && encoder.schema(schemas.providerMeta),
     resourceSchemas: encoded(schemas.resourceTypes, encoder.schema),
+    listSchemas: encoded(schemas.listResourceTypes, encoder.schema),
     dataSourceSchemas: encoded(schemas.dataSources, encoder.schema),
     ephemeralSchemas: encoded(schemas.ephemeralResourceTypes, encoder.schema),
     actionSchemas: encoded(schemas.actions, (schema) => actionSchemaMessage.encode({ schema: encoder.schema(schema) })),
@@ -22,7 +23,7 @@ export function schemaCalls({ schemas }: ServedProvider, { attributeFields }: Pr
       planDestroy: planDestroy === true,
       getProviderSchemaOptional: getProviderSchemaOptional === true,
       moveResourceState: moveResourceState === true,
-      generateResourceConfig: false,
+      generateResourceConfig: generateResourceConfig === true,
     },
     diagnostics: encodeDiagnostics(schemas.diagnostics),
   };

@@ -77,7 +77,9 @@ export function stateCalls(served: ServedProvider): ServedCalls {
 
     UpgradeResourceIdentity: answering(upgradeIdentityRequest, upgradeIdentityResponse, async (request) => {
       const { typeName, version, rawIdentity } = request;
-      const json = storedOf(rawIdentity).json ?? "{}";
+      const { json } = storedOf(rawIdentity);
+      // Terraform asks also for objects that were stored without an identity.
+      if (json === undefined) return {};
       const response = await provider.upgradeResourceIdentity({ typeName, stored: { json, version } });
       return {
         upgradedIdentity: wireIdentity(response.upgradedIdentity, served, typeName),

@@ -5,11 +5,13 @@ import type { ProviderAction } from "../action.js";
 import type { DataSource } from "../data-source.js";
 import type { EphemeralResource } from "../ephemeral-resource.js";
 import type { ProviderFunction } from "../provider-function.js";
+import type { ListResource } from "../resource/list-resource.js";
 import type { Resource } from "../resource/resource.js";
 
 /** A provider's types by name; shared by all its sessions. */
 export interface Catalog<in Client> {
   readonly resources: ReadonlyMap<string, Resource<Client>>;
+  readonly listResources: ReadonlyMap<string, ListResource<Client>>;
   readonly dataSources: ReadonlyMap<string, DataSource<Client>>;
   readonly ephemeralResources: ReadonlyMap<string, EphemeralResource<Client>>;
   readonly actions: ReadonlyMap<string, ProviderAction<Client>>;
@@ -29,12 +31,14 @@ export interface Types<Client> {
 /** Throws for two types of one kind with the same name. */
 export function createCatalog<Client>(provider: BlockSchema, types: Types<Client>): Catalog<Client> {
   const resources = byName(types.resources ?? [], ({ typeName }) => typeName);
+  const listResources = new Map([...resources].flatMap(([name, { list }]) => (list ? [[name, list]] : [])));
   const dataSources = byName(types.dataSources ?? [], ({ typeName }) => typeName);
   const ephemeralResources = byName(types.ephemeralResources ?? [], ({ typeName }) => typeName);
   const actions = byName(types.actions ?? [], ({ typeName }) => typeName);
   const functions = byName(types.functions ?? [], ({ name }) => name);
   return {
     resources,
+    listResources,
     dataSources,
     ephemeralResources,
     actions,
@@ -45,13 +49,14 @@ export function createCatalog<Client>(provider: BlockSchema, types: Types<Client
       dataSources: schemasOf(dataSources),
       ephemeralResourceTypes: schemasOf(ephemeralResources),
       identities: identitiesOf(resources),
-      listResourceTypes: new Map(),
       actions: schemasOf(actions),
+      listResourceTypes: schemasOf(listResources),
       functions: new Map([...functions].map(([name, { signature }]) => [name, signature])),
       capabilities: {
         planDestroy: [...resources.values()].some(({ plansDeletes }) => plansDeletes),
         getProviderSchemaOptional: true,
         moveResourceState: true,
+        ...([...resources.values()].some(({ generatesConfig }) => generatesConfig) && { generateResourceConfig: true }),
       },
       diagnostics: [],
     },

@@ -1,37 +1,40 @@
 import { invariant } from "@landform/diagnostics";
-import {
-  type ActionEvent,
-  type ApplyResourceRequest,
-  type ApplyResourceResponse,
-  type CallFunctionRequest,
-  type CallFunctionResponse,
-  type ConfigRequest,
-  type ConfigureRequest,
-  type DeferrableRequest,
-  type DeferrableResponse,
-  type DiagnosticsResponse,
-  type EphemeralHandleRequest,
-  type ImportRequest,
-  type ImportResponse,
-  type MoveStateRequest,
-  type MoveStateResponse,
-  type OpenEphemeralRequest,
-  type OpenEphemeralResponse,
-  type PlanResourceRequest,
-  type PlanResourceResponse,
-  type Provider,
-  type ProviderSchemas,
-  type ReadDataSourceRequest,
-  type ReadDataSourceResponse,
-  type ReadResourceRequest,
-  type ReadResourceResponse,
-  type RenewEphemeralResponse,
-  type TypedConfigRequest,
-  type UpgradeIdentityRequest,
-  type UpgradeIdentityResponse,
-  type UpgradeStateRequest,
-  type UpgradeStateResponse,
-  unsupportedCalls,
+import type {
+  ActionEvent,
+  ApplyResourceRequest,
+  ApplyResourceResponse,
+  CallFunctionRequest,
+  CallFunctionResponse,
+  ConfigRequest,
+  ConfigureRequest,
+  DeferrableRequest,
+  DeferrableResponse,
+  DiagnosticsResponse,
+  EphemeralHandleRequest,
+  GenerateConfigRequest,
+  GenerateConfigResponse,
+  ImportRequest,
+  ImportResponse,
+  ListedObject,
+  ListRequest,
+  MoveStateRequest,
+  MoveStateResponse,
+  OpenEphemeralRequest,
+  OpenEphemeralResponse,
+  PlanResourceRequest,
+  PlanResourceResponse,
+  Provider,
+  ProviderSchemas,
+  ReadDataSourceRequest,
+  ReadDataSourceResponse,
+  ReadResourceRequest,
+  ReadResourceResponse,
+  RenewEphemeralResponse,
+  TypedConfigRequest,
+  UpgradeIdentityRequest,
+  UpgradeIdentityResponse,
+  UpgradeStateRequest,
+  UpgradeStateResponse,
 } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
 import { type Deferral, Report } from "../report.js";
@@ -57,9 +60,6 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   readonly #parts: SessionParts<S, Client>;
   readonly #log: ProviderLog;
   readonly #stop = new AbortController();
-  readonly generateResourceConfig = unsupportedCalls.generateResourceConfig;
-  readonly validateListConfig = unsupportedCalls.validateListConfig;
-  readonly listResources = unsupportedCalls.listResources;
   #configured: { readonly client: Client } | undefined;
   /** Thrown by `configure`: there is no client, so every call that needs one is deferred. */
   #deferral: Deferral | undefined;
@@ -131,6 +131,18 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
 
   moveResourceState(request: MoveStateRequest): Promise<MoveStateResponse> {
     return this.#resource({ typeName: request.targetTypeName }).move(request);
+  }
+
+  generateResourceConfig(request: GenerateConfigRequest): Promise<GenerateConfigResponse> {
+    return this.#resource(request).generateConfig(request);
+  }
+
+  validateListConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse> {
+    return named(this.#parts.catalog.listResources, request.typeName).validate(request);
+  }
+
+  listResources(request: ListRequest): AsyncIterable<ListedObject> {
+    return named(this.#parts.catalog.listResources, request.typeName).find(request, this.#call());
   }
 
   validateDataSourceConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse> {

@@ -2,13 +2,14 @@ import { type ActionDefinition, defineAction, type ProviderAction } from "../act
 import { type DataSource, type DataSourceDefinition, defineDataSource } from "../data-source.js";
 import { defineEphemeral, type EphemeralDefinition, type EphemeralResource } from "../ephemeral-resource.js";
 import { defineResource, type Resource } from "../resource/resource.js";
-import type { ResourceDefinition } from "../resource/resource-definition.js";
+import type { ListableDefinition } from "../resource/resource-definition.js";
+import type { noMembers } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
 
 /** The `define…` functions for types whose hooks get a `Client`, which the provider's `configure` makes. */
 export interface ClientBound<Client> {
-  readonly defineResource: <const S extends SchemaDefinition>(
-    definition: ResourceDefinition<S, Client>,
+  readonly defineResource: <const S extends SchemaDefinition, const L extends SchemaDefinition = typeof noMembers>(
+    definition: ListableDefinition<S, Client, L>,
   ) => Resource<Client>;
   readonly defineDataSource: <const S extends SchemaDefinition>(
     definition: DataSourceDefinition<S, Client>,

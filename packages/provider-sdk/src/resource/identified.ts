@@ -1,5 +1,13 @@
 import { jsonErrorMessage, type Value } from "@landform/cty";
-import type { PlanResourceRequest, PlanResourceResponse, UpgradeIdentityResponse } from "@landform/provider-protocol";
+import type {
+  PlanResourceRequest,
+  PlanResourceResponse,
+  StoredIdentity,
+  UpgradeIdentityResponse,
+} from "@landform/provider-protocol";
+import { encodeResult } from "../hook-result.js";
+import { Report } from "../report.js";
+import type { Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import type { Identity } from "./identity.js";
 
@@ -21,12 +29,31 @@ export function withPlannedIdentity<S extends SchemaDefinition>(
   if (identity === undefined || response.plannedState.kind === "null") return response;
   const known = identity.of(response.plannedState);
   const plannedIdentity =
-    response.requiresReplace.length > 0 ? known : (priorIdentity ?? identity.of(priorState) ?? known);
+    response.requiresReplace.length > 0 || priorState.kind === "null"
+      ? known
+      : (priorIdentity ?? identity.of(priorState) ?? known);
   return plannedIdentity === undefined ? response : { ...response, plannedIdentity };
 }
 
-/** The identity that is stored as `json`, as the type has it today. */
-export function upgradeIdentity<S extends SchemaDefinition>(
+/** The identity that is stored, as the type has it today. */
+export async function upgradeIdentity<S extends SchemaDefinition>(
+  model: Model<S>,
+  identity: Identity<S> | undefined,
+  { json, version }: StoredIdentity,
+): Promise<UpgradeIdentityResponse> {
+  const hook = identity?.upgrades?.[version];
+  if (hook === undefined) return storedIdentity(identity, json);
+  const report = new Report();
+  const { error, warning } = report;
+  const result = await report.run("Unable to upgrade the stored identity", () =>
+    hook({ stored: JSON.parse(json), error, warning }),
+  );
+  const object = report.hasErrors ? undefined : encodeResult(model, result, report);
+  const upgradedIdentity = object && identity?.of(object);
+  return { ...(upgradedIdentity && { upgradedIdentity }), diagnostics: report.diagnostics };
+}
+
+function storedIdentity<S extends SchemaDefinition>(
   identity: Identity<S> | undefined,
   json: string,
 ): UpgradeIdentityResponse {

@@ -1,6 +1,8 @@
 import { isWhollyKnown, type JsonError, objectOf, objectValue, type Value, valueFromJson } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
 import { attributeType, type IdentitySchema } from "@landform/schema";
+import type { Awaitable } from "../hooks.js";
+import type { Reporter } from "../report.js";
 import { decodeRecord, namedFields } from "../schema/collection-types.js";
 import { attributeOf, type Model } from "../schema/model.js";
 import { fieldsOf } from "../schema/nested.js";
@@ -11,6 +13,15 @@ export interface IdentityDefinition<S extends SchemaDefinition> {
   readonly version?: number;
   /** Attributes of the resource by name: whether an import by identity must name them, or may. */
   readonly attributes: { readonly [K in keyof S]?: "required" | "optional" };
+  /** By the version that an identity was stored with. Not needed where attributes were only added or removed. */
+  readonly upgrades?: Readonly<
+    Record<number, (context: StoredIdentityContext) => Awaitable<IdentityOf<S> | undefined>>
+  >;
+}
+
+export interface StoredIdentityContext extends Reporter {
+  /** The parsed JSON of the identity. */
+  readonly stored: Readonly<Record<string, unknown>>;
 }
 
 /** What an import by identity says; null where it says nothing. Attributes that are not in the identity are not there. */
@@ -22,6 +33,7 @@ export interface Identity<S extends SchemaDefinition> {
   readonly decode: (identity: Value) => IdentityOf<S>;
   /** The identity that is stored as JSON; attributes that are no more are dropped, and what is missing is null. */
   readonly upgrade: (json: string) => Value | JsonError;
+  readonly upgrades: IdentityDefinition<S>["upgrades"];
   /** Undefined while it is not known, and for no object. */
   readonly of: (state: Value) => Value | undefined;
 }
@@ -29,7 +41,7 @@ export interface Identity<S extends SchemaDefinition> {
 /** Throws where an attribute is not one of the resource's. */
 export function createIdentity<S extends SchemaDefinition>(
   { block, definition }: Model<S>,
-  { version = 0, attributes }: IdentityDefinition<S>,
+  { version = 0, attributes, upgrades }: IdentityDefinition<S>,
 ): Identity<S> {
   const entries = Object.entries(attributes).map(([name, presence]) => {
     const attribute = block.attributes.get(name);
@@ -51,6 +63,7 @@ export function createIdentity<S extends SchemaDefinition>(
   return {
     schema: { version, attributes: new Map(entries) },
     upgrade: (json) => valueFromJson(withoutOthers(json, names), type),
+    upgrades,
     decode: (identity) => decodeRecord<IdentityOf<S>>(fields, identity),
     of(state) {
       if (state.kind !== "known") return undefined;

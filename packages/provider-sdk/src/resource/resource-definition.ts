@@ -9,8 +9,9 @@ import type {
   ValidateHook,
 } from "../hooks.js";
 import type { Reporter } from "../report.js";
-import type { DraftOf, SchemaDefinition, StateOf } from "../schema/view.js";
+import type { ConfigOf, DraftOf, SchemaDefinition, StateOf } from "../schema/view.js";
 import type { IdentityDefinition } from "./identity.js";
+import type { ListDefinition } from "./list-resource.js";
 
 /** A managed resource type as its author writes it. */
 export interface ResourceDefinition<S extends SchemaDefinition, Client> {
@@ -40,10 +41,20 @@ export interface ResourceDefinition<S extends SchemaDefinition, Client> {
   readonly delete?: (context: PriorContext<S, Client>) => Awaitable<void>;
   /** What the import of an id or identity gives; `read` follows and may find the rest. */
   readonly import?: (context: ImportContext<S, Client>) => Awaitable<Partial<StateOf<S>> | undefined>;
+  /** Changes what `-generate-config-out` writes for an object. `config` is what would be written without this hook. */
+  readonly generateConfig?: (
+    context: Reporter & { readonly state: StateOf<S>; readonly config: ConfigOf<S> },
+  ) => Awaitable<Partial<ConfigOf<S>> | undefined>;
   /** By the version that an object was stored with. */
   readonly upgrades?: Readonly<Record<number, StateUpgrade<S>>>;
   /** Tried in order for an object of another type; the first that returns one takes it. */
   readonly moves?: readonly StateMove<S>[];
+}
+
+/** A resource type whose objects `list` blocks may search for, with arguments of the schema `L`. */
+export interface ListableDefinition<S extends SchemaDefinition, Client, L extends SchemaDefinition>
+  extends ResourceDefinition<S, Client> {
+  readonly list?: ListDefinition<S, L, Client>;
 }
 
 export type UpdateHook<S extends SchemaDefinition, Client> = (

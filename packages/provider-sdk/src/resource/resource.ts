@@ -2,6 +2,8 @@ import type {
   ApplyResourceRequest,
   ApplyResourceResponse,
   DiagnosticsResponse,
+  GenerateConfigRequest,
+  GenerateConfigResponse,
   ImportRequest,
   ImportResponse,
   MoveStateRequest,
@@ -18,16 +20,18 @@ import type {
 } from "@landform/provider-protocol";
 import type { IdentitySchema, Schema } from "@landform/schema";
 import type { Call } from "../call.js";
-import { createModel } from "../schema/model.js";
+import { createModel, type noMembers } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import { validateConfig } from "../validation/validate-object.js";
 import { applyResource } from "./apply-resource.js";
+import { generateConfig } from "./generate-config.js";
 import { identified, upgradeIdentity, withPlannedIdentity } from "./identified.js";
 import { createIdentity } from "./identity.js";
 import { importResource } from "./import-resource.js";
+import { createListResource, type ListResource } from "./list-resource.js";
 import { planResource } from "./plan-resource.js";
 import { readResource } from "./read-resource.js";
-import type { ResourceDefinition } from "./resource-definition.js";
+import type { ListableDefinition } from "./resource-definition.js";
 import { moveState, upgradeState } from "./stored-state.js";
 
 /** A resource type, ready to be called by an engine. */
@@ -36,7 +40,10 @@ export interface Resource<in Client = undefined> {
   readonly typeName: string;
   readonly schema: Schema;
   readonly identitySchema?: IdentitySchema;
+  readonly list?: ListResource<Client>;
   readonly plansDeletes: boolean;
+  readonly generatesConfig: boolean;
+  readonly generateConfig: (request: GenerateConfigRequest) => Promise<GenerateConfigResponse>;
   readonly validate: (request: TypedConfigRequest) => Promise<DiagnosticsResponse>;
   readonly upgrade: (request: UpgradeStateRequest) => Promise<UpgradeStateResponse>;
   readonly upgradeIdentity: (request: UpgradeIdentityRequest) => Promise<UpgradeIdentityResponse>;
@@ -51,9 +58,11 @@ export interface Resource<in Client = undefined> {
  * Define a managed resource type. Its hooks see objects typed by its schema. For hooks that use a client which the
  * provider's `configure` makes, see `withClient`.
  */
-export function defineResource<const S extends SchemaDefinition, Client = undefined>(
-  definition: ResourceDefinition<S, Client>,
-): Resource<Client> {
+export function defineResource<
+  const S extends SchemaDefinition,
+  Client = undefined,
+  const L extends SchemaDefinition = typeof noMembers,
+>(definition: ListableDefinition<S, Client, L>): Resource<Client> {
   const { type, schema, version = 0, description, deprecated } = definition;
   const model = createModel<S>(schema, { description, deprecated });
   const identity = definition.identity && createIdentity(model, definition.identity);
@@ -62,10 +71,13 @@ export function defineResource<const S extends SchemaDefinition, Client = undefi
     typeName: type,
     schema: { version, block: model.block },
     ...(identity !== undefined && { identitySchema: identity.schema }),
+    ...(definition.list && { list: createListResource(model, identity, definition.list) }),
     plansDeletes: definition.planDelete !== undefined,
+    generatesConfig: definition.generateConfig !== undefined,
+    generateConfig: (request) => generateConfig(model, definition, request),
     validate: (request) => validateConfig(model, definition, request.config),
     upgrade: (request) => upgradeState(model, definition, request),
-    upgradeIdentity: async ({ stored }) => upgradeIdentity(identity, stored.json),
+    upgradeIdentity: ({ stored }) => upgradeIdentity(model, identity, stored),
     move: (request) => moveState(model, definition, request),
     read: async (request, call) => identified(identity, await readResource(model, definition, request, call)),
     plan: async (request, call) =>

@@ -16,6 +16,12 @@ import {
   testObject,
 } from "./test-object.js";
 
+export interface TestListResult {
+  readonly displayName: string;
+  readonly identity: unknown;
+  readonly state: unknown;
+}
+
 /** Make a provider ready for tests, configured with `config`. */
 export async function createProviderTester(
   definition: ProviderDefinition,
@@ -89,6 +95,19 @@ export class ProviderTester {
     const response = await this.#provider.upgradeResourceState({ typeName: type, version, rawState: { json } });
     failOnErrors(response.diagnostics);
     return testObject(type, response.upgradedState, new Uint8Array());
+  }
+
+  /** What a `list` block with `include_resource` finds, as plain data. */
+  async list(type: string, config: PlainConfig = {}, limit = 100): Promise<readonly TestListResult[]> {
+    const request = { typeName: type, config: coerced(schemaOf(this.#schemas.listResourceTypes, type), config) };
+    failOnErrors((await this.#provider.validateListConfig(request)).diagnostics);
+    const results: TestListResult[] = [];
+    for await (const event of this.#provider.listResources({ ...request, includeObjects: true, limit })) {
+      const { displayName, identity, object, diagnostics } = event;
+      failOnErrors(diagnostics);
+      if (identity && object) results.push({ displayName, identity: toPlain(identity), state: toPlain(object) });
+    }
+    return results;
   }
 
   /** What a data source gives, as plain data. */

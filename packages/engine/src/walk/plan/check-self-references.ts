@@ -27,11 +27,12 @@ export function checkSelfReferences(expansion: ExpansionVertex, run: Run): Findi
   });
   const schema = resourceSchema(run.schemas, provider.provider, config);
   if (schema === undefined || !groups.some(({ references }) => references.some(isOwn))) return undefined;
+  const options = { dialect: run.context.dialect };
   const isStrict = run.context.dialect.name === "terraform";
   const repetition = isStrict ? [config.count, config.forEach].filter((each) => each !== undefined) : [];
-  const inRepetition = repetition.flatMap((each) => referencesIn(each, ignored)).filter(isOwn);
+  const inRepetition = repetition.flatMap((each) => referencesIn(each, ignored, options)).filter(isOwn);
   if (inRepetition.length > 0) return { diagnostics: inRepetition.map(selfReference), effects: [] };
-  const own = referencesInBody(config.body, schema.block, ignored).filter(isOwn);
+  const own = referencesInBody(config.body, schema.block, ignored, options).filter(isOwn);
   const diagnostics = own.length === 0 ? [] : problemsOfInstances(own, expansion, run);
   return diagnostics.length === 0 ? undefined : { diagnostics, effects: [] };
 }

@@ -13,7 +13,7 @@ import { undeclaredImport } from "../../refactoring/import-targets.js";
 import { type ResolvedImport, resolveImports } from "../../refactoring/resolve-imports.js";
 import { statesByModule } from "../../state-index.js";
 import { checkableInstances } from "../expand-resource.js";
-import { combineFindings, type Findings } from "../findings.js";
+import { combineFindings, type Findings, nothingFound } from "../findings.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import { unknownResourceType } from "../unknown-resource-type.js";
@@ -38,6 +38,8 @@ export async function planResource(vertex: ResourceVertex, run: PlanRun): Promis
 async function planBlock(vertex: ResourceVertex, run: PlanRun): Promise<Findings> {
   const problem = unknownResourceType(vertex, run);
   if (problem !== undefined) return { diagnostics: [problem], effects: [] };
+  // Only a query runs searches; to anything else their results are unknown.
+  if (vertex.config.mode === "list") return nothingFound;
   const facts = run.facts.get(vertex) ?? noFacts;
   if (isEphemeral(vertex)) {
     const { conditionSeverity } = run.options;

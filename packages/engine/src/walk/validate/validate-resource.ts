@@ -1,4 +1,4 @@
-import { formatConfigResource, hasFeature, unkeyedInstanceOf } from "@landform/addrs";
+import { formatConfigResource, hasFeature, type ResourceMode, unkeyedInstanceOf } from "@landform/addrs";
 import { dynamicUnknown, unknownValue, type Value, withMark, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
@@ -11,6 +11,7 @@ import type { ModuleScope, Place } from "../../evaluate/module-scope.js";
 import { instanceData } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import { isEphemeral, localName, type ResourceVertex } from "../../graph/vertex.js";
+import { validateList } from "../../query/list-arguments.js";
 import { importsByTarget } from "../../refactoring/import-targets.js";
 import { validateImports } from "../../refactoring/validate-imports.js";
 import { evaluateConfig } from "../../resource/evaluate-config.js";
@@ -46,7 +47,7 @@ async function validateIn(module: LiveModule, vertex: ResourceVertex, run: Run):
   const data = instanceData(repetition, undefined);
   const scope = run.scopes.in(module, data, place);
   if (block !== undefined) await validateArguments(vertex, block, scope, run, diags);
-  const ofAny = block === undefined ? dynamicUnknown : valueOfAny(block);
+  const ofAny = block === undefined || config.mode === "list" ? dynamicUnknown : valueOfAny(block);
   const value = isEphemeral(vertex) ? withMark(ofAny, "ephemeral") : ofAny;
   checkPreventDestroy(vertex, run.context.dialect, diags);
   if (config.preconditions.length + config.postconditions.length + config.provisioners.length > 0) {
@@ -95,10 +96,12 @@ async function validateArguments(
     config,
     scope,
   };
+  if (config.mode === "list") return validateList(instance, diags);
+  const { mode } = config;
   const value = await evaluateConfig(instance, diags, "reported");
   if (value === undefined) return;
   checkLifecycle(vertex, run, diags);
-  const response = await run.limiter.run(() => askProvider(instance, withoutMarksDeep(value).value));
+  const response = await run.limiter.run(() => askProvider(block, mode, withoutMarksDeep(value).value));
   reportFromProvider(response.diagnostics, { body: config.body, address: name }, diags);
 }
 
@@ -107,7 +110,11 @@ function valueOfAny({ dialect, schema, type }: ResourceBlock): Value {
   return hasFeature(dialect, "typedValidation") ? markSensitive(unknownValue(type), schema.block) : dynamicUnknown;
 }
 
-function askProvider({ block, config: { mode } }: ConfiguredInstance, config: Value): Promise<DiagnosticsResponse> {
+function askProvider(
+  block: ResourceBlock,
+  mode: Exclude<ResourceMode, "list">,
+  config: Value,
+): Promise<DiagnosticsResponse> {
   const { provider } = block.provider;
   const request = { typeName: block.typeName, config };
   switch (mode) {

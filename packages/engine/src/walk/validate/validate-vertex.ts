@@ -126,7 +126,7 @@ function validateModuleCall(vertex: ModuleCallVertex, run: Run): Findings {
 function validateExpansion({ module: node, resource }: ExpansionVertex, run: Run): Findings {
   const { config, provider } = resource;
   const schema = resourceSchema(run.schemas, provider.provider, config);
-  const type = schema === undefined ? dynamic : impliedType(schema.block);
+  const type = schema === undefined || config.mode === "list" ? dynamic : impliedType(schema.block);
   const by = repeatedBy(config);
   const repetition: Repetition = by === undefined ? single : { kind: "unknown", by };
   const effects = run.modules

@@ -1,0 +1,79 @@
+import { type AbsResourceInstance, compareAbsResourceInstances, namesInState, parseTarget } from "@landform/addrs";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import type { State, StoredObject } from "@landform/state";
+import { flag, type ParsedFlags } from "../arguments/flags.js";
+import type { CommandContext, OptionHelp } from "../command.js";
+import { readStateOnly, reportNoState } from "../read-state.js";
+import { report } from "../views/report.js";
+
+export const selectionFlags = { state: flag.optionalString(), id: flag.optionalString() };
+
+export const selectionOptions: readonly OptionHelp[] = [
+  { flag: "-state=path", text: "Read this state file instead of the configured one." },
+  { flag: "-id=ID", text: "Only objects whose id is this." },
+];
+
+export interface ListedInstance {
+  readonly address: AbsResourceInstance;
+  readonly object: StoredObject;
+}
+
+/** The instances of the state that the addresses and `-id` select; `undefined` after errors, which were shown. */
+export async function selectInstances(
+  context: CommandContext,
+  parsed: Pick<ParsedFlags<typeof selectionFlags>, "flags" | "args">,
+): Promise<readonly ListedInstance[] | undefined> {
+  const found = await readStateOnly(context, parsed.flags.state);
+  if (found === undefined) return undefined;
+  if (!found.exists) {
+    reportNoState(context);
+    return undefined;
+  }
+  const { state } = found;
+  const diags = new DiagnosticList();
+  const targets = parsed.args.map((text) => parseTarget(text, diags));
+  if (report(context, diags.items)) return undefined;
+  const all = instancesIn(state);
+  const selected =
+    targets.length === 0
+      ? all
+      : targets.flatMap((target) => all.filter(({ address }) => target !== undefined && namesInState(target, address)));
+  if (report(context, unmatched(parsed.args, targets, selected, context.dialect.name))) return undefined;
+  const { id } = parsed.flags;
+  return selected.filter(({ object }) => id === undefined || idOf(object.attributesJson) === id);
+}
+
+function instancesIn(state: State): readonly ListedInstance[] {
+  const found: ListedInstance[] = [];
+  for (const { module, resource, instances } of state.resources.values()) {
+    for (const [key, { current }] of instances) {
+      if (current !== undefined) found.push({ address: { module, resource, key }, object: current });
+    }
+  }
+  return found.sort((a, b) => compareAbsResourceInstances(a.address, b.address));
+}
+
+function idOf(attributesJson: string | undefined): unknown {
+  const attributes: unknown = JSON.parse(attributesJson ?? "{}");
+  return typeof attributes === "object" && attributes !== null && "id" in attributes ? attributes.id : undefined;
+}
+
+function unmatched(
+  texts: readonly string[],
+  targets: readonly ReturnType<typeof parseTarget>[],
+  found: readonly ListedInstance[],
+  program: string,
+): readonly Diagnostic[] {
+  return texts.flatMap((text, index): readonly Diagnostic[] => {
+    const target = targets[index];
+    const matches = target !== undefined && found.some(({ address }) => namesInState(target, address));
+    if (matches) return [];
+    if (target?.kind === "resourceInstance") {
+      const detail = `The current state contains no resource instance ${text}. If you've just added its resource to the configuration or have changed the count or for_each arguments, you must run "${program} apply" first to update the resource's entry in the state.`;
+      return [{ severity: "error", summary: "Unknown resource instance", detail }];
+    }
+    const kind = target?.kind === "module" ? "module" : "resource";
+    const detail = `The current state contains no ${kind === "module" ? "module at" : kind} ${text}. If you've just added this ${kind} to the configuration, you must run "${program} apply" first to create the ${kind}'s entry in the state.`;
+    return [{ severity: "error", summary: `Unknown ${kind}`, detail }];
+  });
+}
