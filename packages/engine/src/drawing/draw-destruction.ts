@@ -19,10 +19,10 @@ interface Destruction {
 }
 
 /** Draw how all objects of a state are destroyed: each after those that depend on it. Needs providers. */
-export function drawDestruction(sketch: Sketch, { state, config }: DrawingInput): void {
+export function drawDestruction(sketch: Sketch, { state, config, dialect }: DrawingInput): void {
   const byBlock = new Map<string, Destruction[]>();
   for (const resource of state.resources.values()) {
-    const provider = sketch.provider(providerForOrphan(config, resource.provider));
+    const provider = sketch.provider(providerForOrphan({ config, dialect }, resource.provider));
     const destructions = destructionsOf(resource);
     for (const { vertex } of destructions) {
       sketch.add(vertex);

@@ -9,13 +9,15 @@ import { type DrawnVertex, drawnNote, drawnObject } from "./drawn-vertex.js";
 import { moduleClosing, type Sketch } from "./sketch.js";
 
 /** Draw what a plan finds in the state only: objects without a block, and deposed ones. Needs providers. */
-export function drawStoredObjects(sketch: Sketch, { state, config }: DrawingInput): void {
+export function drawStoredObjects(sketch: Sketch, { state, config, dialect }: DrawingInput): void {
   for (const resource of state.resources.values()) {
     const module = moduleAt(config, moduleOf(resource.module));
     const isDeclared = module !== undefined && resourceConfig(module.module, resource.resource) !== undefined;
     // What was read from a data source is dropped without asking anybody.
     const provider =
-      resource.resource.mode === "managed" ? sketch.provider(providerForOrphan(config, resource.provider)) : undefined;
+      resource.resource.mode === "managed"
+        ? sketch.provider(providerForOrphan({ config, dialect }, resource.provider))
+        : undefined;
     for (const vertex of storedObjects(resource, isDeclared)) {
       sketch.add(vertex);
       sketch.connect(vertex, provider);

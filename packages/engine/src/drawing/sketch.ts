@@ -47,8 +47,8 @@ export class Sketch {
     if (vertex.kind === "provider") this.#providers.set(formatAbsProviderConfig(vertex.address), vertex);
   }
 
-  provider(address: ProviderVertex["address"]): DrawnVertex | undefined {
-    const vertex = this.#providers.get(formatAbsProviderConfig(address));
+  provider(address: ProviderVertex["address"] | undefined): DrawnVertex | undefined {
+    const vertex = address && this.#providers.get(formatAbsProviderConfig(address));
     return vertex && this.parts.get(vertex)?.first;
   }
 }

@@ -1,5 +1,5 @@
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
-import type { State } from "@landform/state";
+import { emptyState, type State } from "@landform/state";
 import { buildGraph } from "../graph/build-graph.js";
 import { configGraph } from "../graph/config-graph.js";
 import type { InputValues, Inspection, OperationContext } from "../operation.js";
@@ -27,7 +27,9 @@ export function evaluationScope<T>(
     const schemas = await loadSchemas(context, state, providers, diags);
     const index = indexState(state);
     const { config, dialect } = context;
-    const graph = buildGraph(configGraph, { config, state: index, schemas, dialect }, diags, context.log);
+    // No expression can refer to an orphan, so its provider configuration need not exist.
+    const input = { config, state: indexState(emptyState), schemas, dialect };
+    const graph = buildGraph(configGraph, input, diags, context.log);
     const run = createRun({ context, schemas, providers, variables, isApply: true });
     if (graph !== undefined) {
       await walk(

@@ -10,7 +10,7 @@ import {
   providersEqual,
 } from "@landform/addrs";
 import type { ActionConfig, Module, ModuleNode, ProviderConfig, ResourceConfig } from "@landform/config";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { callerOf, moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 import { formatActionBlock } from "../graph/vertex.js";
@@ -33,15 +33,19 @@ export function providerFor(
   const found = findProvider(lookup, module, config.providerLocal, config.provider);
   if (found === undefined) {
     const { alias } = config.providerLocal;
-    const needed = formatAbsProviderConfig(absConfig(module, config.provider, alias));
     const resource =
       "mode" in config
         ? formatConfigResource({ module: module.path, resource: config })
         : formatActionBlock({ module, config });
-    const detail = `To work with ${resource} its original provider configuration at ${needed} is required, but it has been removed. This occurs when a provider configuration is removed while objects created by that provider still exist in the state. Re-add the provider configuration to destroy ${resource}, after which you can remove the provider configuration again.`;
-    diags.add(errorAt(undefined, "Provider configuration not present", detail));
+    diags.add(providerNotPresent(resource, absConfig(module, config.provider, alias)));
   }
   return found;
+}
+
+/** The error for `object`, which needs a provider configuration that does not exist. */
+export function providerNotPresent(object: string, needed: AbsProviderConfig): Diagnostic {
+  const detail = `To work with ${object} its original provider configuration at ${formatAbsProviderConfig(needed)} is required, but it has been removed. This occurs when a provider configuration is removed while objects created by that provider still exist in the state. Re-add the provider configuration to destroy ${object}, after which you can remove the provider configuration again.`;
+  return errorAt(undefined, "Provider configuration not present", detail);
 }
 
 /**
@@ -54,9 +58,7 @@ function findProvider(
   local: LocalProviderConfig,
   provider: Provider,
 ): AbsProviderConfig | undefined {
-  const passed = module.call?.providers.find(
-    ({ inChild }) => inChild.localName === local.localName && inChild.alias === local.alias,
-  );
+  const passed = passedAs(module, local);
   const caller = callerOf(lookup.config, module);
   if (passed !== undefined && caller !== undefined) return findProvider(lookup, caller, passed.inParent, provider);
   if (caller === undefined || module.module.providerConfigs.has(formatLocalProviderConfig(local))) {
@@ -65,6 +67,10 @@ function findProvider(
   }
   if (local.alias !== undefined) return undefined;
   return findProvider(lookup, caller, { localName: localNameFor(caller.module, provider) }, provider);
+}
+
+function passedAs({ call }: ModuleNode, { localName, alias }: LocalProviderConfig) {
+  return call?.providers.find(({ inChild }) => inChild.localName === localName && inChild.alias === alias);
 }
 
 /** OpenTofu lets one validate a module that is meant to be called, with configurations passed, as if it were the root. */
@@ -92,22 +98,24 @@ function localNameFor(module: Module, provider: Provider): string {
 
 /** The block at `address`, whatever its module calls the provider. */
 export function providerConfigAt(module: ModuleNode, address: AbsProviderConfig): ProviderConfig | undefined {
-  const localName = localNameFor(module.module, address.provider);
-  const { alias } = address;
-  return module.module.providerConfigs.get(
-    formatLocalProviderConfig(alias === undefined ? { localName } : { localName, alias }),
-  );
+  return module.module.providerConfigs.get(formatLocalProviderConfig(localConfig(module, address)));
+}
+
+function localConfig({ module }: ModuleNode, { provider, alias }: AbsProviderConfig): LocalProviderConfig {
+  return { localName: localNameFor(module, provider), ...(alias !== undefined && { alias }) };
 }
 
 /**
- * The configuration for an object whose block is gone: the one that the state names, or the nearest above it that is
- * still there.
+ * The configuration for an object whose block is gone: the one that the state names, or the one passed in under that
+ * name. `undefined` when it was removed. Nothing is inherited in its place: another configuration may be for another
+ * account or region, where the same id is a different object.
  */
-export function providerForOrphan(root: ModuleNode, recorded: AbsProviderConfig): AbsProviderConfig {
-  for (let length = recorded.module.length; length > 0; length--) {
-    const module = moduleAt(root, recorded.module.slice(0, length));
-    const address = { ...recorded, module: recorded.module.slice(0, length) };
-    if (module !== undefined && providerConfigAt(module, address) !== undefined) return address;
-  }
-  return { ...recorded, module: [] };
+export function providerForOrphan(lookup: ProviderLookup, recorded: AbsProviderConfig): AbsProviderConfig | undefined {
+  const module = moduleAt(lookup.config, recorded.module);
+  if (module === undefined) return undefined;
+  const local = localConfig(module, recorded);
+  const isDeclared = providerConfigAt(module, recorded) !== undefined || passedAs(module, local) !== undefined;
+  return isDeclared || recorded.module.length === 0
+    ? findProvider(lookup, module, local, recorded.provider)
+    : undefined;
 }

@@ -1,13 +1,20 @@
-import { configResourceOf } from "@landform/addrs";
+import {
+  type AbsProviderConfig,
+  configResourceOf,
+  formatAbsProviderConfig,
+  formatAbsResourceInstance,
+} from "@landform/addrs";
 import type { GraphDraft } from "@landform/dag";
+import type { DiagnosticSink } from "@landform/diagnostics";
+import type { ResourceState } from "@landform/state";
 import { moduleAt, nearestModule } from "../../config-tree.js";
 import { resourceConfig } from "../../evaluate/resource-config.js";
-import { providerForOrphan } from "../../providers/provider-for.js";
+import { providerForOrphan, providerNotPresent } from "../../providers/provider-for.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import type { ConfigVertex } from "../vertex.js";
 
-/** Add a vertex for each resource of the state that the configuration does not have. */
-export function addOrphans(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput): void {
+/** Add a vertex for each resource of the state that the configuration does not have, and each provider configuration of it. */
+export function addOrphans(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput, diags: DiagnosticSink): void {
   for (const states of input.state.byConfigResource.values()) {
     const [first] = states;
     if (first === undefined) continue;
@@ -15,7 +22,33 @@ export function addOrphans(draft: GraphDraft<ConfigVertex>, input: ConfigGraphIn
     const declaring = moduleAt(input.config, address.module);
     if (declaring !== undefined && resourceConfig(declaring.module, address.resource) !== undefined) continue;
     const module = declaring ?? nearestModule(input.config, address.module);
-    const provider = providerForOrphan(input.config, first.provider);
-    draft.add({ kind: "orphan", module, address, provider, states });
+    for (const { recorded, managed } of byProvider(states)) {
+      // The result of a data source is dropped without its provider.
+      const provider = address.resource.mode === "managed" ? providerForOrphan(input, recorded) : recorded;
+      if (provider !== undefined) draft.add({ kind: "orphan", module, address, provider, states: managed });
+      else for (const name of managed.flatMap(objectNames)) diags.add(providerNotPresent(name, recorded));
+    }
   }
+}
+
+/** Instances of a module can have different provider configurations after a targeted apply or `state mv`. */
+function byProvider(states: readonly ResourceState[]) {
+  const groups = new Map<string, { readonly recorded: AbsProviderConfig; readonly managed: ResourceState[] }>();
+  for (const state of states) {
+    const key = formatAbsProviderConfig(state.provider);
+    const group = groups.get(key) ?? { recorded: state.provider, managed: [] };
+    group.managed.push(state);
+    groups.set(key, group);
+  }
+  return groups.values();
+}
+
+function objectNames({ module, resource, instances }: ResourceState): readonly string[] {
+  return [...instances].flatMap(([key, { current, deposed }]) => {
+    const kinds = [
+      ...(current === undefined ? [] : ["orphan"]),
+      ...Array.from(deposed.keys(), (id) => `deposed ${id}`),
+    ];
+    return kinds.map((kind) => `${formatAbsResourceInstance({ module, resource, key })} (${kind})`);
+  });
 }
