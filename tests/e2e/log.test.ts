@@ -15,6 +15,12 @@ describe("the log", () => {
     expect(stderr).toBe("");
   });
 
+  it("is an empty file where only its path is set", async () => {
+    const here = sandbox(files);
+    await here.run(["version"], { env: { TF_LOG_PATH: "log" } });
+    expect(here.read("log")).toBe("");
+  });
+
   it("tells what is done from the level on that was asked for", async () => {
     const here = sandbox(files);
     const info = (await here.run(apply, { env: { TF_LOG: "info" }, dialect: "terraform" })).stderr;

@@ -49,6 +49,18 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
     expect(entries.map(({ message }) => message)).toContain("Received request");
   });
 
+  it("do not keep schemas whose identities could not be read", async () => {
+    const rules = { ...env, RAW_MISBEHAVE: "fail-GetResourceIdentitySchemas" };
+    const start = createPluginProvider({ executable: path.join(fixtures, "raw"), name, env: rules });
+    for (const hasIdentity of [false, true]) {
+      const provider = await start();
+      const { identities } = await provider.schemas();
+      await provider.close();
+      expect(identities.has("raw_thing")).toBe(hasIdentity);
+      rules.RAW_MISBEHAVE = "";
+    }
+  });
+
   it("use the schemas that another process told", async () => {
     const entries: LogEntry[] = [];
     const log = { level: "trace", write: (entry: LogEntry) => entries.push(entry) } as const;

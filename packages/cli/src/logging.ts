@@ -23,14 +23,14 @@ export interface Logging {
 type WriteText = (text: string) => void;
 
 /**
- * `toPeople` shows what no file is named for, or one that can't be written. Nothing is opened, and nothing costs time,
- * where no log was asked for.
+ * `toPeople` shows what no file is named for, or one that can't be written. The file is created even if no level is
+ * set, as Terraform does.
  */
 export function openLogging(env: Readonly<Record<string, string | undefined>>, toPeople: WriteText): Logging {
   const { core, provider, isJson, file, problems } = logSettings(env);
+  const writeText = file === undefined ? toPeople : appendingTo(file, toPeople);
   if (core === "off" && provider === "off") return silent;
   for (const problem of problems) toPeople(`${problem}\n`);
-  const writeText = file === undefined ? toPeople : appendingTo(file, toPeople);
   const format = isJson ? formatJsonLogEntry : formatLogEntry;
   const write = (entry: LogEntry): void => writeText(`${format(entry, new Date())}\n`);
   return {

@@ -6,7 +6,7 @@ const entry: LogEntry = {
   level: "warn",
   module: "provider.x",
   message: "so",
-  timestamp: "THEN",
+  timestamp: "2026-01-02T04:04:05.123456+01:00",
   fields: [
     ["a", "1"],
     ["b", "two words"],
@@ -18,6 +18,7 @@ const fromProvider: LogEntry = {
     ["@module", "sdk.proto"],
     ["count", 0],
     ["k", { a: 1 }],
+    ["@caller", "f:1"],
   ],
 };
 const ours: LogEntry = { level: "error", module: "", message: "so", fields: [] };
@@ -31,8 +32,16 @@ function at(offsetMinutes: number): Date {
 
 describe("formats of entries", () => {
   it.each([
-    { given: entry, now: at(0), want: 'THEN [WARN]  provider.x: so: a=1 b="two words"' },
-    { given: fromProvider, now: at(0), want: 'THEN [WARN]  provider.x: so: @module=sdk.proto count=0 k={"a":1}' },
+    {
+      given: entry,
+      now: at(0),
+      want: '2026-01-02T03:04:05.678Z [WARN]  provider.x: so: a=1 b="two words" timestamp=2026-01-02T04:04:05.123+0100',
+    },
+    {
+      given: fromProvider,
+      now: at(0),
+      want: '2026-01-02T03:04:05.678Z [WARN]  provider.x: so: @module=sdk.proto count=0 k={"a":1} @caller=f:1 timestamp=2026-01-02T04:04:05.123+0100',
+    },
     { given: ours, now: at(0), want: "2026-01-02T03:04:05.678Z [ERROR] so" },
     { given: ours, now: at(330), want: "2026-01-02T08:34:05.678+0530 [ERROR] so" },
     { given: ours, now: at(-570), want: "2026-01-01T17:34:05.678-0930 [ERROR] so" },
@@ -44,12 +53,12 @@ describe("formats of entries", () => {
     {
       given: entry,
       now: at(0),
-      want: '{"@level":"warn","@message":"so","@module":"provider.x","@timestamp":"THEN","a":"1","b":"two words"}',
+      want: '{"@level":"warn","@message":"so","@module":"provider.x","@timestamp":"2026-01-02T03:04:05.678000Z","a":"1","b":"two words","timestamp":"2026-01-02T04:04:05.123+0100"}',
     },
     {
       given: fromProvider,
       now: at(0),
-      want: '{"@level":"warn","@message":"so","@module":"sdk.proto","@timestamp":"THEN","count":0,"k":{"a":1}}',
+      want: '{"@caller":"f:1","@level":"warn","@message":"so","@module":"sdk.proto","@timestamp":"2026-01-02T03:04:05.678000Z","count":0,"k":{"a":1},"timestamp":"2026-01-02T04:04:05.123+0100"}',
     },
     {
       given: ours,

@@ -1,11 +1,20 @@
 import type { LogEntry } from "./log.js";
 
 /** `2026-01-02T03:04:05.678Z [WARN]  provider.x: message: key=value` */
-export function formatLogEntry({ level, module, message, fields, timestamp }: LogEntry, now: Date): string {
+export function formatLogEntry(entry: LogEntry, now: Date): string {
+  const { level, module, message } = entry;
   const name = module === "" ? "" : `${module}: `;
-  const pairs = fields.map(([key, value]) => ` ${key}=${fieldText(value)}`).join("");
+  const pairs = fieldsOf(entry)
+    .map(([key, value]) => ` ${key}=${fieldText(value)}`)
+    .join("");
   const label = `[${level.toUpperCase()}]`.padEnd(longestLabel);
-  return `${timestamp ?? localTime(now)} ${label} ${name}${message}${pairs === "" ? "" : `:${pairs}`}`;
+  return `${localTime(now)} ${label} ${name}${message}${pairs === "" ? "" : `:${pairs}`}`;
+}
+
+function fieldsOf({ fields, timestamp }: LogEntry): LogEntry["fields"] {
+  if (timestamp === undefined) return fields;
+  const asLocalTime = timestamp.replace(/(\.\d{3})\d+/, "$1").replace(/([+-]\d\d):(\d\d)$/, "$1$2");
+  return [...fields, ["timestamp", asLocalTime]];
 }
 
 function fieldText(value: unknown): string {
@@ -15,15 +24,17 @@ function fieldText(value: unknown): string {
 
 const longestLabel = "[ERROR]".length;
 
-/** One JSON object, whose `@module` is the one of the fields where they have one. */
-export function formatJsonLogEntry({ level, module, message, fields, timestamp }: LogEntry, now: Date): string {
-  return JSON.stringify({
+/** One JSON object with sorted keys, whose `@module` is the one of the fields where they have one. */
+export function formatJsonLogEntry(entry: LogEntry, now: Date): string {
+  const { level, module, message } = entry;
+  const members = Object.entries({
     "@level": level,
     "@message": message,
     ...(module === "" ? {} : { "@module": module }),
-    "@timestamp": timestamp ?? localTime(now, { digits: 6, separator: ":" }),
-    ...Object.fromEntries(fields),
+    "@timestamp": localTime(now, { digits: 6, separator: ":" }),
+    ...Object.fromEntries(fieldsOf(entry)),
   });
+  return JSON.stringify(Object.fromEntries(members.sort(([a], [b]) => (a < b ? -1 : 1))));
 }
 
 /** As Go's logs have it: the time where we are, with `Z` for none and else an offset. */

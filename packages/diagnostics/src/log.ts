@@ -27,7 +27,7 @@ export interface LogEntry {
   readonly message: string;
   /** Name of the logger, such as `provider.terraform-provider-aws`; empty for our own. */
   readonly module: string;
-  /** As its writer gave it; the time of arrival where it gave none. */
+  /** As its writer gave it (RFC 3339). Logged as a field; the line itself has the time of arrival. */
   readonly timestamp?: string;
   /** Values are what JSON has. `@module` is the logger's name as the writer itself has it. */
   readonly fields: readonly (readonly [key: string, value: unknown])[];

@@ -117,7 +117,9 @@ export class RunningSession implements ProviderSession {
     };
     const result = this.#decodeSchemas(() => decodeResponses(fresh));
     if (hasErrors(result.diagnostics)) return this.#withoutSchemas(result.diagnostics);
-    if (result.diagnostics.length === 0 && result.capabilities.getProviderSchemaOptional === true) {
+    // A call that failed by accident must not be remembered as "no identities".
+    const isComplete = identities.kind === "reply" || identities.code === "unimplemented";
+    if (isComplete && result.diagnostics.length === 0 && result.capabilities.getProviderSchemaOptional === true) {
       await schemaStore.save(fresh);
     }
     return result;

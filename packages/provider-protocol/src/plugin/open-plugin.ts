@@ -1,5 +1,4 @@
 import { rm } from "node:fs/promises";
-import { basename } from "node:path";
 import { createProviderClient } from "../client/provider-client.js";
 import { RunningSession } from "../client/running-session.js";
 import { type SchemaStore, storedResponses } from "../client/schema-store.js";
@@ -11,6 +10,7 @@ import { withLazyCollector } from "./collector-environment.js";
 import { endConnection, listenToOutput } from "./connection.js";
 import { type Handshake, pluginEnvironment } from "./handshake.js";
 import { withLogSettings } from "./log-environment.js";
+import { logHostEvent } from "./plugin-log.js";
 import type { PluginOptions } from "./plugin-options.js";
 import { PluginProcess, type StartFailure } from "./plugin-process.js";
 import { createUnavailableProvider } from "./unavailable-provider.js";
@@ -28,7 +28,8 @@ export async function openPlugin(options: PluginOptions, schemaStore: SchemaStor
   const [handshake, { createGrpcChannel }] = await Promise.all([child.handshake(), loadChannels(own)]);
   if (isFailure(handshake)) return createUnavailableProvider(options.name, handshake.message);
   const channel = createGrpcChannel(handshake.address, tlsOf(handshake, own));
-  listenToOutput(channel, basename(executable), log);
+  logHostEvent(log, "debug", "using plugin", { version: handshake.protocolVersion });
+  listenToOutput(channel, options.name, log);
   const session = new RunningSession({
     name: options.name,
     protocol: handshake.protocolVersion === 6 ? protocol6 : protocol5,

@@ -12,3 +12,13 @@ export interface PluginLog {
 export function keeps(log: PluginLog | undefined, level: LogLevel): log is PluginLog {
   return log !== undefined && isLogged(level, log.level);
 }
+
+/** Log an event in the life of a plugin process, under the name that Terraform's host uses. */
+export function logHostEvent(
+  log: PluginLog | undefined,
+  level: LogLevel,
+  message: string,
+  fields: Readonly<Record<string, string | number>>,
+): void {
+  if (keeps(log, level)) log.write({ level, message, module: "provider", fields: Object.entries(fields) });
+}

@@ -1,6 +1,7 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { invariant, type LogEntry } from "@landform/diagnostics";
 import { afterAll, describe, expect, it } from "vitest";
 import { PluginProcess } from "./plugin-process.js";
 
@@ -47,6 +48,24 @@ describe.skipIf(process.platform === "win32")("PluginProcess", () => {
   ])("a plugin that $title", async ({ title, script, want }) => {
     const file = program(title.split(" ")[0] ?? "", `#!/bin/sh\n${script}\n`);
     expect(await startedBy(file)).toMatch(want);
+  });
+
+  it("logs how a plugin ended", async () => {
+    const entries: LogEntry[] = [];
+    const file = program("killed", "#!/bin/sh\nkill -KILL $$\n");
+    const started = PluginProcess.start(file, {}, { level: "error", write: (entry) => void entries.push(entry) });
+    invariant(started instanceof PluginProcess, "a shell script starts");
+    await started.handshake();
+    expect(entries.map(({ message, fields }) => [message, fields.at(-1)])).toEqual([
+      ["plugin process exited", ["error", "signal: SIGKILL"]],
+    ]);
+  });
+
+  it("does not wait for a process that inherited the pipes of a plugin", async () => {
+    const pipes = () => process.getActiveResourcesInfo().filter((kind) => kind === "PipeWrap").length;
+    const before = pipes();
+    await startedBy(program("forks", "#!/bin/sh\nsleep 10 &\necho '1|6|unix|/tmp/x|grpc|'\n"));
+    await expect.poll(pipes, { timeout: 5_000 }).toBeLessThanOrEqual(before);
   });
 
   it("a plugin that hangs", async () => {

@@ -1,10 +1,11 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { Socket } from "node:net";
 import { basename } from "node:path";
 import { binaryFormatOf, isForeign } from "./binary-format.js";
 import { crashReport } from "./crash-report.js";
 import { type Handshake, type HandshakeError, parseHandshake, unrecognized } from "./handshake.js";
 import { notesAbout } from "./notes-about.js";
-import type { PluginLog } from "./plugin-log.js";
+import { logHostEvent, type PluginLog } from "./plugin-log.js";
 import { StderrLog } from "./stderr-log.js";
 import { systemWords } from "./system-words.js";
 import { guardProcess } from "./watchdog.js";
@@ -44,6 +45,8 @@ export class PluginProcess {
       child.once("exit", resolve).once("error", resolve);
     }).then(() => {
       this.#hasExited = true;
+      // A process that the plugin started may keep the pipes open, which must not keep ours alive.
+      for (const pipe of [child.stdout, child.stderr]) if (pipe instanceof Socket) pipe.unref();
     });
     this.#drained = new Promise((resolve) => {
       child.once("close", () => {
@@ -64,6 +67,7 @@ export class PluginProcess {
     if (!isChild(child)) return notRunnable(executable, systemWords(child));
     const started = new PluginProcess(executable, child, log);
     if (child.pid !== undefined) {
+      logLifetime(child, child.pid, log);
       const release = guardProcess(child.pid);
       void started.#exited.then(release);
     }
@@ -119,6 +123,16 @@ export class PluginProcess {
   #explained({ message, isUnrecognized }: HandshakeError): string {
     return isUnrecognized === true ? `${message}${notesAbout(this.#executable)}` : message;
   }
+}
+
+/** The log is the only place that shows why a plugin ended without a panic, such as being killed for its memory. */
+function logLifetime(child: ChildProcess, pid: number, log: PluginLog | undefined): void {
+  logHostEvent(log, "debug", "plugin started", { path: child.spawnfile, pid });
+  child.once("exit", (code, signal) => {
+    const error = signal === null ? `exit status ${code}` : `signal: ${signal}`;
+    const fields = { plugin: child.spawnfile, id: pid, ...(code !== 0 && { error }) };
+    logHostEvent(log, code === 0 ? "info" : "error", "plugin process exited", fields);
+  });
 }
 
 function isHandshakeError(result: Handshake | HandshakeError): result is HandshakeError {

@@ -70,6 +70,13 @@ describe("StderrLog", () => {
     expect(log.panic).toEqual([...trace, "Node.js v20.19.0"]);
   });
 
+  it.each([
+    ["Error: with causes", ...Array.from({ length: 40 }, (_, index) => `    at f${index}`), "Node.js v20.19.0"],
+    ["FATAL ERROR: Reached heap limit", " 1: 0xb8d0a3 node::OOMErrorHandler"],
+  ])("keeps all of the Node.js report %s", (...trace) => {
+    expect(read([`${trace.join("\n")}\n`]).log.panic).toEqual(trace);
+  });
+
   it("logs lines without end in pieces", () => {
     const { entries } = read(["x".repeat(50_000), "x".repeat(50_000), "y"]);
     expect(entries.map(({ message }) => message.length)).toEqual([100_000, 1]);

@@ -4,7 +4,9 @@ import { keeps, type PluginLog } from "./plugin-log.js";
 /** Longer lines are not looked into, but logged piece by piece. */
 const longestLine = 64 * 1024;
 const keptPanicLines = 100;
-const keptLastLines = 20;
+const shownLastLines = 20;
+/** How Go begins the report of a panic or a fatal error, and Node.js that of running out of memory. */
+const panicStart = /^(?:panic|fatal error|FATAL ERROR): /;
 
 /**
  * Reads what a plugin writes to its standard error, for as long as it does: a plugin whose log nobody reads stands
@@ -31,7 +33,7 @@ export class StderrLog {
 
   /** What the plugin wrote last that was no log entry. */
   get lastLines(): readonly string[] {
-    return this.#lastLines;
+    return this.#lastLines.slice(-shownLastLines);
   }
 
   /** `chunk` ends anywhere. */
@@ -61,10 +63,10 @@ export class StderrLog {
         return;
       }
     }
-    this.#isInPanic ||= line.startsWith("panic: ") || line.startsWith("fatal error: ");
+    this.#isInPanic ||= panicStart.test(line);
     if (this.#isInPanic && this.#panic.length < keptPanicLines) this.#panic.push(line);
     this.#lastLines.push(line);
-    if (this.#lastLines.length > keptLastLines) this.#lastLines.shift();
+    if (this.#lastLines.length > keptPanicLines) this.#lastLines.shift();
     this.#write(plainEntry(line, this.#module, this.#isInPanic));
   }
 
