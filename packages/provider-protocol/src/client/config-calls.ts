@@ -1,7 +1,6 @@
 import { dynamicNull } from "@landform/cty";
 import { impliedType } from "@landform/schema";
 import type { DiagnosticsResponse, Provider, ProviderDiagnostic, TypedConfigRequest } from "../provider.js";
-import { decodeDeferred } from "../wire/deferral.js";
 import {
   capableConfigRequest,
   configRequest,
@@ -14,6 +13,7 @@ import {
   validateProviderResponse,
 } from "../wire/shared-messages.js";
 import { capabilitiesFor, clientCapabilities } from "./capabilities.js";
+import { decodedDeferral } from "./deferral.js";
 import { encodedMeta, objectTypes } from "./object-type.js";
 import type { RpcName } from "./protocol.js";
 import { decodedValue, type ProviderSession } from "./provider-session.js";
@@ -77,7 +77,11 @@ export function configCalls(session: ProviderSession): ConfigCalls {
         readDataSourceResponse,
         diags,
       );
-      return { state: decodedValue(answer?.state, object, diags), ...decodeDeferred(answer), diagnostics: diags };
+      return {
+        state: decodedValue(answer?.state, object, diags),
+        ...decodedDeferral(answer, request, diags),
+        diagnostics: diags,
+      };
     },
     async stop() {
       // Whether it will is not for us to know: calls that run end by themselves, or with the process.

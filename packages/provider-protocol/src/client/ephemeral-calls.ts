@@ -1,6 +1,5 @@
 import { dynamicNull, nullValue } from "@landform/cty";
 import type { Provider, ProviderDiagnostic } from "../provider.js";
-import { decodeDeferred } from "../wire/deferral.js";
 import {
   capableConfigRequest,
   diagnosticsResponse,
@@ -9,6 +8,7 @@ import {
   renewEphemeralResponse,
 } from "../wire/shared-messages.js";
 import { capabilitiesFor } from "./capabilities.js";
+import { decodedDeferral } from "./deferral.js";
 import { objectTypes } from "./object-type.js";
 import { kept } from "./private-data.js";
 import { decodedValue, type ProviderSession } from "./provider-session.js";
@@ -34,7 +34,7 @@ export function ephemeralCalls(session: ProviderSession): EphemeralCalls {
         result: decodedValue(answer.result, types.object, diags),
         private: kept(answer.private),
         ...renewal(answer.renewAt),
-        ...decodeDeferred(answer),
+        ...decodedDeferral(answer, request, diags),
         diagnostics: diags,
       };
     },

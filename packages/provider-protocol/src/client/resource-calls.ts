@@ -1,7 +1,15 @@
-import { dynamicNull } from "@landform/cty";
-import type { Provider, ProviderDiagnostic } from "../provider.js";
-import { decodeDeferred } from "../wire/deferral.js";
+import type {
+  ApplyResourceRequest,
+  ApplyResourceResponse,
+  PlanResourceRequest,
+  PlanResourceResponse,
+  Provider,
+  ProviderDiagnostic,
+  ReadResourceRequest,
+  ReadResourceResponse,
+} from "../provider.js";
 import { decodePath } from "../wire/diagnostics.js";
+import type { Message } from "../wire/message.js";
 import {
   applyResourceRequest,
   applyResourceResponse,
@@ -11,122 +19,139 @@ import {
   readResourceResponse,
 } from "../wire/resource-messages.js";
 import { capabilitiesFor } from "./capabilities.js";
+import { decodedDeferral } from "./deferral.js";
 import { decodedIdentity, encodedIdentity } from "./identity.js";
-import { encodedMeta, objectTypes } from "./object-type.js";
+import { encodedMeta, type ObjectTypes, objectTypes } from "./object-type.js";
 import { kept } from "./private-data.js";
-import { decodedValue, type ProviderSession } from "./provider-session.js";
+import type { RpcName } from "./protocol.js";
+import { decodedValue, type EncodeValue, type ProviderSession, type WithDiagnosticsField } from "./provider-session.js";
 
 type ResourceCalls = Pick<Provider, "readResource" | "planResourceChange" | "applyResourceChange">;
 
 /** Calls about one object of a resource. Without an answer what was there before stays. */
 export function resourceCalls(session: ProviderSession): ResourceCalls {
   return {
-    async readResource(request) {
-      const diags: ProviderDiagnostic[] = [];
-      const { typeName, currentState } = request;
-      const types = await objectTypes(session, "resourceTypes", typeName, diags);
-      const answer =
-        types &&
-        (await session.exchange(
-          "ReadResource",
-          readResourceRequest,
-          (encode) => ({
-            typeName,
-            currentState: encode(currentState, types.object),
-            private: request.private,
-            providerMeta: encodedMeta(request.providerMeta, types, encode),
-            clientCapabilities: capabilitiesFor(request),
-            currentIdentity: encodedIdentity(request.currentIdentity, types, encode),
-          }),
-          readResourceResponse,
-          diags,
-        ));
-      if (types === undefined || answer === undefined) {
-        return { newState: currentState, private: request.private, diagnostics: diags };
-      }
-      const newIdentity = decodedIdentity(answer.newIdentity, types, diags);
+    readResource: (request) => readResource(session, request),
+    planResourceChange: (request) => planResourceChange(session, request),
+    applyResourceChange: (request) => applyResourceChange(session, request),
+  };
+}
+
+function readResource(session: ProviderSession, request: ReadResourceRequest): Promise<ReadResourceResponse> {
+  const { typeName, currentState } = request;
+  return call(session, typeName, {
+    name: "ReadResource",
+    messages: [readResourceRequest, readResourceResponse],
+    encode: (types, encode) => ({
+      typeName,
+      currentState: encode(currentState, types.object),
+      private: request.private,
+      providerMeta: encodedMeta(request.providerMeta, types, encode),
+      clientCapabilities: capabilitiesFor(request),
+      currentIdentity: encodedIdentity(request.currentIdentity, types, encode),
+    }),
+    decode(answer, types, diagnostics): ReadResourceResponse {
+      const newIdentity = decodedIdentity(answer.newIdentity, types, diagnostics);
       return {
-        newState: decodedValue(answer.newState, types.object, diags),
+        newState: decodedValue(answer.newState, types.object, diagnostics),
         private: kept(answer.private),
-        ...(newIdentity === undefined ? {} : { newIdentity }),
-        ...decodeDeferred(answer),
-        diagnostics: diags,
+        ...(newIdentity && { newIdentity }),
+        ...decodedDeferral(answer, request, diagnostics),
+        diagnostics,
       };
     },
+    unanswered: (diagnostics) => ({ newState: currentState, private: request.private, diagnostics }),
+  });
+}
 
-    async planResourceChange(request) {
-      const diags: ProviderDiagnostic[] = [];
-      const { typeName } = request;
-      const types = await objectTypes(session, "resourceTypes", typeName, diags);
-      const answer =
-        types &&
-        (await session.exchange(
-          "PlanResourceChange",
-          planResourceRequest,
-          (encode) => ({
-            typeName,
-            priorState: encode(request.priorState, types.object),
-            proposedNewState: encode(request.proposedNewState, types.object),
-            config: encode(request.config, types.object),
-            priorPrivate: request.priorPrivate,
-            providerMeta: encodedMeta(request.providerMeta, types, encode),
-            clientCapabilities: capabilitiesFor(request),
-            priorIdentity: encodedIdentity(request.priorIdentity, types, encode),
-          }),
-          planResourceResponse,
-          diags,
-        ));
-      if (types === undefined || answer === undefined) {
-        const plannedState = types === undefined ? dynamicNull : request.priorState;
-        return { plannedState, requiresReplace: [], plannedPrivate: request.priorPrivate, diagnostics: diags };
-      }
-      const plannedIdentity = decodedIdentity(answer.plannedIdentity, types, diags);
+function planResourceChange(session: ProviderSession, request: PlanResourceRequest): Promise<PlanResourceResponse> {
+  const { typeName, priorState, priorPrivate } = request;
+  return call(session, typeName, {
+    name: "PlanResourceChange",
+    messages: [planResourceRequest, planResourceResponse],
+    encode: (types, encode) => ({
+      typeName,
+      priorState: encode(priorState, types.object),
+      proposedNewState: encode(request.proposedNewState, types.object),
+      config: encode(request.config, types.object),
+      priorPrivate,
+      providerMeta: encodedMeta(request.providerMeta, types, encode),
+      clientCapabilities: capabilitiesFor(request),
+      priorIdentity: encodedIdentity(request.priorIdentity, types, encode),
+    }),
+    decode(answer, types, diagnostics): PlanResourceResponse {
+      const plannedIdentity = decodedIdentity(answer.plannedIdentity, types, diagnostics);
       return {
-        plannedState: decodedValue(answer.plannedState, types.object, diags),
+        plannedState: decodedValue(answer.plannedState, types.object, diagnostics),
         requiresReplace: answer.requiresReplace.map(decodePath),
         plannedPrivate: kept(answer.plannedPrivate),
-        ...(plannedIdentity === undefined ? {} : { plannedIdentity }),
-        ...decodeDeferred(answer),
-        ...(answer.legacyTypeSystem ? { legacyTypeSystem: true } : {}),
-        diagnostics: diags,
+        ...(plannedIdentity && { plannedIdentity }),
+        ...(answer.legacyTypeSystem && { legacyTypeSystem: true }),
+        ...decodedDeferral(answer, request, diagnostics),
+        diagnostics,
       };
     },
+    unanswered: (diagnostics) => ({
+      plannedState: priorState,
+      requiresReplace: [],
+      plannedPrivate: priorPrivate,
+      diagnostics,
+    }),
+  });
+}
 
-    async applyResourceChange(request) {
-      const diags: ProviderDiagnostic[] = [];
-      const { typeName, priorState } = request;
-      const types = await objectTypes(session, "resourceTypes", typeName, diags);
-      const answer =
-        types &&
-        (await session.exchange(
-          "ApplyResourceChange",
-          applyResourceRequest,
-          (encode) => ({
-            typeName,
-            priorState: encode(priorState, types.object),
-            plannedState: encode(request.plannedState, types.object),
-            config: encode(request.config, types.object),
-            plannedPrivate: request.plannedPrivate,
-            providerMeta: encodedMeta(request.providerMeta, types, encode),
-            plannedIdentity: encodedIdentity(request.plannedIdentity, types, encode),
-          }),
-          applyResourceResponse,
-          diags,
-        ));
-      if (types === undefined || answer === undefined) {
-        // Whether it is gone then, nobody knows.
-        const newState = request.plannedState.kind === "null" ? request.plannedState : priorState;
-        return { newState, private: request.plannedPrivate, diagnostics: diags };
-      }
-      const newIdentity = decodedIdentity(answer.newIdentity, types, diags);
+function applyResourceChange(session: ProviderSession, request: ApplyResourceRequest): Promise<ApplyResourceResponse> {
+  const { typeName, priorState, plannedState, plannedPrivate } = request;
+  return call(session, typeName, {
+    name: "ApplyResourceChange",
+    messages: [applyResourceRequest, applyResourceResponse],
+    encode: (types, encode) => ({
+      typeName,
+      priorState: encode(priorState, types.object),
+      plannedState: encode(plannedState, types.object),
+      config: encode(request.config, types.object),
+      plannedPrivate,
+      providerMeta: encodedMeta(request.providerMeta, types, encode),
+      plannedIdentity: encodedIdentity(request.plannedIdentity, types, encode),
+    }),
+    decode(answer, types, diagnostics): ApplyResourceResponse {
+      const newIdentity = decodedIdentity(answer.newIdentity, types, diagnostics);
       return {
         // A provider that fails need not say what is there now.
-        newState: answer.newState === undefined ? priorState : decodedValue(answer.newState, types.object, diags),
+        newState: answer.newState === undefined ? priorState : decodedValue(answer.newState, types.object, diagnostics),
         private: kept(answer.private),
-        ...(newIdentity === undefined ? {} : { newIdentity }),
-        ...(answer.legacyTypeSystem ? { legacyTypeSystem: true } : {}),
-        diagnostics: diags,
+        ...(newIdentity && { newIdentity }),
+        ...(answer.legacyTypeSystem && { legacyTypeSystem: true }),
+        diagnostics,
       };
     },
-  };
+    unanswered: (diagnostics) => ({
+      // Null with an error means that nothing is known of the object, not that it is gone.
+      newState: plannedState.kind === "null" ? plannedState : priorState,
+      private: plannedPrivate,
+      diagnostics,
+    }),
+  });
+}
+
+interface ResourceCall<Q, A, Response> {
+  readonly name: RpcName;
+  readonly messages: readonly [request: Message<Q>, response: Message<A>];
+  encode(types: ObjectTypes, encode: EncodeValue): Partial<NoInfer<Q>>;
+  decode(answer: A, types: ObjectTypes, diags: ProviderDiagnostic[]): Response;
+  /** The response when the type is unknown or the call fails. */
+  unanswered(diags: readonly ProviderDiagnostic[]): Response;
+}
+
+async function call<Q, A extends WithDiagnosticsField, Response>(
+  session: ProviderSession,
+  typeName: string,
+  rpc: ResourceCall<Q, A, Response>,
+): Promise<Response> {
+  const diags: ProviderDiagnostic[] = [];
+  const types = await objectTypes(session, "resourceTypes", typeName, diags);
+  if (types === undefined) return rpc.unanswered(diags);
+  const [request, response] = rpc.messages;
+  const answer = await session.exchange(rpc.name, request, (encode) => rpc.encode(types, encode), response, diags);
+  return answer === undefined ? rpc.unanswered(diags) : rpc.decode(answer, types, diags);
 }

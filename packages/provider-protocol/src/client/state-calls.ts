@@ -7,7 +7,6 @@ import type {
   ProviderDiagnostic,
   RawState,
 } from "../provider.js";
-import { decodeDeferred } from "../wire/deferral.js";
 import {
   generateConfigRequest,
   generateConfigResponse,
@@ -21,6 +20,7 @@ import {
   upgradeStateResponse,
 } from "../wire/resource-messages.js";
 import { capabilitiesFor } from "./capabilities.js";
+import { decodedDeferral } from "./deferral.js";
 import { decodedIdentity, encodedIdentity } from "./identity.js";
 import { objectTypes } from "./object-type.js";
 import { kept } from "./private-data.js";
@@ -152,7 +152,7 @@ async function importObjects(
       ...(itsIdentity === undefined ? {} : { identity: itsIdentity }),
     });
   }
-  return { imported, ...decodeDeferred(answer) };
+  return { imported, ...decodedDeferral(answer, request, diags) };
 }
 
 const utf8 = new TextEncoder();
