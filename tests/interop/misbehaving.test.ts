@@ -93,6 +93,11 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
   ...table("opening", (breaks) => once(ephemeral, breaks), ["", "ephemeral-null", "ephemeral-other-value"]),
   ...table("calling", (breaks) => once(call, breaks), ["function-error", "function-wrong-type", "fail-CallFunction"]),
   ...table("importing", (breaks) => once(importing, breaks), ["", "import-none"]),
+  "counting repeated warnings": [
+    { configuration: thing, command: "plan", breaks: "warning-ValidateResourceConfig" },
+    { command: apply, breaks: "warning-ValidateResourceConfig" },
+  ],
+  "validating the provider": once(`provider "raw" { prefix = "p" }\n${thing}`, "error-ValidateProviderConfig"),
   replacing: change(thing.replace('"one"', '"two"')),
   updating: change(thing.replace('"v"', '"w"')),
   "telling the module": once(meta, ""),

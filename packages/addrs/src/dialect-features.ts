@@ -45,6 +45,8 @@ export const featureReleases = {
   typedValidation: { terraform: "1.15", tofu: "1.6" },
   /** Version 1.3 of the `-json` log, with new messages of `init`. */
   uiVersion13: { terraform: "1.15" },
+  /** `plan` shows a provider's warning once for a block, not once for each instance and walk. */
+  uniquePlanWarnings: { terraform: "1.12" },
 } as const satisfies Readonly<Record<string, FeatureReleases>>;
 
 export type Feature = keyof typeof featureReleases;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { consolidate, type Diagnostic, sortDiagnostics, withoutRepeats } from "./index.js";
+import { consolidate, type Diagnostic, sortDiagnostics, withoutRepeatedWarnings, withoutRepeats } from "./index.js";
 
 const at = (byte: number) => ({
   filename: "main.tf",
@@ -85,5 +85,15 @@ describe("sortDiagnostics", () => {
   it("puts warnings first, then goes by place", () => {
     const sorted = sortDiagnostics([error("E4", 4), error("E2", 2), warning("W9", 9), warning("none")]);
     expect(sorted.map((d) => d.summary)).toEqual(["none", "W9", "E2", "E4"]);
+  });
+});
+
+describe("withoutRepeatedWarnings", () => {
+  it.each([
+    { severity: "warning", want: ["a[0]"] },
+    { severity: "error", want: ["a[0]", "a[1]"] },
+  ] as const)("keeps $want of one $severity for each instance", ({ severity, want }) => {
+    const all = ["a[0]", "a[1]"].map((address) => ({ severity, summary: "S", detail: "d", address }));
+    expect(withoutRepeatedWarnings(all).map(({ address }) => address)).toEqual(want);
   });
 });

@@ -14,15 +14,27 @@ function compareDiagnostics(a: Diagnostic, b: Diagnostic): number {
 }
 
 /** Each once, the first of those that would look the same. */
-export function withoutRepeats(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+export function withoutRepeats<D extends Diagnostic>(diagnostics: readonly D[]): readonly D[] {
   const seen = new Set<string>();
-  return diagnostics.filter(({ severity, summary, detail, address, subject }) => {
-    const place = subject === undefined ? [] : [subject.filename, subject.start.byte, subject.end.byte];
-    const key = JSON.stringify([severity, summary, detail, address, place]);
-    const isNew = !seen.has(key);
-    seen.add(key);
-    return isNew;
+  return diagnostics.filter((diagnostic) => addIfNew(seen, diagnostic));
+}
+
+/** Drop warnings that repeat the text and place of an earlier one, even if they are about another instance of its block. */
+export function withoutRepeatedWarnings(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const seen = new Set<string>();
+  return diagnostics.filter((diagnostic) => {
+    const { address, ...rest } = diagnostic;
+    if (rest.severity === "error" || address === undefined || rest.extra !== undefined) return true;
+    return addIfNew(seen, rest);
   });
+}
+
+function addIfNew(seen: Set<string>, { severity, summary, detail, address, subject }: Diagnostic): boolean {
+  const place = subject === undefined ? [] : [subject.filename, subject.start.byte, subject.end.byte];
+  const key = JSON.stringify([severity, summary, detail, address, place]);
+  const isNew = !seen.has(key);
+  seen.add(key);
+  return isNew;
 }
 
 export interface ConsolidatedDiagnostic extends Diagnostic {

@@ -1,4 +1,10 @@
-export { type ConsolidatedDiagnostic, consolidate, sortDiagnostics, withoutRepeats } from "./consolidate.js";
+export {
+  type ConsolidatedDiagnostic,
+  consolidate,
+  sortDiagnostics,
+  withoutRepeatedWarnings,
+  withoutRepeats,
+} from "./consolidate.js";
 export type {
   CheckedKind,
   Diagnostic,

@@ -1,4 +1,5 @@
-import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/addrs";
+import { type Diagnostic, hasErrors, withoutRepeatedWarnings } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { planLines } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
@@ -121,7 +122,8 @@ async function showPlan(
   if (isShown && plan !== undefined && !hasErrors(writing) && isWorthShowing(plan, operation)) {
     await presentPlan(context, project, plan);
   }
-  const found = [...warnings, ...diagnostics, ...writing];
+  const dropsRepeats = operation === "OperationTypePlan" && hasFeature(project.dialect, "uniquePlanWarnings");
+  const found = [...warnings, ...(dropsRepeats ? withoutRepeatedWarnings(diagnostics) : diagnostics), ...writing];
   if (plan !== undefined && !hasErrors(found)) {
     const generatedTo = generated?.isWritten === true ? generateConfigPath : undefined;
     return { plan, variables, warnings: found, ...(generatedTo !== undefined && { generatedTo }) };

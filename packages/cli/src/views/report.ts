@@ -31,7 +31,7 @@ export function report(
   const sorted = sortDiagnostics(diagnostics);
   for (const diagnostic of sorted) jsonLog?.diagnostic(diagnostic, options.sources ?? noSources);
   if (!showsText(context)) return failed;
-  const shown = consolidate(withoutNeedless(withoutRepeats(sorted), deprecations), consolidated);
+  const shown = withoutRepeats(consolidate(withoutNeedless(sorted, deprecations), consolidated));
   const compact = compactWarnings && !failed;
   if (compact && shown.length > 0) terminal.out(compactText(shown, terminal.style, dialect));
   for (const diagnostic of compact ? [] : shown) {

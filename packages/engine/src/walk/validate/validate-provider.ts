@@ -1,3 +1,4 @@
+import { formatAbsProviderConfig } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Body, contentOf } from "@landform/hcl";
 import { instanceData, noInstanceData } from "../../evaluate/repetition.js";
@@ -28,7 +29,11 @@ export async function validateProvider(vertex: ProviderVertex, run: Run): Promis
   const provider = await started;
   if (config !== undefined) {
     const response = await run.limiter.run(() => provider.validateProviderConfig({ config }));
-    reportFromProvider(response.diagnostics, { body: vertex.config?.body }, diags);
+    reportFromProvider(
+      response.diagnostics,
+      { body: vertex.config?.body, address: formatAbsProviderConfig(address) },
+      diags,
+    );
   }
   return {
     diagnostics: diags.items,
