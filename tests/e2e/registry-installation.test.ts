@@ -194,6 +194,14 @@ const scenarios: readonly { readonly name: string; readonly steps: readonly Step
     ],
   },
   {
+    name: "locks through the shared cache",
+    steps: [{ files: { ...alpha.files, "cache/.keep": "" } }, {}, { remove: [".terraform.lock.hcl"] }].map((step) => ({
+      ...step,
+      env: { TF_PLUGIN_CACHE_DIR: "cache" },
+      run: ["providers", "lock", "-enable-plugin-cache", `-platform=${platform}`, "-platform=windows_arm64"],
+    })),
+  },
+  {
     name: "locks for several platforms",
     steps: [
       { ...alpha, run: ["providers", "lock", `-platform=${platform}`, "-platform=windows_arm64"] },

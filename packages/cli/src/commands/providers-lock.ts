@@ -45,6 +45,7 @@ export const providersLock: Command = withJsonOption({
       "Adds checksums of provider packages to the dependency lock file: for all providers of the configuration or for those that are named, and for platforms that need not be this one.",
     ],
     options: [
+      { flag: "-enable-plugin-cache", text: "Use the configured plugin cache, and add downloaded packages to it." },
       { flag: "-fs-mirror=dir", text: "Take packages from this mirror directory." },
       { flag: "-net-mirror=url", text: "Take packages from this network mirror." },
       {
@@ -112,6 +113,11 @@ async function lockHere(context: CommandContext, values: Flags, names: readonly 
     platforms: values.platform.length > 0 ? values.platform : [platformOf(process)],
     hasher: project.packages.hasher,
     dialect: project.dialect,
+    ...(values["enable-plugin-cache"] &&
+      cliConfig?.sharedDirectory !== undefined && {
+        sharedDirectory: cliConfig.sharedDirectory,
+        mayBreakLocks: cliConfig.mayBreakLocks,
+      }),
     hasStandIn: ({ provider }) => project.answers(provider)?.kind === "embedded",
     onEvent: (event) => {
       const line = eventLine(event, context);

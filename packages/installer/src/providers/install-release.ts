@@ -1,4 +1,3 @@
-import { stat } from "node:fs/promises";
 import path from "node:path";
 import { type Dialect, formatProviderForDisplay, formatVersion } from "@landform/addrs";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
@@ -8,6 +7,7 @@ import { fetchPackage } from "./fetch-package.js";
 import type { InstallRequest } from "./install-request.js";
 import { matchesHashes } from "./matches-hashes.js";
 import { placePackage } from "./place-package.js";
+import { mayUseCached } from "./plugin-cache.js";
 import { findExecutable } from "./provider-executable.js";
 import type { ProviderLock } from "./provider-lock.js";
 import { type PackageLocation, type ProviderPackage, packagePath } from "./provider-package.js";
@@ -47,7 +47,7 @@ export async function installRelease(
   const target = path.join(request.directory, relative);
   const shared = request.sharedDirectory === undefined ? undefined : path.join(request.sharedDirectory, relative);
   try {
-    if (shared !== undefined && (await mayUseShared(shared, release, request))) {
+    if (shared !== undefined && (await mayUseCached(shared, release.lock, request))) {
       request.onEvent?.({ kind: "useShared", provider, version });
       await placePackage({ kind: "directory", path: shared }, target);
       return await installed(target, undefined, release, request);
@@ -85,11 +85,6 @@ async function fetchInto(
     return fetched;
   };
   return source.location.kind === "remote" ? withTemporaryDirectory(fetchAndPlace) : fetchAndPlace("");
-}
-
-async function mayUseShared(shared: string, { lock }: Release, request: InstallRequest): Promise<boolean> {
-  if (lock !== undefined && lock.hashes.length > 0) return isIntact(shared, lock.hashes, request);
-  return request.mayBreakLocks === true && (await stat(shared).catch(() => undefined)) !== undefined;
 }
 
 async function isIntact(directory: string, hashes: readonly string[], { hasher }: InstallRequest): Promise<boolean> {

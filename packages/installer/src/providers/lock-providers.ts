@@ -1,3 +1,4 @@
+import path from "node:path";
 import { type Dialect, formatProvider, formatVersion, type Provider, type Version } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
 import { mapConcurrently } from "../map-concurrently.js";
@@ -8,23 +9,23 @@ import { chooseRelease, constraintText } from "./choose-release.js";
 import { fetchPackage } from "./fetch-package.js";
 import type { InstallationMethod } from "./installation-method.js";
 import type { LockFile } from "./lock-file.js";
-import type { PackageHasher } from "./package-hasher.js";
+import { placePackage } from "./place-package.js";
 import type { Platform } from "./platform.js";
+import { mayUseCached, type PluginCache } from "./plugin-cache.js";
 import type { ProviderLock } from "./provider-lock.js";
-import type { ProviderPackage } from "./provider-package.js";
+import { type ProviderPackage, packagePath } from "./provider-package.js";
 import type { ProviderRequirement } from "./provider-requirements.js";
 import { downloadRetries } from "./sources/download-retries.js";
 import { ProviderSources } from "./sources/provider-sources.js";
 import { type SourceProblem, sourceProblemText } from "./sources/source-problem.js";
 
-export interface LockRequest {
+export interface LockRequest extends PluginCache {
   readonly requirements: readonly ProviderRequirement[];
   readonly locks: LockFile;
   readonly methods: readonly InstallationMethod[];
   readonly hosts: ServiceHosts;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly platforms: readonly Platform[];
-  readonly hasher: PackageHasher;
   readonly dialect: Dialect;
   /** Does somebody else answer for this provider when no package of it is found? Then it gets no lock. */
   hasStandIn?(requirement: ProviderRequirement): boolean;
@@ -54,8 +55,8 @@ export async function lockProviders(
   const found: Hashed[] = [];
   for (const platform of request.platforms) {
     const selected = new Map([
-      ...request.locks,
       ...found.map(({ lock }) => [formatProvider(lock.provider), lock] as const),
+      ...request.locks,
     ]);
     const hashed = await mapConcurrently(request.requirements, atATime, (requirement) =>
       hashPackage(requirement, platform, { ...request, locks: selected, sources }),
@@ -113,20 +114,36 @@ async function hashPackage(
   if (choice.kind === "none")
     return hasStandIn ? undefined : because(sourceProblemText(choice.problem, provider, dialect.productName));
   const version = formatVersion(choice.version);
-  const source = await sources.findPackage(provider, choice.version, platform);
-  if ("kind" in source) return because(missingText(source, provider, choice.version, selection));
-  selection.onEvent?.({ kind: "fetch", provider, version, platform });
   try {
-    const { hashes, authenticity } = await withTemporaryDirectory((directory) =>
-      hashesOf(source, directory, selection),
-    );
-    selection.onEvent?.({ kind: "retrieved", provider, version, platform, authenticity });
+    const hashes = await releaseHashes(provider, choice.version, platform, selection);
     const constraints = constraintText(requirement);
-    const lock = { provider, version, hashes, ...(constraints !== "" && { constraints }) };
-    return { lock, platform };
+    return { lock: { provider, version, hashes, ...(constraints !== "" && { constraints }) }, platform };
   } catch (error) {
     return because(fileProblem(error));
   }
+}
+
+/** Hash the package in the plugin cache, or else fetch it, into the cache if there is one. Rejects if it cannot be had. */
+async function releaseHashes(
+  provider: Provider,
+  release: Version,
+  platform: Platform,
+  selection: Selection,
+): Promise<readonly string[]> {
+  const { sharedDirectory, locks, sources, hasher, onEvent } = selection;
+  const version = formatVersion(release);
+  const cached = sharedDirectory && path.join(sharedDirectory, packagePath(provider, version, platform));
+  if (cached && (await mayUseCached(cached, locks.get(formatProvider(provider)), selection)))
+    return [await hasher.hashOf({ kind: "directory", path: cached })];
+  const source = await sources.findPackage(provider, release, platform);
+  if ("kind" in source) throw new Error(missingText(source, provider, release, selection));
+  onEvent?.({ kind: "fetch", provider, version, platform });
+  return withTemporaryDirectory(async (directory) => {
+    const { hashes, authenticity, location } = await hashesOf(source, directory, selection);
+    if (cached) await placePackage(location, cached);
+    onEvent?.({ kind: "retrieved", provider, version, platform, authenticity });
+    return hashes;
+  });
 }
 
 function missingText(
@@ -144,7 +161,7 @@ async function hashesOf(source: ProviderPackage, directory: string, { hosts, dia
   const fetched = await fetchPackage(source, { http: hosts.http, dialect, hasher, env, directory });
   const verified = dialect.name === "tofu" ? fetched.verified : [];
   const hashes = new Set([await hasher.hashOf(fetched.location), ...verified, ...fetched.believed]);
-  return { hashes: [...hashes].sort(), authenticity: fetched.authenticity };
+  return { hashes: [...hashes].sort(), authenticity: fetched.authenticity, location: fetched.location };
 }
 
 function fetchProblem(problems: readonly string[], platform: Platform, { productName }: Dialect): Diagnostic {
