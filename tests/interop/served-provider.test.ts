@@ -8,7 +8,7 @@ import { stringValue } from "@landform/cty";
 import type { LogEntry } from "@landform/diagnostics";
 import { createPluginProvider, type Provider } from "@landform/provider-protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { cleanEnvironment, haveTerraform, normalized } from "../e2e/sandbox.js";
+import { cleanEnvironment, haveTerraform, normalized, sandbox } from "../e2e/sandbox.js";
 import { fromJson, objectOf, resourceOf, toJson, unknown } from "./provider-under-test.js";
 
 const example = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "examples", "provider");
@@ -172,9 +172,25 @@ data "notes_note" "hello" {
       expect(existsSync(path.join(project, "hello.txt"))).toBe(false);
     });
 
+    it("is packed, installed from a mirror and started with a long TMPDIR", async () => {
+      const long = "t".repeat(100);
+      const box = sandbox({
+        "main.tf": readFileSync(path.join(example, "main.tf"), "utf8"),
+        "package.json": '{ "type": "module" }',
+        [`${long}/.keep`]: "",
+      });
+      const fine = { code: 0, stderr: "" };
+      expect(
+        await box.run(["providers", "pack", "example.com/landform/notes", "1.2.0", executable, "mirror"]),
+      ).toMatchObject(fine);
+      const options = { program: "terraform", env: { TMPDIR: path.join(box.directory, long) } } as const;
+      expect(await box.run(["init", "-plugin-dir=mirror"], options)).toMatchObject(fine);
+      expect(await box.run(["validate"], options)).toMatchObject(fine);
+    });
+
     it("is used while it runs by itself", async () => {
       writeFileSync(path.join(project, "main.tf"), readFileSync(path.join(example, "main.tf"), "utf8"));
-      const child = spawn(executable, ["--debug"], { cwd: project, stdio: ["ignore", "pipe", "inherit"] });
+      const child = spawn(executable, ["-debug"], { cwd: project, stdio: ["ignore", "pipe", "inherit"] });
       const ended = once(child, "exit");
       try {
         const [printed] = await once(child.stdout, "data");

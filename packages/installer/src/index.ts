@@ -46,6 +46,7 @@ export {
   providerRequirements,
   stateRequirements,
 } from "./providers/provider-requirements.js";
+export { packRelease, type ReleaseRequest } from "./providers/release/pack-release.js";
 export {
   isSelectedThere,
   type SelectedPackages,

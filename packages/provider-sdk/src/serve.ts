@@ -9,11 +9,11 @@ import { standardErrorLog } from "./provider/standard-error-log.js";
  * standard error, which engines put into their logs; so does what hooks `log`.
  *
  * `address` is where configurations name the provider, such as `example.com/landform/notes`. With it the program can be
- * started by hand too, with `--debug`: it then prints what makes engines use that very process.
+ * started by hand too, with `-debug` or `--debug`: it then prints what makes engines use that very process.
  */
 export async function serveProvider(definition: ProviderDefinition, address?: string): Promise<void> {
   const provider = definition.open(standardErrorLog(definition.name));
-  if (address === undefined || !process.argv.includes("--debug")) return serve(provider);
+  if (address === undefined || !process.argv.some((word) => /^--?debug$/.test(word))) return serve(provider);
   process.once("SIGINT", () => process.exit(0));
   return serveForDebugging(provider, address);
 }

@@ -87,6 +87,7 @@ export const commands: CommandTable = {
         async () => (await manage()).providersLock,
       ),
       mirror: entry("Save local copies of all required provider plugins", async () => (await manage()).providersMirror),
+      pack: entry("Pack a JavaScript provider for mirrors and registries", async () => (await manage()).providersPack),
       schema: entry(
         "Show schemas for the providers used in the configuration",
         async () => (await manage()).providersSchema,

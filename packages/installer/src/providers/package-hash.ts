@@ -71,7 +71,7 @@ export async function archiveFileHash(file: string): Promise<string> {
 const chunkBytes = 1024 * 1024;
 
 /** Large reads into one buffer: a provider binary has hundreds of megabytes. */
-async function fileSha256(file: string): Promise<string> {
+export async function fileSha256(file: string): Promise<string> {
   const { size } = await stat(file);
   const digest = createHash("sha256");
   const handle = await open(file);

@@ -79,7 +79,7 @@ async function listen(provider: Provider, version: 5 | 6, tls: ServerTls | undef
   const calls = await providerCalls(provider, version === 6 ? protocol6 : protocol5);
   const { startGrpcServer } = await import("./grpc-server.js");
   const hasSockets = process.platform !== "win32";
-  const folder = hasSockets ? mkdtempSync(path.join(process.env.PLUGIN_UNIX_SOCKET_DIR || tmpdir(), "plugin-")) : "";
+  const folder = hasSockets ? mkdtempSync(path.join(socketDirectory(), "plugin-")) : "";
   const socket = path.join(folder, "socket");
   const removeFolder = () => hasSockets && rmSync(folder, { recursive: true, force: true });
   process.once("exit", removeFolder);
@@ -93,4 +93,12 @@ async function listen(provider: Provider, version: 5 | 6, tls: ServerTls | undef
       removeFolder();
     },
   };
+}
+
+/** The limit of macOS; that of Linux is 107. Node.js truncates a longer path, and nobody can connect then. */
+const longestSocketPath = 103;
+
+function socketDirectory(): string {
+  const wanted = process.env.PLUGIN_UNIX_SOCKET_DIR || tmpdir();
+  return Buffer.byteLength(path.join(wanted, "plugin-XXXXXX", "socket")) > longestSocketPath ? "/tmp" : wanted;
 }
