@@ -82,14 +82,15 @@ export function knownValue(type: Type, raw: Raw, marks: Marks = noMarks): KnownV
 
 function innerBits(raw: Raw): number {
   let bits = 0;
-  if (Array.isArray(raw)) for (const element of raw) bits |= bitsOf(element);
+  // By index: an iterator allocates for each element until the loop is optimized.
+  if (Array.isArray(raw)) for (let index = 0; index < raw.length; index++) bits |= bitsOf(raw[index]);
   else if (raw instanceof Map) for (const element of raw.values()) bits |= bitsOf(element);
   return bits;
 }
 
 /** What a container of `value` has to know about it. */
 export function bitsOf(value: Value): number {
-  const marked = value.marks.size > 0 ? containsMarks : 0;
+  const marked = value.marks !== noMarks && value.marks.size > 0 ? containsMarks : 0;
   if (value.kind === "known") return value.inner | marked;
   return value.kind === "unknown" ? marked | containsUnknown : marked;
 }

@@ -214,5 +214,5 @@ function keep(
   }
   const skipDestroy = config.lifecycle.destroy === false;
   const kept = storedForm(instance, { ...object, ...(skipDestroy ? { skipDestroy } : {}) }, diags);
-  if (kept !== undefined) effects.push({ kind: "object", ...place, object: kept });
+  if (kept !== undefined) effects.push({ kind: "object", object: kept, ...place });
 }

@@ -2,6 +2,7 @@ import type { Dialect } from "@landform/addrs";
 import {
   conforms,
   formatPath,
+  isWhollyKnown,
   type Value,
   walkValue,
   withoutMarksDeep,
@@ -57,8 +58,8 @@ export async function carryOut(
   return {
     value: value && withConfigMarks(value, paths, block.schema.block),
     private: response.private,
-    ...(identity && { identity }),
     failed: found.hasErrors,
+    ...(identity && { identity }),
   };
 }
 
@@ -72,18 +73,17 @@ function acceptedValue(
 ): Value | undefined {
   const { block, name } = instance;
   const { newState } = response;
-  const provider = `rovider ${providerName(block)}`;
   if (!conforms(newState.type, block.type)) {
-    const detail = `P${provider} produced an invalid value after apply for ${name}. The result cannot not be saved in the ${block.dialect.productName} state.\n\n${providerBug}`;
+    const detail = `Provider ${providerName(block)} produced an invalid value after apply for ${name}. The result cannot not be saved in the ${block.dialect.productName} state.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidObject, detail));
     return undefined;
   }
   if (!keepsToItself(instance, newState, invalidObject, { when: "after apply" }, diags)) return undefined;
-  reportUnknowns(instance, newState, diags);
+  if (!isWhollyKnown(newState)) reportUnknowns(instance, newState, diags);
   const value = unknownAsNull(newState);
   if (action !== "delete" && !diags.hasErrors && response.legacyTypeSystem !== true) {
     for (const problem of assertObjectCompatible(block.schema.block, planned, value)) {
-      const detail = `When applying changes to ${name}, p${provider} produced an unexpected new value: ${inWordsOf(block.dialect, formatProblem(problem))}.\n\n${providerBug}`;
+      const detail = `When applying changes to ${name}, provider ${providerName(block)} produced an unexpected new value: ${inWordsOf(block.dialect, formatProblem(problem))}.\n\n${providerBug}`;
       diags.add(errorAt(undefined, "Provider produced inconsistent result after apply", detail));
     }
   }

@@ -77,7 +77,7 @@ function afterDestroying(
   } as const;
   const { value, failed } = outcome;
   if (value === undefined || (value.kind === "null" && failed)) return [];
-  if (value.kind === "null") return [{ kind: "object", ...place, object: undefined }];
+  if (value.kind === "null") return [{ kind: "object", object: undefined, ...place }];
   const left = storedForm(instance, { ...object, value, private: outcome.private }, diags);
-  return left === undefined ? [] : [{ kind: "object", ...place, object: left }];
+  return left === undefined ? [] : [{ kind: "object", object: left, ...place }];
 }

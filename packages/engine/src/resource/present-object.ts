@@ -68,8 +68,8 @@ export function presentEffects(
         ? withoutValue(before, current)
         : storedForm(instance, current, diags);
   const effects: Effect[] = [
-    { kind: "object", in: "previousRun", ...place, object: before },
-    { kind: "object", in: "refreshed", ...place, object: after },
+    { kind: "object", in: "previousRun", object: before, ...place },
+    { kind: "object", in: "refreshed", object: after, ...place },
   ];
   if (deposedKey !== undefined || (isSame && previousAddress === address)) return effects;
   const action: Action = current === undefined ? "delete" : isSame ? "no-op" : "update";

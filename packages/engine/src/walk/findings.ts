@@ -90,10 +90,13 @@ export interface CheckedObject {
 export const nothingFound: Findings = { diagnostics: [], effects: [] };
 
 export function combineFindings(all: readonly Findings[]): Findings {
-  const [first] = all;
+  const first = all[0];
   if (first !== undefined && all.length === 1) return first;
-  return {
-    diagnostics: all.flatMap((findings) => findings.diagnostics),
-    effects: all.flatMap((findings) => findings.effects),
-  };
+  const diagnostics: Diagnostic[] = [];
+  const effects: Effect[] = [];
+  for (const findings of all) {
+    for (const diagnostic of findings.diagnostics) diagnostics.push(diagnostic);
+    for (const effect of findings.effects) effects.push(effect);
+  }
+  return { diagnostics, effects };
 }

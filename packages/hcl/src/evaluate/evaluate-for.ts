@@ -82,12 +82,18 @@ function tryCondition(loop: Loop): Marks | undefined {
 }
 
 function toTuple(loop: Loop, elements: Elements): Value {
-  const results: Value[] = [];
-  let index = 0;
-  for (const value of elements.values) {
-    const scope = elementScope(loop, keyAt(loop, elements, index++), value);
-    if (isIncluded(loop, scope)) results.push(evaluateNode(loop.expression.value, scope, loop.diags));
+  const { expression, diags } = loop;
+  const scopeOf = (value: Value, index: number) => elementScope(loop, keyAt(loop, elements, index), value);
+  if (expression.condition === undefined) {
+    return tupleValue(
+      elements.values.map((value, index) => evaluateNode(expression.value, scopeOf(value, index), diags)),
+    );
   }
+  const results: Value[] = [];
+  elements.values.forEach((value, index) => {
+    const scope = scopeOf(value, index);
+    if (isIncluded(loop, scope)) results.push(evaluateNode(expression.value, scope, diags));
+  });
   return tupleValue(results);
 }
 

@@ -81,7 +81,7 @@ async function planInstance(planning: BlockPlanning, place: Place): Promise<Find
   const { value = valueOfNothing(planning, place), effects } = await planByMode(
     instance,
     planning,
-    { ...place, isDeferred: reason !== undefined },
+    { isDeferred: reason !== undefined, ...place },
     diags,
   );
   const seen: readonly Effect[] =

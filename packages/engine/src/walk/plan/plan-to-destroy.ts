@@ -70,12 +70,12 @@ async function planObject(
   const upgraded = storedForm(instance, recorded, diags);
   const place = { address, ...managerOf(instance.block), ...(deposedKey === undefined ? {} : { deposedKey }) };
   for (const where of ["previousRun", "refreshed"] as const) {
-    effects.push({ kind: "object", in: where, ...place, object: upgraded });
+    effects.push({ kind: "object", in: where, object: upgraded, ...place });
   }
   if (vertex.kind === "resource" && deposedKey === undefined) {
     // Where a literal says so, nothing is known of the module, nor needs to be.
     const scope = run.scopes.in(run.modules.at(state.module) ?? run.modules.root);
-    const declared = { ...instance, config: vertex.config, scope };
+    const declared = { block: managed, address, name, config: vertex.config, scope };
     preventsDestroy(declared, planned.change.action, diags);
   }
   if (diags.hasErrors) return { diagnostics: [], effects: [...effects, ...undestroyable()] };
