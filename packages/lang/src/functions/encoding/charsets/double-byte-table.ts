@@ -1,5 +1,5 @@
 import type { CharsetAccess } from "./charset-access.js";
-import { gbkSupplement } from "./gbk-supplement.js";
+import { gbkLaterPairs, gbkSupplement } from "./gbk-supplement.js";
 import { pairsOf } from "./pair-runs.js";
 
 /** The characters that two bytes stand for, both ways. Bytes are `lead * 256 + trail`. */
@@ -21,6 +21,7 @@ export function doubleByteTable(label: string, firstLead = 0x81, charsets?: Char
   if (known !== undefined) return known;
   const pairs = new Map(label === "euc-kr" ? koreanPairs() : decodedPairs(label, firstLead));
   for (const [pair, characters] of supplementaryPairs(label, charsets)) pairs.set(pair, characters);
+  if (label === "gbk") for (const pair of gbkLaterPairs) pairs.delete(pair);
   const table = tableOf([...pairs].sort(([left], [right]) => (label === "big5" ? right - left : left - right)));
   tables.set(key, table);
   return table;
