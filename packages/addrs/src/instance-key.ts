@@ -51,7 +51,7 @@ export function instanceKeyValue(key: InstanceKey): Value {
 const plainText = /^[ !#&-[\]-~]*$/;
 
 /** `text` as a quoted string of the language, with template markers escaped. */
-export function quoteForAddress(text: string): string {
+function quoteForAddress(text: string): string {
   if (plainText.test(text)) return `"${text}"`;
   return `"${text.replace(/["\\\n\r\t]|[$%](?=\{)|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu, escapeCharacter)}"`;
 }

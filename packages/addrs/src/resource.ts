@@ -83,7 +83,7 @@ export function resourcesEqual(a: Resource, b: Resource): boolean {
 const modeOrder: Readonly<Record<ResourceMode, number>> = { ephemeral: 0, data: 1, list: 2, managed: 3 };
 
 /** Ephemeral resources first, managed ones last; then by type and name. */
-export function compareResources(a: Resource, b: Resource): number {
+function compareResources(a: Resource, b: Resource): number {
   return modeOrder[a.mode] - modeOrder[b.mode] || compareStrings(a.type, b.type) || compareStrings(a.name, b.name);
 }
 

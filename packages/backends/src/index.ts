@@ -12,6 +12,5 @@ export { type ErroredState, saveErroredState } from "./local/errored-state.js";
 export { LocalBackend, type LocalBackendOptions, localBackendType } from "./local/local-backend.js";
 export type { LocalStatePaths } from "./local/local-state-store.js";
 export { located } from "./local/located.js";
-export { makeDirectory } from "./local/make-directory.js";
 export { newLockInfo } from "./new-lock-info.js";
 export { reasonOf } from "./remote-problems.js";

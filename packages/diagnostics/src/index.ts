@@ -17,6 +17,7 @@ export { engineLimitOf } from "./engine-limit.js";
 export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";
 export { InvariantError, invariant, unreachable } from "./invariant.js";
+export { isRecord } from "./is-record.js";
 export { joinDiagnostics } from "./join-diagnostics.js";
 export { isLogged, type Log, type LogEntry, type LogLevel, logFrom, silentLog } from "./log.js";
 export { type LogSettings, logSettings } from "./log-settings.js";

@@ -171,7 +171,7 @@ async function secureContext({ env, tls = {} }: HttpClientOptions): Promise<Secu
 }
 
 /** What a host is told about who asks. */
-export function userAgent({ productName, version }: Dialect): string {
+function userAgent({ productName, version }: Dialect): string {
   const site = productName === "Terraform" ? "https://www.terraform.io" : "https://opentofu.org";
   const vendor = productName === "Terraform" ? "HashiCorp Terraform" : productName;
   return `${vendor}/${version} (+${site})`;

@@ -13,8 +13,8 @@ import {
   writeFile,
 } from "node:fs/promises";
 import path from "node:path";
-import { makeDirectory } from "@landform/backends";
 import { codeOf } from "@landform/diagnostics";
+import { makeDirectory } from "@landform/diagnostics/node";
 
 /** Like `replaceFile`, and makes the directory of the file. */
 export async function writeFileAtomically(file: string, text: string): Promise<void> {

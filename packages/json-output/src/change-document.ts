@@ -6,9 +6,6 @@ import type { Json } from "./json.js";
 import type { ActionWord, ChangeDocument, ResourceChangeDocument } from "./plan-document.js";
 import { sensitiveJson, unknownJson, valueJson } from "./value-json.js";
 
-/** The schema of a changed object; `undefined` where no provider tells. */
-export type SchemaOfChange = (change: ResourceInstanceChange) => BlockSchema | undefined;
-
 export function resourceChangeDocument(
   change: ResourceInstanceChange,
   schema: BlockSchema | undefined,

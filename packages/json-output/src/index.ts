@@ -1,10 +1,4 @@
-export {
-  actionWords,
-  outputChangeDocument,
-  pathSteps,
-  resourceChangeDocument,
-  type SchemaOfChange,
-} from "./change-document.js";
+export { actionWords, outputChangeDocument, pathSteps, resourceChangeDocument } from "./change-document.js";
 export type { CheckAddress, CheckDocument, CheckInstanceDocument } from "./checks-document.js";
 export { configurationDocument } from "./configuration-document.js";
 export type {

@@ -77,7 +77,7 @@ function formatEntries(type: Type, entries: ReadonlyMap<string, Value>): string 
   return `${type.kind === "map" ? "cty.MapVal" : "cty.ObjectVal"}(map[string]cty.Value{${parts.join(", ")}})`;
 }
 
-export function formatGoType(type: Type): string {
+function formatGoType(type: Type): string {
   switch (type.kind) {
     case "string":
       return "cty.String";

@@ -1,9 +1,9 @@
 import { readFile, rm, stat, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
+import { makeDirectory } from "@landform/diagnostics/node";
 import type { Reporter } from "@landform/provider-sdk";
 import { decodeBase64, fileErrorText, isNotFound } from "@landform/provider-sdk/go-text";
 import { hashesOf } from "./content.js";
-import { makeDirectory } from "./make-directory.js";
 import { located } from "./paths.js";
 import { modeOf } from "./permission.js";
 

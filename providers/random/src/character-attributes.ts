@@ -20,7 +20,7 @@ export const descriptions = {
 } as const;
 
 /** The length must leave room for all that is asked for. */
-export const roomForMinimums: Validator<number> = {
+const roomForMinimums: Validator<number> = {
   known: (length, { config, error, place }) => {
     const names = ["min_upper", "min_lower", "min_numeric", "min_special"];
     const minimums = names.map((name) => partOf(config, name));

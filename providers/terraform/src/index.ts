@@ -1,2 +1,2 @@
-export { createTerraformProvider, terraformProviderAddress } from "./provider.js";
+export { createTerraformProvider } from "./provider.js";
 export type { RemoteStateOptions } from "./remote-state.js";

@@ -2,11 +2,11 @@ import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { asString, attributeOf, compareStrings, string, type Value } from "@landform/cty";
 import { codeOf, type Diagnostic, fileProblem, type Log, type WithDiagnostics } from "@landform/diagnostics";
+import { makeDirectory } from "@landform/diagnostics/node";
 import type { StateStore } from "@landform/state";
 import { type Backend, type BackendType, defaultWorkspace } from "../backend.js";
 import { type LocalStatePaths, LocalStateStore } from "./local-state-store.js";
 import { located } from "./located.js";
-import { makeDirectory } from "./make-directory.js";
 
 export interface LocalBackendOptions {
   /** Of the default workspace. */

@@ -1,10 +1,10 @@
 import { type FileHandle, open, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { type Diagnostic, fileProblem, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import { makeDirectory } from "@landform/diagnostics/node";
 import type { LockAttempt, LockInfo, StateLocking, StateStore, UnlockResult } from "@landform/state";
 import { tryExclusiveLock } from "./exclusive-lock.js";
 import { readLockInfo, removeLockInfo, writeLockInfo } from "./lock-info-file.js";
-import { makeDirectory } from "./make-directory.js";
 import { type PosixLock, tryPosixLock } from "./posix-lock.js";
 import { readSnapshot, recoverSnapshot, writeSnapshot } from "./snapshot-file.js";
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { type FileHandle, open, readFile, rename, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { codeOf } from "@landform/diagnostics";
-import { makeDirectory } from "./make-directory.js";
+import { makeDirectory } from "@landform/diagnostics/node";
 
 /**
  * A snapshot is replaced in three steps: its new content is staged in a file beside it, made durable and given its

@@ -1,5 +1,5 @@
 /** Arguments as a log may have them: without the values given to variables and backends, which may be secret. */
-export function loggableArguments(args: readonly string[]): readonly string[] {
+function loggableArguments(args: readonly string[]): readonly string[] {
   return args.map((argument, index) => {
     const own = /^(--?(?:var|backend-config)=)(.*)$/s.exec(argument);
     if (own !== null) return `${own[1]}${withoutValue(own[2] ?? "")}`;

@@ -12,7 +12,7 @@ import type { SchemaCatalog } from "landform";
 import type { CommandContext } from "../command.js";
 
 /** The parts of the plan document that its text is made from. */
-export function planSummary(plan: Plan, schemas: SchemaCatalog): PlanDocument {
+function planSummary(plan: Plan, schemas: SchemaCatalog): PlanDocument {
   const documents = (changes: readonly ResourceInstanceChange[]) =>
     changes.map((change) =>
       resourceChangeDocument(change, schemas.blockOf(change.provider.provider, change.address.resource)),

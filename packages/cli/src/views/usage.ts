@@ -12,7 +12,7 @@ export function renderUsage(usage: Usage, program: string): string {
   return `${parts.join("\n\n")}\n`;
 }
 
-export function renderOptions(options: readonly OptionHelp[]): string {
+function renderOptions(options: readonly OptionHelp[]): string {
   const column = Math.min(22, Math.max(...options.map(({ flag }) => flag.length)) + 2);
   return options.map((option) => renderOption(option, column)).join("\n\n");
 }

@@ -186,13 +186,8 @@ function decodeResourceTarget(
   attribute: Attribute | undefined,
   diags: DiagnosticSink,
 ): OverrideTarget | undefined {
-  if (attribute === undefined) {
-    diags.add(missingTarget(block));
-    return undefined;
-  }
-  const traversal = asTraversal(attribute.expression, diags);
-  const target = traversal && parseTarget(traversal, diags);
-  if (target === undefined) return undefined;
+  const target = decodeTargetAddress(block, attribute, diags);
+  if (attribute === undefined || target === undefined) return undefined;
   const [mode, objects] = block.type === "override_data" ? ["data", "data sources"] : ["managed", "resources"];
   if (target.kind !== "module" && target.resource.mode === mode) {
     return { ...target, key: target.kind === "resourceInstance" ? target.key : undefined };
@@ -206,16 +201,20 @@ function decodeModuleTarget(
   attribute: Attribute | undefined,
   diags: DiagnosticSink,
 ): ModuleInstance | undefined {
+  const target = decodeTargetAddress(block, attribute, diags);
+  if (attribute === undefined || target === undefined) return undefined;
+  if (target.kind === "module") return target.module;
+  diags.add(wrongTarget(block, attribute, "modules", target));
+  return undefined;
+}
+
+function decodeTargetAddress(block: Block, attribute: Attribute | undefined, diags: DiagnosticSink) {
   if (attribute === undefined) {
     diags.add(missingTarget(block));
     return undefined;
   }
   const traversal = asTraversal(attribute.expression, diags);
-  const target = traversal && parseTarget(traversal, diags);
-  if (target === undefined) return undefined;
-  if (target.kind === "module") return target.module;
-  diags.add(wrongTarget(block, attribute, "modules", target));
-  return undefined;
+  return traversal && parseTarget(traversal, diags);
 }
 
 function missingTarget({ type, headerRange: subject }: Block) {

@@ -1,4 +1,4 @@
-import { invariant, quoted, unreachable } from "@landform/diagnostics";
+import { invariant, isRecord, quoted, unreachable } from "@landform/diagnostics";
 import { bool, dynamic, listOf, mapOf, number, objectOf, setOf, string, type Type, tupleOf } from "../types/type.js";
 import { normalizeString } from "../values/construct.js";
 import { jsonString } from "./json-string.js";
@@ -166,8 +166,4 @@ function jsonKind(json: unknown): string {
   if (json === null || json === undefined) return "null";
   if (Array.isArray(json)) return "array";
   return typeof json === "boolean" ? "bool" : typeof json;
-}
-
-function isRecord(json: unknown): json is Readonly<Record<string, unknown>> {
-  return typeof json === "object" && json !== null && !Array.isArray(json);
 }

@@ -13,7 +13,7 @@ import {
 } from "@landform/cty";
 
 /** Makes up the same texts for the same seed, in order. */
-export class TextMaker {
+class TextMaker {
   readonly #style: TextStyle;
   #state: number;
 

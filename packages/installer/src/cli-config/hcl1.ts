@@ -1,3 +1,4 @@
+import { isRecord } from "@landform/diagnostics";
 import { type Token, tokensOf } from "./hcl1-tokens.js";
 
 /**
@@ -162,19 +163,15 @@ function startsValue({ kind }: Token): boolean {
 export function hcl1FromJson(json: unknown): readonly Hcl1Item[] {
   if (typeof json !== "object" || json === null || Array.isArray(json)) return [];
   return Object.entries(json).flatMap(([key, value]: [string, unknown]) => {
-    const values: readonly unknown[] = Array.isArray(value) && value.every(isObject) ? value : [value];
-    return values.map((one) => ({ keys: [key], value: jsonValue(one), assigned: !isObject(one), position: "-" }));
+    const values: readonly unknown[] = Array.isArray(value) && value.every(isRecord) ? value : [value];
+    return values.map((one) => ({ keys: [key], value: jsonValue(one), assigned: !isRecord(one), position: "-" }));
   });
-}
-
-function isObject(json: unknown): boolean {
-  return typeof json === "object" && json !== null && !Array.isArray(json);
 }
 
 function jsonValue(json: unknown): Hcl1Value {
   const position = "-";
   if (typeof json === "string") return { kind: "text", text: json, position };
   if (Array.isArray(json)) return { kind: "list", values: json.map(jsonValue), position };
-  if (isObject(json)) return { kind: "object", items: hcl1FromJson(json), position };
+  if (isRecord(json)) return { kind: "object", items: hcl1FromJson(json), position };
   return { kind: "literal", text: String(json), position };
 }

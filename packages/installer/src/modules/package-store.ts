@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { rename, rm } from "node:fs/promises";
 import path from "node:path";
-import { makeDirectory } from "@landform/backends";
 import { Limiter } from "@landform/dag";
 import { fileProblem } from "@landform/diagnostics";
+import { makeDirectory } from "@landform/diagnostics/node";
 import { copyPackage } from "./copy-package.js";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 

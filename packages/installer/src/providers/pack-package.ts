@@ -2,7 +2,7 @@ import { createWriteStream } from "node:fs";
 import { copyFile, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
-import { makeDirectory } from "@landform/backends";
+import { makeDirectory } from "@landform/diagnostics/node";
 import { filesOf } from "./package-hash.js";
 import type { PackageLocation } from "./provider-package.js";
 

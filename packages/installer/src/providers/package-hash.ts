@@ -29,7 +29,7 @@ export async function filesOf(directory: string): Promise<readonly string[]> {
  * The `h1:` hash of a package: over the names and contents of its files, so that it is the same for a directory and for
  * an archive of it (state-and-plan formats: "hash scheme 1" of Go's dirhash).
  */
-export function hashOfFiles(files: readonly FileDigest[]): string {
+function hashOfFiles(files: readonly FileDigest[]): string {
   const summary = createHash("sha256");
   for (const { name, sha256 } of [...files].sort((a, b) => compareStrings(a.name, b.name)))
     summary.update(`${sha256}  ${name}\n`);

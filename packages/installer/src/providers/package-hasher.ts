@@ -74,13 +74,13 @@ async function fingerprint(root: string): Promise<Fingerprint> {
 async function readRecord(file: string): Promise<{ readonly fingerprint: string; readonly hash: string } | undefined> {
   try {
     const record: unknown = JSON.parse((await readFileIfThere(file)) ?? "null");
-    return isRecord(record) ? record : undefined;
+    return isCachedHash(record) ? record : undefined;
   } catch {
     return undefined;
   }
 }
 
-function isRecord(json: unknown): json is { readonly fingerprint: string; readonly hash: string } {
+function isCachedHash(json: unknown): json is { readonly fingerprint: string; readonly hash: string } {
   return (
     typeof json === "object" &&
     json !== null &&

@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import { type Diagnostic, fileProblem, messageOf, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, isRecord, messageOf, type WithDiagnostics } from "@landform/diagnostics";
 import { readFileIfThere, writeFileAtomically } from "@landform/installer";
 import { formatJson } from "@landform/json-output";
 
@@ -37,14 +37,14 @@ export async function readBackendRecord(file: string): Promise<WithDiagnostics<B
 }
 
 function recordIn(document: unknown): WithDiagnostics<BackendRecord | undefined> {
-  const { version, backend, terraform_version: by } = isObject(document) ? document : {};
+  const { version, backend, terraform_version: by } = isRecord(document) ? document : {};
   if (version !== formatVersion) {
     const program = typeof by === "string" ? ` v${by}` : "";
     const problem = `unsupported backend state version ${String(version)}; you may need to use Terraform CLI${program} to work in this directory`;
     return { value: undefined, diagnostics: [unreadable(problem)] };
   }
-  if (!isObject(backend) || typeof backend.type !== "string") return { value: undefined, diagnostics: [] };
-  const config = isObject(backend.config) ? backend.config : {};
+  if (!isRecord(backend) || typeof backend.type !== "string") return { value: undefined, diagnostics: [] };
+  const config = isRecord(backend.config) ? backend.config : {};
   const hash = typeof backend.hash === "number" ? backend.hash : 0;
   return { value: { type: backend.type, config, hash }, diagnostics: [] };
 }
@@ -69,10 +69,6 @@ export async function writeBackendRecord(
 }
 
 const formatVersion = 3;
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
 
 function unreadable(problem: string): Diagnostic {
   return { severity: "error", summary: `Failed to load state: ${problem}`, detail: "" };

@@ -1,6 +1,6 @@
 import type { Dialect } from "@landform/addrs";
+import { isRecord } from "@landform/diagnostics";
 import { HttpClient, isHttpProblem, readBytes } from "@landform/http";
-import { isObject } from "./run-program.js";
 
 /** Whom and what key providers depend on besides their arguments. */
 export interface KeySurroundings {
@@ -40,7 +40,7 @@ export async function askService(
   } catch {
     document = undefined;
   }
-  return { status: answer.status, headers: answer.headers, text, document: isObject(document) ? document : {} };
+  return { status: answer.status, headers: answer.headers, text, document: isRecord(document) ? document : {} };
 }
 
 /** The first that has something in it. */

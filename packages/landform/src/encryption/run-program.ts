@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { messageOf } from "@landform/diagnostics";
+import { isRecord, messageOf } from "@landform/diagnostics";
 
 /** What a program in OpenTofu's protocol for external encryption answered, after the line that says who it is. */
 export type ProgramAnswer =
@@ -37,7 +37,7 @@ export async function runProgram({ command, magic, noun, input }: ProgramRequest
   const answer = stdout.slice(stdout.indexOf("\n") + 1);
   try {
     const document: unknown = JSON.parse(answer);
-    if (isObject(document)) return { kind: "answer", document, stderr };
+    if (isRecord(document)) return { kind: "answer", document, stderr };
     return failure("json", "it is no object");
   } catch (error) {
     return failure("json", answer.trim() === "" ? "EOF" : messageOf(error));
@@ -93,13 +93,9 @@ function wrongHeader(line: string, wanted: string, noun: ProgramRequest["noun"])
     const reason = messageOf(error);
     return `failed to unmarshal header from ${noun.unreadable} (${reason})`;
   }
-  const { magic = "", version = 0 } = isObject(header) ? header : {};
+  const { magic = "", version = 0 } = isRecord(header) ? header : {};
   if (magic !== wanted) return `invalid magic received from ${noun.wrong}: ${String(magic)}`;
   return version === 1 ? undefined : `invalid version number received from ${noun.wrong}: ${String(version)}`;
-}
-
-export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** The bytes of a member in base64; `undefined` where it is absent. */

@@ -1,6 +1,6 @@
 import { formatProvider, isProviderSourceError, type Provider, parseProviderSource } from "@landform/addrs";
 import { parseJsonTree } from "@landform/cty";
-import { type Diagnostic, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, isRecord, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { ReattachConfig } from "@landform/provider-protocol";
 
 /** Providers that somebody else runs, by full name. */
@@ -45,10 +45,10 @@ function parseEntries(text: string): readonly (readonly [string, Entry])[] | str
   } catch {
     return syntaxProblem(text);
   }
-  if (!isObject(json)) return wrongType(json, "Go value of type map[string]main.reattachConfig");
+  if (!isRecord(json)) return wrongType(json, "Go value of type map[string]main.reattachConfig");
   const entries: [string, Entry][] = [];
   for (const [source, entry] of Object.entries(json)) {
-    if (!isObject(entry)) return wrongType(entry, "Go value of type main.reattachConfig");
+    if (!isRecord(entry)) return wrongType(entry, "Go value of type main.reattachConfig");
     for (const [field, type] of fieldTypes) {
       const given = new Map(Object.entries(entry)).get(field) ?? null;
       if (given !== null && typeof given !== type.json)
@@ -101,10 +101,6 @@ function decodeReattach(entry: Entry, source: string): ReattachConfig | string {
     isTest: entry.get("Test") === true,
     address: { network, address: place },
   };
-}
-
-function isObject(json: unknown): json is object {
-  return typeof json === "object" && json !== null && !Array.isArray(json);
 }
 
 function entriesOf(json: unknown): readonly (readonly [string, unknown])[] {

@@ -1,4 +1,4 @@
-import type { ChangeDocument, Json } from "@landform/json-output";
+import { type ChangeDocument, isJsonObject, type Json } from "@landform/json-output";
 
 type Path = readonly (string | number)[];
 
@@ -23,16 +23,12 @@ function relevantPart(before: Json, after: Json, relevant: readonly Path[]): Jso
     relevant.filter(([first]) => first === step).map((path) => path.slice(1));
   if (Array.isArray(before) && Array.isArray(after) && before.length === after.length)
     return before.map((item, index) => relevantPart(item, after[index] ?? null, inside(index)));
-  if (!isObject(before)) return after;
-  const others = isObject(after) ? after : {};
+  if (!isJsonObject(before)) return after;
+  const others = isJsonObject(after) ? after : {};
   const names = new Set([...Object.keys(before), ...Object.keys(others)]);
   const parts = [...names].map((name) => [
     name,
     relevantPart(before[name] ?? null, others[name] ?? null, inside(name)),
   ]);
   return Object.fromEntries(parts);
-}
-
-function isObject(value: Json): value is Readonly<Record<string, Json>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -127,10 +127,7 @@ export function countChanges(changes: readonly ResourceChangeDocument[]): Change
   return counts;
 }
 
-export function countsLine(
-  counts: ChangeCounts,
-  { style, dialect }: Pick<PlanRenderOptions, "style" | "dialect">,
-): string {
+function countsLine(counts: ChangeCounts, { style, dialect }: Pick<PlanRenderOptions, "style" | "dialect">): string {
   const imported = counts.imported > 0 ? `${counts.imported} to import, ` : "";
   const forgotten = counts.forget > 0 && dialect === "tofu" ? `, ${counts.forget} to forget` : "";
   return `${style.bold("Plan:")} ${imported}${counts.add} to add, ${counts.change} to change, ${counts.destroy} to destroy${forgotten}.`;

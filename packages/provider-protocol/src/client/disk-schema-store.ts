@@ -39,7 +39,7 @@ const noIdentities = 0xffffffff;
 const headerLength = magic.length + 8;
 
 /** The magic, the lengths of both responses, and the responses. */
-export function formatSchemas({ schemas, identities }: EncodedSchemas): Buffer {
+function formatSchemas({ schemas, identities }: EncodedSchemas): Buffer {
   const header = Buffer.alloc(headerLength);
   magic.copy(header);
   header.writeUInt32LE(schemas.length, magic.length);
@@ -48,7 +48,7 @@ export function formatSchemas({ schemas, identities }: EncodedSchemas): Buffer {
 }
 
 /** Undefined for what is cut off, or no such file. */
-export function parseSchemas(content: Buffer): EncodedSchemas | undefined {
+function parseSchemas(content: Buffer): EncodedSchemas | undefined {
   if (content.length < headerLength || !content.subarray(0, magic.length).equals(magic)) return undefined;
   const end = headerLength + content.readUInt32LE(magic.length);
   const identitiesLength = content.readUInt32LE(magic.length + 4);

@@ -35,7 +35,7 @@ const machines: ReadonlyMap<number, string> = new Map([
 
 const machOMagic: ReadonlySet<number> = new Set([0xfeedface, 0xfeedfacf, 0xcefaedfe, 0xcffaedfe, 0xcafebabe]);
 
-export function formatOfHeader(header: Buffer): BinaryFormat {
+function formatOfHeader(header: Buffer): BinaryFormat {
   const magic = header.readUInt32BE(0);
   if (magic === 0x7f454c46) {
     const isBigEndian = header[5] === 2;

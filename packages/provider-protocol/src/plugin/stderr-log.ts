@@ -82,7 +82,7 @@ function isLevel(text: unknown): text is LogLevel {
 }
 
 /** The JSON that Go's hclog writes; undefined for anything else. */
-export function parseEntry(line: string, module: string): LogEntry | undefined {
+function parseEntry(line: string, module: string): LogEntry | undefined {
   let json: unknown;
   try {
     json = JSON.parse(line);

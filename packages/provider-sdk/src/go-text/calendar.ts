@@ -55,6 +55,6 @@ export function daysInMonth(year: number, month: number): number {
   return daysOf(year, month + 1, 1) - daysOf(year, month, 1);
 }
 
-export function floorMod(value: number, modulus: number): number {
+function floorMod(value: number, modulus: number): number {
   return value - Math.floor(value / modulus) * modulus;
 }

@@ -1,4 +1,5 @@
 import { nullValue, type Value, valueFromJson } from "@landform/cty";
+import { isRecord } from "@landform/diagnostics";
 import type {
   MoveStateRequest,
   MoveStateResponse,
@@ -8,7 +9,6 @@ import type {
 } from "@landform/provider-protocol";
 import { encodeResult } from "../hook-result.js";
 import { Report } from "../report.js";
-import { isRecord } from "../schema/collection-types.js";
 import type { Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import type { ResourceDefinition, StoredObject } from "./resource-definition.js";

@@ -15,7 +15,7 @@ import {
   type Type,
   type Value,
 } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
+import { invariant, isRecord } from "@landform/diagnostics";
 import {
   decodePart,
   describeInput,
@@ -197,8 +197,4 @@ export function define(record: Record<string, unknown>, key: string, value: unkn
   if (key === "__proto__")
     Object.defineProperty(record, key, { value, enumerable: true, configurable: true, writable: true });
   else record[key] = value;
-}
-
-export function isRecord(input: unknown): input is Readonly<Record<string, unknown>> {
-  return typeof input === "object" && input !== null && !Array.isArray(input);
 }

@@ -16,8 +16,8 @@ import {
   tupleValue,
   type Value,
 } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
-import { define, isRecord } from "../schema/collection-types.js";
+import { invariant, isRecord } from "@landform/diagnostics";
+import { define } from "../schema/collection-types.js";
 import { isUnknown, unknown } from "../schema/unknown.js";
 
 /** The value that a user would have written for `input`: objects, tuples and primitives, to be converted by a schema. */

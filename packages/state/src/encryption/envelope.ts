@@ -1,4 +1,4 @@
-import { messageOf } from "@landform/diagnostics";
+import { isRecord, messageOf } from "@landform/diagnostics";
 import { compactJson, indentJson } from "../json-layout.js";
 
 /** What each key provider needs to find its key again, by the name of its data; JSON. */
@@ -53,7 +53,7 @@ export function readEnvelope(stored: Uint8Array): Envelope | NoEnvelope {
   } catch (error) {
     return { kind: "noEnvelope", message: messageOf(error) };
   }
-  if (!isObject(document)) return { kind: "noEnvelope" };
+  if (!isRecord(document)) return { kind: "noEnvelope" };
   const { meta = {}, encrypted_data: data = "", encryption_version: version } = document;
   if (typeof version !== "string" || version === "") return { kind: "noEnvelope" };
   const metadata = decodeMetadata(meta);
@@ -71,13 +71,13 @@ export function readStateHeader(json: Uint8Array): Partial<StateHeader> {
   } catch {
     return {};
   }
-  const { serial, lineage } = isObject(document) ? document : {};
+  const { serial, lineage } = isRecord(document) ? document : {};
   return { ...(typeof serial === "number" && { serial }), ...(typeof lineage === "string" && { lineage }) };
 }
 
 function decodeMetadata(meta: unknown): KeyMetadata | undefined {
   if (meta === null) return new Map();
-  if (!isObject(meta)) return undefined;
+  if (!isRecord(meta)) return undefined;
   const metadata = new Map<string, string>();
   for (const [name, text] of Object.entries(meta)) {
     const bytes = fromBase64(text);
@@ -93,8 +93,4 @@ const base64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$
 function fromBase64(text: unknown): Uint8Array | undefined {
   if (text === null) return new Uint8Array();
   return typeof text === "string" && base64.test(text) ? Buffer.from(text, "base64") : undefined;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

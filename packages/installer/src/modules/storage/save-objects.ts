@@ -1,6 +1,6 @@
 import path from "node:path";
-import { makeDirectory } from "@landform/backends";
 import { fileProblem } from "@landform/diagnostics";
+import { makeDirectory } from "@landform/diagnostics/node";
 import { type FetchProblem, fetchProblem } from "../fetch-problem.js";
 
 const atOnce = 8;

@@ -1,12 +1,10 @@
-import { messageOf } from "@landform/diagnostics";
+import { isRecord, messageOf } from "@landform/diagnostics";
 /** Documents of others: what is not there or of another kind is as if it were absent. */
 export type JsonObject = ReadonlyMap<string, unknown>;
 
 /** Undefined for what is no object. */
 export function jsonObject(value: unknown): JsonObject | undefined {
-  return typeof value === "object" && value !== null && !Array.isArray(value)
-    ? new Map<string, unknown>(Object.entries(value))
-    : undefined;
+  return isRecord(value) ? new Map<string, unknown>(Object.entries(value)) : undefined;
 }
 
 /** The document, or why it cannot be read. */

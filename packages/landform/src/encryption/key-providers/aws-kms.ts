@@ -1,8 +1,8 @@
+import { isRecord } from "@landform/diagnostics";
 import { type AwsCredentials, awsCredentials, HttpClient, signedHeaders } from "@landform/http";
 import { type KeyProblem, keyProblem } from "@landform/state/encryption";
 import type { Arguments } from "../arguments.js";
 import { askService, firstText, type KeySurroundings } from "../ask-service.js";
-import { isObject } from "../run-program.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const keySpecs = ["AES_256", "AES_128"];
@@ -58,12 +58,12 @@ export const awsKms: KeyProviderType = {
         return { kind: "newKey", key: Buffer.from(plaintext, "base64"), metadata };
       },
       async storedKey(metadata) {
-        const { ciphertext_blob: ciphertext, encryption_context: stored } = isObject(metadata) ? metadata : {};
+        const { ciphertext_blob: ciphertext, encryption_context: stored } = isRecord(metadata) ? metadata : {};
         if (typeof ciphertext !== "string" || ciphertext === "") return undefined;
         const request = {
           KeyId: keyId,
           CiphertextBlob: ciphertext,
-          ...(isObject(stored) && { EncryptionContext: stored }),
+          ...(isRecord(stored) && { EncryptionContext: stored }),
         };
         const answer = await call(service, "Decrypt", request);
         if (typeof answer === "string") return keyProblem(`: ${answer}`);

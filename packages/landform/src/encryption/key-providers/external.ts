@@ -1,5 +1,6 @@
+import { isRecord } from "@landform/diagnostics";
 import { isKeyProblem, type KeyProblem, keyProblem } from "@landform/state/encryption";
-import { bytesOf, isObject, runProgram } from "../run-program.js";
+import { bytesOf, runProgram } from "../run-program.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 /** Keys that a program of the user's finds. */
@@ -15,7 +16,7 @@ export const external: KeyProviderType = {
         return { kind: "newKey", key: answer.encryptionKey ?? new Uint8Array(), metadata: answer.metadata };
       },
       async storedKey(metadata) {
-        const data = isObject(metadata) ? (metadata.external_data ?? null) : null;
+        const data = isRecord(metadata) ? (metadata.external_data ?? null) : null;
         const answer = await ask(command, data === null ? null : { external_data: data });
         return isKeyProblem(answer) ? answer : answer.decryptionKey;
       },
@@ -39,8 +40,8 @@ async function ask(command: readonly string[], metadata: unknown): Promise<Answe
   });
   if (answer.kind === "failure") return keyProblem(words(answer));
   const { keys, meta } = answer.document;
-  const { encryption_key: encryptionKey, decryption_key: decryptionKey } = isObject(keys) ? keys : {};
-  const data = isObject(meta) ? (meta.external_data ?? null) : null;
+  const { encryption_key: encryptionKey, decryption_key: decryptionKey } = isRecord(keys) ? keys : {};
+  const data = isRecord(meta) ? (meta.external_data ?? null) : null;
   return {
     encryptionKey: bytesOf(encryptionKey),
     decryptionKey: bytesOf(decryptionKey),

@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { isRecord } from "@landform/diagnostics";
 import { type GoogleTokenProblem, googleToken, HttpClient, tokenOfCredentials } from "@landform/http";
 import { keyProblem } from "@landform/state/encryption";
 import type { Arguments } from "../arguments.js";
 import { askService, firstText, type KeySurroundings } from "../ask-service.js";
-import { isObject } from "../run-program.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const usualService = "https://cloudkms.googleapis.com";
@@ -50,7 +50,7 @@ export const gcpKms: KeyProviderType = {
       const value = answer.document[wanted];
       if (answer.status < 400 && typeof value === "string") return value;
       const { error } = answer.document;
-      const { status = answer.status, message = answer.text } = isObject(error) ? error : {};
+      const { status = answer.status, message = answer.text } = isRecord(error) ? error : {};
       return { problem: `rpc error: code = ${String(status)} desc = ${String(message)}` };
     };
     return {
@@ -61,7 +61,7 @@ export const gcpKms: KeyProviderType = {
         return { kind: "newKey", key, metadata: { ciphertext } };
       },
       async storedKey(metadata) {
-        const { ciphertext } = isObject(metadata) ? metadata : {};
+        const { ciphertext } = isRecord(metadata) ? metadata : {};
         if (typeof ciphertext !== "string" || ciphertext === "") return undefined;
         const plaintext = await call("decrypt", { ciphertext }, "plaintext");
         return typeof plaintext === "string" ? Buffer.from(plaintext, "base64") : keyProblem(plaintext.problem);

@@ -1,6 +1,6 @@
+import { isRecord } from "@landform/diagnostics";
 import { type KeyProblem, keyProblem } from "@landform/state/encryption";
 import { askService, firstText, type KeySurroundings } from "../ask-service.js";
-import { isObject } from "../run-program.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const keyLengths: ReadonlySet<number> = new Set([16, 32, 64]);
@@ -50,7 +50,7 @@ export const openbao: KeyProviderType = {
         return { kind: "newKey", key: Buffer.from(plaintext, "base64"), metadata };
       },
       async storedKey(metadata) {
-        const { ciphertext, associated_data: stored } = isObject(metadata) ? metadata : {};
+        const { ciphertext, associated_data: stored } = isRecord(metadata) ? metadata : {};
         if (typeof ciphertext !== "string" || ciphertext === "") return undefined;
         const request = {
           ciphertext: Buffer.from(ciphertext, "base64").toString(),
@@ -105,7 +105,7 @@ async function write(
   const answer = await askService({ url, method: "PUT", headers, body: JSON.stringify(request) }, surroundings);
   if (typeof answer === "string") return `${failed}: ${answer}`;
   const { data, errors } = answer.document;
-  if (answer.status < 400) return isObject(data) ? data : {};
+  if (answer.status < 400) return isRecord(data) ? data : {};
   const reasons = Array.isArray(errors) ? errors.map(String) : [answer.text];
   const list = reasons.map((reason) => `\n* ${reason}`).join("");
   return `${failed}: Error making API request.\n\nURL: PUT ${url.href}\nCode: ${answer.status}. Errors:\n${list}`;

@@ -1,13 +1,12 @@
 import { mkdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { codeOf } from "@landform/diagnostics";
+import { codeOf } from "../thrown.js";
 
 /**
- * Make a directory and those above it, new ones with `mode`; others may make them at the same time. Rejects as `mkdir`
- * does. Node's own recursive form never ends where a file system answers "no such file" below a directory that is there, as
- * /proc does.
+ * Like `mkdir -p`, and safe against concurrent creation. Node's own recursive `mkdir` loops forever on a file system that
+ * answers ENOENT below an existing directory, as /proc does.
  */
-export async function makeDirectory(directory: string, mode: number): Promise<void> {
+export async function makeDirectory(directory: string, mode = 0o777): Promise<void> {
   try {
     await makeOne(directory, mode);
   } catch (error) {

@@ -7,7 +7,7 @@ import { makeDirectory } from "./make-directory.js";
 it("makes what is missing and takes what is there", async () => {
   const root = mkdtempSync(join(tmpdir(), "make-directory-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  await makeDirectory(join(root, "a", "b"), 0o755);
+  await Promise.all(Array.from({ length: 8 }, () => makeDirectory(join(root, "a", "b"))));
   await makeDirectory(join(root, "a", "b"), 0o755);
   expect(existsSync(join(root, "a", "b"))).toBe(true);
 });
@@ -25,4 +25,8 @@ it("makes directories in new ones that others make at the same time", async () =
     await Promise.all(names.map((name) => makeDirectory(join(parent, name), 0o755)));
     expect(readdirSync(parent)).toEqual(names);
   }
+});
+
+it("rejects a path that is a file", async () => {
+  await expect(makeDirectory(import.meta.filename)).rejects.toThrow("EEXIST");
 });
