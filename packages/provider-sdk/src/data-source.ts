@@ -14,18 +14,18 @@ import { createModel } from "./schema/model.js";
 import type { PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
 import { validateConfig } from "./validation/validate-object.js";
 
-/** A data source as its author writes it. */
+/** The argument of `defineDataSource`. */
 export interface DataSourceDefinition<S extends SchemaDefinition, Client> {
   readonly type: string;
   readonly schema: S;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
-  /** A warning for all who use the type. */
+  /** A deprecation message, shown as a warning wherever the type is used. */
   readonly deprecated?: string;
   readonly validate?: ValidateHook<S>;
   /**
-   * `config` is known; what the provider computes is null in it. Return `{ ...config, … }`. `address` of the instance is known
-   * where the engine runs the provider in its own process.
+   * Return `{ ...config, … }` with the computed attributes, which are null in `config`. `address` is available only
+   * when the provider runs in process.
    */
   readonly read: (
     context: HookContext<Client> & { readonly config: PlannedOf<S>; readonly address?: string },

@@ -17,21 +17,21 @@ import { createModel } from "./schema/model.js";
 import type { PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
 import { validateConfig } from "./validation/validate-object.js";
 
-/** An ephemeral resource type as its author writes it: something to use during a run and never to store. */
+/** The argument of `defineEphemeral`. An ephemeral resource exists during one run and is never stored. */
 export interface EphemeralDefinition<S extends SchemaDefinition, Client> {
   readonly type: string;
   readonly schema: S;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
   readonly validate?: ValidateHook<S>;
   readonly open: (
     context: StoredContext<Client> & {
       readonly config: PlannedOf<S>;
-      /** Ask for `renew` to be called then, and again from there. */
+      /** Schedule the first call of `renew`. */
       readonly renewAt: (time: Date) => void;
     },
   ) => Awaitable<StateOf<S> | undefined>;
-  /** When to renew next; undefined: not again. What is open is known by its private data. */
+  /** Renew the resource identified by the private data. Return the time of the next renewal, or undefined for none. */
   readonly renew?: (context: StoredContext<Client>) => Awaitable<Date | undefined>;
   readonly close?: (context: StoredContext<Client>) => Awaitable<void>;
 }

@@ -4,14 +4,14 @@ import type { Place, Reporter } from "./report.js";
 import type { IdentityOf } from "./resource/identity.js";
 import type { ConfigOf, DraftOf, PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
 
-/** A hook's result, now or later. */
+/** A value or a promise of one. */
 export type Awaitable<T> = T | Promise<T>;
 
-/** What every hook that may talk to the outside is handed besides its own values. */
+/** The context shared by all hooks that may call remote services. */
 export interface HookContext<Client> extends Reporter {
   /** What the provider's `configure` returned. */
   readonly client: Client;
-  /** Aborted when the user interrupts: end soon, and return what is known. */
+  /** Aborted when the user interrupts. The hook should return promptly with what it knows. */
   readonly signal: AbortSignal;
   readonly log: ProviderLog;
 }
@@ -20,7 +20,7 @@ export interface StoredContext<Client> extends HookContext<Client> {
   readonly private: PrivateData;
 }
 
-/** Problems with the configuration that no single attribute's validator sees. Values may be unknown. */
+/** Validates the configuration as a whole, beyond the attribute validators. Values may be unknown. */
 export type ValidateHook<S extends SchemaDefinition> = (
   context: Reporter & { readonly config: ConfigOf<S> },
 ) => Awaitable<void>;
@@ -29,17 +29,19 @@ export interface PlanContext<S extends SchemaDefinition, Client> extends StoredC
   /** null: the object is to be created. */
   readonly prior: StateOf<S> | null;
   readonly config: ConfigOf<S>;
-  /** What the schema made of config and prior: return it with changes, or nothing to leave it as it is. */
+  /**
+   * The plan derived from the schema, configuration and prior state. Return a modified copy, or nothing to accept it.
+   */
   readonly planned: DraftOf<S>;
-  /** The change of what is at `place` can only be had with a new object. */
+  /** Mark the change at `place` as requiring replacement. */
   readonly requireReplace: (place: Place) => void;
 }
 
-/** `planned` is what to make: unknown only where the provider computes. `config` has write-only arguments too. */
+/** `planned` is unknown only in computed attributes. `config` also contains the write-only arguments. */
 export interface CreateContext<S extends SchemaDefinition, Client> extends StoredContext<Client> {
   readonly planned: PlannedOf<S>;
   readonly config: ConfigOf<S>;
-  /** Remember what exists already, in case the hook fails after that. */
+  /** Record a partial state, which is saved if the hook later fails. */
   readonly keep: (state: StateOf<S>) => void;
 }
 
@@ -53,7 +55,7 @@ export interface PriorContext<S extends SchemaDefinition, Client> extends Stored
 }
 
 export interface ImportContext<S extends SchemaDefinition, Client> extends StoredContext<Client> {
-  /** Empty where the import names the object by its identity. */
+  /** Empty when importing by identity. */
   readonly id: string;
   readonly identity: IdentityOf<S> | undefined;
 }

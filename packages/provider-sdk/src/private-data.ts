@@ -1,6 +1,6 @@
 /**
- * What a resource keeps with its object and nobody else sees: JSON values by name. Stored as the Go framework for
- * providers does, a JSON object of base64 texts, so that either reads what the other wrote.
+ * Named JSON values stored with an object and hidden from configurations. The encoding, a JSON object of base64
+ * strings, is that of Terraform's plugin framework.
  */
 export interface PrivateData {
   readonly get: (name: string) => unknown;
@@ -29,7 +29,7 @@ export class PrivateStore implements PrivateData {
     else this.#read().set(name, Buffer.from(JSON.stringify(value), "utf8").toString("base64"));
   };
 
-  /** To store; the very bytes that were given where nothing changed. */
+  /** The encoded data; the original bytes if nothing changed. */
   get bytes(): Uint8Array {
     if (!this.#changed) return this.#given;
     const entries = this.#read();

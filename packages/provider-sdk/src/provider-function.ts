@@ -10,9 +10,9 @@ import { eraseValidators, type Validators } from "./validation/validator.js";
 /** One parameter of a function. `T` is what the function gets. */
 export interface FunctionParameter<T = unknown> {
   readonly signature: Parameter;
-  /** Why a value does not fit, in words for the message. */
+  /** An error message if the value does not fit the parameter's type. */
   readonly check: (value: Value) => string | undefined;
-  /** Why a value is not allowed, in words; empty if it is. */
+  /** The validators' error messages; empty if the value is valid. */
   readonly validate: (value: Value) => readonly string[];
   readonly decode: (value: Value) => T;
 }
@@ -71,17 +71,17 @@ type ArgumentsOf<P extends Parameters> = {
   readonly [K in keyof P]: P[K] extends FunctionParameter<infer T> ? T : never;
 };
 
-/** A function as its author writes it: `provider::NAME::FUNCTION(…)`. It must be pure. */
+/** The argument of `defineFunction`. The function is called as `provider::NAME::FUNCTION(…)` and must be pure. */
 export interface FunctionDefinition<P extends Parameters, V, W> {
   readonly name: string;
   readonly summary?: string;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
   readonly parameters: P;
   /** Takes all arguments beyond `parameters`; they are the second argument of `call`. */
   readonly variadic?: FunctionParameter<V>;
   readonly returns: ValueType<W, unknown, unknown>;
-  /** An error from `argumentError` or `functionError` says why there is no result. */
+  /** Return the result, or an `argumentError` or `functionError`. */
   readonly call: (args: ArgumentsOf<P>, rest: readonly V[]) => Awaitable<W | null | FunctionError>;
 }
 

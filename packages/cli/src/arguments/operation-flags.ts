@@ -52,30 +52,33 @@ export const planFlags = {
 
 export const stateOptions: readonly OptionHelp[] = [
   { flag: "-lock=false", text: "Do not lock the state. Dangerous if others might use it at the same time." },
-  { flag: "-lock-timeout=0s", text: "How long to keep trying while someone else holds the lock." },
+  { flag: "-lock-timeout=0s", text: "How long to retry if the state is locked." },
   { flag: "-state=path", text: "Read and write this state file instead of the configured one (local state only)." },
   { flag: "-state-out=path", text: "Write the state to another file (local state only)." },
-  { flag: "-backup=path", text: 'Where to keep the previous state; "-" keeps none (local state only).' },
+  { flag: "-backup=path", text: 'The path of the state backup, or "-" for none (local state only).' },
 ];
 
 export const planOptions: readonly OptionHelp[] = [
   { flag: "-destroy", text: "Plan to destroy all objects that this configuration manages." },
-  { flag: "-refresh-only", text: "Only bring state up to date with what is really there; change nothing else." },
-  { flag: "-refresh=false", text: "Do not look whether objects changed outside; faster, but less sure." },
+  { flag: "-refresh-only", text: "Plan only to update the state to match the remote objects." },
+  { flag: "-refresh=false", text: "Skip checking remote objects for changes. Faster, but the plan may miss drift." },
   {
     flag: "-target=ADDR",
     text: "Plan only for this module, resource or instance and what it depends on. Can be repeated.",
   },
-  { flag: "-target-file=FILE", text: "Take addresses for -target from a file, one a line. Can be repeated." },
-  { flag: "-exclude=ADDR", text: "Plan for all but this and what depends on it. Can be repeated." },
-  { flag: "-exclude-file=FILE", text: "Take addresses for -exclude from a file, one a line. Can be repeated." },
+  { flag: "-target-file=FILE", text: "Read -target addresses from a file, one per line. Can be repeated." },
+  {
+    flag: "-exclude=ADDR",
+    text: "Leave this module, resource or instance and its dependents out of the plan. Can be repeated.",
+  },
+  { flag: "-exclude-file=FILE", text: "Read -exclude addresses from a file, one per line. Can be repeated." },
   { flag: "-replace=ADDR", text: "Replace this instance even if nothing in it changed. Can be repeated." },
   { flag: "-invoke=ADDR", text: "Invoke this action and change nothing else (dialect terraform-1.15)." },
-  { flag: "-var 'NAME=VALUE'", text: "A value for a variable of the root module. Can be repeated." },
-  { flag: "-var-file=FILE", text: "Take values of variables from a file too. Can be repeated." },
-  { flag: "-input=false", text: "Never ask for values of variables." },
-  { flag: "-parallelism=n", text: "At most so many operations at once; 10 by default." },
-  { flag: "-no-color", text: "No colours." },
+  { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
+  { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
+  { flag: "-input=false", text: "Do not prompt for missing variables." },
+  { flag: "-parallelism=n", text: "The maximum number of concurrent operations. Defaults to 10." },
+  { flag: "-no-color", text: "Disable coloured output." },
   { flag: "-compact-warnings", text: "Show warnings by their summaries only, unless there are errors too." },
   ...stateOptions,
 ];

@@ -30,23 +30,23 @@ const applyUsage: Usage = {
   synopsis: "apply [options] [PLAN]",
   summary: "Create or update infrastructure",
   description: [
-    "Plans as the plan command does, asks, and then does what the plan says. With a saved plan it does exactly that plan, without asking.",
+    "Creates a plan, asks for approval, and applies it. Given a saved plan, applies exactly that plan without asking.",
   ],
-  options: [{ flag: "-auto-approve", text: "Do not ask before applying." }, ...planOptions],
+  options: [{ flag: "-auto-approve", text: "Skip the approval prompt." }, ...planOptions],
 };
 
 const destroyUsage: Usage = {
   synopsis: "destroy [options]",
   summary: "Destroy previously-created infrastructure",
   description: ['Destroys all objects that this configuration manages: the same as "apply -destroy".'],
-  options: [{ flag: "-auto-approve", text: "Do not ask before destroying." }, ...planOptions],
+  options: [{ flag: "-auto-approve", text: "Skip the approval prompt." }, ...planOptions],
 };
 
 const refreshUsage: Usage = {
   synopsis: "refresh [options]",
   summary: "Update the state to match remote systems",
   description: [
-    'Brings the state up to date with what is really there, without asking. To see first what has changed, use "apply -refresh-only" instead.',
+    'Updates the state to match the remote objects, without asking for approval. To review the changes first, use "apply -refresh-only".',
   ],
   options: planOptions,
 };

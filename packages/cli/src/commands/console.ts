@@ -26,13 +26,13 @@ export const console: Command = {
     synopsis: "console [options]",
     summary: "Try expressions at an interactive prompt",
     description: [
-      "Evaluates expressions with the values that the configuration and the state give them. Nothing is changed.",
-      'Each line is one expression; a line with open brackets goes on in the next. "exit" or the end of input leaves.',
+      "Evaluates expressions against the current configuration and state, without changing either.",
+      'Enter one expression per line. An expression with open brackets continues on the next line. Type "exit" or press Ctrl-D to quit.',
     ],
     options: [
-      { flag: "-plan", text: "Make a plan first, and take the values that it leads to." },
-      { flag: "-var 'NAME=VALUE'", text: "A value for a variable of the root module. Can be repeated." },
-      { flag: "-var-file=FILE", text: "Take values of variables from a file too." },
+      { flag: "-plan", text: "Create a plan first, and evaluate against the planned values." },
+      { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
+      { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
       ...stateOptions,
     ],
   },

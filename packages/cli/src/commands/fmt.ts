@@ -28,15 +28,15 @@ export const fmt: Command = {
     summary: "Reformat your configuration in the standard style",
     description: [
       "Rewrites configuration files (.tf, .tofu), variable files (.tfvars) and test files in the standard style. Files in JSON syntax stay as they are.",
-      'Without a target the files of this folder are formatted; a target is a folder or a file. "-" reads standard input and prints the result.',
+      'Each target is a directory or a file; the default is the current directory. "-" formats standard input and prints the result.',
     ],
     options: [
       { flag: "-list=false", text: "Do not list the files whose format differs." },
       { flag: "-write=false", text: "Do not change files." },
-      { flag: "-diff", text: "Show what changes." },
+      { flag: "-diff", text: "Show a diff of the formatting changes." },
       { flag: "-check", text: "Change nothing; exit code 3 when a file is not formatted." },
-      { flag: "-recursive", text: "Format the files of subfolders too." },
-      { flag: "-no-color", text: "No colours." },
+      { flag: "-recursive", text: "Also format files in subdirectories." },
+      { flag: "-no-color", text: "Disable coloured output." },
     ],
   },
   async run(context, argv) {

@@ -16,10 +16,10 @@ export const forceUnlock: Command = withJsonOption({
     synopsis: "force-unlock [options] LOCK_ID",
     summary: "Release a stuck lock on the current workspace",
     description: [
-      "Takes the lock of the current workspace's state away from a run that can't give it up any more. The objects themselves stay as they are.",
-      "The lock of a local state file ends with the process that holds it, and cannot be taken from it.",
+      "Removes a state lock that a failed run left on the current workspace. Does not change any infrastructure.",
+      "A local state file cannot be force-unlocked: its lock is released when the process that holds it exits.",
     ],
-    options: [{ flag: "-force", text: "Do not ask." }],
+    options: [{ flag: "-force", text: "Skip the confirmation prompt." }],
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);

@@ -16,7 +16,7 @@ export const get: Command = withJsonOption({
     synopsis: "get [options]",
     summary: "Install or upgrade the modules of this configuration",
     description: [
-      "Installs the modules that the configuration calls, and those that they call. What is installed already is kept. The init command does this too.",
+      "Installs the configuration's child modules recursively, keeping those already installed. The init command also does this.",
     ],
     options: [{ flag: "-update", text: "Look for newer versions of modules that are installed already." }],
   },

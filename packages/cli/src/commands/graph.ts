@@ -20,12 +20,15 @@ export const graph: Command = {
     synopsis: "graph [options]",
     summary: "Generate a Graphviz graph of the steps in an operation",
     description: [
-      "Prints, in Graphviz's language, how the resources of the configuration depend on each other. With -type, all steps of an operation and what each one waits for.",
+      "Prints the dependencies between resources in Graphviz DOT format. With -type, prints the full graph of an operation.",
     ],
     options: [
-      { flag: "-plan=FILE", text: "Draw what applying a saved plan does. Implies -type=apply." },
+      { flag: "-plan=FILE", text: "Draw the apply graph of a saved plan. Implies -type=apply." },
       { flag: "-type=TYPE", text: "plan, plan-refresh-only, plan-destroy or apply." },
-      { flag: "-draw-cycles", text: "With -type: draw circles in red, with all edges, instead of reporting them." },
+      {
+        flag: "-draw-cycles",
+        text: "With -type, keep all edges and highlight cycles in red instead of reporting them as errors.",
+      },
       { flag: "-module-depth=n", text: "(deprecated) Ignored." },
     ],
   },

@@ -37,17 +37,17 @@ export const init: Command = {
     synopsis: "init [options]",
     summary: "Prepare your working directory for other commands",
     description: [
-      "Installs the modules that the configuration calls and chooses its providers. It is safe to run as often as you like: it never deletes configuration or state.",
+      "Sets up the backend and installs the configuration's modules and providers. It is safe to run repeatedly: it never deletes configuration or state.",
     ],
     options: [
-      { flag: "-backend=false", text: "Leave the backend as it is." },
+      { flag: "-backend=false", text: "Skip backend initialization." },
       {
         flag: "-backend-config=...",
         text: "An argument for the backend as NAME=VALUE, or a file of such arguments. Can be repeated.",
       },
-      { flag: "-reconfigure", text: "Set up the backend without a look at the one that was set up before." },
-      { flag: "-migrate-state", text: "Copy states from the backend that was set up before, after asking." },
-      { flag: "-force-copy", text: "Copy states without asking; the same as -migrate-state and yes to all questions." },
+      { flag: "-reconfigure", text: "Set up the backend, ignoring the saved backend configuration." },
+      { flag: "-migrate-state", text: "Migrate states from the previous backend, after confirmation." },
+      { flag: "-force-copy", text: "Migrate states without confirmation. Implies -migrate-state." },
       {
         flag: "-from-module=SOURCE",
         text: "First copy the module with this source address into the working directory, which must be empty.",
@@ -56,15 +56,15 @@ export const init: Command = {
       { flag: "-upgrade", text: "Choose the newest versions that the configuration allows." },
       {
         flag: "-lockfile=MODE",
-        text: "Set a dependency lock file mode: readonly fails where the file would have to be changed.",
+        text: "Set the dependency lock file mode. With readonly, fail instead of changing the file.",
       },
       {
         flag: "-plugin-dir=PATH",
-        text: "Take provider packages from this directory and from nowhere else. Can be repeated.",
+        text: "Install providers only from this directory. Can be repeated.",
       },
-      { flag: "-input=false", text: "Never ask." },
-      { flag: "-json", text: "Print JSON, one object a line." },
-      { flag: "-no-color", text: "No colours." },
+      { flag: "-input=false", text: "Do not prompt for input." },
+      { flag: "-json", text: "Print machine-readable output, one JSON object per line." },
+      { flag: "-no-color", text: "Disable coloured output." },
     ],
   },
   async run(given, argv) {

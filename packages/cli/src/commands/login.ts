@@ -28,7 +28,7 @@ export const login: Command = withJsonOption({
     synopsis: "login [hostname]",
     summary: "Obtain and save credentials for a remote host",
     description: [
-      "Gets a token from a host that can give one, with your browser, and saves it for other commands in credentials.tfrc.json in your home directory's .terraform.d.",
+      "Obtains an API token for a host through your browser, and saves it in ~/.terraform.d/credentials.tfrc.json.",
       `Without a hostname, ${defaultHost} is meant in Terraform's dialect.`,
     ],
     options: [],

@@ -8,7 +8,7 @@ export const metadataFunctions: Command = {
     synopsis: "metadata functions -json",
     summary: "Show signatures and descriptions for the available functions",
     description: ["Prints the signatures of all built-in functions."],
-    options: [{ flag: "-json", text: "Needed: there is no other form." }],
+    options: [{ flag: "-json", text: "Print JSON. Required." }],
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, { json: flag.bool() });

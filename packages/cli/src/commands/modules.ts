@@ -15,7 +15,7 @@ export const modules: Command = {
   usage: {
     synopsis: "modules [options]",
     summary: "Show all declared modules in a working directory",
-    description: ["Shows the modules that the configuration calls, with the version that is installed of each."],
+    description: ["Lists the modules that the configuration calls, with their installed versions."],
     options: [{ flag: "-json", text: "Print a JSON document." }],
   },
   async run(context, argv) {

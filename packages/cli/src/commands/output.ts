@@ -23,7 +23,7 @@ export const output: Command = {
       { flag: "-json", text: "Print values with their types as JSON; a named one as plain JSON." },
       { flag: "-raw", text: "Print the named string, number or boolean by itself, without quotes or newline." },
       { flag: "-state=path", text: "Read this state file instead of the configured one." },
-      { flag: "-no-color", text: "No colours." },
+      { flag: "-no-color", text: "Disable coloured output." },
     ],
   },
   async run(context, argv) {

@@ -27,17 +27,20 @@ export const plan: Command = {
     synopsis: "plan [options]",
     summary: "Show changes required by the current configuration",
     description: [
-      "Compares the configuration with the state and with what is really there, and shows what would be done to make them agree. Nothing is changed.",
-      "With -out the plan is saved, so that apply can do exactly that.",
+      "Compares the configuration with the state and the remote objects, and shows the changes that apply would make.",
+      "Use -out to save the plan, so that apply makes exactly these changes.",
     ],
     options: [
       { flag: "-out=FILE", text: "Save the plan to a file, for apply." },
       {
         flag: "-generate-config-out=FILE",
-        text: "Write configuration for what import blocks want and nothing declares to this new file.",
+        text: "Generate configuration for import blocks that have no resource block, and write it to this new file.",
       },
-      { flag: "-detailed-exitcode", text: "Exit code 0 when there is nothing to do, 2 when there is, 1 for errors." },
-      { flag: "-explain", text: "Tell of each change why it is planned, after the plan." },
+      {
+        flag: "-detailed-exitcode",
+        text: "Exit with 0 if there are no changes, 2 if there are changes, and 1 on error.",
+      },
+      { flag: "-explain", text: "After the plan, explain the cause of each change." },
       ...planOptions,
     ],
   },

@@ -42,7 +42,7 @@ export const providersLock: Command = withJsonOption({
     synopsis: "providers lock [options] [providers...]",
     summary: "Write out dependency locks for the configured providers",
     description: [
-      "Adds checksums of provider packages to the dependency lock file: for all providers of the configuration or for those that are named, and for platforms that need not be this one.",
+      "Adds provider checksums for any platform to the dependency lock file. Covers the named providers, or by default all that the configuration requires.",
     ],
     options: [
       { flag: "-enable-plugin-cache", text: "Use the configured plugin cache, and add downloaded packages to it." },
@@ -50,7 +50,7 @@ export const providersLock: Command = withJsonOption({
       { flag: "-net-mirror=url", text: "Take packages from this network mirror." },
       {
         flag: "-platform=os_arch",
-        text: "A platform to add checksums for; this one if none is given. Can be repeated.",
+        text: "A platform to add checksums for. Defaults to the current one. Can be repeated.",
       },
     ],
   },

@@ -29,14 +29,14 @@ export const providersMirror: Command = withJsonOption({
     summary: "Save local copies of all required provider plugins",
     description: [
       "Copies the packages of all providers of the configuration into a directory, which can be used as a mirror directory or be published as a network mirror.",
-      "Packages come from the providers' own registries, and from the directories that providers are installed from where those have none.",
+      "Packages come from each provider's registry, or from the local installation directories if the registry has none.",
     ],
     options: [
       {
         flag: "-platform=os_arch",
-        text: "A platform to copy packages for; this one if none is given. Can be repeated.",
+        text: "A platform to copy packages for. Defaults to the current one. Can be repeated.",
       },
-      { flag: "-lock-file=false", text: "Take the newest versions that are allowed, whatever the lock file says." },
+      { flag: "-lock-file=false", text: "Ignore the lock file and use the newest allowed versions." },
     ],
   },
   async run(context, argv) {

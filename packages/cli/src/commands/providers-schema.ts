@@ -16,7 +16,7 @@ export const providersSchema: Command = {
     synopsis: "providers schema -json",
     summary: "Show schemas for the providers used in the configuration",
     description: ["Prints the schemas of all providers that the configuration and the state use, as a JSON object."],
-    options: [{ flag: "-json", text: "Needed: there is no other form." }],
+    options: [{ flag: "-json", text: "Print JSON. Required." }],
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);

@@ -21,7 +21,7 @@ export const providers: Command = {
     synopsis: "providers [options]",
     summary: "Show the providers required for this configuration",
     description: [
-      "Shows which provider each module of the configuration needs, with its version constraints, and those that objects in the state need.",
+      "Shows the providers and version constraints that each module requires, and the providers that the state requires.",
     ],
     options: [],
   },

@@ -38,12 +38,10 @@ export const show: Command = {
   usage: {
     synopsis: "show [options] [FILE]",
     summary: "Show the current state or a saved plan",
-    description: [
-      "Shows a saved plan or a state file in a form for people or, with -json, for programs. Without a file, the current state.",
-    ],
+    description: ["Shows a saved plan or a state file as text or JSON. Without a file, shows the current state."],
     options: [
       { flag: "-json", text: "Print a JSON document." },
-      { flag: "-no-color", text: "No colours." },
+      { flag: "-no-color", text: "Disable coloured output." },
       { flag: "-state", text: "OpenTofu: show the current state, which is the default." },
       { flag: "-plan=FILE", text: "OpenTofu: show a saved plan." },
       { flag: "-config", text: "OpenTofu: show the configuration here. Only with -json." },

@@ -23,14 +23,14 @@ export const stateMv: Command = withJsonOption({
     synopsis: "state mv [options] SOURCE DESTINATION",
     summary: "Move an item in the state",
     description: [
-      "Gives a module, a resource or one instance another address, so that the object there goes on being managed after its block was renamed or moved. The objects themselves stay as they are.",
-      "The state as it was is kept in a file with the time in its name. To refactor for everybody who uses a configuration, write moved blocks instead.",
+      "Changes the address of a module, resource or instance in the state, for example after its block was renamed. Does not change any infrastructure.",
+      "The previous state is saved in a timestamped backup file. To apply a rename for every user of a configuration, write a moved block instead.",
     ],
     options: [
-      { flag: "-dry-run", text: "Only say what would be moved." },
+      { flag: "-dry-run", text: "Show what would be moved, without changing the state." },
       ...stateOptions.filter(({ flag: name }) => !name.startsWith("-state-out")),
       { flag: "-state-out=path", text: "Move to the state in another file (local state only)." },
-      { flag: "-backup-out=path", text: "Where to keep the previous state of that file." },
+      { flag: "-backup-out=path", text: "The backup path for the destination state." },
     ],
   },
   async run(context, argv) {

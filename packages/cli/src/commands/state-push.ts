@@ -17,10 +17,10 @@ export const statePush: Command = withJsonOption({
     synopsis: "state push [options] PATH",
     summary: "Update remote state from a local state file",
     description: [
-      'Stores a state file in the place of the present state. "-" reads standard input.',
-      "A file of another history, or an older one, is refused unless forced.",
+      'Replaces the current state with a state file. "-" reads standard input.',
+      "A file with a different lineage or an older serial is rejected unless -force is given.",
     ],
-    options: [{ flag: "-force", text: "Take the file whatever it is." }, ...stateOptions],
+    options: [{ flag: "-force", text: "Skip the lineage and serial checks." }, ...stateOptions],
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);

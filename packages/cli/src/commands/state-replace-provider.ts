@@ -29,11 +29,11 @@ export const stateReplaceProvider: Command = withJsonOption({
     synopsis: "state replace-provider [options] FROM_PROVIDER_FQN TO_PROVIDER_FQN",
     summary: "Replace provider in the state",
     description: [
-      "Says in the state that another provider manages the objects of the first one, as when a fork takes its place.",
-      "The state as it was is kept in a file with the time in its name.",
+      "Reassigns the resources of one provider to another in the state, for example to switch to a fork.",
+      "The previous state is saved in a timestamped backup file.",
     ],
     options: [
-      { flag: "-auto-approve", text: "Do not ask." },
+      { flag: "-auto-approve", text: "Skip the confirmation prompt." },
       ...stateOptions.filter((option) => !option.flag.startsWith("-state-out")),
     ],
   },

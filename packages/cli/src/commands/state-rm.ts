@@ -29,11 +29,11 @@ export const stateRm: Command = withJsonOption({
     synopsis: "state rm [options] ADDRESS...",
     summary: "Remove instances from the state",
     description: [
-      "Forgets objects: they stay as they are, but are not managed any more. An address names an instance, a resource or a module.",
-      "The state as it was is kept in a file with the time in its name.",
+      "Removes instances, resources or modules from the state without destroying the remote objects.",
+      "The previous state is saved in a timestamped backup file.",
     ],
     options: [
-      { flag: "-dry-run", text: "Only say what would be removed." },
+      { flag: "-dry-run", text: "Show what would be removed, without changing the state." },
       ...stateOptions.filter((option) => !option.flag.startsWith("-state-out")),
     ],
   },

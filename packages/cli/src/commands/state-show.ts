@@ -29,7 +29,7 @@ export const stateShow: Command = withJsonOption({
     description: ["Shows the attributes of one object in the state."],
     options: [
       { flag: "-state=path", text: "Read this state file instead of the configured one." },
-      { flag: "-no-color", text: "No colours." },
+      { flag: "-no-color", text: "Disable coloured output." },
     ],
   },
   async run(context, argv) {

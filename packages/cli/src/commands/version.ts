@@ -13,7 +13,7 @@ export const version: Command = {
   usage: {
     synopsis: "version [options]",
     summary: "Show the current version",
-    description: ["Shows which version of the language and the formats this program has, and its own version."],
+    description: ["Shows the Terraform or OpenTofu version that landform matches, and landform's own version."],
     options: [{ flag: "-json", text: "Print the versions as a JSON object." }],
   },
   async run(context, argv) {

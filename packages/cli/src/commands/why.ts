@@ -21,8 +21,8 @@ export const why: Command = {
     synopsis: "why [options] ADDRESS [PLANFILE]",
     summary: "Tell why something is planned for a resource",
     description: [
-      "Tells what makes the plan create, change, replace or destroy an object: the attributes, the lines of the configuration that ask for them, and the changes of other objects that they come from. Values are never shown.",
-      "Without a plan file a new plan is made, with the options of plan. Nothing is changed.",
+      "Explains why a plan creates, updates, replaces or destroys an object: the attributes involved, the configuration lines that set them, and the upstream changes that affect them. Values are never shown.",
+      "Without a plan file, creates a new plan using the options of the plan command.",
     ],
     options: [{ flag: "-json", text: "Print a JSON document." }, ...planOptions],
   },

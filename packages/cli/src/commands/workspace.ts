@@ -74,7 +74,7 @@ export const workspaceShow: Command = {
 export const workspaceNew = command(
   "new",
   "Create a new workspace",
-  "Makes a workspace and selects it.",
+  "Creates a workspace and selects it.",
   [
     { flag: "-state=PATH", text: "Copy this state file into the new workspace." },
     ...stateOptions.filter((option) => !option.flag.startsWith("-state")),
@@ -91,8 +91,8 @@ export const workspaceNew = command(
 export const workspaceSelect = command(
   "select",
   "Select a workspace",
-  "Selects a workspace for all further commands in this folder.",
-  [{ flag: "-or-create", text: "Make the workspace if it is not there." }],
+  "Selects a workspace for all further commands in this directory.",
+  [{ flag: "-or-create", text: "Create the workspace if it does not exist." }],
   true,
   async (job, name) => {
     const { context, names, current } = job;
@@ -111,7 +111,7 @@ export const workspaceDelete = command(
   "delete",
   "Delete a workspace",
   "Deletes a workspace. One that still has objects is refused unless forced: they would be forgotten, not destroyed.",
-  [{ flag: "-force", text: "Delete it even if it has objects." }, ...stateOptions],
+  [{ flag: "-force", text: "Delete the workspace even if it still manages resources." }, ...stateOptions],
   true,
   async (job, name) => {
     const { context, backend, project, current } = job;

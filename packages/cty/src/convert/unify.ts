@@ -13,10 +13,10 @@ import {
 } from "../types/type.js";
 import { preferenceOrder } from "./type-preference.js";
 
-/** The one type that values of several types can all become. */
+/** A common type to which several types convert. */
 export interface Unification {
   readonly type: Type;
-  /** `type` is dynamic because one of the types is not known yet: until it is, so is every value. */
+  /** Set when `type` is dynamic because an input type is not yet known. Every converted value is then unknown. */
   readonly isUndetermined: boolean;
 }
 
@@ -24,8 +24,8 @@ export interface Unification {
 export type Becomes = (from: Type, to: Type) => boolean;
 
 /**
- * Find the most general of `types`, or one made of them, that all convert to: collections by their elements, objects
- * and tuples of one shape part by part, others as map or list. Undefined where there is none, or for no types.
+ * Find the common type of `types`. Collections unify by element type, objects and tuples of the same shape member by
+ * member, and others as maps or lists. Undefined if there is none, or if `types` is empty.
  */
 export function unifyTypes(types: readonly Type[], becomes: Becomes): Unification | undefined {
   const distinct = distinctTypes(types);

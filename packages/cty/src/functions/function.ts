@@ -7,31 +7,30 @@ export interface CtyFunction {
   readonly parameters: readonly Parameter[];
   /** Takes all arguments beyond `parameters`. */
   readonly variadic?: Parameter;
-  /** Result type for these arguments, which may be unknown; `dynamic` where it can't be told yet. */
+  /** The result type for these arguments, which may be unknown. `dynamic` if it cannot be determined yet. */
   readonly returnType: (args: readonly Value[]) => Type | FunctionError;
-  /**
-   * The result; called only with arguments that the parameters' flags let through, already converted to the
-   * parameters' types. Must be of `returnType`.
-   */
+  /** Compute a result of `returnType`. The arguments are already converted, and satisfy the parameters' flags. */
   readonly call: (args: readonly Value[], returnType: Type) => Value | FunctionError;
-  /** Applied to an unknown result where the call itself was not made. */
+  /** Refines the unknown result that is returned when `call` is skipped. */
   readonly refineUnknown?: (unknown: Value) => Value;
 }
 
-/** Without flags: a null is refused, an unknown argument makes the result unknown, marks go to the result. */
+/**
+ * By default a null argument is an error, an unknown one makes the result unknown, and marks propagate to the result.
+ */
 export interface Parameter {
   readonly name: string;
   readonly type: Type;
   readonly description?: string;
   readonly allowNull?: boolean;
   readonly allowUnknown?: boolean;
-  /** Call with `dynamic`-typed unknowns instead of answering with one. */
+  /** Pass dynamically typed unknowns to the function instead of returning one. */
   readonly allowDynamic?: boolean;
   /** The function deals with marks itself. */
   readonly allowMarked?: boolean;
 }
 
-/** Why a call failed, in words for the caller. `argumentIndex` when one argument is to blame. */
+/** A failed call. `argumentIndex` is set when one argument caused the failure. */
 export interface FunctionError {
   readonly kind: "functionError";
   readonly message: string;

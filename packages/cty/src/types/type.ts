@@ -60,7 +60,7 @@ export function tupleOf(elements: readonly Type[]): TupleType {
 
 const noNames: ReadonlySet<string> = new Set();
 
-/** Attribute names are taken as they are: normalise (NFC) before. */
+/** An object type. Attribute names must already be in NFC. */
 export function objectOf(
   attributes: ReadonlyMap<string, Type> | Readonly<Record<string, Type>>,
   optional: Iterable<string> = noNames,
@@ -174,7 +174,7 @@ function objectTypesEqual(a: ObjectType, b: ObjectType): boolean {
 
 const dynamicInside = new WeakMap<Type, boolean>();
 
-/** Does `dynamic` occur anywhere in `type`? The answer for each structure is remembered. */
+/** Whether `dynamic` occurs anywhere in `type`. Memoized. */
 export function hasDynamic(type: Type): boolean {
   switch (type.kind) {
     case "dynamic":

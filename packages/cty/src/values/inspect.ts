@@ -17,7 +17,7 @@ export function isUnknown(value: Value): value is UnknownValue {
   return value.kind === "unknown";
 }
 
-/** Is nothing unknown in `value` or anywhere inside? O(1). */
+/** Whether neither `value` nor any nested value is unknown. O(1). */
 export function isWhollyKnown(value: Value): boolean {
   return value.kind === "null" || (value.kind === "known" && (value.inner & containsUnknown) === 0);
 }
@@ -46,7 +46,7 @@ export function asMap(value: Value): ReadonlyMap<string, Value> {
   return entriesRaw(known(value));
 }
 
-/** What the host put into a capsule. */
+/** The host value inside a capsule. */
 export function asCapsule(value: Value): unknown {
   return capsuleRaw(known(value));
 }
@@ -56,7 +56,7 @@ function known(value: Value): KnownValue {
   return value;
 }
 
-/** Can `for` go over values of this kind? */
+/** Whether a `for` expression can iterate over the value's type. */
 export function canIterate(value: Value): boolean {
   switch (value.type.kind) {
     case "list":

@@ -59,13 +59,13 @@ function mapRaw(raw: Raw, change: (child: Value) => Value): Raw {
   return changed;
 }
 
-/** The marks of one place in a value. */
+/** The marks at one path in a value. */
 export interface PathMarks {
   readonly path: Path;
   readonly marks: Marks;
 }
 
-/** As `withoutMarksDeep`, and tell where each mark was. `markAtPaths` puts them back. */
+/** Like `withoutMarksDeep`, but returns the path of each mark. `markAtPaths` restores them. */
 export function withoutMarksDeepWithPaths(value: Value): {
   readonly value: Value;
   readonly paths: readonly PathMarks[];
@@ -85,8 +85,7 @@ function collectMarks(value: Value, path: Path, into: PathMarks[]): void {
 }
 
 /**
- * Mark the places that `paths` lead to. A path that leads nowhere (through null or unknown, or to what is not there)
- * is passed over; one that leads into a set marks the set.
+ * Apply marks at `paths`. A path through a null, unknown or missing value is ignored. A path into a set marks the set.
  */
 export function markAtPaths(value: Value, paths: readonly PathMarks[]): Value {
   return paths.length === 0 ? value : markFrom(value, paths, 0);

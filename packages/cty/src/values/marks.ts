@@ -1,6 +1,6 @@
 import { type Mark, type Marks, noMarks, type Value } from "./value.js";
 
-/** The marks in either. One of the two where it has all. */
+/** The union of two sets of marks. Returns one of the arguments if it contains the other. */
 export function unionMarks(a: Marks, b: Marks): Marks {
   if (a === b || b.size === 0) return a;
   if (a.size === 0) return b;
@@ -16,7 +16,7 @@ export function marksEqual(a: Marks, b: Marks): boolean {
   return true;
 }
 
-/** `value` with `marks` besides its own; marks of what is inside stay as they are. */
+/** Add `marks` to `value`. Nested marks are unchanged. */
 export function withMarks(value: Value, marks: Marks): Value {
   const union = unionMarks(value.marks, marks);
   return union === value.marks ? value : { ...value, marks: union };
@@ -26,12 +26,12 @@ export function withMark(value: Value, mark: Mark): Value {
   return value.marks.has(mark) ? value : { ...value, marks: new Set([...value.marks, mark]) };
 }
 
-/** Exactly `marks` on `value` itself, whatever it had. */
+/** Replace the top-level marks of `value`. */
 export function replaceMarks(value: Value, marks: Marks): Value {
   return marksEqual(value.marks, marks) ? value : { ...value, marks };
 }
 
-/** Take the marks off `value` itself; marks of what is inside stay. */
+/** Remove the top-level marks of `value`. Nested marks remain. */
 export function withoutMarks(value: Value): { readonly value: Value; readonly marks: Marks } {
   if (value.marks.size === 0) return { value, marks: noMarks };
   return { value: { ...value, marks: noMarks }, marks: value.marks };

@@ -5,7 +5,7 @@ import type { Type } from "../types/type.js";
 import { dynamicUnknown, knownValue, normalizeString, numberValue } from "./construct.js";
 import { type NumberBound, noMarks, noRefinement, type Refinement, type UnknownValue, type Value } from "./value.js";
 
-/** Unknown, or known where `refinement` leaves only one value. */
+/** An unknown value, or a known one if `refinement` allows only one value. */
 export function unknownValue(type: Type, refinement: Refinement = noRefinement): Value {
   if (type.kind === "dynamic") return dynamicUnknown;
   const unknown: UnknownValue = { kind: "unknown", type, refinement: noRefinement, marks: noMarks };
@@ -13,9 +13,9 @@ export function unknownValue(type: Type, refinement: Refinement = noRefinement):
 }
 
 /**
- * Add to what is known of an unknown value; a known or null value, and an unknown of dynamic type, stay as they are.
- * The result is known where only one value is left: a number between equal bounds, a list of known length (of unknown
- * elements), an empty collection. `refinement` must not contradict what is known already.
+ * Add constraints to an unknown value. Known, null and dynamic values are unchanged. The result becomes known for a
+ * number with equal bounds, a list of known length (with unknown elements) or an empty collection. `refinement` must
+ * not contradict the existing one.
  */
 export function refine(value: Value, refinement: Refinement): Value {
   if (value.kind !== "unknown" || value.type.kind === "dynamic") return value;

@@ -2,8 +2,8 @@ import type { CtyNumber } from "../number/number.js";
 import type { Type } from "../types/type.js";
 
 /**
- * A value of the language: its type, what is known of it, and its marks. Plain data, never changed once made; make
- * one with the constructors of `construct.ts`, which keep the invariants below.
+ * An immutable known, null or unknown value, with its type and marks. Use the constructors in `construct.ts`, which
+ * maintain the invariants below.
  */
 export type Value = KnownValue | NullValue | UnknownValue;
 
@@ -12,7 +12,9 @@ export interface KnownValue {
   readonly type: Type;
   readonly raw: Raw;
   readonly marks: Marks;
-  /** What is anywhere inside (the value itself left out): bits of `containsUnknown` | `containsMarks`. 0 for primitives. */
+  /**
+   * The flags `containsUnknown` and `containsMarks` for nested values, excluding the value itself. 0 for primitives.
+   */
   readonly inner: number;
 }
 export interface NullValue {
@@ -47,7 +49,7 @@ export type Mark = string;
 export type Marks = ReadonlySet<Mark>;
 export const noMarks: Marks = new Set();
 
-/** What is known of an unknown value. Empty: nothing. */
+/** Constraints on the eventual value of an unknown. Empty means unconstrained. */
 export interface Refinement {
   readonly notNull?: true;
   readonly stringPrefix?: string;

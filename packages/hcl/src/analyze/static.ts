@@ -4,7 +4,7 @@ import type { Expression, LiteralExpression } from "../syntax/expression.js";
 import { startRange } from "../syntax/start-range.js";
 import type { Traversal } from "../syntax/traversal.js";
 
-/** A function call that is looked at, not made. */
+/** The syntax of a function call, unevaluated. */
 export interface StaticCall {
   readonly name: string;
   readonly nameRange: SourceRange;
@@ -21,7 +21,7 @@ export interface StaticItem {
 
 // In JSON these are written as strings with native syntax in them, lists and maps as arrays and objects.
 
-/** `expression` read as a reference, as in `depends_on`. Also the words `true`, `false` and `null` are names then. */
+/** Interpret `expression` as a static traversal, as in `depends_on`. `true`, `false` and `null` count as names. */
 export function traversalOf(expression: Expression): Traversal | undefined {
   switch (expression.kind) {
     case "traversal":
@@ -53,7 +53,7 @@ function traversalOfWord({ value, range }: LiteralExpression): Traversal | undef
   return { root: String(value.raw), rootRange: range, steps: [], range };
 }
 
-/** `traversalOf`; if it is none that is reported. */
+/** Like `traversalOf`, but reports an error for any other expression. */
 export function asTraversal(expression: Expression, diags: DiagnosticSink): Traversal | undefined {
   const found = traversalOf(expression);
   if (found === undefined) {
@@ -64,7 +64,7 @@ export function asTraversal(expression: Expression, diags: DiagnosticSink): Trav
   return found;
 }
 
-/** The one bare word that `expression` is, as in `ignore_changes = all`. */
+/** The name, if `expression` is a bare identifier, as in `ignore_changes = all`. */
 export function keywordOf(expression: Expression): string | undefined {
   const found = traversalOf(expression);
   return found?.steps.length === 0 ? found.root : undefined;
@@ -89,12 +89,12 @@ export function staticCall(expression: Expression): StaticCall | undefined {
   }
 }
 
-/** `staticCall`; if it is none that is reported. */
+/** Like `staticCall`, but reports an error for any other expression. */
 export function asStaticCall(expression: Expression, diags: DiagnosticSink): StaticCall | undefined {
   return orReported(staticCall(expression), "A static function call is required.", expression, diags);
 }
 
-/** The elements of a list that is written out. */
+/** The element expressions of a tuple constructor. */
 export function staticList(expression: Expression): readonly Expression[] | undefined {
   switch (expression.kind) {
     case "tuple":
@@ -110,12 +110,12 @@ export function staticList(expression: Expression): readonly Expression[] | unde
   }
 }
 
-/** `staticList`; if it is none that is reported. */
+/** Like `staticList`, but reports an error for any other expression. */
 export function asStaticList(expression: Expression, diags: DiagnosticSink): readonly Expression[] | undefined {
   return orReported(staticList(expression), "A static list expression is required.", expression, diags);
 }
 
-/** The items of a map that is written out. */
+/** The items of an object constructor. */
 export function staticMap(expression: Expression): readonly StaticItem[] | undefined {
   switch (expression.kind) {
     case "object":
@@ -134,7 +134,7 @@ export function staticMap(expression: Expression): readonly StaticItem[] | undef
   }
 }
 
-/** `staticMap`; if it is none that is reported. */
+/** Like `staticMap`, but reports an error for any other expression. */
 export function asStaticMap(expression: Expression, diags: DiagnosticSink): readonly StaticItem[] | undefined {
   return orReported(staticMap(expression), "A static map expression is required.", expression, diags);
 }

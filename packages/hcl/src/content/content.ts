@@ -9,11 +9,11 @@ import { contentOfUnknown, partialContentOfUnknown, unknownAttributes } from "./
 
 export interface PartialContent {
   readonly content: BodyContent;
-  /** What the schema said nothing of. */
+  /** The items that the schema did not match. */
   readonly remain: Body;
 }
 
-/** The content of `body`, which may hold nothing but what `schema` allows. */
+/** Decode `body` against `schema`. Items that the schema does not list are errors. */
 export function contentOf(body: Body, schema: BodySchema, diags: DiagnosticSink): BodyContent {
   switch (body.kind) {
     case "native":
@@ -34,7 +34,7 @@ export function contentOf(body: Body, schema: BodySchema, diags: DiagnosticSink)
   }
 }
 
-/** The content of `body` that `schema` asks for, and a body with the rest. */
+/** Decode the items that `schema` lists, and return the others as a remaining body. */
 export function partialContentOf(body: Body, schema: BodySchema, diags: DiagnosticSink): PartialContent {
   switch (body.kind) {
     case "native":
@@ -55,7 +55,7 @@ export function partialContentOf(body: Body, schema: BodySchema, diags: Diagnost
   }
 }
 
-/** Where in `body` something could be added: the place of messages about what is not there. */
+/** The range for diagnostics about an item that is missing from `body`. */
 export function missingItemRange(body: Body): SourceRange {
   return partialContentOf(body, { attributes: [], blocks: [] }, new DiagnosticList()).content.missingItemRange;
 }

@@ -1,7 +1,7 @@
-/** A change to a configuration file. `in` leads to the block it is about; without it, the file's top level. */
+/** A change to a configuration file. `in` selects the enclosing block, and defaults to the top level. */
 export type Edit = SetAttribute | RemoveAttribute | AppendBlock | RemoveBlock | SetLabels | RenameReference;
 
-/** Give an attribute a new expression, as source text. If the body has none of that name, it is added at the end. */
+/** Set an attribute's expression, given as source text. A missing attribute is appended to the body. */
 export interface SetAttribute {
   readonly kind: "setAttribute";
   readonly in?: BlockPath;
@@ -9,7 +9,7 @@ export interface SetAttribute {
   readonly expression: string;
 }
 
-/** Take an attribute away, with its comments. Nothing happens where there is none. */
+/** Remove an attribute and its comments, if it exists. */
 export interface RemoveAttribute {
   readonly kind: "removeAttribute";
   readonly in?: BlockPath;
@@ -23,7 +23,7 @@ export interface AppendBlock {
   readonly source: string;
 }
 
-/** Take a block away, with the comments directly above it. */
+/** Remove a block and the comments directly above it. */
 export interface RemoveBlock {
   readonly kind: "removeBlock";
   readonly in: BlockPath;
@@ -36,8 +36,8 @@ export interface SetLabels {
 }
 
 /**
- * Let everything that refers to `from`, such as `["aws_instance", "web"]`, refer to `to` instead: what follows these
- * names stays. Names that a `for` defines are something else.
+ * Replace the prefix `from`, such as `["aws_instance", "web"]`, with `to` in every reference. Variables bound by `for`
+ * are not renamed.
  */
 export interface RenameReference {
   readonly kind: "renameReference";
@@ -51,8 +51,8 @@ export type BlockPath = readonly BlockSelector[];
 
 export interface BlockSelector {
   readonly type: string;
-  /** Any labels, if left out. */
+  /** Omit to match any labels. */
   readonly labels?: readonly string[];
-  /** Which of those that match, from 0. By default the first. */
+  /** The zero-based index among the matching blocks. Defaults to 0. */
   readonly index?: number;
 }

@@ -6,9 +6,8 @@ import { splicesOf } from "./edit-splices.js";
 import type { EditTarget, Splice } from "./splice.js";
 
 /**
- * Change `text` and nothing else in it: spaces, comments and newlines elsewhere stay byte for byte. All edits are about
- * the text as it was given, so none can build on another. If one can't be made, or the outcome would have syntax
- * errors, the text comes back as it was.
+ * Apply edits to `text`, preserving every other byte. All edits refer to the original text, so none can build on
+ * another. If an edit fails or the result has syntax errors, the text is returned unchanged.
  */
 export function editConfig(text: string, filename: string, edits: readonly Edit[]): WithDiagnostics<string> {
   const { body, tokens, diagnostics } = parseTokens(text, filename);

@@ -14,12 +14,12 @@ import { evaluateTemplate, evaluateTemplateFor } from "./evaluate-template.js";
 import { type EvaluationSink, evaluationSink } from "./evaluation-sink.js";
 import type { Scope } from "./scope.js";
 
-/** The summary of the error for an expression that needs more of the stack than there is. */
+/** The summary of the error reported when evaluation overflows the stack. */
 export const nestedTooDeeply = "Expression nested too deeply";
 
 /**
- * Evaluate `expression`. Where it fails, `diags` has an error and the result is the best that can be told, at worst an
- * unknown of any type. Without a scope only constants are allowed, and strings of JSON are taken as they stand.
+ * Evaluate `expression`. On failure, `diags` receives an error and the result is a best effort, at worst a dynamic
+ * unknown. Without a scope, only constants are allowed and JSON strings are not treated as templates.
  */
 export function evaluate(expression: Expression, scope: Scope | undefined, diags: DiagnosticSink): Value {
   const sink = evaluationSink(diags);

@@ -3,26 +3,26 @@ import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { Traversal, TraversalStep } from "../syntax/traversal.js";
 
 /**
- * What an expression can see. `for` and splat make child scopes of their own; a host gives `variables` for plain
- * values, and `resolve` where building the whole value of a name would cost too much.
+ * The variables and functions available to an expression. Supply plain values in `variables`, and use `resolve` for
+ * names whose whole value is expensive to build.
  */
 export interface Scope {
   readonly variables?: ReadonlyMap<string, Value>;
-  /** What a `for` calls the element it is at. */
+  /** The iteration variable of a `for` expression. */
   readonly element?: NamedElement;
   /**
-   * Resolve a reference from a name that is not in `variables`. `steps` are all steps that follow, keys evaluated; the
-   * answer says how many of them its value already took. `undefined`: no such name here (asked before the parent).
+   * Resolve a reference whose root is not in `variables`. The result says how many steps it consumed. Return undefined
+   * to try the parent scope.
    */
   readonly resolve?: (reference: ScopeReference, diags: DiagnosticSink) => ResolvedReference | undefined;
   /** By full name, namespaces included. */
   readonly functions?: FunctionTable;
-  /** Whose rules and words to follow where the two languages differ. Taken from the nearest scope that says; else `tofu`. */
+  /** Selects the rules and messages. Inherited from the parent scope; defaults to `tofu`. */
   readonly dialect?: Dialect;
   readonly parent?: Scope;
 }
 
-/** Instead of a map, because long loops make very many. */
+/** A single variable binding, which is cheaper than a map in long loops. */
 export interface NamedElement {
   readonly keyName: string | undefined;
   readonly key: Value;
@@ -52,11 +52,11 @@ export interface FunctionTable {
   get(name: string): CtyFunction | undefined;
   /** For suggestions. */
   names(): Iterable<string>;
-  /** Why there is no such function, where the table knows better than "There is no function named". */
+  /** A more specific diagnostic than "There is no function named", if the table has one. */
   explainMissing?(name: string): MissingFunction | undefined;
 }
 
-/** The words of the diagnostic for a call of a function that is not there. */
+/** The text of the diagnostic for a call to an undefined function. */
 export interface MissingFunction {
   readonly summary: string;
   readonly detail: string;

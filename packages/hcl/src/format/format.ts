@@ -12,12 +12,14 @@ export interface FormatOptions {
   readonly dialect?: Dialect;
 }
 
-/** Put a configuration file into the canonical style. A text with syntax errors comes back as it is. */
+/** Format a configuration file in the canonical style. Text with syntax errors is returned unchanged. */
 export function formatSource(text: string, options: FormatOptions = {}): string {
   return formatConfig(text, "", options).value;
 }
 
-/** Like `formatSource`, and tells what is wrong with the text. Bytes that are no UTF-8 are wrong, and come back replaced. */
+/**
+ * Like `formatSource`, but also returns diagnostics. Invalid UTF-8 is an error, and is replaced in the returned text.
+ */
 export function formatConfig(
   source: string | Uint8Array,
   filename: string,

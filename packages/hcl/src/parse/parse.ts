@@ -18,7 +18,7 @@ export interface ParseOptions {
   readonly start?: SourcePosition;
 }
 
-/** Parse a configuration file in native syntax. After errors, the body holds what could be made out all the same. */
+/** Parse a configuration file in native syntax. After errors, the body contains whatever the parser recovered. */
 export function parseConfig(
   source: string | Uint8Array,
   filename: string,
@@ -28,7 +28,7 @@ export function parseConfig(
   return { value: body, diagnostics };
 }
 
-/** Like `parseConfig`, for those who need the tokens too. */
+/** Like `parseConfig`, but also returns the tokens. */
 export function parseTokens(
   source: string | Uint8Array,
   filename: string,
@@ -39,7 +39,7 @@ export function parseTokens(
   return { body, tokens: cursor.tokens, diagnostics: cursor.diagnostics };
 }
 
-/** Parse a text that is one expression. Newlines in it don't count, as if it stood in parentheses. */
+/** Parse a single expression. Newlines are ignored, as inside parentheses. */
 export function parseExpression(
   source: string | Uint8Array,
   filename: string,
@@ -57,7 +57,7 @@ export function parseExpression(
   return { value, diagnostics: cursor.diagnostics };
 }
 
-/** Parse a text that is a template: what stands between the quotes of a string, but without backslash escapes. */
+/** Parse a standalone template: the content of a quoted string, but without backslash escapes. */
 export function parseTemplate(
   source: string | Uint8Array,
   filename: string,
@@ -69,13 +69,13 @@ export function parseTemplate(
 }
 
 export interface ParseTraversalOptions {
-  /** Let `[*]` stand in the traversal. */
+  /** Allow `[*]` steps. */
   readonly allowSplat?: boolean;
 }
 
 /**
- * Parse a text that is a name and literal steps from it. After an error the value is what came before it, undefined if
- * there is not even a name.
+ * Parse an absolute traversal such as `a.b[0]`. After an error the value is the valid prefix, or undefined if there is
+ * none.
  */
 export function parseTraversal(
   source: string | Uint8Array,

@@ -12,7 +12,7 @@ export interface NativeBody {
   readonly attributes: ReadonlyMap<string, Attribute>;
   readonly blocks: readonly Block[];
   readonly range: SourceRange;
-  /** Where to point at when something is missing: the closing brace, or the end of the file. */
+  /** The range for diagnostics about missing items: the closing brace, or the end of the file. */
   readonly endRange: SourceRange;
 }
 
@@ -31,7 +31,7 @@ export interface MergedBody {
   readonly endRange: SourceRange;
 }
 
-/** A body with another laid over it: see `overrideBody`. */
+/** A body with an override applied: see `overrideBody`. */
 export interface OverriddenBody {
   readonly kind: "overridden";
   readonly base: Body;
@@ -52,19 +52,22 @@ export interface SyntheticBody {
 export interface ExpandedBody {
   readonly kind: "expanded";
   readonly original: Body;
-  /** To evaluate `for_each` and labels in, the variables of the iterations around included. */
+  /** The scope of `for_each` and labels, including the enclosing iterators. */
   readonly scope: Scope | undefined;
-  /** The iterators in sight, each an object with `key` and `value`. */
+  /** The iterators in scope, each an object with `key` and `value`. */
   readonly iterators: ReadonlyMap<string, Value>;
-  /** Of the `for_each` that this body is made from: what is inside gets them. */
+  /** The marks of the `for_each` value that generated this body. They apply to all its values. */
   readonly marks: Marks;
-  /** What a partial decoding took already. */
+  /** The items already consumed by partial decoding. */
   readonly taken: BodySchema;
   readonly range: SourceRange;
   readonly endRange: SourceRange;
 }
 
-/** Stands for the blocks, none or many, of a `dynamic` block whose `for_each` is unknown. All in it is unknown. */
+/**
+ * The body of a `dynamic` block whose `for_each` is unknown. It represents any number of blocks, and all its values
+ * are unknown.
+ */
 export interface UnknownBody {
   readonly kind: "unknown";
   readonly template: Body;
@@ -93,7 +96,7 @@ export interface Block {
   readonly closeBraceRange: SourceRange;
 }
 
-/** What a body may hold. */
+/** The attributes and block types that a body may contain. */
 export interface BodySchema {
   readonly attributes: readonly AttributeRule[];
   readonly blocks: readonly BlockRule[];

@@ -152,13 +152,15 @@ export interface ForExpression extends NodeBase<"for"> {
 export interface JsonExpression extends NodeBase<"json"> {
   readonly json: JsonNode;
 }
-/** An expression made by a program from another: it sees `variables` too, and its value gets `marks`. */
+/** A synthetic wrapper that adds `variables` to an expression's scope and `marks` to its result. */
 export interface ScopedExpression extends NodeBase<"scoped"> {
   readonly inner: Expression;
   readonly variables: ReadonlyMap<string, Value>;
   readonly marks: Marks;
 }
-/** What stands in the place of an expression with a syntax error: evaluates to an unknown of any type, silently. */
+/**
+ * The placeholder for an expression with a syntax error. Evaluates to a dynamic unknown without further diagnostics.
+ */
 export interface InvalidExpression extends NodeBase<"invalid"> {
   readonly placeholder: Value;
 }

@@ -16,16 +16,16 @@ import { openModuleInstaller } from "./open-module-installer.js";
 export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolveModule"> {
   /** Choose the newest versions that the configuration allows. */
   readonly upgrade?: boolean;
-  /** Arguments for the backend as `NAME=VALUE`, or names of files of such. */
+  /** Backend arguments, each `NAME=VALUE` or the path of a file of arguments. */
   readonly backendConfig?: readonly string[];
   /**
-   * Where the backend is another than before: `copyStates` to the new one, over what is there, or `forget` the old one.
-   * When not given, that is an error.
+   * How to handle a changed backend: `copyStates` migrates and overwrites, `forget` ignores the old backend. By
+   * default a change is an error.
    */
   readonly changedBackend?: "copyStates" | "forget";
-  /** Wait so long for states that are locked, while they are copied. */
+  /** How long to wait for state locks during a migration. */
   readonly lockTimeoutMs?: number;
-  /** Fail where the lock file would have to be changed. */
+  /** Fail instead of changing the dependency lock file. */
   readonly readOnlyLockFile?: boolean;
   /** Look for provider packages in these directories and nowhere else. */
   readonly pluginDirectories?: readonly string[];
@@ -34,8 +34,8 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
 }
 
 /**
- * Do what `init` does: install the modules that a configuration calls, set up its backend, install its providers and
- * record them in the lock file. The project is open then and ready to be planned; with errors, it is as far as it came.
+ * Install modules, set up the backend, install providers and update the lock file, like `init`. Returns a project
+ * ready to plan, or a partial one after errors.
  */
 export async function initProject(options: InitOptions): Promise<WithDiagnostics<Project>> {
   const { onModule, ...projectOptions } = options;

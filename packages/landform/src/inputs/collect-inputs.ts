@@ -3,7 +3,7 @@ import path from "node:path";
 import { isAutoVariablesFile, parseVariablesFile, type RawInput } from "@landform/config";
 import { codeOf, DiagnosticList, type DiagnosticSink, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 
-/** One `-var` or `-var-file`; they count in the order given. */
+/** One `-var` or `-var-file`. Later options override earlier ones. */
 export type VariableOption =
   | { readonly kind: "value"; readonly name: string; readonly text: string }
   | { readonly kind: "file"; readonly path: string };
@@ -13,7 +13,7 @@ export interface CollectOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** What was given explicitly, in order. */
   readonly options: readonly VariableOption[];
-  /** Texts of the files read, for snippets: added to. */
+  /** Receives the contents of the files that are read, for diagnostic snippets. */
   readonly sources: Map<string, Uint8Array>;
 }
 

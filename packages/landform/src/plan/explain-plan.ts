@@ -6,10 +6,7 @@ import { SchemaCatalog } from "../providers/schema-catalog.js";
 
 export type { Explainer };
 
-/**
- * Find out why a plan of this project has the changes that it has. The plan may come from a file, whichever program
- * wrote it: all that is needed is in it and in the configuration.
- */
+/** Trace a plan's changes to their causes. Works on plans saved by Terraform and OpenTofu too. */
 export async function explainPlan(project: Project, plan: Plan): Promise<Explainer> {
   const required = [...providerRequirements(project.root, plan.priorState).values()];
   const changed = plan.changes.map(({ provider }) => provider.provider);

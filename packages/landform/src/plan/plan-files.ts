@@ -59,13 +59,13 @@ export interface OpenedPlan {
   readonly project: Project;
   readonly schemas: SchemaCatalog;
   readonly variables: InputValues;
-  /** Why the plan does not fit the state that there is now; empty when it does. */
+  /** Errors if the plan is stale or belongs to another state; otherwise empty. */
   mismatches(session: StateSession): readonly Diagnostic[];
 }
 
 export interface PlanFileOptions
   extends Pick<ProjectOptions, "dialect" | "env" | "variables" | "askVariable" | "providers" | "cliConfig"> {
-  /** The plan is to be applied, with the providers that it was made with. */
+  /** Also check that the installed providers are those that the plan was made with. */
   readonly toApply?: boolean;
 }
 

@@ -22,14 +22,14 @@ import { recoverJournal } from "./recover-journal.js";
 export interface StateOptions {
   /** `-state`, `-state-out`, `-backup`. */
   readonly local?: Pick<LocalBackendOptions, "statePath" | "stateOutPath" | "backupPath" | "backupSuffix">;
-  /** None: do not lock. */
+  /** Omit to open the state without locking it. */
   readonly lock?: { readonly operation: string; readonly timeoutMs: number };
   readonly signal?: AbortSignal;
-  /** Locking takes longer than people wait without a word. */
+  /** Called when locking or unlocking is slow enough to tell the user. */
   readonly onSlowLock?: () => void;
 }
 
-/** How the state of a workspace is locked, for taking the lock away from a run that can't give it up any more. */
+/** A workspace's lock mechanism, for `force-unlock`. */
 export interface FoundLocking {
   readonly locking: StateLocking;
   /** The lock stays when the process that took it is gone. */
@@ -49,15 +49,17 @@ export async function findLocking(project: Project): Promise<WithDiagnostics<Fou
 
 const noLocking: Diagnostic = { severity: "error", summary: "Locking is disabled for this backend", detail: "" };
 
-/** `stateJson` when the state could not be kept anywhere: show it to the user. */
+/**
+ * The result of a save. `stateJson` is set if the state could not be written anywhere, and must be shown to the user.
+ */
 export interface SavedState {
   readonly diagnostics: readonly Diagnostic[];
   readonly stateJson?: string;
 }
 
 /**
- * The state of one run: locked from `open` to `close`, read, and written as it changes. What cannot be written where it
- * belongs is kept in `errored.tfstate`.
+ * The state of one run, locked from `open` to `close`. A state that the backend rejects is written to
+ * `errored.tfstate`.
  */
 export class StateSession {
   readonly manager: StateManager;
@@ -138,7 +140,7 @@ export class StateSession {
     });
   }
 
-  /** Have what saving needs, so that nothing can keep the state from being saved once something has happened. */
+  /** Obtain the encryption keys before any change is made, so that a key failure cannot prevent saving it. */
   async prepareToSave(): Promise<readonly Diagnostic[]> {
     const problems = await this.#encryption.prepare();
     if (hasErrors(problems)) return problems;
@@ -149,7 +151,7 @@ export class StateSession {
     return [];
   }
 
-  /** Keep on record from now on what is done to objects, which needs what `prepareToSave` makes, until the state is saved at the end. */
+  /** Journal every change from now until the final save. Call `prepareToSave` first. */
   startJournal(): ApplyJournal {
     this.#journal = new JournalFile(this.#journalFile, this.manager, this.#journalCipher);
     this.#firstSerial = this.manager.serial;
@@ -157,10 +159,7 @@ export class StateSession {
     return this.#journal;
   }
 
-  /**
-   * Something changed: write an intermediate snapshot now, or as soon as the last one is old enough that writing does
-   * not slow the work down. `snapshot` is called then, and gives the state as it is at that moment.
-   */
+  /** Schedule an intermediate snapshot. Writes are throttled, and `snapshot` is called when one starts. */
   checkpoint(snapshot: () => State): void {
     this.#latest = snapshot;
     if (this.#writing !== undefined || this.#timer !== undefined) return;
@@ -182,7 +181,7 @@ export class StateSession {
     this.#writeLatest();
   }
 
-  /** A change is over: each counts for the serial, written or not, so that it does not depend on when we wrote. */
+  /** Count a finished change towards the serial, so that the serial does not depend on the timing of writes. */
   countChange(): void {
     this.#changes++;
   }
@@ -207,12 +206,12 @@ export class StateSession {
     return this.manager.persist({ leastSerial });
   }
 
-  /** Save what the last checkpoint knew, for leaving at once. */
+  /** Save the latest checkpoint, before an immediate exit. */
   saveLatest(): Promise<SavedState> {
     return this.save(this.#latest?.() ?? this.manager.state);
   }
 
-  /** Write the state as it is at the end. */
+  /** Write the final state. */
   save(state: State): Promise<SavedState> {
     this.#saving = this.#save(state);
     return this.#saving;
@@ -232,7 +231,7 @@ export class StateSession {
     return { ...errored, diagnostics: [...diagnostics, ...errored.diagnostics] };
   }
 
-  /** Give the lock up, once nothing is being written any more: who saves may have been left to itself. */
+  /** Wait for pending writes, including those of abandoned work, then release the lock. */
   async close(): Promise<readonly Diagnostic[]> {
     await this.#writing;
     await this.#saving;

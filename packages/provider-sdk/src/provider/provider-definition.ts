@@ -10,11 +10,11 @@ import { ProviderSession } from "./provider-session.js";
 export interface ProviderDefinition {
   readonly name: string;
   readonly version: string;
-  /** A provider of its own, not configured yet. What it logs goes to `log`. */
+  /** Create a new, unconfigured instance that logs to `log`. */
   readonly open: (log?: PluginLog) => Provider;
 }
 
-/** Define a provider. Throws for schemas that are not valid, and where two types have one name. */
+/** Define a provider. Throws on an invalid schema or a duplicate type name. */
 export function defineProvider<const S extends SchemaDefinition, Client = undefined>(
   options:
     | (ProviderOptions<S, undefined> & { readonly configure?: undefined })

@@ -1,12 +1,12 @@
 import { isLogged, type LogLevel } from "@landform/diagnostics";
 import type { PluginLog } from "@landform/provider-protocol";
 
-/** Values are what JSON has. */
+/** Structured log fields. Values must be serializable as JSON. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
 /**
- * What a provider tells those who look for a fault (`TF_LOG`). A message is best the same each time, with what differs
- * in its fields. Nothing secret belongs in either: `hiding` helps where that can't be told beforehand.
+ * A structured debug log, shown with `TF_LOG`. Keep messages constant and put variable data in fields. Use `hiding` to
+ * mask secrets.
  */
 export interface ProviderLog {
   trace(message: string, fields?: LogFields): void;
@@ -16,9 +16,9 @@ export interface ProviderLog {
   error(message: string, fields?: LogFields): void;
   /** A log whose entries have these fields too. */
   with(fields: LogFields): ProviderLog;
-  /** The log of a part of the provider, whose name comes after the provider's. */
+  /** A subsystem log, whose name is appended to the provider's. */
   part(name: string): ProviderLog;
-  /** A log that writes `***` for the values of these fields, and for these texts wherever they turn up. */
+  /** A log that replaces the given fields' values and the given strings with `***`. */
   hiding(what: Hidden): ProviderLog;
 }
 
@@ -27,7 +27,7 @@ export interface Hidden {
   readonly texts?: readonly (string | RegExp)[];
 }
 
-/** The log of the provider called `name`; without `log` nobody listens. */
+/** The log of the provider `name`. Entries are discarded if `log` is undefined. */
 export function providerLog(name: string, log: PluginLog | undefined): ProviderLog {
   return logOf({ log, module: `provider.${name}`, fields: {}, hidden: [], texts: [] });
 }

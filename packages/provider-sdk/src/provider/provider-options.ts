@@ -4,14 +4,14 @@ import type { ConfigOf, SchemaDefinition } from "../schema/view.js";
 import type { Types } from "./catalog.js";
 import type { ProviderLog } from "./provider-log.js";
 
-/** A provider as its author writes it. */
+/** The argument of `defineProvider`. */
 export interface ProviderOptions<S extends SchemaDefinition, Client> extends Types<Client> {
-  /** The name in front of its types: `local`. */
+  /** The prefix of the provider's type names: `local`. */
   readonly name: string;
   readonly version: string;
-  /** Of the provider's configuration block; nothing can be configured without it. */
+  /** The schema of the `provider` block. Empty by default. */
   readonly schema?: S;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
   readonly validate?: ValidateHook<S>;
 }
@@ -19,13 +19,13 @@ export interface ProviderOptions<S extends SchemaDefinition, Client> extends Typ
 export interface ConfigureContext<S extends SchemaDefinition> extends Reporter {
   /** Values may be unknown while planning. */
   readonly config: ConfigOf<S>;
-  /** The version that the engine calls itself. */
+  /** The version that the engine reports. */
   readonly terraformVersion: string;
   readonly signal: AbortSignal;
   readonly log: ProviderLog;
 }
 
-/** Makes what hooks get as `client`; undefined after an error was reported. */
+/** Creates the `client` that hooks receive. Returns undefined after reporting an error. */
 export type Configure<S extends SchemaDefinition, Client> = (
   context: ConfigureContext<S>,
 ) => Awaitable<Client | undefined>;

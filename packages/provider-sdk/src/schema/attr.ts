@@ -24,10 +24,7 @@ type List<T> = readonly T[];
 type Dictionary<T> = Readonly<Record<string, T>>;
 type Attributes = Dictionary<Attribute>;
 
-/**
- * Builders for attributes: `name = value` in the body of a resource. Say who gives the value with `required`,
- * `optional`, `computed` or `default`.
- */
+/** Builders for attributes (`name = value`). Each needs `required`, `optional`, `computed` or `default`. */
 export const attr = {
   string: ofType(stringType),
   bool: ofType(boolType),
@@ -40,7 +37,7 @@ export const attr = {
   float32: ofType(float32Type),
   /** A whole number of 64 bits, as a `bigint`. */
   int64: ofType(int64Type),
-  /** Of whatever type the user gives: a value as the engine has it. */
+  /** A value of any type, passed to hooks as a cty `Value`. */
   dynamic: ofType(dynamicType),
 
   /** `attr.list(types.string, { optional: true })`, and so for the other collections. */

@@ -3,7 +3,7 @@ import type { AttributeSchema, NestedAttributeType } from "@landform/schema";
 import { type ErasedValidator, eraseValidators, type Validators } from "../validation/validator.js";
 import { decodePart, type EncodeProblem, encodePart, type Part, type ValueType } from "./value-type.js";
 
-/** Who gives an attribute its value: the user (`required`, `optional`), the provider (`computed`), or either. */
+/** Whether an attribute is set by the configuration (`required`, `optional`), the provider (`computed`), or either. */
 export type Presence = "required" | "optional" | "computed" | "optionalComputed" | "defaulted";
 
 /** Made by `attr`; the type parameters are what the attribute is in `StateOf`, `PlannedOf` and `ConfigOf`. */
@@ -14,12 +14,12 @@ export interface Attribute<Whole = unknown, Planned = unknown, Config = unknown,
   /** Members of the objects of a nested attribute. */
   readonly nested?: NestedMembers;
   readonly deprecated?: string;
-  /** The value that stands where config has null. */
+  /** The value used when the configuration has null. */
   readonly defaultValue?: () => Value | EncodeProblem;
   readonly useStateForUnknown: boolean | "nonNull";
   /** Asked on update only, when `planned` differs from `prior`. */
   readonly requiresReplace?: (change: AttributeChange<Value>) => boolean;
-  /** Of two known values: whether one is only another way to write the other. */
+  /** Semantic equality of two known values. */
   readonly meansSame?: (a: Value, b: Value) => boolean;
   readonly validators: readonly ErasedValidator[];
   /** For inference only: never set. */
@@ -42,30 +42,30 @@ export interface AttributeOptions<Whole, Config> {
   readonly optional?: boolean;
   /** The provider may set it; unknown in a plan until it has. */
   readonly computed?: boolean;
-  /** Stands where the user gives nothing; makes the attribute optional and computed. */
+  /** Used when the configuration omits the attribute. Implies `optional` and `computed`. */
   readonly default?: Whole;
   readonly sensitive?: boolean;
   /** The provider sees it in `config` alone; it is never stored. */
   readonly writeOnly?: boolean;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
-  /** A warning for those who still set it. */
+  /** A deprecation message, shown as a warning when the attribute is set. */
   readonly deprecated?: string;
   /**
-   * What a change of an existing object means; a function tells whether it must be replaced. Where the resource has no
-   * `update`, every change does.
+   * Whether a change replaces the object: always, or when the function says so. Without an `update` hook, every change
+   * does.
    */
   readonly onChange?: "replace" | ((change: AttributeChange<Part<Config>>) => boolean);
   /**
-   * The value outlives updates: plan with the prior one rather than unknown. `"nonNull"`: unless that is null, as it is
-   * for an attribute of a nested object that was not there before.
+   * Plan the prior value instead of an unknown on update. `"nonNull"` does so only if it is not null, which suits
+   * nested objects that may be new.
    */
   readonly useStateForUnknown?: boolean | "nonNull";
-  /** Computed values are never null, and known not to be before they are known. */
+  /** Refine the unknown planned value as not null. */
   readonly neverNull?: boolean;
   /**
-   * Whether two values are the same in all but how they are written, as JSON with other blanks is. What is stored then
-   * stays as it is, whatever the configuration or the object say it like.
+   * Semantic equality, such as of JSON that differs only in whitespace. The stored value is kept when a new one means
+   * the same.
    */
   readonly meansSame?: (a: Config, b: Config) => boolean;
   readonly validate?: Validators<Config>;
@@ -81,7 +81,7 @@ export type PresenceOf<O> = O extends { readonly required: true }
         ? "optional"
         : "computed";
 
-/** Refuses options that do not exist, which a type parameter alone would let through. */
+/** Rejects unknown options, which a type parameter alone would allow. */
 export type OnlyOptions<O> = { readonly [K in Exclude<keyof O, keyof AttributeOptions<unknown, unknown>>]: never };
 
 /** `M` is what `PresenceOf` tells of the options. */

@@ -13,12 +13,12 @@ export interface Block<Whole = unknown, Planned = unknown, Config = unknown> {
   readonly members: SchemaDefinition;
   readonly deprecated?: string;
   readonly validators: readonly ErasedValidator[];
-  /** It tells how to work with the object, and is no part of it: a change never means a new one. */
+  /** The block configures operations, not the object, so changing it never forces replacement. */
   readonly stateOnly?: true;
 }
 
 export interface BlockOptions<C = never> {
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
   readonly deprecated?: string;
   readonly validate?: Validators<C>;
@@ -40,7 +40,7 @@ export const block = {
     const items = options.required === true ? 1 : 0;
     return createBlock("single", membersType(members), members, { ...options, minItems: items, maxItems: items });
   },
-  /** One that is always there, with null attributes where the user writes none. */
+  /** Like `single`, but never null: an absent block has null attributes. */
   group: <S extends SchemaDefinition>(
     members: S,
     options: BlockOptions<ConfigOf<S>> = {},
@@ -83,7 +83,7 @@ function createBlock<W, P, C>(
   };
 }
 
-/** The schema that the engine sees of a definition. */
+/** Convert a definition to the engine's block schema. */
 export function blockSchema(
   members: SchemaDefinition,
   options: { readonly description?: string | undefined; readonly deprecated?: string | undefined } = {},

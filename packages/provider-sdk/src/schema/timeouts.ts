@@ -13,8 +13,8 @@ type Limit = Attribute<string, string, string, "optional">;
 export type TimeoutMembers<N extends TimedOperation> = { readonly [K in N]: Limit };
 
 /**
- * A block in which users say how long operations may take, `timeouts { create = "20m" }`, for those that are named. It
- * is a member like others: `schema: { timeouts: timeouts("create", "delete") }`. See `timeLimit`.
+ * The conventional `timeouts { create = "20m" }` block for the named operations:
+ * `schema: { timeouts: timeouts("create", "delete") }`. See `timeLimit`.
  */
 export function timeouts<const N extends TimedOperation>(
   ...operations: readonly N[]
@@ -45,8 +45,8 @@ const isDuration: Validator<string> = {
 };
 
 /**
- * Aborted when `signal` is, and when the time that the user gave, or `usual` (such as `"20m"`), is over: to be handed to
- * what a hook waits for. Its reason then says that it took too long.
+ * A signal that aborts with `signal`, or with a timeout reason after the duration `given`, which defaults to `usual`
+ * (such as `"20m"`).
  */
 export function timeLimit(given: string | null | Unknown | undefined, usual: string, signal: AbortSignal): AbortSignal {
   const text = given === null || given === undefined || isUnknown(given) ? usual : given;

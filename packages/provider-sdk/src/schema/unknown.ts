@@ -1,4 +1,4 @@
-/** Stands for a value that is not known before apply. There is one: compare with `isUnknown`. */
+/** The placeholder for a value that is not known until apply. Test for it with `isUnknown`. */
 export interface Unknown {
   readonly kind: "unknown";
 }

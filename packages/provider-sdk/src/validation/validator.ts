@@ -1,7 +1,7 @@
 import type { Path, PathStep, Value } from "@landform/cty";
 import type { ValueType } from "../schema/value-type.js";
 
-/** Checks what a user wrote. */
+/** Validates a configured value. */
 export interface Validator<in T> {
   /** Called only with a known value that is not null. */
   readonly known?: (value: T, context: ValidationContext) => void;
@@ -13,20 +13,20 @@ export interface Validator<in T> {
 export type Validators<T> = Validator<T> | readonly Validator<T>[];
 
 export interface ValidationContext {
-  /** The value as the engine has it. */
+  /** The underlying cty value. */
   readonly value: Value;
   readonly path: Path;
-  /** `path` in words: `rule[0].port`. Empty for an argument of a function. */
+  /** `path` formatted for messages: `rule[0].port`. Empty for a function argument. */
   readonly place: string;
   /** The whole configuration; for an argument of a function, the argument. */
   readonly config: Value;
-  /** Report a problem with the value, or with what stands at another path. */
+  /** Report an error at this value, or at another path. */
   readonly error: (summary: string, detail: string, path?: Path) => void;
-  /** Functions have no warnings: there it is not reported. */
+  /** Report a warning. Ignored for function arguments, which cannot have warnings. */
   readonly warning: (summary: string, detail: string, path?: Path) => void;
   /**
-   * Report that the value breaks a rule, as the Go framework's validators do: "must be even, got: 3". What the rule is
-   * about continues the summary "Invalid Attribute Value".
+   * Report a violated rule in the plugin framework's style: "must be even, got: 3". `about` is appended to the summary
+   * "Invalid Attribute Value".
    */
   readonly invalid: (rule: string, about?: "Length" | "Match") => void;
   /** The context of an element. */

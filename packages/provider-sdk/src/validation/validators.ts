@@ -55,7 +55,7 @@ function shown(value: string | number): string {
   return typeof value === "string" ? quoted(value) : String(value);
 }
 
-/** `words` continue "Attribute name". */
+/** A string that matches `pattern`. `words` completes the error message "Attribute NAME …". */
 export function matches(pattern: RegExp, words: string): Validator<string> {
   return {
     known: (value, { invalid }) => {
