@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { useOwnFolders } from "../own-folder.js";
@@ -30,6 +30,22 @@ describe("command lines, as observed with Terraform 1.11.4", () => {
     expect(await run(line)).toMatchObject(want);
   });
 
+  it.each(["graph", "modules -json", "providers schema -json"])(
+    "keeps warnings out of the output of %s",
+    async (line) => {
+      writeFileSync("main.tf", `${config}resource "terraform_data" "c" { depends_on = ["terraform_data.a"] }\n`);
+      expect((await run(line)).stdout).toMatch(/^(digraph G )?\{.*\}\n$/s);
+    },
+  );
+
+  it("refreshes without a configuration and keeps the resources", async () => {
+    writeFileSync("main.tf", config);
+    await run("apply -auto-approve");
+    rmSync("main.tf");
+    expect((await run("refresh")).code).toBe(0);
+    expect((await run("state list")).stdout).toBe("terraform_data.a\nterraform_data.b[0]\n");
+  });
+
   it("counts similar compact warnings, after the plan", async () => {
     writeFileSync(
       "main.tf",
@@ -51,6 +67,9 @@ describe("shell scripts", () => {
     ['printf "1\\n2\\n" | "$0" -dialect=tofu console', { status: 0, stdout: "1\n2\n" }],
     ['echo 1+1 | "$0" console -json-into=log >/dev/null; cat log', { stdout: containing('"@message":"2"') }],
     ['mkdir gone; cd gone; rmdir ../gone; "$0" plan', { status: 1, stderr: containing("Failed to determine current") }],
+    ['TF_WORKSPACE=dev "$0" workspace new dev', { status: 0, stdout: containing("Created and switched") }],
+    ['"$0" plan -var "v =1"', { status: 1, stderr: containing("trailing space") }],
+    ['"$0" validate "" && "$0" show "" && "$0" fmt ""', { status: 0, stderr: "" }],
     ['ulimit -f 0; "$0" version >out', { status: 1, stderr: "Error: write /dev/stdout: file too large\n" }],
   ])("%s", (script, want) => {
     writeFileSync("main.tf", `${config}variable "v" {}\n`);

@@ -30,6 +30,8 @@ export interface CommandContext {
   readonly deprecations: DeprecationLevel;
   /** An empty line follows each diagnostic. */
   readonly spacedDiagnostics: boolean;
+  /** Standard output is a document that programs parse, so warnings go to standard error. */
+  readonly printsDocument?: boolean;
   /** What the user asked to be told about how things are done. */
   readonly log: Log;
   readonly pluginLog: Logging["pluginLog"];

@@ -73,12 +73,17 @@ async function runCommand(
     const { reportError } = await import("./views/report.js");
     return reportError(context, summary, detail);
   }
-  return command.run({ ...context, spacedDiagnostics: spaced.test(name) }, args);
+  return command.run(
+    { ...context, spacedDiagnostics: spaced.test(name), printsDocument: documentCommands.has(name) },
+    args,
+  );
 }
 
 /** The commands whose diagnostics the reference tools still show in their older way. */
 const spaced =
   /^(?:console|fmt|force-unlock|get|graph|import|login|logout|providers|state|taint|untaint|version|workspace|env)(?:_|$)/;
+
+const documentCommands: ReadonlySet<string> = new Set(["graph", "modules", "providers_schema", "show", "state_pull"]);
 
 /** What has nothing to do with workspaces. */
 const withoutState: ReadonlySet<string> = new Set(["fmt", "login", "logout", "version", "metadata_functions"]);

@@ -102,9 +102,8 @@ async function run(
     ...(cliConfig && { cliConfig }),
   };
   if (error !== undefined) {
-    const { report } = await import("./views/report.js");
-    report(context, [{ severity: "error", summary: "Invalid argument", detail: error }]);
-    return 1;
+    const { reportError } = await import("./views/report.js");
+    return reportError(context, "Invalid argument", error);
   }
   if (typing === undefined) return dispatch(context, { ...options, rest });
   const { completeWords } = await import("./groups/shell.js");

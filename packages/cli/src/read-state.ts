@@ -1,4 +1,3 @@
-import { hasErrors } from "@landform/diagnostics";
 import type { State } from "@landform/state";
 import { openProject, type Project, StateSession } from "landform";
 import type { CommandContext } from "./command.js";
@@ -23,8 +22,8 @@ export async function readStateOnly(context: CommandContext, statePath?: string)
     project,
     statePath === undefined ? {} : { local: { statePath } },
   );
-  if (report(context, diagnostics, { sources: project.lookup }) || value === undefined || hasErrors(diagnostics))
-    return undefined;
+  const failed = report({ ...context, printsDocument: true }, diagnostics, { sources: project.lookup });
+  if (failed || value === undefined) return undefined;
   return value.manager;
 }
 

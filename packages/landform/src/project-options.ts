@@ -14,30 +14,33 @@ export interface ProjectOptions {
   readonly directory?: string;
   readonly workspace?: string;
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** Instead of what the configuration and `TF_ENCRYPTION` ask for. */
+  /** Overrides the `encryption` block and `TF_ENCRYPTION`. */
   readonly encryption?: FindEncryption;
-  /** Instead of looking up what `init` installed. */
+  /** Locates child modules. Defaults to those that `init` installed. */
   readonly resolveModule?: ResolveModule;
-  /** To plan or the like. OpenTofu then looks at called modules although the source of one can't be evaluated. */
+  /**
+   * Set when loading for a plan or similar operation. OpenTofu then loads the other child modules even if one source
+   * cannot be evaluated.
+   */
   readonly forOperation?: boolean;
   /** Read `.tfquery.hcl` and `.tfquery.json` files too, for `queryProject` and `validateProject`. */
   readonly queryFiles?: boolean;
-  /** Installs modules while the configuration is loaded, in the place of looking up what `init` installed. */
+  /** Installs modules during loading, instead of using those that `init` installed. */
   readonly installer?: ModuleInstaller;
-  /** Where configuration files are read from; this machine's disk when not given. */
+  /** The file system to read the configuration from. Defaults to the local disk. */
   readonly files?: ConfigFiles;
-  /** Explicitly given for the root's variables, which may decide where modules come from. */
+  /** Root variable values for static evaluation, such as of module sources. */
   readonly variables?: readonly VariableOption[];
   /** Called for a required variable without a value that a module source, the backend or the encryption needs. */
   readonly askVariable?: AskVariable;
   /** The values in the saved plan that the configuration comes from. Only ephemeral variables are then read from elsewhere. */
   readonly plannedVariables?: ReadonlyMap<string, Value>;
-  /** Providers of yours that run in this process. They come before those that are installed or brought along. */
+  /** In-process providers. They take precedence over installed and embedded ones. */
   readonly providers?: readonly EmbeddedProvider[];
-  /** Of the user: development overrides, mirrors, the plugin cache. Nothing when not given. */
+  /** Development overrides, mirrors and the plugin cache. Empty by default. */
   readonly cliConfig?: CliConfig;
-  /** What is told of how things are done; nothing when not given. */
+  /** The debug log. Nothing is logged by default. */
   readonly log?: Log;
-  /** Where providers that are processes write their log. */
+  /** Receives the logs of provider plugins. */
   readonly pluginLog?: PluginLog;
 }

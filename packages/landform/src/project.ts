@@ -45,7 +45,7 @@ import { openProviders } from "./providers/open-providers.js";
 import { type ProviderAnswers, providerAnswers } from "./providers/provider-answers.js";
 import { parseReattachedProviders, type ReattachedProviders } from "./providers/reattach-providers.js";
 
-/** A configuration on disk, loaded, with what it needs to run. */
+/** A loaded configuration, with the providers, settings and paths that operations on it need. */
 export interface Project extends LoadedConfig {
   readonly dialect: Dialect;
   readonly directory: string;
@@ -53,21 +53,21 @@ export interface Project extends LoadedConfig {
   readonly dataDirectory: DataDirectory;
   readonly lockFile: LockFile;
   readonly providers: ProviderSource;
-  /** Who answers for a provider's address, and in which way. */
+  /** Resolves a provider address to its implementation. */
   readonly answers: ProviderAnswers;
-  /** Your own, which run in this process. */
+  /** In-process providers supplied by the caller. */
   readonly ownProviders: readonly EmbeddedProvider[];
-  /** Those that are part of landform; they answer where no package is installed. */
+  /** The providers that ship with landform, used when no package is installed. */
   readonly embeddedProviders: readonly EmbeddedProvider[];
-  /** Run by somebody else: `TF_REATTACH_PROVIDERS`. */
+  /** Providers that are already running, from `TF_REATTACH_PROVIDERS`. */
   readonly reattached: ReattachedProviders;
   readonly packages: SelectedPackages;
   readonly cliConfig: CliConfig;
   /** The backend of a saved plan that this project was opened for. */
   readonly plannedBackend?: PlanBackend;
-  /** Of the user. */
+  /** The environment variables of the run. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** How states and plans are stored. Found out when it is first asked for. */
+  /** The encryption of states and plans, resolved on first use. */
   readonly encryption: FindEncryption;
   /** For what is evaluated with `evaluator`. */
   readonly askForInputs: AskForInputs;
@@ -77,7 +77,9 @@ export interface Project extends LoadedConfig {
   readonly lookup: SourceLookup;
 }
 
-/** Load the configuration in a directory. The project is there even with errors, as far as it could be read. */
+/**
+ * Load the configuration in a directory. After errors the project is partial: check the diagnostics before using it.
+ */
 export async function openProject(options: ProjectOptions): Promise<WithDiagnostics<Project>> {
   const { dialect, directory = ".", env = {}, workspace = "default", log = silentLog } = options;
   const dataDirectory = dataDirectoryOf(directory, env);
@@ -157,7 +159,7 @@ function once<T>(find: () => Promise<T>): () => Promise<T> {
   };
 }
 
-/** What functions may use of this machine. */
+/** The host facilities that built-in functions may use. */
 export const functionAccess = { files: nodeFiles, crypto: nodeCrypto, charsets: nodeCharsets };
 
 function selectedPackages(
@@ -169,7 +171,7 @@ function selectedPackages(
   return { dataDirectory, platform: platformOf(process), hasher, dialect };
 }
 
-/** Texts for snippets; a file's line table and syntax tree are made when a diagnostic first points into it. */
+/** Source text for diagnostic snippets. A file is indexed and parsed when a diagnostic first refers to it. */
 export function sourceLookup(sources: ReadonlyMap<string, Uint8Array>): SourceLookup {
   const texts = new Map<string, SourceText>();
   return {

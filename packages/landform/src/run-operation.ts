@@ -69,7 +69,7 @@ export async function planProject(
   options: PlanOptions,
 ): Promise<WithDiagnostics<Plan | undefined>> {
   const { mode = options.invoke === undefined ? "normal" : "refresh-only" } = options;
-  if (project.sources.size === 0 && mode !== "destroy")
+  if (project.sources.size === 0 && mode === "normal")
     return { value: undefined, diagnostics: [noConfigurationFiles(project.dialect)] };
   const problems = await selectionProblems(project);
   if (problems.length > 0) return { value: undefined, diagnostics: problems };

@@ -9,8 +9,8 @@ import type {
 import { describeValue } from "./validation/describe-value.js";
 
 /**
- * Where in the configuration a problem is: an attribute's name, or steps into it: names of attributes and blocks,
- * numbers for list positions, `{ key }` for map keys.
+ * An attribute path: a name, or a list of steps. Steps are attribute or block names, list indexes, and `{ key }` for
+ * map keys.
  */
 export type Place = string | readonly (string | number | { readonly key: string })[];
 
@@ -46,7 +46,7 @@ export class Deferral extends ProviderError {
   }
 }
 
-/** The problems of one call. */
+/** Collects the diagnostics of one call. */
 export class Report implements Reporter {
   readonly diagnostics: ProviderDiagnostic[] = [];
   readonly #deferralAllowed: boolean;
@@ -118,7 +118,7 @@ export function describePath(path: Path): string {
   return text.startsWith(".") ? text.slice(1) : text;
 }
 
-/** A step tells an element of a set by its value, which a map's key can look like. */
+/** Format one path step. `isOfSet` is needed because a set element can look like a map key. */
 export function describeStep(step: PathStep, isOfSet = false): string {
   if (step.kind === "attribute") return `.${step.name}`;
   const { key } = step;

@@ -15,21 +15,22 @@ export function variableOptions(flags: readonly OrderedFlag[]): VariableOptions 
     if (name === "var-file") options.push({ kind: "file", path: value });
     if (name !== "var") continue;
     const equals = value.indexOf("=");
+    const [variable, text] = [value.slice(0, equals), value.slice(equals + 1)];
     if (equals < 0)
+      diagnostics.push(invalid(`The given -var option "${value}" is not correctly specified. ${syntaxRule}`));
+    else if (variable.endsWith(" "))
       diagnostics.push(
-        invalid(value, 'Must be a variable name and value separated by an equals sign, like -var="key=value".'),
+        invalid(
+          `Variable name "${variable}" is invalid due to trailing space. Did you mean -var="${variable.trimEnd()}=${text.trimStart()}"?`,
+        ),
       );
-    else if (value.slice(0, equals).endsWith(" "))
-      diagnostics.push(invalid(value, "The variable name must not be followed by a space."));
-    else options.push({ kind: "value", name: value.slice(0, equals), text: value.slice(equals + 1) });
+    else options.push({ kind: "value", name: variable, text });
   }
   return { options, diagnostics };
 }
 
-function invalid(text: string, rule: string): Diagnostic {
-  return {
-    severity: "error",
-    summary: "Invalid -var option",
-    detail: `The given -var option "${text}" is not correctly specified. ${rule}`,
-  };
+const syntaxRule = 'Must be a variable name and value separated by an equals sign, like -var="key=value".';
+
+function invalid(detail: string): Diagnostic {
+  return { severity: "error", summary: "Invalid -var option", detail };
 }

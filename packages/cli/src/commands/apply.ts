@@ -140,7 +140,7 @@ function argumentProblem(
 
 function planAndApply(job: ApplyJob): Promise<number> {
   const { context, flags: values, interrupts, command } = job;
-  const noConfiguration = noConfigurationFor(context);
+  const noConfiguration = command === "refresh" ? undefined : noConfigurationFor(context);
   const planning = {
     ...job,
     operation: "OperationTypeApply",

@@ -45,7 +45,7 @@ export const fmt: Command = {
     const targets = parsed.args.length === 0 ? ["."] : parsed.args;
     const job = new FormatJob(context, parsed.flags);
     if (targets.length === 1 && targets[0] === "-") await job.formatInput();
-    else for (const target of targets) await job.formatTarget(target);
+    else for (const target of targets) await job.formatTarget(target || ".");
     if (report(context, job.problems, { sources: job })) return errorCode;
     return parsed.flags.check && job.unformatted > 0 ? unformattedCode : 0;
   },

@@ -99,7 +99,7 @@ export const commands: CommandTable = {
   show: entry("Show the current state or a saved plan", async () => (await inspect()).show),
   state: {
     summary: "Advanced state management",
-    description: "Commands to look at the objects in the state and to change what is stored of them.",
+    description: "Commands that inspect and edit the state.",
     members: {
       identities: entry("List the identities of resources in the state", async () => (await inspect()).stateIdentities),
       list: entry("List resources in the state", async () => (await inspect()).stateList),

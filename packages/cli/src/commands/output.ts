@@ -29,7 +29,8 @@ export const output: Command = {
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, output.usage, parsed.error);
-    const [name, ...extra] = parsed.args;
+    const [given, ...extra] = parsed.args;
+    const name = given || undefined;
     const problem = argumentProblem(parsed.flags, name, extra);
     if (problem !== undefined) return usageDiagnostic(context, output.usage, problem);
     const found = await readStateOnly(context, parsed.flags.state);

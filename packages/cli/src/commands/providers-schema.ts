@@ -44,7 +44,6 @@ async function showSchemas(context: CommandContext): Promise<number> {
     const schemas = catalog.get(provider);
     return schemas === undefined ? [] : [[provider, schemas]];
   });
-  // Warnings would stand before the document, where its reader does not expect them.
   if (report(context, catalog.problems, sources)) return 1;
   context.terminal.out(`${formatJson(providerSchemasDocument(found, context.dialect))}\n`);
   return 0;

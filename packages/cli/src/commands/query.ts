@@ -38,9 +38,9 @@ export const query: Command = {
         flag: "-var 'NAME=VALUE'",
         text: "A value for a variable of the root module or a query file. Can be repeated.",
       },
-      { flag: "-var-file=FILE", text: "Take values of variables from a file too. Can be repeated." },
+      { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
       { flag: "-json", text: "Print one JSON object a line." },
-      { flag: "-no-color", text: "No colours." },
+      { flag: "-no-color", text: "Disable coloured output." },
     ],
   },
   async run(given, argv) {

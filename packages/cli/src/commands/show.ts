@@ -55,7 +55,7 @@ export const show: Command = {
     const [file, ...extra] = parsed.args;
     if (extra.length > 0)
       return wrongUsage(context, "Too many command line arguments", "Expected at most one positional argument.");
-    return file === undefined
+    return file === undefined || file === ""
       ? showCurrentState(context, parsed.flags.json)
       : showFile(context, file, parsed.flags.json);
   },
@@ -99,7 +99,7 @@ async function showChosen(context: CommandContext, argv: readonly string[]): Pro
   if (config) return showConfiguration(context);
   if (module !== "") return showModule(context, module);
   if (plan !== "") return showPlan(context, plan, json);
-  return file === undefined ? showCurrentState(context, json) : showFile(context, file, json);
+  return file === undefined || file === "" ? showCurrentState(context, json) : showFile(context, file, json);
 }
 
 /** The configuration here, with all modules that it calls. */

@@ -10,9 +10,7 @@ export const stateList: Command = withJsonOption({
   usage: {
     synopsis: "state list [options] [address...]",
     summary: "List resources in the state",
-    description: [
-      "Lists the addresses of the objects in the state: all, or those below the modules and resources that are named.",
-    ],
+    description: ["Lists the resource instances in the state, optionally limited to the given modules and resources."],
     options: selectionOptions,
   },
   async run(context, argv) {

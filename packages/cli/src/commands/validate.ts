@@ -20,15 +20,15 @@ export const validate: Command = {
     synopsis: "validate [options] [directory]",
     summary: "Check whether the configuration is valid",
     description: [
-      "Checks the configuration in a folder against itself and against the schemas of its providers. Nothing outside is looked at: no state, no remote objects.",
+      "Checks a configuration for consistency and against its providers' schemas, without reading state or remote objects.",
       "The exit code is 1 when there are errors.",
     ],
     options: [
       { flag: "-json", text: "Print the result as a JSON object." },
-      { flag: "-no-color", text: "No colours." },
-      { flag: "-no-tests", text: "Do not look at test files." },
+      { flag: "-no-color", text: "Disable coloured output." },
+      { flag: "-no-tests", text: "Do not validate test files." },
       { flag: "-query", text: "Check .tfquery.hcl files too (dialect terraform-1.15)." },
-      { flag: "-test-directory=path", text: 'Where to look for test files besides here; "tests" by default.' },
+      { flag: "-test-directory=path", text: 'The additional directory to search for test files. Defaults to "tests".' },
     ],
   },
   async run(context, argv) {
@@ -46,7 +46,7 @@ export const validate: Command = {
     }
     const { value: project, diagnostics } = await openProject({
       ...(await projectOptions(context)),
-      directory: parsed.args[0] ?? ".",
+      directory: parsed.args[0] || ".",
       queryFiles: parsed.flags.query,
     });
     const tests = parsed.flags["no-tests"] ? undefined : await loadTests(project, parsed.flags["test-directory"]);

@@ -82,7 +82,7 @@ export const workspaceNew = command(
   true,
   async (job, name) => {
     if (!isWorkspaceName(name)) return refuse(job.context, badName(name));
-    if (isOverridden(job.context)) return refuse(job.context, overridden.creating);
+    if (isOverridden(job.context) && name !== job.current) return refuse(job.context, overridden.creating);
     if (job.names.includes(name)) return refuse(job.context, alreadyThere(name));
     return create(job, name);
   },

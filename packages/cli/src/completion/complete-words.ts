@@ -2,6 +2,7 @@ import { readdir } from "node:fs/promises";
 import path from "node:path";
 import type { CommandContext } from "../command.js";
 import { type CommandEntry, type CommandTable, isFamily } from "../commands/index.js";
+import { withSharedOptions } from "../shared-options.js";
 
 export interface CompletionRequest {
   readonly commands: CommandTable;
@@ -14,29 +15,30 @@ export interface CompletionRequest {
 /** What the word at the cursor may become, in no order. An unknown command is answered with the known ones. */
 export async function completeWords(request: CompletionRequest, context: CommandContext): Promise<readonly string[]> {
   const { commands, words, last } = request;
-  const [name, ...rest] = words;
-  const found = name === undefined ? undefined : own(commands, name);
+  const [name = "", ...rest] = words;
+  const found = own(commands, name);
   if (found === undefined) {
     const names = Object.keys(commands);
     return startingWith(last, last.startsWith("-") ? globalFlags : names);
   }
-  if (!isFamily(found)) return completeArgument(found, rest, last, context);
+  if (!isFamily(found)) return completeArgument(found, name, rest, last, context);
   const [member, ...memberRest] = rest;
   const entry = member === undefined ? undefined : own(found.members, member);
   if (entry === undefined) return startingWith(last, Object.keys(found.members));
-  return completeArgument(entry, memberRest, last, context);
+  return completeArgument(entry, `${name}_${member}`, memberRest, last, context);
 }
 
 const globalFlags = ["-chdir=", "-help", "-install-autocomplete", "-uninstall-autocomplete", "-version"];
 
 async function completeArgument(
   entry: CommandEntry,
+  commandName: string,
   words: readonly string[],
   last: string,
   context: CommandContext,
 ): Promise<readonly string[]> {
   const command = await entry.load();
-  const flags = command.usage.options.map(({ flag }) => flagOf(flag));
+  const flags = withSharedOptions(command, commandName, context.dialect).usage.options.map(({ flag }) => flagOf(flag));
   const [beforeEquals, value] = splitAtEquals(last);
   if (value !== undefined)
     return valuesOf(

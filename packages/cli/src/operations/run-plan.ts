@@ -39,8 +39,8 @@ export interface PlanningJob {
   readonly interrupts: Interrupts;
   /** What holds the state lock, as others see it. */
   readonly operation: "OperationTypePlan" | "OperationTypeApply";
-  /** What is said where there is no configuration. */
-  readonly noConfiguration: Diagnostic;
+  /** The error for a directory without configuration files; undefined if the command works there. */
+  readonly noConfiguration: Diagnostic | undefined;
   /** Is the plan shown? */
   readonly isShown?: boolean;
   /** Called with each plan before it is shown, also with one that has errors. */
@@ -74,7 +74,8 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
   };
   if (hasErrors(diagnostics)) return fail();
   if (job.operation === "OperationTypeApply" && job.isShown !== false) warnOfDevOverrides(context);
-  if (isEmptyConfiguration(project) && args.mode !== "destroy") return fail(job.noConfiguration);
+  if (job.noConfiguration !== undefined && isEmptyConfiguration(project) && args.mode !== "destroy")
+    return fail(job.noConfiguration);
   const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath, context.dialect);
   if (cannotGenerate) return fail(cannotGenerate);
   const signal = interrupts.graceful;
@@ -83,7 +84,9 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
   const session = await openState(context, project, flags, job.operation, signal);
   if (session === undefined) return fail();
   return andClose(context, session, async () => {
-    const planned = await showPlan(job, project, session, {
+    // Without a configuration, a normal plan would destroy everything.
+    const mode = isEmptyConfiguration(project) && args.mode === "normal" ? "refresh-only" : args.mode;
+    const planned = await showPlan({ ...job, args: { ...args, mode } }, project, session, {
       ...inputs,
       warnings: [...diagnostics, ...inputs.warnings],
     });

@@ -12,7 +12,7 @@ export function renderCommandList(program: string): string {
     group.map(([name, { summary }]) => `  ${name.padEnd(12)}  ${summary}`).join("\n");
   return `Usage: ${program} [global options] <subcommand> [args]
 
-The commands are listed below: first those of daily work, then the rest.
+The main workflow commands are listed first, followed by the less common ones.
 
 Main commands:
 ${list(primary)}
@@ -22,10 +22,10 @@ ${list(others)}
 
 Global options (before the subcommand):
   -chdir=DIR      Switch to another working directory first.
-  -dialect=NAME   Stand in for "terraform" (1.11), "terraform-1.15" or "tofu".
+  -dialect=NAME   Behave like "terraform" (1.11), "terraform-1.15" or "tofu".
   -help           Show this text, or the help of the named subcommand.
   -install-autocomplete, -uninstall-autocomplete
-                  Complete what is typed in your shells (bash, zsh, fish), or no longer.
+                  Install or remove completion for bash, zsh and fish.
   -version        The same as the "version" subcommand.
 `;
 }

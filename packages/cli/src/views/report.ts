@@ -32,8 +32,9 @@ export function report(
   for (const diagnostic of sorted) jsonLog?.diagnostic(diagnostic, options.sources ?? noSources);
   if (!showsText(context)) return failed;
   const shown = withoutRepeats(consolidate(withoutNeedless(sorted, deprecations), consolidated));
+  const warn = context.printsDocument === true ? terminal.err : terminal.out;
   const compact = compactWarnings && !failed;
-  if (compact && shown.length > 0) terminal.out(compactText(shown, terminal.style, dialect));
+  if (compact && shown.length > 0) warn(compactText(shown, terminal.style, dialect));
   for (const diagnostic of compact ? [] : shown) {
     const text = renderDiagnostic(diagnostic, {
       sources: options.sources ?? noSources,
@@ -42,7 +43,7 @@ export function report(
     });
     const shownText = spacedDiagnostics ? `${text}\n` : text;
     if (diagnostic.severity === "error") terminal.err(shownText);
-    else terminal.out(shownText);
+    else warn(shownText);
   }
   return failed;
 }

@@ -75,7 +75,7 @@ export const dynamicUnknown: UnknownValue = {
 };
 export const dynamicNull: NullValue = { kind: "null", type: dynamic, marks: noMarks };
 
-/** A known value of any type; `raw` must already be in the form that `Raw` tells of. */
+/** A known value of any type. `raw` must already satisfy the invariants of `Raw`. */
 export function knownValue(type: Type, raw: Raw, marks: Marks = noMarks): KnownValue {
   return { kind: "known", type, raw, marks, inner: innerBits(raw) };
 }
@@ -88,7 +88,7 @@ function innerBits(raw: Raw): number {
   return bits;
 }
 
-/** What a container of `value` has to know about it. */
+/** The flags that `value` contributes to its container's `inner`. */
 export function bitsOf(value: Value): number {
   const marked = value.marks !== noMarks && value.marks.size > 0 ? containsMarks : 0;
   if (value.kind === "known") return value.inner | marked;
@@ -122,7 +122,7 @@ export function objectValue(entries: ReadonlyMap<string, Value> | Readonly<Recor
   return knownValue(typeOfAttributes(raw), raw);
 }
 
-/** An object of a type that is at hand. `values` has every attribute, in the type's own order. */
+/** An object of an existing type. `values` must have every attribute, in the type's order. */
 export function objectOfType(type: ObjectType, values: ReadonlyMap<string, Value>): KnownValue {
   invariant(values.size === type.attributes.size, "an object has every attribute of its type");
   return knownValue(type, values);

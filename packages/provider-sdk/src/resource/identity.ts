@@ -8,10 +8,10 @@ import { attributeOf, type Model } from "../schema/model.js";
 import { fieldsOf } from "../schema/nested.js";
 import type { SchemaDefinition, StateOf } from "../schema/view.js";
 
-/** What tells an object of a type from all others of the type, for as long as it lives. */
+/** The attributes that uniquely identify an object for its whole life. */
 export interface IdentityDefinition<S extends SchemaDefinition> {
   readonly version?: number;
-  /** Attributes of the resource by name: whether an import by identity must name them, or may. */
+  /** The identity's attributes, and whether an import must specify each. */
   readonly attributes: { readonly [K in keyof S]?: "required" | "optional" };
   /** By the version that an identity was stored with. Not needed where attributes were only added or removed. */
   readonly upgrades?: Readonly<
@@ -24,17 +24,17 @@ export interface StoredIdentityContext extends Reporter {
   readonly stored: Readonly<Record<string, unknown>>;
 }
 
-/** What an import by identity says; null where it says nothing. Attributes that are not in the identity are not there. */
+/** The identity given to an import. Omitted attributes are null. */
 export type IdentityOf<S extends SchemaDefinition> = { readonly [K in keyof S]?: StateOf<S>[K] | null };
 
-/** An identity made ready: what the engine sees of it, and what it is for an object. */
+/** An identity's schema, with functions to derive and upgrade its values. */
 export interface Identity<S extends SchemaDefinition> {
   readonly schema: IdentitySchema;
   readonly decode: (identity: Value) => IdentityOf<S>;
-  /** The identity that is stored as JSON; attributes that are no more are dropped, and what is missing is null. */
+  /** Decode a stored identity, dropping removed attributes and setting missing ones to null. */
   readonly upgrade: (json: string) => Value | JsonError;
   readonly upgrades: IdentityDefinition<S>["upgrades"];
-  /** Undefined while it is not known, and for no object. */
+  /** The identity of a state; undefined if it is unknown or there is no object. */
   readonly of: (state: Value) => Value | undefined;
 }
 

@@ -13,41 +13,43 @@ import type { ConfigOf, DraftOf, SchemaDefinition, StateOf } from "../schema/vie
 import type { IdentityDefinition } from "./identity.js";
 import type { ListDefinition } from "./list-resource.js";
 
-/** A managed resource type as its author writes it. */
+/** The argument of `defineResource`. */
 export interface ResourceDefinition<S extends SchemaDefinition, Client> {
-  /** With the provider's name in front: `local_file`. */
+  /** The type name, including the provider prefix: `local_file`. */
   readonly type: string;
   readonly schema: S;
-  /** Of stored objects: raise it when their shape changes, and say in `upgrades` how old ones become new. */
+  /** The schema version. Raise it when the stored shape changes, and add an entry to `upgrades`. */
   readonly version?: number;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
-  /** A warning for all who use the type. */
+  /** A deprecation message, shown as a warning wherever the type is used. */
   readonly deprecated?: string;
   readonly identity?: IdentityDefinition<S>;
   readonly validate?: ValidateHook<S>;
   readonly plan?: (context: PlanContext<S, Client>) => Awaitable<DraftOf<S> | undefined>;
-  /** Asked before an object is destroyed, to warn or to refuse. */
+  /** Called when a delete is planned. May report warnings or errors. */
   readonly planDelete?: (context: PriorContext<S, Client>) => Awaitable<void>;
   readonly create: (context: CreateContext<S, Client>) => Awaitable<StateOf<S> | undefined>;
-  /** What the object is now; undefined: it is gone. Without it, what is stored is taken as true. */
+  /**
+   * Return the current state, or undefined if the object is gone. Without this hook, refresh keeps the stored state.
+   */
   readonly read?: (context: PriorContext<S, Client>) => Awaitable<StateOf<S> | undefined>;
   /**
-   * Without it, every change means a new object. With `"stateOnly"`, a change that does not is stored as it is planned
-   * and nothing else happens: for arguments that mean nothing outside the state.
+   * Without this hook, every change replaces the object. With `"stateOnly"`, a change that needs no replacement is
+   * only written to the state.
    */
   readonly update?: UpdateHook<S, Client> | "stateOnly";
-  /** Without it, forgetting the object is enough. Must not fail for one that is gone. */
+  /** Must succeed if the object is already gone. Without this hook, the object is only removed from the state. */
   readonly delete?: (context: PriorContext<S, Client>) => Awaitable<void>;
-  /** What the import of an id or identity gives; `read` follows and may find the rest. */
+  /** Return a partial state for an import ID or identity. `read` is called next to complete it. */
   readonly import?: (context: ImportContext<S, Client>) => Awaitable<Partial<StateOf<S>> | undefined>;
   /** Changes what `-generate-config-out` writes for an object. `config` is what would be written without this hook. */
   readonly generateConfig?: (
     context: Reporter & { readonly state: StateOf<S>; readonly config: ConfigOf<S> },
   ) => Awaitable<Partial<ConfigOf<S>> | undefined>;
-  /** By the version that an object was stored with. */
+  /** State upgrades, keyed by the stored schema version. */
   readonly upgrades?: Readonly<Record<number, StateUpgrade<S>>>;
-  /** Tried in order for an object of another type; the first that returns one takes it. */
+  /** Converters for `moved` blocks from other resource types. The first that returns an object is used. */
   readonly moves?: readonly StateMove<S>[];
 }
 
@@ -61,7 +63,7 @@ export type UpdateHook<S extends SchemaDefinition, Client> = (
   context: UpdateContext<S, Client>,
 ) => Awaitable<StateOf<S> | undefined>;
 
-/** Makes an object of today from one that an older version stored; undefined after an error was reported. */
+/** Converts a stored object to the current schema. Returns undefined after reporting an error. */
 export type StateUpgrade<S extends SchemaDefinition> = (
   context: StoredObject & Reporter,
 ) => Awaitable<StateOf<S> | undefined>;
