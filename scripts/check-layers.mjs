@@ -1,4 +1,4 @@
-// Checks the import layers of the packages (docs/architecture.md) and that no files import each other in a circle.
+// Checks the import layers of the packages (docs/architecture.md) and that no files import each other in a cycle.
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -78,7 +78,7 @@ for (const parent of ["packages", "providers"]) {
 
 /**
  * Files that call each other because the language is recursive: an expression holds calls that hold expressions. Each
- * set is one idea in several files; anything else that goes in a circle is a structure to mend.
+ * set is one idea in several files; anything else that goes in a cycle is an error.
  */
 const recursions = [
   { name: "parsing", files: /^packages\/hcl\/src\/parse\// },
@@ -88,11 +88,11 @@ const recursions = [
 ];
 
 /** Tarjan's algorithm: sets of files that all reach each other. */
-function circlesIn(edges) {
+function cyclesIn(edges) {
   const index = new Map();
   const low = new Map();
   const stack = [];
-  const circles = [];
+  const cycles = [];
   const visit = (file) => {
     index.set(file, index.size);
     low.set(file, index.get(file));
@@ -104,16 +104,16 @@ function circlesIn(edges) {
     }
     if (low.get(file) !== index.get(file)) return;
     const members = stack.splice(stack.indexOf(file));
-    if (members.length > 1) circles.push(members);
+    if (members.length > 1) cycles.push(members);
   };
   for (const file of edges.keys()) if (!index.has(file)) visit(file);
-  return circles;
+  return cycles;
 }
 
-for (const circle of circlesIn(graph)) {
-  const files = circle.map((file) => path.relative(root, file).replaceAll(path.sep, "/")).sort();
+for (const cycle of cyclesIn(graph)) {
+  const files = cycle.map((file) => path.relative(root, file).replaceAll(path.sep, "/")).sort();
   if (recursions.some(({ files: pattern }) => files.every((file) => pattern.test(file)))) continue;
-  problems.push(`import circle: ${files.join(", ")}`);
+  problems.push(`import cycle: ${files.join(", ")}`);
 }
 
 for (const problem of problems) console.error(problem);

@@ -140,8 +140,8 @@ describe("login", () => {
 
   it("shows its token to the host, and leaves what was written by hand", async () => {
     const host = await hostWith({ "tfe.v2": "/api/v2/" });
-    const byHand = `credentials "${host.name}" {\n  token = "mine"\n}\n`;
-    const { code, stderr } = await runIn(sandbox({ ".terraformrc": byHand }), ["login", host.name]);
+    const manual = `credentials "${host.name}" {\n  token = "mine"\n}\n`;
+    const { code, stderr } = await runIn(sandbox({ ".terraformrc": manual }), ["login", host.name]);
     expect(stderr).toContain(`Error: Credentials for ${host.name} are manually configured\n`);
     expect(code).toBe(1);
     expect(host.requests).toEqual(["GET /.well-known/terraform.json Bearer mine"]);

@@ -49,7 +49,7 @@ function memberName(
 }
 
 async function warnOfOldName(context: CommandContext): Promise<void> {
-  const { warnOfEnv } = await import("./views/old-names.js");
+  const { warnOfEnv } = await import("./views/deprecated-commands.js");
   warnOfEnv(context);
 }
 

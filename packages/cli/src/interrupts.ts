@@ -66,7 +66,7 @@ export function watchInterrupts(context: CommandContext): Interrupts {
       return Promise.race([work, abandoned]);
     },
     dispose: () => {
-      if (forced.signal.aborted) endForCertain();
+      if (forced.signal.aborted) startExitWatchdog();
       for (const signal of signals) process.off(signal, onSignal);
     },
   };
@@ -76,7 +76,7 @@ export function watchInterrupts(context: CommandContext): Interrupts {
  * Make sure that this process ends soon: exiting waits for system calls that hang (a pipe nobody reads, a dead network
  * disk), so a child that outlives us for a moment kills what is left.
  */
-function endForCertain(): void {
+function startExitWatchdog(): void {
   const watchdog = spawn("sh", ["-c", `sleep 1; kill -9 ${process.pid}`], { detached: true, stdio: "ignore" });
   watchdog.on("error", () => undefined);
   watchdog.unref();

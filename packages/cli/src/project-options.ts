@@ -13,7 +13,7 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
     providers,
     workspace: await currentWorkspace(env),
     log,
-    pluginLog: { ...pluginLog, crashed: (report) => tellAtTheEnd(report, terminal) },
+    pluginLog: { ...pluginLog, crashed: (report) => printOnExit(report, terminal) },
     ...(cliConfig && { cliConfig }),
     ...(variables && { variables }),
     ...(askVariable && { askVariable }),
@@ -21,6 +21,6 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
 }
 
 /** Below all that is said about the calls that failed. */
-function tellAtTheEnd(report: string, { err }: Terminal): void {
+function printOnExit(report: string, { err }: Terminal): void {
   process.once("exit", () => err(`\n${report}\n`));
 }

@@ -144,11 +144,11 @@ function stateOptions(
     },
     ...(flags.lock && { lock: { operation, timeoutMs: flags["lock-timeout"] } }),
     ...(signal && { signal }),
-    onSlowLock: () => tellOfSlowLock(context),
+    onSlowLock: () => showLockWait(context),
   };
 }
 
-function tellOfSlowLock(context: CommandContext): void {
+function showLockWait(context: CommandContext): void {
   const message = "Acquiring state lock. This may take a few moments...";
   tell(context, { text: `${message}\n`, line: { level: "info", message, fields: { type: "state_lock_acquire" } } });
 }

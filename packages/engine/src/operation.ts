@@ -8,8 +8,8 @@ import type { Action, InvocationEvent, Plan, PlanMode } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
 import type { ApplyJournal } from "./journal.js";
+import type { Mocks } from "./mocks/mocks.js";
 import type { ProvisionerSource } from "./provisioners/provisioner.js";
-import type { StandIns } from "./stand-ins/stand-ins.js";
 
 /** What every operation is handed. Nothing here is process-wide: two operations can run side by side. */
 export interface OperationContext {
@@ -37,7 +37,7 @@ export interface OperationContext {
 
 /** What is different while a configuration is being tested. */
 export interface TestSetting {
-  readonly standIns: StandIns;
+  readonly mocks: Mocks;
   /** The outputs of a module instance that is nothing else in the test. */
   readonly outputsOf: (instance: ModuleInstance) => ReadonlyMap<string, Value> | undefined;
   /** Where names in a provider configuration of the test file have their meaning. */

@@ -48,7 +48,7 @@ export {
 } from "./providers/provider-requirements.js";
 export { packRelease, type ReleaseRequest } from "./providers/release/pack-release.js";
 export {
-  isSelectedThere,
+  isSelectedInstalled,
   type SelectedPackages,
   selectedDirectory,
   selectedProblem,
@@ -57,4 +57,4 @@ export { type DiscoveryError, type HostServices, serviceUrl } from "./services/d
 export { type LoginService, loginServiceOf } from "./services/login-service.js";
 export { ServiceHosts, type ServiceHostsOptions } from "./services/service-hosts.js";
 export { findTokenStorage, keepToken, type TokenStorage } from "./services/token-storage.js";
-export { isMissing, readFileIfThere, replaceFile, writeFileAtomically } from "./write-file.js";
+export { isMissing, readFileIfExists, replaceFile, writeFileAtomically } from "./write-file.js";

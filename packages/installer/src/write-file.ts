@@ -82,7 +82,7 @@ interface Attributes {
 }
 
 /** The text of a file; undefined when there is none. Other errors are thrown for the caller to put into words. */
-export async function readFileIfThere(file: string): Promise<string | undefined> {
+export async function readFileIfExists(file: string): Promise<string | undefined> {
   try {
     return await readFile(file, "utf8");
   } catch (error) {

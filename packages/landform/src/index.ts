@@ -39,7 +39,7 @@ export {
   initProviders,
   type ProviderEvent,
 } from "./providers/init-providers.js";
-export type { ProviderAnswer, ProviderAnswers } from "./providers/provider-answers.js";
+export type { ProviderResolver, ResolvedProvider } from "./providers/resolve-provider.js";
 export { type SavedLocks, saveLocks } from "./providers/save-locks.js";
 export { SchemaCatalog } from "./providers/schema-catalog.js";
 export {

@@ -42,8 +42,8 @@ import { earlyInputs } from "./inputs/early-inputs.js";
 import type { ProjectOptions } from "./project-options.js";
 import { embeddedProviders } from "./providers/embedded-providers.js";
 import { openProviders } from "./providers/open-providers.js";
-import { type ProviderAnswers, providerAnswers } from "./providers/provider-answers.js";
 import { parseReattachedProviders, type ReattachedProviders } from "./providers/reattach-providers.js";
+import { createProviderResolver, type ProviderResolver } from "./providers/resolve-provider.js";
 
 /** A loaded configuration, with the providers, settings and paths that operations on it need. */
 export interface Project extends LoadedConfig {
@@ -54,7 +54,7 @@ export interface Project extends LoadedConfig {
   readonly lockFile: LockFile;
   readonly providers: ProviderSource;
   /** Resolves a provider address to its implementation. */
-  readonly answers: ProviderAnswers;
+  readonly answers: ProviderResolver;
   /** In-process providers supplied by the caller. */
   readonly ownProviders: readonly EmbeddedProvider[];
   /** The providers that ship with landform, used when no package is installed. */
@@ -126,7 +126,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     packages: selectedPackages(dataDirectory, dialect, env),
     cliConfig: options.cliConfig ?? emptyCliConfig,
   };
-  const answers = await providerAnswers({ ...providers, locks: lockFile.value });
+  const answers = await createProviderResolver({ ...providers, locks: lockFile.value });
   const value: Project = {
     ...loaded.value,
     dialect,

@@ -125,7 +125,7 @@ function evaluateAll(context: CommandContext, project: Project, inspection: Insp
   const evaluateOne = async (text: string) =>
     text === "help" ? helpText : evaluateAndReport(context, project, inspection, text);
   return context.terminal.interactive
-    ? converse(context, completeNames(project, inspection.scope), evaluateOne)
+    ? runRepl(context, completeNames(project, inspection.scope), evaluateOne)
     : evaluateInput(context, evaluateOne);
 }
 
@@ -163,7 +163,7 @@ function isUnfinished(text: string): boolean {
 
 type Completer = (line: string) => [completions: string[], word: string];
 
-async function converse(context: CommandContext, completer: Completer, evaluateOne: EvaluateOne): Promise<number> {
+async function runRepl(context: CommandContext, completer: Completer, evaluateOne: EvaluateOne): Promise<number> {
   const reader = createInterface({ input: process.stdin, output: process.stdout, completer });
   let pending = new PendingInput();
   reader.setPrompt("> ");

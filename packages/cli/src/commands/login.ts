@@ -10,13 +10,13 @@ import type { Command, CommandContext } from "../command.js";
 import { defaultHost, withHost } from "../login/hosts.js";
 import {
   badLoginService,
-  configuredByHand,
   introduction,
+  manuallyConfigured,
   noGrantType,
   rule,
   unsupported,
 } from "../login/login-messages.js";
-import { tokenByCode, tokenByHand } from "../login/obtain-token.js";
+import { promptForToken, tokenFromOAuth } from "../login/obtain-token.js";
 import type { TokenRequest } from "../login/token-request.js";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
@@ -47,7 +47,7 @@ async function logIn(context: CommandContext, hostname: string): Promise<number>
     report(context, [{ severity: "error", summary: "Login cancelled", detail: "" }]);
     return 1;
   }
-  const token = way.kind === "oauth" ? await tokenByCode(way, context) : await tokenByHand(way, context);
+  const token = way.kind === "oauth" ? await tokenFromOAuth(way, context) : await promptForToken(way, context);
   if (token === undefined) return 1;
   const problem = await keepToken(way.storage, hostname, token);
   if (problem !== undefined) {
@@ -70,8 +70,8 @@ async function findWay(context: CommandContext, hostname: string): Promise<Token
     return undefined;
   }
   const storage = await findTokenStorage(hostname, config, env, dialect);
-  if (storage.kind === "byHand") {
-    report(context, [configuredByHand(hostname, context)]);
+  if (storage.kind === "manual") {
+    report(context, [manuallyConfigured(hostname, context)]);
     return undefined;
   }
   const service = loginServiceOf(found);

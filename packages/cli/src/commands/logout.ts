@@ -22,7 +22,7 @@ async function logOut(context: CommandContext, hostname: string): Promise<number
   const { dialect, env, terminal, cliConfig = emptyCliConfig } = context;
   const { bold, green } = terminal.style;
   const storage = await findTokenStorage(hostname, cliConfig, env, dialect);
-  if (storage.kind === "byHand") {
+  if (storage.kind === "manual") {
     const summary = `Credentials for ${hostname} are manually configured`;
     const detail = `The "${dialect.name} logout" command cannot log out because credentials for this host are manually configured in a CLI configuration file.\n\nTo log out, revoke the existing credentials and remove that block from the CLI configuration.`;
     report(context, [{ severity: "error", summary, detail }]);

@@ -24,9 +24,9 @@ import { openProject, type Project, saveLocks } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
+import { formatAuthenticity } from "../views/format-authenticity.js";
 import { report } from "../views/report.js";
 import { prose, tell } from "../views/tell.js";
-import { trustWords } from "../views/trust-words.js";
 import { usageError } from "../views/usage-error.js";
 import { withJsonOption } from "../views/with-json-log.js";
 
@@ -118,7 +118,7 @@ async function lockHere(context: CommandContext, values: Flags, names: readonly 
         sharedDirectory: cliConfig.sharedDirectory,
         mayBreakLocks: cliConfig.mayBreakLocks,
       }),
-    hasStandIn: ({ provider }) => project.answers(provider)?.kind === "embedded",
+    hasEmbedded: ({ provider }) => project.answers(provider)?.kind === "embedded",
     onEvent: (event) => {
       const line = eventLine(event, context);
       tell(context, { text: `- ${line}\n`, line });
@@ -172,7 +172,7 @@ function eventLine(event: LockEvent, { dialect }: CommandContext): string {
     case "fetch":
       return `Fetching ${name} ${version} for ${platform}...`;
     case "retrieved":
-      return `Retrieved ${name} ${version} for ${platform} (${trustWords(event.authenticity, dialect)})`;
+      return `Retrieved ${name} ${version} for ${platform} (${formatAuthenticity(event.authenticity, dialect)})`;
     default:
       return `Obtained ${name} checksums for ${platform}; ${outcomes[event.kind]}`;
   }

@@ -72,7 +72,7 @@ async function mirrorHere(context: CommandContext, values: Flags, directory: str
     directory,
     hasher: project.packages.hasher,
     dialect,
-    hasStandIn: ({ provider }) => project.answers(provider)?.kind === "embedded",
+    hasEmbedded: ({ provider }) => project.answers(provider)?.kind === "embedded",
     onEvent: (event) => {
       const text = eventLine(event, context);
       tell(context, { text: `${text}\n`, line: text.replace(/^ *- /, "") });

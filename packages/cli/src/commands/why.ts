@@ -40,8 +40,8 @@ export const why: Command = {
     if (args.misuse.length > 0) return usageDiagnostic(context, why.usage, ...args.misuse);
     diags.addAll(args.diagnostics);
     if (report(context, diags.items, { sources: args.sources }) || address === undefined) return 1;
-    const tell = (project: Project, plan: Plan) => tellWhy(context, project, plan, address, parsed.flags.json);
-    if (file !== undefined) return tellOfFile(context, file, tell);
+    const tell = (project: Project, plan: Plan) => showExplanation(context, project, plan, address, parsed.flags.json);
+    if (file !== undefined) return explainSavedPlan(context, file, tell);
     const interrupts = watchInterrupts(context);
     const job: PlanningJob = {
       context: withoutProgress(context),
@@ -78,21 +78,21 @@ function withoutProgress(context: CommandContext): CommandContext {
 
 type Tell = (project: Project, plan: Plan) => Promise<number>;
 
-async function tellOfFile(context: CommandContext, file: string, tell: Tell): Promise<number> {
+async function explainSavedPlan(context: CommandContext, file: string, tell: Tell): Promise<number> {
   const { value, diagnostics } = await openPlanFile(file, context);
   const isError = ({ severity }: Diagnostic) => severity === "error";
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
   return tell(value.project, value.plan);
 }
 
-async function tellWhy(
+async function showExplanation(
   context: CommandContext,
   project: Project,
   plan: Plan,
   address: Subject,
   isJson: boolean,
 ): Promise<number> {
-  if (address.kind !== "output" && wasRead(plan, address)) return tellOfReading(context, address, isJson);
+  if (address.kind !== "output" && wasRead(plan, address)) return showAlreadyRead(context, address, isJson);
   const explainer = await explainPlan(project, plan);
   const explanations =
     address.kind === "output" ? explainOutput(plan, address.name, explainer) : explainObjects(plan, address, explainer);
@@ -101,7 +101,7 @@ async function tellWhy(
     context.terminal.out(explanationText(explanations, project.lookup));
     return 0;
   }
-  await tellAsJson(context, explanations);
+  await showAsJson(context, explanations);
   return 0;
 }
 
@@ -142,13 +142,13 @@ function wasRead(plan: Plan, target: Target): boolean {
   );
 }
 
-async function tellOfReading(context: CommandContext, target: Target, isJson: boolean): Promise<number> {
+async function showAlreadyRead(context: CommandContext, target: Target, isJson: boolean): Promise<number> {
   if (!isJson) context.terminal.out(`${formatTarget(target)} was read while planning: nothing is left to do for it.\n`);
-  else await tellAsJson(context, []);
+  else await showAsJson(context, []);
   return 0;
 }
 
-async function tellAsJson(
+async function showAsJson(
   context: CommandContext,
   explanations: readonly (Explanation | OutputExplanation)[],
 ): Promise<void> {

@@ -27,14 +27,14 @@ If login is successful, ${productName} will store the token in ${
 }
 
 /** Where the token will be. */
-export function storageWords(storage: TokenRequest["storage"], { productName }: Dialect): string {
+export function storageMessage(storage: TokenRequest["storage"], { productName }: Dialect): string {
   return storage.kind === "helper"
     ? `${productName} will store the token in the configured "${storage.helper.name}" credentials helper\nfor use by subsequent commands.`
     : `${productName} will store the token in plain text in the following file\nfor use by subsequent commands:\n    ${storage.file}`;
 }
 
 /** About the page that has been opened, or that the user has to open. */
-export function pageWords(url: URL, what: string, isOpened: boolean, { dialect }: CommandContext): string {
+export function browserMessage(url: URL, what: string, isOpened: boolean, { dialect }: CommandContext): string {
   return isOpened
     ? `${dialect.productName} must now open a web browser to the ${what}.
 
@@ -70,7 +70,7 @@ export function badLoginService(hostname: string, why: string, { dialect }: Comm
   };
 }
 
-export function configuredByHand(hostname: string, { dialect }: CommandContext): Diagnostic {
+export function manuallyConfigured(hostname: string, { dialect }: CommandContext): Diagnostic {
   return {
     severity: "error",
     summary: `Credentials for ${hostname} are manually configured`,

@@ -4,12 +4,12 @@ import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
 import { prose, tell } from "../views/tell.js";
 import { fetchToken, startAuthorization } from "./authorization-code.js";
-import { pageWords, rule, storageWords } from "./login-messages.js";
+import { browserMessage, rule, storageMessage } from "./login-messages.js";
 import { openBrowser } from "./open-browser.js";
 import type { BrowserRequest, CodeRequest } from "./token-request.js";
 
 /** The host asks the user in a browser and tells us; `undefined` after problems, which were shown. */
-export async function tokenByCode(request: CodeRequest, context: CommandContext): Promise<string | undefined> {
+export async function tokenFromOAuth(request: CodeRequest, context: CommandContext): Promise<string | undefined> {
   const { service, hostname, http } = request;
   const { dialect, env } = context;
   const authorization = await startAuthorization(service, dialect);
@@ -19,7 +19,7 @@ export async function tokenByCode(request: CodeRequest, context: CommandContext)
     return undefined;
   }
   const isOpened = openBrowser(authorization.url, env);
-  tell(context, prose(`${pageWords(authorization.url, `login page for ${hostname}`, isOpened, context)}\n`));
+  tell(context, prose(`${browserMessage(authorization.url, `login page for ${hostname}`, isOpened, context)}\n`));
   tell(context, prose(`${dialect.productName} will now wait for the host to signal that login was successful.\n\n`));
   const code = await authorization.code;
   authorization.close();
@@ -31,17 +31,17 @@ export async function tokenByCode(request: CodeRequest, context: CommandContext)
 }
 
 /** The user makes a token in the browser and pastes it; `undefined` when it does not work, which was shown. */
-export async function tokenByHand(request: BrowserRequest, context: CommandContext): Promise<string | undefined> {
+export async function promptForToken(request: BrowserRequest, context: CommandContext): Promise<string | undefined> {
   const { hostname, storage } = request;
   const { terminal, dialect, env } = context;
   const page = new URL(`https://${hostname}/app/settings/tokens?source=terraform-login`);
   const isOpened = openBrowser(page, env);
-  tell(context, prose(`${rule}\n${pageWords(page, `tokens page for ${hostname}`, isOpened, context)}\n${rule}\n`));
+  tell(context, prose(`${rule}\n${browserMessage(page, `tokens page for ${hostname}`, isOpened, context)}\n${rule}\n`));
   tell(
     context,
     prose(`Generate a token using your browser, and copy-paste it into this prompt.
 
-${storageWords(storage, dialect)}
+${storageMessage(storage, dialect)}
 `),
   );
   const answer = await ask({ query: `Token for ${hostname}:`, description: "", secret: true }, context);

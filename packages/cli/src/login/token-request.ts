@@ -3,7 +3,7 @@ import type { LoginService, TokenStorage } from "@landform/installer";
 
 interface AnyTokenRequest {
   readonly hostname: string;
-  readonly storage: Exclude<TokenStorage, { kind: "byHand" }>;
+  readonly storage: Exclude<TokenStorage, { kind: "manual" }>;
   readonly http: HttpClient;
 }
 

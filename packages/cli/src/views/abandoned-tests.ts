@@ -5,7 +5,7 @@ import type { TestEvent, TestedState } from "@landform/engine";
 import { type LogLine, type TestObject, testInterruptLine } from "@landform/json-output";
 import { isReplace, type Plan } from "@landform/plan";
 import type { CommandContext } from "../command.js";
-import { listOfObjects, objectsIn } from "./objects-left.js";
+import { listOfObjects, objectsIn } from "./leftover-objects.js";
 import { showsText } from "./output-mode.js";
 
 /** A test file in the middle of its runs. */

@@ -18,7 +18,7 @@ export function operationDot(graph: Graph<DrawnVertex>): string {
       if (vertex !== undefined && other !== undefined) edges.set(`${id(vertex)} -> ${id(other)}`, "");
     }
   });
-  for (const [from, to] of findCycles(graph).flatMap(circle)) {
+  for (const [from, to] of findCycles(graph).flatMap(cycleEdges)) {
     edges.set(`${id(from)} -> ${id(to)}`, ` ${attributes({ color: "red", penwidth: "2.0" })}`);
   }
   const sorted = [...lines, ...Array.from(edges, (parts) => parts.join("")).sort(compareStrings)];
@@ -27,7 +27,7 @@ export function operationDot(graph: Graph<DrawnVertex>): string {
 }
 
 /** The reference tools go round against the direction of the edges, from one shape that is drawn to the next. */
-function circle(members: readonly DrawnVertex[]): readonly (readonly [DrawnVertex, DrawnVertex])[] {
+function cycleEdges(members: readonly DrawnVertex[]): readonly (readonly [DrawnVertex, DrawnVertex])[] {
   const round = [...members].sort((a, b) => compareStrings(b.name, a.name));
   return round.flatMap((vertex, index) => {
     const next = round[(index + 1) % round.length];

@@ -3,10 +3,10 @@ import { quoted } from "@landform/diagnostics";
 import type { ModuleEvent } from "@landform/installer";
 import type { ProviderEvent } from "landform";
 import type { CommandContext } from "../command.js";
+import { formatAuthenticity, signingText } from "./format-authenticity.js";
 import type { JsonLog } from "./json-log.js";
 import { moduleLine } from "./module-lines.js";
 import { both, showsText } from "./output-mode.js";
-import { signingText, trustWords } from "./trust-words.js";
 
 /** A thing that `init` says once. */
 export type InitMessage =
@@ -192,7 +192,7 @@ function providerLine(event: ProviderEvent, { dialect }: CommandContext): string
     case "installed":
       return event.authenticity.kind === "signingSkipped"
         ? `Installed ${name} v${event.version}. Signature validation was skipped due to the registry not containing GPG keys for this provider`
-        : `Installed ${name} v${event.version} (${trustWords(event.authenticity, dialect)})`;
+        : `Installed ${name} v${event.version} (${formatAuthenticity(event.authenticity, dialect)})`;
   }
 }
 
@@ -215,6 +215,6 @@ function providerMessage(event: ProviderEvent, context: CommandContext): string 
     case "install":
       return `Installing provider version: ${name} v${event.version}...`;
     case "installed":
-      return `Installed provider version: ${name} v${event.version} (${trustWords(event.authenticity, context.dialect, "key_id: ")})`;
+      return `Installed provider version: ${name} v${event.version} (${formatAuthenticity(event.authenticity, context.dialect, "key_id: ")})`;
   }
 }

@@ -31,7 +31,7 @@ export function report(
   const sorted = sortDiagnostics(diagnostics);
   for (const diagnostic of sorted) jsonLog?.diagnostic(diagnostic, options.sources ?? noSources);
   if (!showsText(context)) return failed;
-  const shown = withoutRepeats(consolidate(withoutNeedless(sorted, deprecations), consolidated));
+  const shown = withoutRepeats(consolidate(filterDeprecations(sorted, deprecations), consolidated));
   const warn = context.printsDocument === true ? terminal.err : terminal.out;
   const compact = compactWarnings && !failed;
   if (compact && shown.length > 0) warn(compactText(shown, terminal.style, dialect));
@@ -55,7 +55,7 @@ export function reportError(context: CommandContext, summary: string, detail = "
 }
 
 /** Leaves out what nobody wants to know about deprecated things, and what was said of one already. */
-function withoutNeedless(diagnostics: readonly Diagnostic[], level: DeprecationLevel): readonly Diagnostic[] {
+function filterDeprecations(diagnostics: readonly Diagnostic[], level: DeprecationLevel): readonly Diagnostic[] {
   const told = new Set<string>();
   return diagnostics.filter(({ extra }) => {
     if (extra?.kind !== "deprecation") return true;

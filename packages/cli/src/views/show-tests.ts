@@ -31,7 +31,7 @@ import type { SchemaCatalog } from "landform";
 import type { CommandContext } from "../command.js";
 import { followTests, showAbandoned } from "./abandoned-tests.js";
 import type { JsonLog } from "./json-log.js";
-import { listOfObjects, objectsIn } from "./objects-left.js";
+import { listOfObjects, objectsIn } from "./leftover-objects.js";
 import { both, showsText } from "./output-mode.js";
 import { report } from "./report.js";
 import { planText } from "./show-plan.js";

@@ -19,7 +19,7 @@ import type { InstanceFindings } from "../resource/plan-managed.js";
 import { reportFromProvider } from "../resource/provider-diagnostics.js";
 import { type ConfiguredInstance, providerBug, providerName } from "../resource/resource-block.js";
 import type { Effect } from "../walk/findings.js";
-import { tellOfEphemeral } from "./tell-of-ephemeral.js";
+import { withEphemeralEvents } from "./ephemeral-events.js";
 
 export interface OpenOptions {
   readonly conditionSeverity: Severity;
@@ -80,7 +80,7 @@ async function openNow(
   reportFromProvider(validated.diagnostics, about, diags);
   if (hasErrors(validated.diagnostics)) return undefined;
   const isTerraform = block.dialect.name === "terraform";
-  const response = await tellOfEphemeral(instance, "open", {
+  const response = await withEphemeralEvents(instance, "open", {
     work: () => provider.openEphemeral({ ...request, ...offerDeferral(block.deferrals) }),
     hasFailed: (answer) =>
       hasErrors(answer.diagnostics) ||

@@ -2,7 +2,7 @@ import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostic
 import { errorAt } from "../diagnostics.js";
 import { reportFromProvider } from "../resource/provider-diagnostics.js";
 import type { ConfiguredInstance } from "../resource/resource-block.js";
-import { tellOfEphemeral } from "./tell-of-ephemeral.js";
+import { withEphemeralEvents } from "./ephemeral-events.js";
 
 /** What a provider has opened. */
 export interface OpenedObject {
@@ -61,7 +61,7 @@ class ObjectLife {
   async #end(): Promise<void> {
     await this.#renewing;
     const { block } = this.#instance;
-    const { diagnostics } = await tellOfEphemeral(this.#instance, "close", {
+    const { diagnostics } = await withEphemeralEvents(this.#instance, "close", {
       work: () => block.provider.provider.closeEphemeral({ typeName: block.typeName, private: this.#private }),
       hasFailed: this.#hasFailed,
     });
@@ -78,7 +78,7 @@ class ObjectLife {
 
   async #renew(): Promise<void> {
     const { block } = this.#instance;
-    const renewed = await tellOfEphemeral(this.#instance, "renew", {
+    const renewed = await withEphemeralEvents(this.#instance, "renew", {
       work: () => block.provider.provider.renewEphemeral({ typeName: block.typeName, private: this.#private }),
       hasFailed: this.#hasFailed,
     });

@@ -11,7 +11,7 @@ const connectLetters: Step = (draft) => {
   draft.connect({ vertex: "a", waitsFor: "b" });
   draft.connect({ vertex: "b", waitsFor: "c" });
 };
-const closeCircle: Step = (draft) => draft.connect({ vertex: "c", waitsFor: "a" });
+const closeCycle: Step = (draft) => draft.connect({ vertex: "c", waitsFor: "a" });
 
 function build(steps: Readonly<Record<string, Step>>): string {
   const lines: string[] = [];
@@ -33,13 +33,13 @@ it("takes the steps in order, and logs them", () => {
 });
 
 it("shows the graph where vertices wait for each other", () => {
-  expect(build({ addLetters, connectLetters, closeCircle })).toMatchInlineSnapshot(`
+  expect(build({ addLetters, connectLetters, closeCycle })).toMatchInlineSnapshot(`
     "trace: Executing graph transform addLetters
     trace: Completed graph transform addLetters: 3 vertices, 0 edges
     trace: Executing graph transform connectLetters
     trace: Completed graph transform connectLetters: 3 vertices, 2 edges
-    trace: Executing graph transform closeCircle
-    trace: Completed graph transform closeCircle: 3 vertices, 3 edges
+    trace: Executing graph transform closeCycle
+    trace: Completed graph transform closeCycle: 3 vertices, 3 edges
     error: The graph has 1 cycles:
     a
       b

@@ -33,14 +33,14 @@ export const mirrorSteps: Readonly<Record<string, GraphTransform<ConfigVertex, C
 export const wholeGraph: GraphRecipe<ConfigVertex, ConfigGraphInput> = {
   steps: mirrorSteps,
   describe: (vertex, { dialect }) =>
-    vertex.kind === "variable" ? variableInCircle(vertex, dialect) : formatVertex(vertex),
+    vertex.kind === "variable" ? variableInCycle(vertex, dialect) : formatVertex(vertex),
 };
 
 /** What is selected of it. */
 export const configGraph: typeof wholeGraph = { ...wholeGraph, steps: { ...mirrorSteps, keepSelected } };
 
 /** The reference tools find a variable's value and check it in two steps, of which one or both may be in a circle. */
-function variableInCircle(vertex: VariableVertex, { name }: Dialect): readonly string[] {
+function variableInCycle(vertex: VariableVertex, { name }: Dialect): readonly string[] {
   const address = formatVariable(vertex);
   const isGiven = vertex.input !== undefined;
   if (name === "tofu") return [`${address} (expand, reference)`, ...(isGiven ? [`${address} (expand, input)`] : [])];

@@ -16,7 +16,7 @@ type ActionProvider = Pick<Provider, "planAction" | "invokeAction">;
 
 /** Who plans and invokes an action. Under a `mock_provider` of a test, actions succeed without doing anything. */
 export function actionProvider({ provider }: ActionBlockVertex, run: Run): ActionProvider {
-  if (run.context.test?.standIns.isMocked(provider) === true) return mock;
+  if (run.context.test?.mocks.isMocked(provider) === true) return mock;
   const configured = run.providers.configured(provider);
   invariant(configured !== undefined, "an action block waits until its provider is configured");
   return configured.provider;

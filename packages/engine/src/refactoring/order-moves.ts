@@ -5,7 +5,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { errorAt } from "../diagnostics.js";
 import { mayBeSame, mayBeWithin, patternOf } from "./move-pattern.js";
 import type { MoveStatement } from "./move-statement.js";
-import { startOf } from "./statement-words.js";
+import { startOf } from "./statement-position.js";
 
 /**
  * The statements in an order in which each comes after those whose results it moves on. There are few in any

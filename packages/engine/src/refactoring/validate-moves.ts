@@ -15,7 +15,7 @@ import { hasInstance } from "../evaluate/repetition.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import type { MoveStatement } from "./move-statement.js";
 import { cyclicMoves } from "./order-moves.js";
-import { startOf } from "./statement-words.js";
+import { startOf } from "./statement-position.js";
 
 /** What is wrong with `moved` blocks. Which instances are declared is only known once a plan has been made. */
 export function validateMoves(statements: readonly MoveStatement[], modules: LiveModules): readonly Diagnostic[] {

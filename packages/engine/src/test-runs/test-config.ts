@@ -22,9 +22,9 @@ import { dynamicNull, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { Scope } from "@landform/hcl";
 import { errorAt, warningAt } from "../diagnostics.js";
+import { Mocks } from "../mocks/mocks.js";
 import type { TestSetting } from "../operation.js";
 import { providerNamed } from "../providers/provider-for.js";
-import { StandIns } from "../stand-ins/stand-ins.js";
 import { checkOverrides, idleOverrides } from "./check-overrides.js";
 
 /** A configuration as a run wants it. */
@@ -70,7 +70,7 @@ export function testConfig(
   }
   const own = new Set(providers.configs.values());
   const setting: TestSetting = {
-    standIns: new StandIns(resources, mocks, dialect.name),
+    mocks: new Mocks(resources, mocks, dialect.name),
     outputsOf: (instance) => outputsGivenTo(instance, modules),
     providerScope: (config) => (own.has(config) ? scope : undefined),
   };

@@ -16,7 +16,7 @@ import type { Run } from "./run.js";
 /** Start a provider and give it its configuration; an empty one where no block has it. */
 export async function configureProvider(vertex: ProviderVertex, run: Run): Promise<Findings> {
   if (run.providers.configured(vertex.address) !== undefined) return nothingFound;
-  if (run.context.test?.standIns.isMocked(vertex.address) === true) return startProvider(vertex, run);
+  if (run.context.test?.mocks.isMocked(vertex.address) === true) return startProvider(vertex, run);
   if (vertex.config?.forEach !== undefined) return configureEach(vertex, vertex.config.forEach, run);
   const diags = new DiagnosticList();
   const provider = await configureOne(vertex, { data: noInstanceData }, run, diags);

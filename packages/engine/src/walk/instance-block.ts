@@ -1,8 +1,8 @@
 import type { AbsResourceInstance } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { DeferralSink } from "../deferral/deferral-sink.js";
+import { createMockProvider } from "../mocks/mock-provider.js";
 import type { ResourceBlock } from "../resource/resource-block.js";
-import { standInProvider } from "../stand-ins/stand-in-provider.js";
 import { type Management, managingInstance } from "./managing-instance.js";
 import type { Run } from "./run.js";
 
@@ -17,12 +17,12 @@ export function instanceBlock(
   management: Management,
   diags: DiagnosticSink,
 ): ResourceBlock | undefined {
-  const standIn = run.context.test?.standIns.for(address, block.provider.address);
-  if (standIn === undefined) {
+  const resourceMock = run.context.test?.mocks.for(address, block.provider.address);
+  if (resourceMock === undefined) {
     const provider = managingInstance(block.provider, address, run, management, diags);
     if (run.unexpanded === "any") return provider && { ...block, provider, deferrals: new DeferralSink() };
     return provider === block.provider ? block : provider && { ...block, provider };
   }
-  const provider = standInProvider(block.provider.provider, block.typeName, block.schema.block, standIn);
+  const provider = createMockProvider(block.provider.provider, block.typeName, block.schema.block, resourceMock);
   return { ...block, provider: { ...block.provider, provider } };
 }

@@ -105,7 +105,7 @@ async function chooseStep(
   const { dialect } = request;
   const lock = request.locks.get(formatProvider(provider));
   const pinned = request.upgrade ? undefined : lock;
-  const standIn = request.standInVersion?.(requirement);
+  const standIn = request.embeddedVersion?.(requirement);
   const isLockedElsewhere = pinned !== undefined && pinned.version !== standIn;
   if (standIn !== undefined && pinned === undefined) {
     const near = await chooseRelease(requirement, undefined, { sources, dialect, directoriesOnly: true });

@@ -31,7 +31,7 @@ export interface InstallRequest {
    * The version that somebody else answers for when no package is found. Then registries are not asked, unless the lock
    * file selects a release; a lock on another version rules it out.
    */
-  standInVersion?(requirement: ProviderRequirement): string | undefined;
+  embeddedVersion?(requirement: ProviderRequirement): string | undefined;
   onEvent?(event: InstallEvent): void;
 }
 

@@ -1,7 +1,7 @@
 import { formatProvider } from "@landform/addrs";
 import { DiagnosticList, fileProblem, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import { contentOf, parseConfig } from "@landform/hcl";
-import { readFileIfThere, writeFileAtomically } from "../write-file.js";
+import { readFileIfExists, writeFileAtomically } from "../write-file.js";
 import { decodeLock, lockProblem } from "./decode-lock.js";
 import { type ProviderLock, sameSelection } from "./provider-lock.js";
 
@@ -21,7 +21,7 @@ export function sameSelections(one: LockFile, other: LockFile): boolean {
 
 export async function readLockFile(file: string): Promise<WithDiagnostics<LockFile>> {
   try {
-    const text = await readFileIfThere(file);
+    const text = await readFileIfExists(file);
     return text === undefined ? { value: new Map(), diagnostics: [] } : parseLockFile(text, lockFileName);
   } catch (error) {
     const detail = `The dependency lock file ${lockFileName} cannot be read: ${fileProblem(error)}.`;
@@ -91,7 +91,7 @@ function formatLock(address: string, { version, constraints, hashes }: ProviderL
 /** Writes only what changed; `true` when it did. */
 export async function writeLockFile(file: string, locks: LockFile, program: string): Promise<boolean> {
   const text = formatLockFile(locks, program);
-  if ((await readFileIfThere(file)) === text) return false;
+  if ((await readFileIfExists(file)) === text) return false;
   await writeFileAtomically(file, text);
   return true;
 }

@@ -28,7 +28,7 @@ export interface LockRequest extends PluginCache {
   readonly platforms: readonly Platform[];
   readonly dialect: Dialect;
   /** Does somebody else answer for this provider when no package of it is found? Then it gets no lock. */
-  hasStandIn?(requirement: ProviderRequirement): boolean;
+  hasEmbedded?(requirement: ProviderRequirement): boolean;
   onEvent?(event: LockEvent): void;
 }
 
@@ -108,11 +108,11 @@ async function hashPackage(
   const { provider } = requirement;
   const known = locks.get(formatProvider(provider));
   const because = (reason: string): string => `- ${formatProvider(provider)}: ${reason}`;
-  const hasStandIn = selection.hasStandIn?.(requirement) === true;
-  const directoriesOnly = hasStandIn && known === undefined;
+  const hasEmbedded = selection.hasEmbedded?.(requirement) === true;
+  const directoriesOnly = hasEmbedded && known === undefined;
   const choice = await chooseRelease(requirement, known, { sources, dialect, directoriesOnly });
   if (choice.kind === "none")
-    return hasStandIn ? undefined : because(sourceProblemText(choice.problem, provider, dialect.productName));
+    return hasEmbedded ? undefined : because(sourceProblemText(choice.problem, provider, dialect.productName));
   const version = formatVersion(choice.version);
   try {
     const hashes = await releaseHashes(provider, choice.version, platform, selection);

@@ -42,7 +42,7 @@ export interface MirrorRequest {
   readonly hasher: PackageHasher;
   readonly dialect: Dialect;
   /** Does somebody else answer for this provider when no package of it is found? */
-  hasStandIn?(requirement: ProviderRequirement): boolean;
+  hasEmbedded?(requirement: ProviderRequirement): boolean;
   onEvent?(event: MirrorEvent): void;
 }
 
@@ -88,7 +88,7 @@ async function mirrorProvider(
   const { provider } = requirement;
   const { dialect } = request;
   const lock = request.locks.get(formatProvider(provider));
-  const isEmbedded = lock === undefined && request.hasStandIn?.(requirement) === true;
+  const isEmbedded = lock === undefined && request.hasEmbedded?.(requirement) === true;
   const published = isEmbedded ? undefined : await chooseRelease(requirement, lock, { sources: registries, dialect });
   if (published?.kind === "chosen") {
     await copyRelease(requirement, published.version, registries, request, diags);
@@ -99,7 +99,7 @@ async function mirrorProvider(
     await copyRelease(requirement, local.version, directories, request, diags);
     return true;
   }
-  if (published === undefined || request.hasStandIn?.(requirement) === true) {
+  if (published === undefined || request.hasEmbedded?.(requirement) === true) {
     request.onEvent?.({ kind: "standIn", provider });
     return false;
   }

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { realpath, stat } from "node:fs/promises";
 import path from "node:path";
-import { readFileIfThere, writeFileAtomically } from "../write-file.js";
+import { readFileIfExists, writeFileAtomically } from "../write-file.js";
 import { filesOf, packageHash } from "./package-hash.js";
 import type { PackageLocation } from "./provider-package.js";
 
@@ -73,7 +73,7 @@ async function fingerprint(root: string): Promise<Fingerprint> {
 
 async function readRecord(file: string): Promise<{ readonly fingerprint: string; readonly hash: string } | undefined> {
   try {
-    const record: unknown = JSON.parse((await readFileIfThere(file)) ?? "null");
+    const record: unknown = JSON.parse((await readFileIfExists(file)) ?? "null");
     return isCachedHash(record) ? record : undefined;
   } catch {
     return undefined;

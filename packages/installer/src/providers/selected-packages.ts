@@ -22,7 +22,7 @@ export function selectedDirectory({ provider, version }: ProviderLock, selected:
   return path.join(selected.dataDirectory.providers, packagePath(provider, version, selected.platform));
 }
 
-export async function isSelectedThere(lock: ProviderLock, selected: SelectedPackages): Promise<boolean> {
+export async function isSelectedInstalled(lock: ProviderLock, selected: SelectedPackages): Promise<boolean> {
   const found = await stat(selectedDirectory(lock, selected)).catch(() => undefined);
   return found?.isDirectory() === true;
 }
@@ -35,7 +35,8 @@ export async function selectedProblem(lock: ProviderLock, selected: SelectedPack
   const place = `${selected.dataDirectory.name}/providers`;
   const release = `${formatProviderForDisplay(lock.provider, selected.dialect.registryHost)} ${lock.version}`;
   const reason = (text: string): string => `${formatProvider(lock.provider)}: ${text}`;
-  if (!(await isSelectedThere(lock, selected))) return reason(`there is no package for ${release} cached in ${place}`);
+  if (!(await isSelectedInstalled(lock, selected)))
+    return reason(`there is no package for ${release} cached in ${place}`);
   if (lock.hashes.length === 0) return undefined;
   const location = { kind: "directory", path: selectedDirectory(lock, selected) } as const;
   try {

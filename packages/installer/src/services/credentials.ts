@@ -4,7 +4,7 @@ import type { Dialect } from "@landform/addrs";
 import { fileProblem } from "@landform/diagnostics";
 import type { CliConfig } from "../cli-config/cli-config.js";
 import { cliConfigLocations } from "../cli-config/cli-config-locations.js";
-import { readFileIfThere, replaceFile } from "../write-file.js";
+import { readFileIfExists, replaceFile } from "../write-file.js";
 import { type CredentialsHelper, type HelperError, helperToken } from "./credentials-helper.js";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -16,7 +16,7 @@ export function credentialsFile(env: Environment, dialect: Dialect): string {
 }
 
 /** Is the token for `hostname` in a file that the user wrote, which we do not change? */
-export function isConfiguredByHand(hostname: string, config: CliConfig, file: string): boolean {
+export function isManuallyConfigured(hostname: string, config: CliConfig, file: string): boolean {
   const found = config.credentials.get(hostname);
   return found !== undefined && path.resolve(found.file) !== path.resolve(file);
 }
@@ -83,7 +83,7 @@ export async function hasStoredToken(file: string, hostname: string): Promise<bo
 }
 
 async function readDocument(file: string): Promise<Map<string, unknown>> {
-  const text = await readFileIfThere(file);
+  const text = await readFileIfExists(file);
   return text === undefined ? new Map() : fieldsOf(JSON.parse(text));
 }
 

@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import { readFileIfThere } from "../write-file.js";
+import { readFileIfExists } from "../write-file.js";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -10,7 +10,7 @@ export async function netrcAuthorization(url: URL, env: Environment): Promise<st
   if (url.username !== "" || url.password !== "") return undefined;
   const name = process.platform === "win32" ? "_netrc" : ".netrc";
   const file = env.NETRC || path.join(env.HOME || homedir(), name);
-  const text = await readFileIfThere(file).catch(() => undefined);
+  const text = await readFileIfExists(file).catch(() => undefined);
   const entry = text === undefined ? undefined : netrcEntry(text, url.hostname);
   if (entry === undefined) return undefined;
   return `Basic ${Buffer.from(`${entry.login}:${entry.password}`).toString("base64")}`;

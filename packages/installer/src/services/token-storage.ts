@@ -1,12 +1,12 @@
 import type { Dialect } from "@landform/addrs";
 import type { CliConfig } from "../cli-config/cli-config.js";
-import { asciiHost, credentialsFile, hasStoredToken, isConfiguredByHand, storeToken } from "./credentials.js";
+import { asciiHost, credentialsFile, hasStoredToken, isManuallyConfigured, storeToken } from "./credentials.js";
 import { type CredentialsHelper, findCredentialsHelper, storeHelperToken } from "./credentials-helper.js";
 
 /** Where the token for a host is, or is to be kept. */
 export type TokenStorage =
   /** In a file that the user wrote, which we do not change. */
-  | { readonly kind: "byHand" }
+  | { readonly kind: "manual" }
   | { readonly kind: "file"; readonly file: string; readonly hasToken: boolean }
   | { readonly kind: "helper"; readonly helper: CredentialsHelper };
 
@@ -18,7 +18,7 @@ export async function findTokenStorage(
   dialect: Dialect,
 ): Promise<TokenStorage> {
   const file = credentialsFile(env, dialect);
-  if (isConfiguredByHand(hostname, config, file)) return { kind: "byHand" };
+  if (isManuallyConfigured(hostname, config, file)) return { kind: "manual" };
   const hasToken = await hasStoredToken(file, hostname);
   const helper = hasToken ? undefined : await findCredentialsHelper(config, env, dialect);
   return helper === undefined ? { kind: "file", file, hasToken } : { kind: "helper", helper };
@@ -26,7 +26,7 @@ export async function findTokenStorage(
 
 /** Keep `token`, or none, for a host. Tells why that cannot be. */
 export async function keepToken(
-  storage: Exclude<TokenStorage, { kind: "byHand" }>,
+  storage: Exclude<TokenStorage, { kind: "manual" }>,
   hostname: string,
   token: string | undefined,
 ): Promise<string | undefined> {

@@ -1,6 +1,6 @@
 import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, fileProblem, isRecord, messageOf, type WithDiagnostics } from "@landform/diagnostics";
-import { readFileIfThere, writeFileAtomically } from "@landform/installer";
+import { readFileIfExists, writeFileAtomically } from "@landform/installer";
 import { formatJson } from "@landform/json-output";
 
 /**
@@ -19,7 +19,7 @@ export interface BackendRecord {
 export async function readBackendRecord(file: string): Promise<WithDiagnostics<BackendRecord | undefined>> {
   let text: string | undefined;
   try {
-    text = await readFileIfThere(file);
+    text = await readFileIfExists(file);
   } catch (error) {
     return { value: undefined, diagnostics: [unreadable(fileProblem(error))] };
   }

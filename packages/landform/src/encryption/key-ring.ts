@@ -9,9 +9,9 @@ import {
   type KeyProvider,
   type NewKey,
 } from "@landform/state/encryption";
-import type { KeySurroundings } from "./ask-service.js";
 import { decodeArguments } from "./decode-arguments.js";
 import { keyProviderTypes } from "./key-providers/key-provider-types.js";
+import type { KeyProviderContext } from "./key-service.js";
 import { valueOfKeys } from "./keys-value.js";
 import { partsOf } from "./methods-of-target.js";
 
@@ -19,10 +19,10 @@ import { partsOf } from "./methods-of-target.js";
 export class KeyRing {
   readonly config: EncryptionConfig;
   readonly evaluator: StaticEvaluator;
-  readonly surroundings: KeySurroundings;
+  readonly surroundings: KeyProviderContext;
   readonly #newKeys = new Map<string, Promise<NewKey | KeyProblem>>();
 
-  constructor(config: EncryptionConfig, evaluator: StaticEvaluator, surroundings: KeySurroundings) {
+  constructor(config: EncryptionConfig, evaluator: StaticEvaluator, surroundings: KeyProviderContext) {
     this.config = config;
     this.evaluator = evaluator;
     this.surroundings = surroundings;

@@ -3,7 +3,7 @@ import path from "node:path";
 import { type ConfigFiles, type ModuleNode, resolveInstalledModules } from "@landform/config";
 import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
-import { lockFileName, parseLockFile, providerRequirements, readFileIfThere, replaceFile } from "@landform/installer";
+import { lockFileName, parseLockFile, providerRequirements, readFileIfExists, replaceFile } from "@landform/installer";
 import {
   type ConfigSnapshot,
   decodePlan,
@@ -39,7 +39,7 @@ export async function writeProjectPlan(
     lineage: session.manager.exists ? session.manager.lineage : "",
     serial: session.manager.exists ? session.manager.serial : 0,
     config: snapshotOf(project),
-    lockFile: (await readFileIfThere(path.join(project.directory, lockFileName))) ?? "",
+    lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",
   };
   const bytes = await formatPlanFile(content, schemaLookup(schemas), project.dialect);
   if (isPlanFileError(bytes)) return [problem("Failed to write plan file", bytes.message)];

@@ -19,7 +19,7 @@ import {
   unmetConstraints,
 } from "@landform/installer";
 import type { State } from "@landform/state";
-import type { ProviderAnswers } from "./provider-answers.js";
+import type { ProviderResolver } from "./resolve-provider.js";
 
 /** What the checks look at: a part of a project. */
 export interface ProvidersToCheck {
@@ -27,7 +27,7 @@ export interface ProvidersToCheck {
   readonly dialect: Dialect;
   readonly lockFile: LockFile;
   readonly packages: SelectedPackages;
-  readonly answers: ProviderAnswers;
+  readonly answers: ProviderResolver;
 }
 
 /** Providers that states of very old versions name in a way that nobody can install any more. */

@@ -90,7 +90,7 @@ export async function initProviders(project: Project, options: InitProvidersOpti
     dialect,
     mayBreakLocks: cliConfig.mayBreakLocks,
     ...(cliConfig.sharedDirectory !== undefined && { sharedDirectory: cliConfig.sharedDirectory }),
-    standInVersion: (requirement) => standInFor(requirement)?.version,
+    embeddedVersion: (requirement) => standInFor(requirement)?.version,
     onEvent: emit,
   });
   for (const requirement of installed.standIns) {

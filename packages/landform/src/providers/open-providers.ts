@@ -20,10 +20,10 @@ import {
   unavailableProvider,
 } from "@landform/provider-protocol";
 import { KnownSchemas } from "./known-schemas.js";
-import type { ProviderAnswers } from "./provider-answers.js";
+import type { ProviderResolver } from "./resolve-provider.js";
 
 export interface OpenOptions {
-  readonly answers: ProviderAnswers;
+  readonly answers: ProviderResolver;
   readonly packages: SelectedPackages;
   /** Keeps what providers say about their schemas, by the hash of their package. */
   readonly schemaDirectory: string;

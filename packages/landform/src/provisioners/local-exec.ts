@@ -5,10 +5,10 @@ import type { Value } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import type { Provisioner, ProvisionRequest } from "@landform/engine";
 import { flagArgument, textArgument, textsArgument, textsByName } from "./arguments.js";
+import { describeSignal } from "./describe-signal.js";
 import { findProgram } from "./find-program.js";
 import { OutputLines } from "./output-lines.js";
 import { problem } from "./problem.js";
-import { signalWords } from "./signal-words.js";
 
 /** So much of what a command writes is shown again when it fails, from the end. */
 const keptOutputBytes = 8 * 1024;
@@ -102,7 +102,7 @@ function finished(child: ChildProcess, written: Written, signal: AbortSignal | u
 
 function exitFailure(code: number | null, killedBy: NodeJS.Signals | null): string | undefined {
   if (code === 0) return undefined;
-  return killedBy === null ? `exit status ${code}` : `signal: ${signalWords(killedBy)}`;
+  return killedBy === null ? `exit status ${code}` : `signal: ${describeSignal(killedBy)}`;
 }
 
 function interpreter(config: Value): readonly string[] {

@@ -6,7 +6,7 @@ import type { Provisioner } from "@landform/engine";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
 import type { ConnectionSettings } from "../ssh/connection-settings.js";
 import type { RemoteMachine } from "../ssh/remote-machine.js";
-import { shellWords } from "../ssh/shell-words.js";
+import { shellQuote } from "../ssh/shell-quote.js";
 import { textArgument, textsArgument } from "./arguments.js";
 import { connectionNotes, connectPatiently, using } from "./connect.js";
 import { openConnection } from "./open-connection.js";
@@ -70,7 +70,7 @@ async function runScripts(
     const path = settings.scriptPath.replaceAll("%RAND%", String(randomInt(2 ** 31)));
     await uploadScript(machine, path, script, settings);
     const written = new OutputLines(output);
-    await machine.run(shellWords([path], "unix"), (chunk) => written.add(chunk)).finally(() => written.end());
+    await machine.run(shellQuote([path], "unix"), (chunk) => written.add(chunk)).finally(() => written.end());
     // What was in the script is nobody's business any more; it is no failure if it stays.
     await machine.upload(path, { size: 0, chunks: [] }).catch(() => {});
   }
@@ -97,7 +97,7 @@ async function uploadScript(
 async function makeExecutable(machine: RemoteMachine, path: string): Promise<void> {
   const said: Uint8Array[] = [];
   await machine
-    .run(shellWords(["chmod", "0777", path], "unix"), (chunk) => said.push(chunk))
+    .run(shellQuote(["chmod", "0777", path], "unix"), (chunk) => said.push(chunk))
     .catch((error: unknown) => {
       const what = "Failed to upload script: Error chmodding script file to 0777 in remote machine";
       throw new Error(`${what} ${messageOf(error)}: ${Buffer.concat(said).toString("utf8")} `);

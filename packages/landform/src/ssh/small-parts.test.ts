@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import { dialErrorText } from "./dial-error.js";
 import { goBase, goDirectory } from "./go-path.js";
 import { parsePrivateKey } from "./private-key.js";
-import { shellWords } from "./shell-words.js";
+import { shellQuote } from "./shell-quote.js";
 
-describe("shellWords", () => {
+describe("shellQuote", () => {
   it.each([
     { words: ["scp", "-vt", "/tmp"], unix: "scp -vt /tmp", windows: "scp -vt /tmp" },
     { words: ["scp", "a b"], unix: "scp 'a b'", windows: 'scp "a b"' },
@@ -13,8 +13,8 @@ describe("shellWords", () => {
     { words: ["", "$HOME/~"], unix: "'' '$HOME/~'", windows: '"" $HOME/~' },
     { words: ['a "b" c\\'], unix: `'a "b" c\\'`, windows: '"a \\"b\\" c\\\\"' },
   ])("$words", ({ words, unix, windows }) => {
-    expect(shellWords(words, "unix")).toBe(unix);
-    expect(shellWords(words, "windows")).toBe(windows);
+    expect(shellQuote(words, "unix")).toBe(unix);
+    expect(shellQuote(words, "windows")).toBe(windows);
   });
 });
 

@@ -4,7 +4,7 @@ import { goBase, goDirectory } from "./go-path.js";
 import type { RemoteMachine, Source } from "./remote-machine.js";
 import { sendDirectory, sendFile } from "./scp.js";
 import { type Session, type SessionOptions, startSession, terminal } from "./session.js";
-import { shellWords } from "./shell-words.js";
+import { shellQuote } from "./shell-quote.js";
 
 /** A machine that `client` is logged in to. `forwardsAgent`: what runs there may use our agent, where the server lets it. */
 export class SshMachine implements RemoteMachine {
@@ -43,7 +43,7 @@ export class SshMachine implements RemoteMachine {
   }
 
   async #copy(words: readonly string[], send: (channel: Session["channel"]) => Promise<void>): Promise<void> {
-    const { channel, ended } = await this.#start(shellWords(words, this.#platform), {});
+    const { channel, ended } = await this.#start(shellQuote(words, this.#platform), {});
     channel.stderr.resume();
     // A write that waits for room waits for ever when the other side is gone, but the last it said is still read.
     const gone = ended.then(() => nextTurn(undefined));

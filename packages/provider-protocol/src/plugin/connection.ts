@@ -3,7 +3,7 @@ import { bytes, integer } from "../wire/fields.js";
 import { message } from "../wire/message.js";
 import { empty } from "../wire/shared-messages.js";
 import { keeps, type PluginLog } from "./plugin-log.js";
-import { within } from "./within.js";
+import { within } from "./timeout.js";
 
 const shutdownTimeoutMs = 2_000;
 const noBytes = empty.encode({});

@@ -3,13 +3,13 @@ import { Socket } from "node:net";
 import { basename } from "node:path";
 import { binaryFormatOf, isForeign } from "./binary-format.js";
 import { crashReport } from "./crash-report.js";
+import { describeExecutable } from "./describe-executable.js";
+import { errnoMessage } from "./errno-message.js";
 import { type Handshake, type HandshakeError, parseHandshake, unrecognized } from "./handshake.js";
-import { notesAbout } from "./notes-about.js";
 import { logHostEvent, type PluginLog } from "./plugin-log.js";
 import { StderrLog } from "./stderr-log.js";
-import { systemWords } from "./system-words.js";
+import { within } from "./timeout.js";
 import { guardProcess } from "./watchdog.js";
-import { within } from "./within.js";
 
 const startTimeoutMs = 60_000;
 const exitTimeoutMs = 2_000;
@@ -64,7 +64,7 @@ export class PluginProcess {
     const format = binaryFormatOf(executable);
     if (format !== undefined && isForeign(format)) return notRunnable(executable, "exec format error");
     const child = spawnChild(executable, env);
-    if (!isChild(child)) return notRunnable(executable, systemWords(child));
+    if (!isChild(child)) return notRunnable(executable, errnoMessage(child));
     const started = new PluginProcess(executable, child, log);
     if (child.pid !== undefined) {
       logLifetime(child, child.pid, log);
@@ -80,7 +80,7 @@ export class PluginProcess {
     const first = await within(timeoutMs, Promise.race([this.#firstLine, failed]));
     if (first === "timeout") return this.#fail("timeout while waiting for plugin to start");
     if (first instanceof Error) {
-      return notRunnable(this.#executable, systemWords(first));
+      return notRunnable(this.#executable, errnoMessage(first));
     }
     if (first === undefined) return this.#fail(await this.#earlyExit());
     const handshake = parseHandshake(first);
@@ -121,7 +121,7 @@ export class PluginProcess {
   }
 
   #explained({ message, isUnrecognized }: HandshakeError): string {
-    return isUnrecognized === true ? `${message}${notesAbout(this.#executable)}` : message;
+    return isUnrecognized === true ? `${message}${describeExecutable(this.#executable)}` : message;
   }
 }
 

@@ -14,7 +14,7 @@ import type { Run } from "../run.js";
  * a configuration that says nothing looked at: what the provider then does without may come from elsewhere.
  */
 export async function validateProvider(vertex: ProviderVertex, run: Run): Promise<Findings> {
-  if (run.context.test?.standIns.isMocked(vertex.address) === true) return startProvider(vertex, run);
+  if (run.context.test?.mocks.isMocked(vertex.address) === true) return startProvider(vertex, run);
   const diags = new DiagnosticList();
   const { address } = vertex;
   const schemas = run.schemas.get(address.provider);

@@ -2,7 +2,7 @@ import { isRecord } from "@landform/diagnostics";
 import { type AwsCredentials, awsCredentials, HttpClient, signedHeaders } from "@landform/http";
 import { type KeyProblem, keyProblem } from "@landform/state/encryption";
 import type { Arguments } from "../arguments.js";
-import { askService, firstText, type KeySurroundings } from "../ask-service.js";
+import { callKeyService, firstNonEmpty, type KeyProviderContext } from "../key-service.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const keySpecs = ["AES_256", "AES_128"];
@@ -36,7 +36,7 @@ export const awsKms: KeyProviderType = {
     if (keySpec === "") return keyProblem("no key_spec provided");
     if (!keySpecs.includes(keySpec))
       return keyProblem(`invalid key_spec ${keySpec}, expected one of [${keySpecs.join(" ")}]`);
-    const region = firstText(given.text("region"), env.AWS_REGION, env.AWS_DEFAULT_REGION);
+    const region = firstNonEmpty(given.text("region"), env.AWS_REGION, env.AWS_DEFAULT_REGION);
     if (region === "")
       return keyProblem(
         'the "region" attribute or the "AWS_REGION" or "AWS_DEFAULT_REGION" environment variables must be set.',
@@ -81,19 +81,22 @@ interface Service {
   readonly url: URL;
   readonly region: string;
   readonly credentials: AwsCredentials;
-  readonly surroundings: KeySurroundings;
+  readonly surroundings: KeyProviderContext;
 }
 
-function serviceUrl(region: string, given: Arguments, env: KeySurroundings["env"]): URL {
+function serviceUrl(region: string, given: Arguments, env: KeyProviderContext["env"]): URL {
   const fips = given.flag("use_fips_endpoint") ? "-fips" : "";
   const suffix = region.startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
   const usual = `https://kms${fips}.${region}.${suffix}/`;
-  const configured = firstText(env.AWS_ENDPOINT_URL_KMS, env.AWS_ENDPOINT_URL);
+  const configured = firstNonEmpty(env.AWS_ENDPOINT_URL_KMS, env.AWS_ENDPOINT_URL);
   return new URL(URL.canParse(configured) ? configured : usual);
 }
 
 /** In the order of AWS's own programs: arguments, environment, files, where we run. */
-async function findCredentials(given: Arguments, surroundings: KeySurroundings): Promise<AwsCredentials | undefined> {
+async function findCredentials(
+  given: Arguments,
+  surroundings: KeyProviderContext,
+): Promise<AwsCredentials | undefined> {
   const accessKeyId = given.text("access_key");
   const sessionToken = given.text("token");
   if (accessKeyId !== "")
@@ -121,7 +124,7 @@ async function call(
   const plain = { "content-type": "application/x-amz-json-1.1", "x-amz-target": `TrentService.${operation}` };
   const scope = { credentials, region, service: "kms", now: new Date() };
   const headers = signedHeaders({ url, method: "POST", headers: plain, body }, scope);
-  const answer = await askService({ url, method: "POST", headers, body }, surroundings);
+  const answer = await callKeyService({ url, method: "POST", headers, body }, surroundings);
   const failed = `operation error KMS: ${operation}`;
   if (typeof answer === "string") return `${failed}, ${answer}`;
   if (answer.status < 400) return answer.document;

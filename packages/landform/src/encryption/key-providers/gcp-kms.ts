@@ -4,7 +4,7 @@ import { isRecord } from "@landform/diagnostics";
 import { type GoogleTokenProblem, googleToken, HttpClient, tokenOfCredentials } from "@landform/http";
 import { keyProblem } from "@landform/state/encryption";
 import type { Arguments } from "../arguments.js";
-import { askService, firstText, type KeySurroundings } from "../ask-service.js";
+import { callKeyService, firstNonEmpty, type KeyProviderContext } from "../key-service.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const usualService = "https://cloudkms.googleapis.com";
@@ -41,11 +41,11 @@ export const gcpKms: KeyProviderType = {
       request: object,
       wanted: string,
     ): Promise<string | { readonly problem: string }> => {
-      const service = firstText(env.GOOGLE_KMS_CUSTOM_ENDPOINT, usualService).replace(/\/+$/, "");
+      const service = firstNonEmpty(env.GOOGLE_KMS_CUSTOM_ENDPOINT, usualService).replace(/\/+$/, "");
       const url = new URL(`${service}/v1/${keyName}:${verb}`);
       const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
       const body = JSON.stringify({ ...request, ...authenticated });
-      const answer = await askService({ url, method: "POST", headers, body }, surroundings);
+      const answer = await callKeyService({ url, method: "POST", headers, body }, surroundings);
       if (typeof answer === "string") return { problem: answer };
       const value = answer.document[wanted];
       if (answer.status < 400 && typeof value === "string") return value;
@@ -71,12 +71,12 @@ export const gcpKms: KeyProviderType = {
 };
 
 /** What the arguments say counts before what the environment says. Credentials are JSON, or the name of a file of it. */
-async function findToken(given: Arguments, surroundings: KeySurroundings): Promise<string | GoogleTokenProblem> {
+async function findToken(given: Arguments, surroundings: KeyProviderContext): Promise<string | GoogleTokenProblem> {
   const { env } = surroundings;
-  const token = firstText(given.text("access_token"), env.GOOGLE_OAUTH_ACCESS_TOKEN);
+  const token = firstNonEmpty(given.text("access_token"), env.GOOGLE_OAUTH_ACCESS_TOKEN);
   if (token !== "") return token;
   const http = new HttpClient(surroundings);
-  const credentials = firstText(given.text("credentials"), env.GOOGLE_CREDENTIALS);
+  const credentials = firstNonEmpty(given.text("credentials"), env.GOOGLE_CREDENTIALS);
   if (credentials === "") return googleToken(scope, env, http);
   return tokenOfCredentials(await readFile(credentials, "utf8").catch(() => credentials), scope, http);
 }

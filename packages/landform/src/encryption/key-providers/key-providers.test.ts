@@ -7,7 +7,7 @@ import { invariant } from "@landform/diagnostics";
 import { isKeyProblem } from "@landform/state/encryption";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Arguments } from "../arguments.js";
-import type { KeySurroundings } from "../ask-service.js";
+import type { KeyProviderContext } from "../key-service.js";
 import { keyProviderTypes } from "./key-provider-types.js";
 
 const dialect = {
@@ -151,7 +151,11 @@ describe("external", () => {
 type Given = Readonly<Record<string, string | number | readonly string[]>>;
 
 /** Make a key and find it again from what would be stored; a text says what went wrong. */
-async function roundTrip(name: string, given: Given, env: KeySurroundings["env"] = {}): Promise<Uint8Array | string> {
+async function roundTrip(
+  name: string,
+  given: Given,
+  env: KeyProviderContext["env"] = {},
+): Promise<Uint8Array | string> {
   const type = keyProviderTypes.get(name);
   invariant(type !== undefined, "it is a kind of key provider");
   const values = Object.entries(given).map(

@@ -1,6 +1,6 @@
 import { isRecord } from "@landform/diagnostics";
 import { type KeyProblem, keyProblem } from "@landform/state/encryption";
-import { askService, firstText, type KeySurroundings } from "../ask-service.js";
+import { callKeyService, firstNonEmpty, type KeyProviderContext } from "../key-service.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const keyLengths: ReadonlySet<number> = new Set([16, 32, 64]);
@@ -28,10 +28,10 @@ export const openbao: KeyProviderType = {
       return keyProblem(`invalid key provider configuration: ${problem}`);
     }
     const transit: Transit = {
-      address: firstText(given.text("address"), env.BAO_ADDR, env.VAULT_ADDR, "https://127.0.0.1:8200"),
-      token: firstText(given.text("token"), env.BAO_TOKEN, env.VAULT_TOKEN),
-      namespace: firstText(env.BAO_NAMESPACE, env.VAULT_NAMESPACE),
-      path: firstText(given.text("transit_engine_path"), "/transit"),
+      address: firstNonEmpty(given.text("address"), env.BAO_ADDR, env.VAULT_ADDR, "https://127.0.0.1:8200"),
+      token: firstNonEmpty(given.text("token"), env.BAO_TOKEN, env.VAULT_TOKEN),
+      namespace: firstNonEmpty(env.BAO_NAMESPACE, env.VAULT_NAMESPACE),
+      path: firstNonEmpty(given.text("transit_engine_path"), "/transit"),
       surroundings,
     };
     const associatedData = given.text("associated_data");
@@ -81,7 +81,7 @@ interface Transit {
   readonly token: string;
   readonly namespace: string;
   readonly path: string;
-  readonly surroundings: KeySurroundings;
+  readonly surroundings: KeyProviderContext;
 }
 
 /** `data` of the answer; a text says why there is none. */
@@ -102,7 +102,7 @@ async function write(
     ...(token !== "" && { "x-vault-token": token }),
     ...(namespace !== "" && { "x-vault-namespace": namespace }),
   };
-  const answer = await askService({ url, method: "PUT", headers, body: JSON.stringify(request) }, surroundings);
+  const answer = await callKeyService({ url, method: "PUT", headers, body: JSON.stringify(request) }, surroundings);
   if (typeof answer === "string") return `${failed}: ${answer}`;
   const { data, errors } = answer.document;
   if (answer.status < 400) return isRecord(data) ? data : {};

@@ -1,5 +1,5 @@
 /** How Go names a signal that ended a process: `segmentation fault`. */
-export function signalWords(signal: NodeJS.Signals): string {
+export function describeSignal(signal: NodeJS.Signals): string {
   return words[signal] ?? signal;
 }
 

@@ -13,7 +13,7 @@ import {
 } from "@landform/cty";
 
 /** Makes up the same texts for the same seed, in order. */
-class TextMaker {
+class StringGenerator {
   readonly #style: TextStyle;
   #state: number;
 
@@ -46,17 +46,17 @@ const small = "abcdefghijklmnopqrstuvwxyz";
 const digits = "0123456789";
 
 /** OpenTofu makes up the same texts for all objects of a type. */
-export function tofuTexts(typeName: string): TextMaker {
-  return new TextMaker(typeName, { shortest: 4, longest: 15, alphabet: small + small.toUpperCase() + digits });
+export function tofuTexts(typeName: string): StringGenerator {
+  return new StringGenerator(typeName, { shortest: 4, longest: 15, alphabet: small + small.toUpperCase() + digits });
 }
 
 /** In Terraform texts differ from object to object; we make up the same in each run. */
-export function terraformTexts(address: string): TextMaker {
-  return new TextMaker(address, { shortest: 8, longest: 8, alphabet: small + digits });
+export function terraformTexts(address: string): StringGenerator {
+  return new StringGenerator(address, { shortest: 8, longest: 8, alphabet: small + digits });
 }
 
 /** Some value of the type: nothing where that is allowed, else zero, false or a text. */
-export function madeUpValue(type: Type, texts: TextMaker): Value {
+export function mockValue(type: Type, texts: StringGenerator): Value {
   switch (type.kind) {
     case "string":
       return stringValue(texts.next());
@@ -74,7 +74,7 @@ export function madeUpValue(type: Type, texts: TextMaker): Value {
       return emptyTupleValue;
     case "object": {
       const members = [...type.attributes].sort(([a], [b]) => (a < b ? -1 : 1));
-      return objectValue(Object.fromEntries(members.map(([name, member]) => [name, madeUpValue(member, texts)])));
+      return objectValue(Object.fromEntries(members.map(([name, member]) => [name, mockValue(member, texts)])));
     }
     default:
       return dynamicNull;

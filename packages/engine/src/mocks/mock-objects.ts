@@ -26,7 +26,7 @@ import {
 export type GivenValues = ReadonlyMap<string, Value>;
 
 /** Makes an object without asking a provider. */
-export class StandInObjects {
+export class MockObjects {
   /** For computed attributes that nothing is given for. */
   readonly #makeUp: (schema: AttributeSchema) => Value;
   readonly diagnostics: ProviderDiagnostic[] = [];

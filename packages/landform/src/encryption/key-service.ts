@@ -3,7 +3,7 @@ import { isRecord } from "@landform/diagnostics";
 import { HttpClient, isHttpProblem, readBytes } from "@landform/http";
 
 /** Whom and what key providers depend on besides their arguments. */
-export interface KeySurroundings {
+export interface KeyProviderContext {
   readonly dialect: Dialect;
   /** Environment variables, which stand in for some arguments. */
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -16,7 +16,7 @@ export interface ServiceRequest {
   readonly body: string;
 }
 
-export interface ServiceAnswer {
+export interface ServiceResponse {
   readonly status: number;
   readonly headers: ReadonlyMap<string, string>;
   readonly text: string;
@@ -25,10 +25,10 @@ export interface ServiceAnswer {
 }
 
 /** Ask a service that keeps keys; a text says why there is no answer. */
-export async function askService(
+export async function callKeyService(
   request: ServiceRequest,
-  { dialect, env }: KeySurroundings,
-): Promise<ServiceAnswer | string> {
+  { dialect, env }: KeyProviderContext,
+): Promise<ServiceResponse | string> {
   const answer = await new HttpClient({ dialect, env }).send({ ...request, retries: 2, timeoutMs: 60_000 });
   if (isHttpProblem(answer)) return answer.message;
   const body = await readBytes(answer);
@@ -44,6 +44,6 @@ export async function askService(
 }
 
 /** The first that has something in it. */
-export function firstText(...texts: readonly (string | undefined)[]): string {
+export function firstNonEmpty(...texts: readonly (string | undefined)[]): string {
   return texts.find((text) => text !== undefined && text !== "") ?? "";
 }

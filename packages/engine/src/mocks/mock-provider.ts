@@ -3,11 +3,11 @@ import { nullValue, transformValue, unknownValue, type Value } from "@landform/c
 import { quoted } from "@landform/diagnostics";
 import type { Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { type AttributeSchema, attributeType, type BlockSchema, impliedType } from "@landform/schema";
-import { madeUpValue, terraformTexts, tofuTexts } from "./made-up-value.js";
-import { type GivenValues, StandInObjects } from "./stand-in-object.js";
+import { type GivenValues, MockObjects } from "./mock-objects.js";
+import { mockValue, terraformTexts, tofuTexts } from "./mock-value.js";
 
 /** What is used for an object instead of asking its provider. */
-export interface StandIn {
+export interface ResourceMock {
   readonly address: AbsResourceInstance;
   readonly values: GivenValues;
   /** From when on values are known: others are unknown until applied. */
@@ -18,19 +18,19 @@ export interface StandIn {
 const nothing = new Uint8Array();
 
 /** A provider that keeps to its schema but does nothing: objects of `block` are what is configured, given or made up. */
-export function standInProvider(
+export function createMockProvider(
   real: Provider,
   typeName: string,
   block: BlockSchema,
-  { address, values, during, dialect }: StandIn,
+  { address, values, during, dialect }: ResourceMock,
 ): Provider {
   const make = (config: Value, isKnown: boolean) => {
     const texts = dialect === "tofu" ? tofuTexts(typeName) : terraformTexts(formatAbsResourceInstance(address));
     const makeUp = (schema: AttributeSchema) => {
       const type = attributeType(schema);
-      return isKnown ? madeUpValue(type, texts) : unknownValue(type);
+      return isKnown ? mockValue(type, texts) : unknownValue(type);
     };
-    const objects = new StandInObjects(makeUp);
+    const objects = new MockObjects(makeUp);
     const given = isKnown ? values : new Map<string, Value>();
     return { object: objects.make(block, config, given), diagnostics: objects.diagnostics };
   };

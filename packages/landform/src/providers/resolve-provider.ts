@@ -3,7 +3,7 @@ import {
   type CliConfig,
   type EmbeddedProvider,
   embeddedProviderFor,
-  isSelectedThere,
+  isSelectedInstalled,
   type LockFile,
   type ProviderLock,
   type SelectedPackages,
@@ -12,14 +12,14 @@ import type { ReattachConfig } from "@landform/provider-protocol";
 import type { ReattachedProviders } from "./reattach-providers.js";
 
 /** Who answers for a provider's address. */
-export type ProviderAnswer =
+export type ResolvedProvider =
   | { readonly kind: "embedded"; readonly provider: EmbeddedProvider }
   | { readonly kind: "reattached"; readonly reattach: ReattachConfig }
   | { readonly kind: "devOverride"; readonly directory: string }
   /** By a package, which need not be in place. */
   | { readonly kind: "installed"; readonly lock: ProviderLock };
 
-export interface AnswerOptions {
+export interface ResolverOptions {
   /** Providers that the user of the library brought along. */
   readonly ownProviders: readonly EmbeddedProvider[];
   readonly reattached: ReattachedProviders;
@@ -30,19 +30,19 @@ export interface AnswerOptions {
   readonly embeddedProviders: readonly EmbeddedProvider[];
 }
 
-export type ProviderAnswers = (provider: Provider) => ProviderAnswer | undefined;
+export type ProviderResolver = (provider: Provider) => ResolvedProvider | undefined;
 
 /**
  * The rule by which providers are found, as of now: your own, those that run already, development overrides, packages
  * that the lock file selects and that are in place, and where none of these is, what is part of landform. Where the lock
  * file selects another release than that, its package is what is missing: nothing else takes its place.
  */
-export async function providerAnswers(options: AnswerOptions): Promise<ProviderAnswers> {
+export async function createProviderResolver(options: ResolverOptions): Promise<ProviderResolver> {
   const { ownProviders, reattached, cliConfig, locks, packages, embeddedProviders } = options;
   const inPlace = new Set<ProviderLock>();
   await Promise.all(
     [...locks.values()].map(async (lock) => {
-      if (await isSelectedThere(lock, packages)) inPlace.add(lock);
+      if (await isSelectedInstalled(lock, packages)) inPlace.add(lock);
     }),
   );
   return (provider) => {

@@ -1,5 +1,5 @@
 /** A command line of which the shell there makes these words again. */
-export function shellWords(words: readonly string[], platform: "unix" | "windows"): string {
+export function shellQuote(words: readonly string[], platform: "unix" | "windows"): string {
   return words.map(platform === "unix" ? quotedForPosix : quotedForWindows).join(" ");
 }
 

@@ -2,7 +2,7 @@ import type { Dialect } from "@landform/addrs";
 import { type Authenticity, keyToShow, trustText } from "@landform/installer";
 
 /** Who vouches for a package: `self-signed, key ID 51852D87348FFC4C`. */
-export function trustWords(authenticity: Authenticity, { name }: Dialect, beforeKey = ", key ID "): string {
+export function formatAuthenticity(authenticity: Authenticity, { name }: Dialect, beforeKey = ", key ID "): string {
   const key = keyToShow(authenticity, name);
   return `${trustText(authenticity, name)}${key === undefined ? "" : `${beforeKey}${key}`}`;
 }

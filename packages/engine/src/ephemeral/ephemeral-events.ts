@@ -2,7 +2,7 @@ import { progressIntervalMs } from "../resource/progress.js";
 import type { ConfiguredInstance } from "../resource/resource-block.js";
 
 /** Tell of a call about an ephemeral resource as it begins, while it takes long, and when it is over. */
-export async function tellOfEphemeral<T>(
+export async function withEphemeralEvents<T>(
   { block, address }: ConfiguredInstance,
   action: "open" | "renew" | "close",
   call: { readonly work: () => Promise<T>; readonly hasFailed: (answer: T) => boolean },

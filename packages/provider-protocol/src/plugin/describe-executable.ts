@@ -2,7 +2,7 @@ import { readFileSync, statSync } from "node:fs";
 import { binaryFormatOf } from "./binary-format.js";
 
 /** What may explain why a program does not run, as the reference lists it; empty when the file is not there. */
-export function notesAbout(file: string): string {
+export function describeExecutable(file: string): string {
   const stat = statSync(file, { throwIfNoEntry: false });
   if (stat === undefined) return "";
   const lines = ["Additional notes about plugin:", `  Path: ${file}`, `  Mode: ${modeText(stat.mode)}`];

@@ -14,10 +14,10 @@ import {
   type OverrideTarget,
 } from "@landform/config";
 import type { Value } from "@landform/cty";
-import type { StandIn } from "./stand-in-provider.js";
+import type { ResourceMock } from "./mock-provider.js";
 
 /** What a test puts in the place of real objects and providers. */
-export class StandIns {
+export class Mocks {
   readonly #overrides: readonly OverrideResource[];
   readonly #mocks: ReadonlyMap<string, MockProvider>;
   readonly #dialect: Dialect["name"];
@@ -38,19 +38,23 @@ export class StandIns {
   }
 
   /** What is used for an instance; `undefined`: its provider is asked. */
-  for(address: AbsResourceInstance, provider: AbsProviderConfig): StandIn | undefined {
+  for(address: AbsResourceInstance, provider: AbsProviderConfig): ResourceMock | undefined {
     const override = mostSpecific(this.#overrides, address);
-    if (override !== undefined) return this.#standIn(address, override.values, override.during);
+    if (override !== undefined) return this.#resourceMock(address, override.values, override.during);
     const mock = this.#mocks.get(formatAbsProviderConfig(provider));
     if (mock === undefined) return undefined;
     const inMock = mostSpecific(mock.overrides, address);
     const { mode, type } = address.resource;
     const given = inMock ?? mock.defaults.find((defaults) => defaults.mode === mode && defaults.type === type);
-    return this.#standIn(address, given?.values ?? noValues, given?.during ?? mock.during);
+    return this.#resourceMock(address, given?.values ?? noValues, given?.during ?? mock.during);
   }
 
   /** In OpenTofu, values are known when they are planned. */
-  #standIn(address: AbsResourceInstance, values: StandIn["values"], during: StandIn["during"] | undefined): StandIn {
+  #resourceMock(
+    address: AbsResourceInstance,
+    values: ResourceMock["values"],
+    during: ResourceMock["during"] | undefined,
+  ): ResourceMock {
     const dialect = this.#dialect;
     return { address, values, during: during ?? (dialect === "terraform" ? "apply" : "plan"), dialect };
   }

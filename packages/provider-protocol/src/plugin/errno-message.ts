@@ -1,5 +1,5 @@
 /** What the system says to an error of its own; Node's words where we know none. */
-export function systemWords({ code = "", message }: NodeJS.ErrnoException): string {
+export function errnoMessage({ code = "", message }: NodeJS.ErrnoException): string {
   return words.get(code) ?? message;
 }
 
