@@ -4,7 +4,7 @@ import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
 import type { StateStore } from "@landform/state";
 
-/** The name of the workspace that is always there. */
+/** The workspace that always exists. */
 export const defaultWorkspace = "default";
 
 /** Where a configuration keeps its states, one for each workspace. */
@@ -13,37 +13,34 @@ export interface Backend {
   readonly hasWorkspaces: boolean;
   /** `default` first, the others by name. */
   workspaces(): Promise<WithDiagnostics<readonly string[]>>;
-  /** The store of a workspace, which is made if it is not there yet. Undefined with an error. */
+  /** Open a workspace's store, creating the workspace if necessary. The value is undefined after an error. */
   open(workspace: string): Promise<WithDiagnostics<StateStore | undefined>>;
   /** Deletes a workspace with its state, whatever is in it. */
   deleteWorkspace(workspace: string): Promise<readonly Diagnostic[]>;
 }
 
-/** What a backend is told of the run that uses it. */
+/** The settings of the run that uses a backend. */
 export interface BackendContext {
   readonly dialect: Dialect;
-  /** Of the user: what arguments leave open is looked up there. */
+  /** Environment variables, which supply defaults for arguments. */
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly log: Log;
   /** Where relative paths start; the process's working directory when not given. */
   readonly directory?: string;
 }
 
-/** `argument`: the one that is wrong or missing, for pointing at it. Never has a secret in it. */
+/** A backend diagnostic, which never contains secrets. `argument` names the invalid or missing argument. */
 export interface BackendProblem extends Diagnostic {
   readonly argument?: string;
 }
 
-/** A kind of backend: what its block takes, and how to make one. */
+/** A kind of backend: its configuration schema and its constructor. */
 export interface BackendType {
   readonly name: string;
   readonly schema: BlockSchema;
-  /**
-   * What is wrong with the arguments and can be told without asking anybody. `config` is of the schema's implied type
-   * and wholly known.
-   */
+  /** Validate the arguments without network access. `config` is wholly known and has the schema's implied type. */
   readonly check?: (config: Value, context: BackendContext) => readonly BackendProblem[];
-  /** Loads what it takes to speak to the place. For a `config` without errors by `check` only. */
+  /** Load the backend's client and create the backend. `config` must have passed `check`. */
   create(config: Value, context: BackendContext): Promise<CreatedBackend>;
 }
 

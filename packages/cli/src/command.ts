@@ -10,19 +10,19 @@ import type { JsonLog } from "./views/json-log.js";
 /** What a command runs with. The working directory of the process is already that of `-chdir`. */
 export interface CommandContext {
   readonly dialect: Dialect;
-  /** The name that we were started under: what help tells people to type. */
+  /** The name of the executable as it was invoked, for help texts. */
   readonly program: string;
   readonly terminal: Terminal;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Run in this process, before all others that could answer for an address. */
+  /** In-process providers, which take precedence over installed and embedded ones. */
   readonly providers: readonly EmbeddedProvider[];
   /** What the user's own configuration of the command line says. */
   readonly cliConfig?: CliConfig;
   /** Show warnings by their summaries only, unless there are errors too. */
   readonly compactWarnings: boolean;
-  /** Diagnostics of which severities are shown once where they are alike. */
+  /** The severities for which similar diagnostics are merged. */
   readonly consolidated: readonly Diagnostic["severity"][];
-  /** Tell only what is to be done and what came of it, not how it goes on. */
+  /** Omit progress messages. */
   readonly concise: boolean;
   /** Show sensitive values too. */
   readonly showSensitive: boolean;
@@ -32,7 +32,7 @@ export interface CommandContext {
   readonly spacedDiagnostics: boolean;
   /** Standard output is a document that programs parse, so warnings go to standard error. */
   readonly printsDocument?: boolean;
-  /** What the user asked to be told about how things are done. */
+  /** The `TF_LOG` debug log. */
   readonly log: Log;
   readonly pluginLog: Logging["pluginLog"];
   /** The streaming log of `-json` or `-json-into`. Use `showsText` to decide whether to print text too. */
@@ -51,7 +51,7 @@ export interface Command {
   readonly usage: Usage;
   /** Resolves to the exit code. */
   run(context: CommandContext, argv: readonly string[]): Promise<number>;
-  /** What a shell may offer for an argument. */
+  /** Shell completions for a positional argument. */
   complete?(context: CommandContext): Promise<readonly string[]>;
 }
 

@@ -5,7 +5,7 @@ export type VisitOutcome = "done" | "failed";
 export interface WalkOptions<V> {
   /** Does the work of one vertex. Rejecting or throwing means a bug: the walk starts nothing more and rejects too. */
   readonly visit: (vertex: V) => VisitOutcome | Promise<VisitOutcome>;
-  /** How many visits may be under way (no limit if absent). What each of them holds is then soon free again. */
+  /** The maximum number of visits in flight, which bounds memory use. Unlimited by default. */
   readonly atOnce?: number;
   /** Called for a vertex that is not visited, because of a failure before it or the end of the walk. */
   readonly onSkip?: (vertex: V) => void;
@@ -13,7 +13,7 @@ export interface WalkOptions<V> {
   readonly signal?: AbortSignal;
 }
 
-/** How many vertices ended how. */
+/** The number of vertices with each outcome. */
 export interface WalkReport {
   readonly done: number;
   readonly failed: number;
@@ -21,8 +21,8 @@ export interface WalkReport {
 }
 
 /**
- * Visit every vertex, each as soon as the last vertex it waits for is done. What waits for a failed or skipped vertex
- * is skipped; everything else goes on. The graph must have no cycles. A visit that answers at once costs no turn of the event loop.
+ * Visit each vertex of an acyclic graph as soon as its dependencies finish. The dependents of a failed or skipped
+ * vertex are skipped; the rest continue. A synchronous visit does not yield to the event loop.
  */
 export function walkGraph<V>(graph: Graph<V>, options: WalkOptions<V>): Promise<WalkReport> {
   const { atOnce = Number.POSITIVE_INFINITY } = options;

@@ -3,7 +3,7 @@ import type { Path, Value } from "@landform/cty";
 import type { CheckResult, State } from "@landform/state";
 import type { ActionInvocation } from "./action-invocation.js";
 
-/** What applying would do. Everything that `apply` and `show` need, with the values as they were planned. */
+/** The planned changes, with everything that `apply` and `show` need. */
 export interface Plan {
   readonly mode: PlanMode;
   /** Planning failed for some objects: may be shown and saved, not applied. */
@@ -113,7 +113,7 @@ export type DeferredReason =
   /** It depends on something that is deferred. */
   | "deferred_prereq";
 
-/** What is known already of a change that a later plan will have. */
+/** The known part of a change that is deferred to a later plan. */
 export interface DeferredChange {
   readonly reason: DeferredReason;
   /** As that of `change`, but with `[*]` in the place of keys that are not known: `module.m[*].aws_vpc.a[*]`. */
@@ -135,7 +135,7 @@ export interface RelevantAttribute {
   readonly path: Path;
 }
 
-/** Does the action take away the object that is there and make a new one? */
+/** Whether the action is either order of destroy and create. */
 export function isReplace(action: Action): boolean {
   return action === "delete-then-create" || action === "create-then-delete" || action === "forget-then-create";
 }

@@ -3,9 +3,9 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { IdentitySchema, Schema } from "@landform/schema";
 
 /**
- * A running provider, whatever protocol version or process it lives in. Values in both directions have the schema's
- * implied type and no marks. A call never rejects for what a provider can do wrong: that is a diagnostic in the
- * response. `signal` asks the call to end early; a provider may still finish.
+ * A running provider, in process or a plugin of any protocol version. Values in both directions are unmarked and have
+ * the schema's implied type. Provider failures are diagnostics in the response, never rejections. `signal` asks a call
+ * to end early, which the provider may ignore.
  */
 export interface Provider {
   /** Schemas of everything the provider has; the same answer every time. */
@@ -22,7 +22,7 @@ export interface Provider {
   importResourceState(request: ImportRequest): Promise<ImportResponse>;
   moveResourceState(request: MoveStateRequest): Promise<MoveStateResponse>;
   upgradeResourceIdentity(request: UpgradeIdentityRequest): Promise<UpgradeIdentityResponse>;
-  /** The configuration that would make the object that `state` tells of. */
+  /** Generate a configuration for the object in `state`. */
   generateResourceConfig(request: GenerateConfigRequest): Promise<GenerateConfigResponse>;
 
   validateDataSourceConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
@@ -36,12 +36,12 @@ export interface Provider {
   callFunction(request: CallFunctionRequest): Promise<CallFunctionResponse>;
 
   validateListConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
-  /** Objects that exist, as they are found; who stops asking for more ends the search. */
+  /** Stream existing remote objects. Ending the iteration cancels the search. */
   listResources(request: ListRequest): AsyncIterable<ListedObject>;
 
   validateActionConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
   planAction(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
-  /** What an action does while it runs. The last event says whether it succeeded. */
+  /** Invoke an action and stream its progress. The last event reports the outcome. */
   invokeAction(request: TypedConfigRequest): AsyncIterable<ActionEvent>;
 
   /** Ask all running calls to end soon. */
@@ -78,12 +78,12 @@ export interface SchemaMap<T> {
 export type FunctionSignature = Pick<CtyFunction, "parameters" | "variadic" | "description"> & {
   readonly returnType: Type;
   readonly summary?: string;
-  /** Why not to use it, and what else. */
+  /** Set if the function is deprecated. */
   readonly deprecationMessage?: string;
 };
 
 export interface ServerCapabilities {
-  /** `planResourceChange` wants to be asked about destroys too. */
+  /** The provider expects `planResourceChange` to be called for destroys too. */
   readonly planDestroy?: boolean;
   readonly getProviderSchemaOptional?: boolean;
   readonly moveResourceState?: boolean;
@@ -91,8 +91,8 @@ export interface ServerCapabilities {
 }
 
 /**
- * A diagnostic from a provider. `path` is where in the configuration it points; without one it is about the whole block, or
- * with `isPlaceless` about nothing that could be shown.
+ * A provider's diagnostic. `path` locates it in the configuration. Without one it refers to the whole block, or to no
+ * source at all if `isPlaceless`.
  */
 export type ProviderDiagnostic = Diagnostic & { readonly path?: Path; readonly isPlaceless?: true };
 
@@ -232,7 +232,7 @@ export interface UpgradeIdentityRequest {
   readonly typeName: string;
   readonly stored: StoredIdentity;
 }
-/** No identity: there are errors. */
+/** The identity is absent after errors. */
 export interface UpgradeIdentityResponse extends DiagnosticsResponse {
   readonly upgradedIdentity?: Value;
 }
@@ -246,7 +246,7 @@ export interface GenerateConfigResponse extends DiagnosticsResponse {
 }
 
 export interface ReadDataSourceRequest extends TypedConfigRequest, DeferrableRequest {
-  /** Of the instance that is read. Only providers in this process get to know it. */
+  /** The address of the instance being read. Only in-process providers receive it. */
   readonly address?: string;
   readonly providerMeta?: Value;
 }
@@ -279,12 +279,12 @@ export interface CallFunctionResponse {
 }
 
 export interface ListRequest extends TypedConfigRequest {
-  /** Whether to tell of the objects themselves too, not only of their identities. */
+  /** Whether to return whole objects as well as their identities. */
   readonly includeObjects: boolean;
-  /** At most so many. */
+  /** The maximum number of results. */
   readonly limit: number;
 }
-/** One that only has `diagnostics` tells what went wrong. */
+/** One list result. A failure has only `diagnostics`. */
 export interface ListedObject extends DiagnosticsResponse {
   readonly displayName: string;
   readonly identity?: Value;
@@ -295,5 +295,5 @@ export type ActionEvent =
   | { readonly kind: "progress"; readonly message: string }
   | { readonly kind: "completed"; readonly diagnostics: readonly ProviderDiagnostic[] };
 
-/** Makes a provider ready to be asked; called once for each provider configuration. */
+/** Starts a provider. Called once for each provider configuration. */
 export type ProviderFactory = () => Promise<Provider>;

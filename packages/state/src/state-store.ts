@@ -5,13 +5,13 @@ import type { LockInfo } from "./lock-info.js";
 export interface StateStore {
   /** The latest snapshot as stored; undefined or empty when there is none. */
   read(): Promise<WithDiagnostics<Uint8Array | undefined>>;
-  /** Replaces the snapshot, durably and whole: after an error the old one is still there. */
+  /** Replace the snapshot atomically and durably. After an error the old one remains. */
   write(snapshot: Uint8Array): Promise<readonly Diagnostic[]>;
-  /** Keeps a copy of what is about to be replaced; only in stores that have a place for it. */
+  /** Back up the snapshot that is about to be replaced, if the store supports backups. */
   readonly writeBackup?: (snapshot: Uint8Array) => Promise<readonly Diagnostic[]>;
   /**
-   * Write even what has not changed, where it renews the header, and with its own serial what comes from another store:
-   * as the tools do for local files. Elsewhere what takes the place of another snapshot gets the next serial.
+   * True for local files, which are rewritten even when unchanged and keep the serial of a migrated snapshot. In other
+   * stores, a snapshot that replaces another gets the next serial.
    */
   readonly writesUnchanged: boolean;
   /** Only in stores that can lock. */
@@ -19,15 +19,15 @@ export interface StateStore {
 }
 
 export interface StateLocking {
-  /** One try. `info.path` is the store's to fill in. */
+  /** Make one attempt to lock. The store fills in `info.path`. */
   tryLock(info: LockInfo): Promise<LockAttempt>;
-  /** `id` as `tryLock` answered. */
+  /** Release the lock with the `id` that `tryLock` returned. */
   unlock(id: string): Promise<UnlockResult>;
 }
 
 /**
- * `held`: by someone else, `holder` if they say who; trying again makes sense when `holder` is known, and at once with
- * `retryNow`. `failed`: locking does not work here.
+ * `held`: someone else has the lock. Retry if `holder` is known, immediately with `retryNow`. `failed`: locking itself
+ * failed.
  */
 export type LockAttempt =
   | { readonly kind: "locked"; readonly id: string; readonly diagnostics: readonly Diagnostic[] }

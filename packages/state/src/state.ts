@@ -1,10 +1,7 @@
 import type { AbsProviderConfig, InstanceKey, ModuleInstance, Resource } from "@landform/addrs";
 import type { Path, Value } from "@landform/cty";
 
-/**
- * What is known of the objects under management, as one snapshot. Plain data for reading; a walk keeps its changes in
- * a `WorkingState`.
- */
+/** An immutable snapshot of the managed objects. A walk records its changes in a `WorkingState`. */
 export interface State {
   /** Root module outputs, in name order. */
   readonly outputs: ReadonlyMap<string, OutputState>;
@@ -37,8 +34,8 @@ export interface InstanceState {
 }
 
 /**
- * One object as stored: `attributesJson` is the exact JSON text of the attributes (not decoded until a schema is at
- * hand, so nothing is lost for a provider that is not here).
+ * A stored object. `attributesJson` stays exact JSON text until a schema is available, so objects of a missing
+ * provider survive unchanged.
  */
 export interface StoredObject {
   readonly status: "ready" | "tainted";
@@ -83,7 +80,7 @@ export interface CheckObjectResult {
   readonly failureMessages: readonly string[];
 }
 
-/** A snapshot with its place in history. */
+/** A snapshot with its lineage and serial. */
 export interface StateFile {
   readonly terraformVersion: string;
   readonly serial: number;

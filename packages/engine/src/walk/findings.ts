@@ -10,13 +10,13 @@ import type { Repetition } from "../evaluate/repetition.js";
 import type { ObjectChange, ProviderOperation } from "../journal.js";
 import type { ConfiguredProvider } from "../providers/provider-instances.js";
 
-/** What an executor found out about its vertex. Errors among the diagnostics stop what waits for the vertex. */
+/** The result of executing a vertex. Errors in its diagnostics skip the vertex's dependents. */
 export interface Findings {
   readonly diagnostics: readonly Diagnostic[];
   readonly effects: readonly Effect[];
 }
 
-/** Something that the walk writes down. */
+/** A change to the walk's shared data, returned by an executor and recorded by the walk. */
 export type Effect =
   | {
       readonly kind: "namedValue";
@@ -60,7 +60,7 @@ export type Effect =
   | { readonly kind: "outputChange"; readonly change: OutputChange }
   | ({ readonly kind: "object" } & ObjectChange)
   | ({ readonly kind: "undestroyable" } & UndestroyableObject)
-  /** A provider is about to be asked to change an object; what came of it has been told. */
+  /** Journal entries before a provider call that changes an object, and after its result is recorded. */
   | { readonly kind: "asking" | "answered"; readonly operation: ProviderOperation }
   | { readonly kind: "checkable"; readonly objects: CheckableObjects }
   | { readonly kind: "check"; readonly check: CheckedObject };
@@ -71,14 +71,14 @@ export interface UndestroyableObject {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** All objects of one block that have its conditions, known when it is expanded: evaluated or not, they are listed. */
+/** The instances of a block with conditions. All are listed at expansion, whether or not they are evaluated later. */
 export interface CheckableObjects {
   readonly objectKind: CheckResult["objectKind"];
   readonly configAddress: string;
   readonly addresses: readonly string[];
 }
 
-/** How the conditions of one object came out. */
+/** The results of one object's conditions. */
 export interface CheckedObject {
   readonly objectKind: CheckResult["objectKind"];
   readonly configAddress: string;

@@ -7,12 +7,12 @@ import { openWalkLog } from "./log-walk.js";
 import type { Run } from "./run.js";
 
 export interface Walk<V extends Vertex> {
-  /** For the log, as the reference tools call such a walk. */
+  /** The name of the walk in Terraform's logs. */
   readonly name: string;
-  /** Does what a vertex stands for, and tells what came of it. What does nothing but evaluate may be done again. */
+  /** Execute one vertex and return its findings. A vertex that only evaluates expressions may be executed again. */
   readonly execute: (vertex: V) => Findings | Promise<Findings>;
   readonly run: Run;
-  /** Writes it down. */
+  /** Record one effect of an executed vertex. */
   readonly record: (effect: Effect) => void;
 }
 
@@ -22,7 +22,7 @@ export interface Walk<V extends Vertex> {
  */
 const verticesPerOperation = 4;
 
-/** Walk a graph; what waits for a vertex with errors is not walked. */
+/** Walk a graph in dependency order, skipping the dependents of a vertex with errors. */
 export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, diags: DiagnosticSink): Promise<void> {
   const log = openWalkLog(walking.name, graph, walking.run.context);
   const conclude = (vertex: V, { diagnostics, effects }: Findings) => {
@@ -45,7 +45,7 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
   });
 }
 
-/** Write down what later expressions see, and what is open; false when `effect` is about something else. */
+/** Record a value for later expressions, or an opened ephemeral resource. Returns false for other effects. */
 export function recordValue(effect: Effect, run: Run): boolean {
   switch (effect.kind) {
     case "namedValue":
