@@ -19,7 +19,9 @@ export async function runInProcess(
   commandLine: readonly string[],
   env: NodeJS.ProcessEnv,
   providers: readonly ProviderDefinition[] = [],
+  answers: readonly string[] = [],
 ): Promise<CommandOutput> {
+  const unread = [...answers];
   let stdout = "";
   let stderr = "";
   const code = await main(["node", ...commandLine], env, {
@@ -34,7 +36,7 @@ export async function runInProcess(
       err: (text) => {
         stderr += text;
       },
-      readLine: async () => undefined,
+      readLine: async () => unread.shift(),
       readAll: async () => new Uint8Array(),
     }),
   });

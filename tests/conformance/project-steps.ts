@@ -8,6 +8,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@
 import { writeModuleManifest } from "@landform/installer";
 import {
   collectInputs,
+  givenValueProblems,
   openBackend,
   openModuleInstaller,
   openProject,
@@ -58,8 +59,10 @@ export async function init(dialect: Dialect): Promise<Found> {
 /** What `validate` finds in the working directory. */
 export async function validate(dialect: Dialect, options: Pick<ProjectOptions, "providers"> = {}): Promise<Found> {
   const { value: project, diagnostics } = await openProject({ dialect, ...options });
-  const found = hasErrors(diagnostics) ? [] : (await validateProject(project)).diagnostics;
-  return { diagnostics: [...diagnostics, ...found], sources: project.lookup };
+  const found = [...diagnostics];
+  if (!hasErrors(found)) found.push(...(await givenValueProblems(project)));
+  if (!hasErrors(found)) found.push(...(await validateProject(project)).diagnostics);
+  return { diagnostics: found, sources: project.lookup };
 }
 
 /** What `plan` finds in the working directory, with `vars` given as `-var` options. */

@@ -12,10 +12,13 @@ export const featureReleases = {
   backendValidation: { terraform: "1.15" },
   backendVariables: { tofu: "1.8" },
   consistentFileFunctions: { terraform: "1.13" },
+  consoleScope: { terraform: "1.16" },
   /** Only `const` variables may decide a module's source or version. */
   constModuleSources: { terraform: "1.15" },
   constVariables: { terraform: "1.15", tofu: "1.12" },
   convertFunction: { terraform: "1.15", tofu: "1.13" },
+  /** `store` in `terraform_data`. */
+  dataStoreBlock: { terraform: "1.16" },
   /** `sensitive` also counts in a variable's own validation rules and for the callers of an output. */
   declaredSensitivity: { terraform: "1.15", tofu: "1.6" },
   deprecatedAttributes: { terraform: "1.15" },
@@ -25,13 +28,16 @@ export const featureReleases = {
   fixedWidthElapsedTime: { terraform: "1.12" },
   generateResourceConfig: { terraform: "1.14" },
   identityVersionInState: { terraform: "1.12" },
+  graphFormats: { terraform: "1.16" },
   ignoreNestedDeprecations: { terraform: "1.15" },
   importsInModules: { terraform: "1.16" },
   jsonInto: { tofu: "1.12" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },
+  mockFunctions: { terraform: "1.15" },
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
   outputTypes: { terraform: "1.15" },
+  parallelTests: { terraform: "1.12" },
   providerForEach: { tofu: "1.9" },
   queries: { terraform: "1.14" },
   resourceIdentity: { terraform: "1.12", tofu: "1.12" },
@@ -41,6 +47,9 @@ export const featureReleases = {
   stateFlagWarning: { terraform: "1.15" },
   /** Messages about backends were reworded for the experimental `state_store` block. */
   stateStoreWording: { terraform: "1.15" },
+  testCleanupIgnoresPreventDestroy: { terraform: "1.14" },
+  /** `variable` blocks in test files; file-level `variables` may refer to each other and to runs. */
+  testFileVariables: { terraform: "1.13" },
   /** References to resources have their types during validation. */
   typedValidation: { terraform: "1.15", tofu: "1.6" },
   /** Version 1.3 of the `-json` log, with new messages of `init`. */

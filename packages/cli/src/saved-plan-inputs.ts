@@ -1,11 +1,10 @@
-import { type InputValue, parseInputs, type VariableConfig } from "@landform/config";
+import { type InputValue, parseInputs, type VariableConfig, withoutRequired } from "@landform/config";
 import { convert, friendlyName, isConversionError, rawEquals, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { describeValue } from "@landform/hcl";
 import { collectInputs, type OpenedPlan, sourceLookup, type VariableOption } from "landform";
 import type { CommandContext } from "./command.js";
-import { withoutRequired } from "./session.js";
 import { report } from "./views/report.js";
 
 /**

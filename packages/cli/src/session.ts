@@ -1,5 +1,5 @@
-import { type InputValue, parseInputs, type RawInput, type VariableConfig } from "@landform/config";
-import { dynamicNull, unknownValue } from "@landform/cty";
+import { type InputValue, parseInputs, type RawInput, type VariableConfig, withoutRequired } from "@landform/config";
+import { unknownValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import {
   collectInputs,
@@ -85,11 +85,6 @@ function withUnknown(
     if (value === undefined && !given.has(name)) values.set(name, { value: unknownValue(type), source: "prompt" });
   }
   return values;
-}
-
-/** `variables` of which none must be given. */
-export function withoutRequired(variables: ReadonlyMap<string, VariableConfig>): ReadonlyMap<string, VariableConfig> {
-  return new Map([...variables].map(([name, variable]) => [name, { default: dynamicNull, ...variable }]));
 }
 
 async function askForMissing(

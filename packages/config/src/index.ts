@@ -1,6 +1,7 @@
 export type { ActionConfig, ActionTrigger, TriggeredAction } from "./action.js";
 export { allResources } from "./all-resources.js";
 export type { CheckRule } from "./check-rule.js";
+export { tellingOfFeatures } from "./decode/features-elsewhere.js";
 export type {
   EncryptionConfig,
   EncryptionMethodConfig,
@@ -22,7 +23,7 @@ export type { StaticEvaluator } from "./evaluate/static-evaluator.js";
 export { undeclaredLocal, undeclaredVariable } from "./evaluate/undeclared-value.js";
 export { type AskForInputs, retryWithInputs } from "./inputs/ask-for-inputs.js";
 export type { InputSource, InputValue, RawInput } from "./inputs/input-value.js";
-export { missingInput, parseInput, parseInputs } from "./inputs/parse-inputs.js";
+export { missingInput, parseInput, parseInputs, withoutRequired } from "./inputs/parse-inputs.js";
 export { type InputContext, markInput, prepareInputValue } from "./inputs/prepare-input-value.js";
 export { isAutoVariablesFile, parseVariablesFile } from "./inputs/variables-file.js";
 export type { ConfigFiles } from "./load/config-files.js";

@@ -11,7 +11,7 @@ import type {
   ResourceMode,
   VersionConstraint,
 } from "@landform/addrs";
-import type { SourceRange } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import type { Block, Body, Expression, Traversal } from "@landform/hcl";
 import type { ActionConfig, ActionTrigger } from "./action.js";
 import type { CheckRule } from "./check-rule.js";
@@ -62,6 +62,8 @@ export interface Module {
   /** From query files, which are read on request and in the root module only. */
   readonly listResources: ReadonlyMap<string, ResourceConfig>;
   readonly checks: ReadonlyMap<string, CheckConfig>;
+  /** Errors for entries of `depends_on` that are no references. They are reported when a graph is built. */
+  readonly invalidReferences?: readonly Diagnostic[];
   readonly moved: readonly MovedConfig[];
   readonly removed: readonly RemovedConfig[];
   readonly imports: readonly ImportConfig[];

@@ -18,7 +18,7 @@ export { type InitOptions, initProject } from "./init/init-project.js";
 export { installProjectModules } from "./init/install-project-modules.js";
 export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-module-installer.js";
 export { type CollectOptions, collectInputs, type VariableOption } from "./inputs/collect-inputs.js";
-export { readVariables } from "./inputs/read-variables.js";
+export { givenValueProblems, readVariables } from "./inputs/read-variables.js";
 export type { AskVariable } from "./inputs/variable-questions.js";
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";

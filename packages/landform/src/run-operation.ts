@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { AbsResourceInstance, Dialect } from "@landform/addrs";
+import { type AbsResourceInstance, type Dialect, hasFeature } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import {
@@ -21,6 +21,7 @@ import {
 } from "@landform/engine";
 import type { ListResults, Plan, PlanMode } from "@landform/plan";
 import type { State } from "@landform/state";
+import { checkBackendType } from "./backend/check-backend-type.js";
 import { backendInPlan } from "./backend/open-backend.js";
 import { withEventLog } from "./log-events.js";
 import { functionAccess, type Project } from "./project.js";
@@ -59,7 +60,9 @@ export async function validateProject(
   options: RunOptions = {},
 ): Promise<{ readonly diagnostics: readonly Diagnostic[] }> {
   const problems = await validationProblems(project);
-  return problems.length > 0 ? { diagnostics: problems } : validate(operationContext(project, options));
+  const backend = hasFeature(project.dialect, "backendValidation") ? checkBackendType(project) : [];
+  const found = problems.length > 0 ? problems : (await validate(operationContext(project, options))).diagnostics;
+  return { diagnostics: [...found, ...backend] };
 }
 
 /** What would have to change so that everything is as the configuration says. */

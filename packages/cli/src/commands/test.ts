@@ -1,4 +1,4 @@
-import { formatProvider, type Provider } from "@landform/addrs";
+import { formatProvider, hasFeature, type Provider } from "@landform/addrs";
 import type { TestRun } from "@landform/config";
 import { type Diagnostic, fileProblem, hasErrors, quoted } from "@landform/diagnostics";
 import { replaceFile } from "@landform/installer";
@@ -46,7 +46,11 @@ export const test: Command = {
   async run(given, argv) {
     const context = await withJsonLog(given, argv);
     const ordered: OrderedFlag[] = [];
-    const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
+    // An upper limit, which running in order always keeps.
+    const known = hasFeature(context.dialect, "parallelTests")
+      ? { ...flags, "run-parallelism": flag.integer(10) }
+      : flags;
+    const parsed = parseFlags(argv, known, (one) => ordered.push(one));
     if (parsed.error !== undefined) return usageError(context, test.usage, parsed.error);
     const variables = variableOptions(ordered);
     if (report(context, variables.diagnostics)) return 1;

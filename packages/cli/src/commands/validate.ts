@@ -1,7 +1,7 @@
 import { hasFeature } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
 import { formatValidation } from "@landform/json-output";
-import { devOverrideWarnings, loadTests, openProject, validateProject } from "landform";
+import { devOverrideWarnings, givenValueProblems, loadTests, openProject, validateProject } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
@@ -51,6 +51,7 @@ export const validate: Command = {
     });
     const tests = parsed.flags["no-tests"] ? undefined : await loadTests(project, parsed.flags["test-directory"]);
     const found = [...diagnostics, ...(tests?.diagnostics ?? [])];
+    if (!hasErrors(found)) found.push(...(await givenValueProblems(project, context.variables)));
     if (!hasErrors(found)) {
       found.push(...(await validateProject(project, { originalDirectory: context.originalDirectory })).diagnostics);
       const runs = [...(tests?.value.files.values() ?? [])].flatMap((file) => file.runs);

@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/addrs";
 import { plain } from "@landform/diagnostics";
 import { initBackend, type MigrationAnswer, type MigrationQuestion, type Project, sourceLookup } from "landform";
 import type { CommandContext } from "../command.js";
@@ -32,7 +33,14 @@ export async function initProjectBackend(
     ask: (question) => answerTo(question, flags, context),
     onChange: (change) => {
       if (showsText(context)) terminal.out(backendChangeText(change, terminal.style, dialect));
-      jsonLog?.message(backendChangeText(change, plain, dialect).trim());
+      const message = backendChangeText(change, plain, dialect).trim();
+      if (change.kind !== "configured" || !hasFeature(dialect, "uiVersion13")) jsonLog?.message(message);
+      else
+        jsonLog?.line({
+          level: "info",
+          message,
+          fields: { message_code: "backend_configured_success", type: "init_output" },
+        });
     },
   });
   return !report(context, diagnostics, { sources: sourceLookup(new Map([...project.sources, ...sources])) });

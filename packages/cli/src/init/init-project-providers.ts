@@ -1,5 +1,5 @@
 import process from "node:process";
-import { formatProviderForDisplay } from "@landform/addrs";
+import { formatProviderForDisplay, hasFeature } from "@landform/addrs";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { platformOf, writePluginPath } from "@landform/installer";
 import {
@@ -38,7 +38,7 @@ export async function initProjectProviders(
   if (pluginDirectories.length > 0 && report(context, await writePluginPath(project.dataDirectory, pluginDirectories)))
     return false;
   if (report(context, legacyProviderProblems(project.root, found?.state), { sources: project.lookup })) return false;
-  view.message("providers");
+  view.message(hasFeature(context.dialect, "uiVersion13") ? "providersOfConfig" : "providers");
   const initialized = await endOnInterrupt(context, interrupted, () =>
     initProviders(project, {
       ...(found && { state: found.state }),

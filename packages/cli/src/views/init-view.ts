@@ -15,6 +15,7 @@ export type InitMessage =
   | "modules"
   | "upgradingModules"
   | "providers"
+  | "providersOfConfig"
   | "signedByOthers"
   | "lockFileCreated"
   | "lockFileChanged"
@@ -106,6 +107,7 @@ const messageCodes: Readonly<Record<InitMessage, string | undefined>> = {
   modules: "initializing_modules_message",
   upgradingModules: "upgrading_modules_message",
   providers: "initializing_provider_plugin_message",
+  providersOfConfig: "initializing_provider_plugin_from_config_message",
   signedByOthers: undefined,
   lockFileCreated: "lock_info",
   lockFileChanged: "dependencies_lock_changes_info",
@@ -121,6 +123,7 @@ function styled(message: InitMessage, context: CommandContext): string {
     case "modules":
     case "upgradingModules":
     case "providers":
+    case "providersOfConfig":
       return bold(text);
     case "lockFileCreated":
       return text.replace(lockFile, bold(lockFile));
@@ -147,6 +150,8 @@ function textOf(message: InitMessage, { dialect: { name, productName } }: Comman
       return "Upgrading modules...";
     case "providers":
       return "Initializing provider plugins...";
+    case "providersOfConfig":
+      return "Initializing provider plugins found in the configuration...";
     case "signedByOthers":
       return signingText(name);
     case "lockFileCreated":

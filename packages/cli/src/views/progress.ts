@@ -1,6 +1,6 @@
-import { type Dialect, formatAbsResourceInstance } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { type EngineEvent, formatIdentity, type ObjectId, type ResourceEvent } from "@landform/engine";
+import { type Dialect, formatAbsResourceInstance, hasFeature } from "@landform/addrs";
 import type { Action } from "@landform/plan";
 import type { CommandContext } from "../command.js";
 import { invocationProgress } from "./invocation-progress.js";
@@ -48,7 +48,7 @@ function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | un
     case "applyProgress":
       return {
         subject,
-        text: `Still ${present(event.action).toLowerCase()}... [${idInside(event.id)}${seconds(event.elapsedMs)} elapsed]`,
+        text: `Still ${present(event.action).toLowerCase()}... [${idInside(event.id)}${elapsed(event.elapsedMs, dialect)} elapsed]`,
       };
     case "applyDone": {
       const id = event.action === "delete" ? "" : idSuffix(event.id);
@@ -67,7 +67,7 @@ function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | un
     }
     case "ephemeralProgress": {
       const verb = { open: "opening", renew: "renewing", close: "closing" }[event.action];
-      return { subject, text: `Still ${verb}... [${seconds(event.elapsedMs)} elapsed]` };
+      return { subject, text: `Still ${verb}... [${elapsed(event.elapsedMs, dialect)} elapsed]` };
     }
     case "ephemeralDone": {
       const timed = dialect.name === "terraform" ? ` after ${seconds(event.elapsedMs)}` : "";
@@ -147,6 +147,14 @@ function idSuffix(id: ObjectId | undefined): string {
 
 function idInside(id: ObjectId | undefined): string {
   return id === undefined ? "" : `${id.key}=${shortId(id.value)}, `;
+}
+
+/** `01m05s` where the dialect keeps the width of progress lines. */
+function elapsed(milliseconds: number, dialect: Dialect): string {
+  if (!hasFeature(dialect, "fixedWidthElapsedTime")) return seconds(milliseconds);
+  const total = Math.round(milliseconds / 1000);
+  const twoDigits = (count: number) => String(count).padStart(2, "0");
+  return `${twoDigits(Math.floor(total / 60))}m${twoDigits(total % 60)}s`;
 }
 
 /** `1m30s`, in whole seconds as Go prints durations. */

@@ -1,3 +1,4 @@
+import { type Feature, featureNote } from "@landform/addrs";
 import { type Diagnostic, renderDiagnostic } from "@landform/diagnostics";
 import type { CommandContext, Usage } from "../command.js";
 import { showsText } from "./output-mode.js";
@@ -6,8 +7,22 @@ import { renderUsage } from "./usage.js";
 
 /** Flags that cannot be read: the problem, and where to find help. The exit code is 1. */
 export function usageError(context: CommandContext, usage: Usage, detail: string): number {
-  return usageDiagnostic(context, usage, { severity: "error", summary: "Failed to parse command-line flags", detail });
+  const option = `${usage.synopsis.split(" ")[0]} ${/not defined: (.*)$/.exec(detail)?.[1]}`;
+  const feature = laterOptions.get(option);
+  const note = feature && { note: featureNote(feature, `"${option}"`, context.dialect) };
+  return usageDiagnostic(context, usage, {
+    severity: "error",
+    summary: "Failed to parse command-line flags",
+    detail,
+    ...note,
+  });
 }
+
+const laterOptions: ReadonlyMap<string, Feature> = new Map([
+  ["console -scope", "consoleScope"],
+  ["graph -format", "graphFormats"],
+  ["test -run-parallelism", "parallelTests"],
+]);
 
 const numberOfArguments = "Invalid number of arguments";
 

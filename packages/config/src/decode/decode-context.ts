@@ -1,5 +1,6 @@
 import type { Dialect } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Scope } from "@landform/hcl";
 
 /** What decoding a block depends on besides the block. */
 export interface DecodeContext {
@@ -8,6 +9,8 @@ export interface DecodeContext {
   readonly isOverride: boolean;
   /** For problems that are reported only when everything could be read: references that can't be any. */
   readonly deferred: DiagnosticSink;
+  /** For the values of mocks and overrides in test files; without it they are literals. */
+  readonly mockScope?: Scope | undefined;
 }
 
 export function isTofu(context: DecodeContext): boolean {

@@ -4,7 +4,18 @@ import type { BodySchema } from "@landform/hcl";
 import type { DecodeContext } from "./decode-context.js";
 
 /** A kind of block in which something may stand that not every version knows. */
-export type Container = "file" | "terraform" | "variable" | "output" | "lifecycle" | "provider" | "module" | "import";
+export type Container =
+  | "file"
+  | "terraform"
+  | "variable"
+  | "output"
+  | "lifecycle"
+  | "provider"
+  | "module"
+  | "import"
+  | "terraform_data"
+  | "testFile"
+  | "run";
 
 /** The arguments and blocks that not every dialect has, by container and name. */
 const features: Readonly<Record<Container, Readonly<Record<string, Feature>>>> = {
@@ -15,8 +26,13 @@ const features: Readonly<Record<Container, Readonly<Record<string, Feature>>>> =
   lifecycle: { enabled: "enabledArgument", destroy: "lifecycleDestroy", action_trigger: "actions" },
   provider: { for_each: "providerForEach" },
   module: { lifecycle: "enabledArgument", ignore_nested_deprecations: "ignoreNestedDeprecations" },
+  terraform_data: { store: "dataStoreBlock" },
+  testFile: { test: "parallelTests", variable: "testFileVariables" },
+  run: { parallel: "parallelTests" },
   import: { identity: "resourceIdentity" },
 };
+
+type InDialect = Pick<DecodeContext, "dialect">;
 
 const refusals: ReadonlySet<string> = new Set([
   "Unsupported argument",
@@ -30,7 +46,7 @@ const refusals: ReadonlySet<string> = new Set([
  * A sink for what is refused in a block: a note is added where the other language, or a later version of this one, has
  * what is not expected here.
  */
-export function tellingOfFeatures(container: Container, context: DecodeContext, diags: DiagnosticSink): DiagnosticSink {
+export function tellingOfFeatures(container: Container, context: InDialect, diags: DiagnosticSink): DiagnosticSink {
   return {
     add(diagnostic) {
       const note = refusals.has(diagnostic.summary) ? noteOn(diagnostic, container, context) : undefined;
@@ -48,7 +64,7 @@ export function tellingOfStaticValues(feature: Feature, dialect: Dialect, diags:
   };
 }
 
-function noteOn({ detail }: Diagnostic, container: Container, { dialect }: DecodeContext): string | undefined {
+function noteOn({ detail }: Diagnostic, container: Container, { dialect }: InDialect): string | undefined {
   const name = /"([^"]+)"/.exec(detail)?.[1] ?? "";
   const known = features[container];
   const feature = Object.hasOwn(known, name) ? known[name] : undefined;
@@ -57,10 +73,13 @@ function noteOn({ detail }: Diagnostic, container: Container, { dialect }: Decod
 }
 
 /** `schema` without the arguments that the dialect does not have in `container`. */
-export function schemaForDialect(container: Container, schema: BodySchema, { dialect }: DecodeContext): BodySchema {
-  const attributes = schema.attributes.filter(({ name }) => {
-    const feature = features[container][name];
-    return feature === undefined || hasFeature(dialect, feature);
-  });
+export function schemaForDialect(container: Container, schema: BodySchema, context: InDialect): BodySchema {
+  const attributes = schema.attributes.filter(({ name }) => isInDialect(container, name, context));
   return attributes.length === schema.attributes.length ? schema : { ...schema, attributes };
+}
+
+/** Whether the dialect has the argument or block `name`, which some dialect has in `container`. */
+export function isInDialect(container: Container, name: string, { dialect }: InDialect): boolean {
+  const feature = features[container][name];
+  return feature === undefined || hasFeature(dialect, feature);
 }

@@ -1,4 +1,4 @@
-import { stringValue, type Value } from "@landform/cty";
+import { dynamicNull, stringValue, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { evaluate, parseExpression } from "@landform/hcl";
 import type { VariableConfig } from "../variable.js";
@@ -24,6 +24,11 @@ export function parseInputs(
     if (variable.default === undefined && !values.has(variable.name)) diags.add(missingInput(variable));
   }
   return values;
+}
+
+/** `variables` of which none must be given. */
+export function withoutRequired(variables: ReadonlyMap<string, VariableConfig>): ReadonlyMap<string, VariableConfig> {
+  return new Map([...variables].map(([name, variable]) => [name, { default: dynamicNull, ...variable }]));
 }
 
 /** The error for a required variable of the root module that has no value. */

@@ -41,6 +41,10 @@ export function evaluateEarly(
   const callEvaluator = constants ?? evaluator;
   // Problems of sources would only repeat those of the constants.
   const callDiags = diags.hasErrors ? new DiagnosticList() : diags;
+  // Literal sources are checked block by block.
+  if (!hasFeature(context.dialect, "moduleSourceVariables")) {
+    for (const block of module.draft.replacedCalls) buildModuleCall(block, evaluator, context, diags);
+  }
   const calls = new Map<string, ModuleCall>();
   for (const [name, block] of module.draft.moduleCalls)
     calls.set(name, buildModuleCall(block, callEvaluator, context, callDiags));

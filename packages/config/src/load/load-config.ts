@@ -1,13 +1,7 @@
 import type { Module as ModulePath } from "@landform/addrs";
 import { childModule, cleanPath, featureNote, formatModule, hasFeature, rootModule } from "@landform/addrs";
 import type { Value } from "@landform/cty";
-import {
-  type Diagnostic,
-  DiagnosticList,
-  type DiagnosticSink,
-  hasErrors,
-  type WithDiagnostics,
-} from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import type { FunctionTable } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import type { CallEvaluator, StaticEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-evaluator.js";
@@ -94,8 +88,8 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
   const errorsSoFar = () => diags.items.filter(({ severity }) => severity === "error");
   let rootErrors = errorsSoFar();
   const mayGoOn = () => {
-    // Constants cannot decide the backend, so the state can be read without them.
-    if (!hasFeature(options.dialect, "constModuleSources")) rootErrors = errorsSoFar();
+    // The state can be read without the variables that module sources need.
+    if (!hasFeature(options.dialect, "moduleSourceVariables")) rootErrors = errorsSoFar();
     rootIsFine = !diags.hasErrors;
     return rootIsFine || isInstalling || goesOn;
   };
@@ -105,12 +99,11 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
     mayGoOn,
     diags,
   );
-  // Terraform looks at providers although something is wrong with called modules.
-  const mayCheckProviders = isTofu(loader.context) ? !diags.hasErrors : rootIsFine;
+  // Terraform 1.11 looks at providers although something is wrong with called modules.
+  const mayCheckProviders = hasFeature(options.dialect, "moduleSourceVariables") ? !diags.hasErrors : rootIsFine;
   if (mayCheckProviders) validateProviderConfigs(root.node, loader.context, diags);
   if (!diags.hasErrors) checkImportProviders(root.node.module, loader.context, diags);
   if (!diags.hasErrors && !isTofu(loader.context)) checkRequiredVersions(root.node, loader.context, diags);
-  if (!diags.hasErrors) diags.addAll(loader.deferred.items);
   const versions = new DiagnosticList();
   if (isInstalling) checkRequiredVersions(root.node, loader.context, versions);
   const value = { root: root.node, rootErrors, sources: loader.sources, evaluator: root.evaluator };
@@ -147,15 +140,13 @@ interface BuiltNode {
  */
 class TreeLoader {
   readonly context: DecodeContext;
-  /** Problems of all modules for when everything could be read. */
-  readonly deferred = new DiagnosticList();
   readonly sources: Sources = new Map();
   readonly #options: LoadOptions;
   readonly #surroundings: StaticSurroundings;
   readonly #directories = new Map<string, Promise<LoadedFiles | undefined>>();
 
   constructor(rootDirectory: string, options: LoadOptions) {
-    this.context = { dialect: options.dialect, isOverride: false, deferred: this.deferred };
+    this.context = { dialect: options.dialect, isOverride: false, deferred: new DiagnosticList() };
     this.#options = options;
     this.#surroundings = {
       dialect: options.dialect,
@@ -176,17 +167,18 @@ class TreeLoader {
     return emptyDraft();
   }
 
-  async buildNode(pending: PendingModule, mayLoadCalls: () => boolean, diags: DiagnosticSink): Promise<BuiltNode> {
+  async buildNode(pending: PendingModule, mayLoadCalls: () => boolean, diags: DiagnosticList): Promise<BuiltNode> {
     const { path, directory, draft, call, version } = pending;
     const variables = new Map([...draft.variables].map(([name, block]) => [name, buildVariable(block)]));
     const early = { ...pending, variables, locals: draft.locals, callRange: call?.range };
     const attempt = () => evaluateEarly(early, this.#surroundings, this.context);
     const { value, diagnostics } = await retryWithInputs(attempt, this.#options.askForInputs);
-    for (const problem of diagnostics) diags.add(problem);
+    const hasConstants = hasFeature(this.context.dialect, "constModuleSources");
+    if (!hasConstants || !diags.hasErrors) diags.addAll(diagnostics);
     const { calls, evaluator, callEvaluator } = value;
     const module = buildModule(draft, calls, directory, this.context);
     // Nothing is installed on the basis of a constant that is missing or invalid.
-    const isBlocked = hasFeature(this.context.dialect, "constModuleSources") && hasErrors(diagnostics);
+    const isBlocked = hasConstants && diags.hasErrors;
     const children =
       mayLoadCalls() && !isBlocked ? await this.#loadChildren(module, pending, callEvaluator, diags) : noChildren;
     const node: ModuleNode = {
@@ -229,7 +221,7 @@ class TreeLoader {
     call: ModuleCall,
     parent: PendingModule,
     evaluator: CallEvaluator,
-    diags: DiagnosticSink,
+    diags: DiagnosticList,
   ): Promise<ModuleNode | undefined> {
     const path = childModule(parent.path, call.name);
     const request = { path, call, parentDirectory: parent.directory };
@@ -261,7 +253,6 @@ class TreeLoader {
     if (loaded === undefined) return undefined;
     const { draft, syntaxProblems, problems } = loaded;
     for (const problem of known === undefined ? [...syntaxProblems, ...problems] : problems) diags.add(problem);
-    this.deferred.addAll(draft.deferred.items);
     return draft;
   }
 

@@ -3,6 +3,7 @@ import {
   formatConfigResource,
   formatLocalProviderConfig,
   formatResource,
+  hasFeature,
 } from "@landform/addrs";
 import { type DiagnosticSink, formatRange, quoted, type SourceRange } from "@landform/diagnostics";
 import type { CheckBlock } from "../decode/decode-check.js";
@@ -23,7 +24,11 @@ export function addFile(draft: ModuleDraft, file: DecodedFile, context: DecodeCo
   addNamed(draft.variables, file.variables, variableWords, diags);
   addNamed(draft.locals, file.locals, localWords, diags);
   addNamed(draft.outputs, file.outputs, outputWords, diags);
-  addNamed(draft.moduleCalls, file.moduleCalls, moduleCallWords, diags);
+  for (const call of file.moduleCalls) {
+    const earlier = draft.moduleCalls.get(call.name);
+    if (earlier !== undefined) draft.replacedCalls.push(earlier);
+    addNamed(draft.moduleCalls, [call], moduleCallWords, diags);
+  }
   for (const resource of file.resources) addResource(draft, resource, context, diags);
   for (const action of file.actions) addAction(draft, action, diags);
   for (const check of file.checks) addCheck(draft, check, context, diags);
@@ -177,8 +182,11 @@ function addTerraform(draft: ModuleDraft, block: TerraformBlock, context: Decode
       draft.backend = backend;
       continue;
     }
-    const detail = `A module may have only one backend configuration. The backend was previously configured at ${formatRange(draft.backend.range)}.`;
-    diags.add({ severity: "error", summary: "Duplicate backend configuration", detail, subject: backend.range });
+    const what = hasFeature(context.dialect, "stateStoreWording")
+      ? "'backend' configuration block"
+      : "backend configuration";
+    const detail = `A module may have only one ${what}. The backend was previously configured at ${formatRange(draft.backend.range)}.`;
+    diags.add({ severity: "error", summary: `Duplicate ${what}`, detail, subject: backend.range });
   }
   for (const cloud of block.clouds) {
     if (draft.cloud === undefined) draft.cloud = cloud;

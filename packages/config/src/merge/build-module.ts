@@ -44,6 +44,7 @@ export function buildModule(
       ...check,
       ...(dataResource && { dataResource: buildResource(dataResource, providerFor) }),
     })),
+    ...(draft.deferred.hasErrors && { invalidReferences: draft.deferred.items }),
     moved: draft.moved,
     removed: draft.removed,
     imports: draft.imports.map((block) => buildImport(block, providerFor)),

@@ -38,6 +38,8 @@ export interface ModuleDraft {
   locals: Map<string, LocalConfig>;
   outputs: Map<string, OutputBlock>;
   moduleCalls: Map<string, ModuleCallBlock>;
+  /** Calls that a duplicate took the place of. */
+  replacedCalls: ModuleCallBlock[];
   /** By address, of all modes; those of `check` blocks too. */
   resources: Map<string, ResourceBlock>;
   /** By address. */
@@ -65,6 +67,7 @@ export function emptyDraft(deferred = new DiagnosticList()): ModuleDraft {
     locals: new Map(),
     outputs: new Map(),
     moduleCalls: new Map(),
+    replacedCalls: [],
     resources: new Map(),
     actions: new Map(),
     checks: new Map(),

@@ -142,10 +142,14 @@ function decodeTofuModuleTarget(
 }
 
 /** The values in an argument that is an object of constants. */
-export function decodeValues(attribute: Attribute | undefined, diags: DiagnosticSink): ReadonlyMap<string, Value> {
+export function decodeValues(
+  attribute: Attribute | undefined,
+  context: DecodeContext,
+  diags: DiagnosticSink,
+): ReadonlyMap<string, Value> {
   if (attribute === undefined) return new Map();
   const problems = new DiagnosticList();
-  const value = evaluate(attribute.expression, undefined, problems);
+  const value = evaluate(attribute.expression, context.mockScope, problems);
   for (const problem of problems.items) diags.add(problem);
   if (problems.hasErrors) return new Map();
   if (value.kind === "known" && value.type.kind === "object") return asMap(value);
@@ -160,8 +164,8 @@ function decodeOverrideValues(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): ReadonlyMap<string, Value> {
-  if (attribute === undefined || isTofu(context)) return decodeValues(attribute, diags);
-  const value = evaluate(attribute.expression, undefined, diags);
+  if (attribute === undefined || isTofu(context)) return decodeValues(attribute, context, diags);
+  const value = evaluate(attribute.expression, context.mockScope, diags);
   if (value.kind === "known" && value.type.kind === "object") return asMap(value);
   const { name, range: subject } = attribute;
   const article = name === "outputs" ? "an" : "a";

@@ -20,6 +20,7 @@ import type { CheckRule } from "../check-rule.js";
 import { decodeSoundCheckRule } from "../decode/decode-check-rule.js";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { decodePassedProviders } from "../decode/decode-module-call.js";
+import { schemaForDialect, tellingOfFeatures } from "../decode/features-elsewhere.js";
 import { decodeBool, decodeString } from "../decode/literal.js";
 import { checkName } from "../decode/names.js";
 import { unquoteReference } from "../decode/quoted-reference.js";
@@ -38,10 +39,16 @@ const blocks = [
   ...overrideBlockRules,
 ];
 const tofuSchema: BodySchema = { attributes, blocks };
-const terraformSchema: BodySchema = { attributes: [...attributes, { name: "state_key" }], blocks };
+const terraformSchema: BodySchema = {
+  attributes: [...attributes, { name: "state_key" }, { name: "parallel" }],
+  blocks,
+};
 
 export function decodeRun(block: Block, context: DecodeContext, diags: DiagnosticSink): TestRun {
-  const content = contentOf(block.body, isTofu(context) ? tofuSchema : terraformSchema, diags);
+  const schema = schemaForDialect("run", isTofu(context) ? tofuSchema : terraformSchema, context);
+  const content = contentOf(block.body, schema, tellingOfFeatures("run", context, diags));
+  // Only checked: runs are done in order.
+  decodeBool(content.attributes.get("parallel"), context, diags);
   const name = block.labels[0] ?? "";
   checkName(name, "run block name", block.labelRanges[0], diags);
   const module = decodeModule(content.blocks, context, diags);

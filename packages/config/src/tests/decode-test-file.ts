@@ -9,6 +9,10 @@ import {
 import { type Block, type Body, type BodySchema, contentOf } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { decodeProvider } from "../decode/decode-provider.js";
+import { decodeVariable } from "../decode/decode-variable.js";
+import { isInDialect, tellingOfFeatures } from "../decode/features-elsewhere.js";
+import { decodeBool } from "../decode/literal.js";
+import { buildVariable } from "../merge/build-module.js";
 import type { ProviderConfig } from "../module.js";
 import { decodeMockProvider } from "./decode-mock-provider.js";
 import { decodeOverrides, overrideBlockRules } from "./decode-override.js";
@@ -23,19 +27,36 @@ const testFileSchema: BodySchema = {
     { type: "provider", labels: ["name"] },
     { type: "variables", labels: [] },
     { type: "mock_provider", labels: ["name"] },
+    { type: "test", labels: [] },
+    { type: "variable", labels: ["name"] },
     ...overrideBlockRules,
   ],
 };
 
 /** Decode a test file. Runs that have errors are left out. */
 export function decodeTestFile(body: Body, context: DecodeContext, diags: DiagnosticSink): TestFile {
-  const { blocks } = contentOf(body, testFileSchema, diags);
+  const schema = {
+    attributes: [],
+    blocks: testFileSchema.blocks.filter(({ type }) => isInDialect("testFile", type, context)),
+  };
+  const { blocks } = contentOf(body, schema, tellingOfFeatures("testFile", context, diags));
+  for (const block of blocks) if (block.type === "test") checkTestSettings(block, context, diags);
+  const declared = blocks
+    .filter(({ type }) => type === "variable")
+    .map((block) => decodeVariable(block, context, diags));
   return {
     runs: decodeRuns(blocks, context, diags),
     variables: decodeVariables(blocks, "test file", diags),
+    declaredVariables: new Map(declared.map((block) => [block.name, buildVariable(block)])),
     ...decodeAllProviders(blocks, context, diags),
     overrides: decodeOverrides(blocks, context, diags),
   };
+}
+
+/** `parallel` allows runs to overlap and does not require it: they are done in order. */
+function checkTestSettings({ body }: Block, context: DecodeContext, diags: DiagnosticSink): void {
+  const { attributes } = contentOf(body, { attributes: [{ name: "parallel" }], blocks: [] }, diags);
+  decodeBool(attributes.get("parallel"), context, diags);
 }
 
 function decodeRuns(blocks: readonly Block[], context: DecodeContext, diags: DiagnosticSink): readonly TestRun[] {

@@ -1,13 +1,14 @@
 import { cleanPath, type Dialect } from "@landform/addrs";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import { parseConfig, parseJson } from "@landform/hcl";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { ConfigFiles } from "../load/config-files.js";
 import { isIgnored } from "../load/file-selection.js";
 import { decodeTestFile } from "./decode-test-file.js";
 import { withMockData } from "./load-mock-data.js";
 import type { MockProvider, TestFile } from "./test-file.js";
 
-export interface LoadTestOptions {
+export interface LoadTestOptions extends Pick<DecodeContext, "mockScope"> {
   readonly dialect: Dialect;
   readonly files: ConfigFiles;
   /** Where test files are looked for besides the module's own directory; default `tests`. */
@@ -69,7 +70,7 @@ function selectTests(names: readonly string[], dialect: Dialect): readonly strin
 async function loadOne(
   name: string,
   directory: string,
-  { dialect, files }: LoadTestOptions,
+  { dialect, files, mockScope }: LoadTestOptions,
   sources: Map<string, Uint8Array>,
 ): Promise<WithDiagnostics<TestFile | undefined>> {
   const diags = new DiagnosticList();
@@ -83,7 +84,7 @@ async function loadOne(
   sources.set(path, bytes);
   const { value: body, diagnostics } = path.endsWith(".json") ? parseJson(bytes, path) : parseConfig(bytes, path);
   diags.addAll(diagnostics);
-  const context = { dialect, isOverride: false, deferred: diags };
+  const context = { dialect, isOverride: false, deferred: diags, mockScope };
   const file = decodeTestFile(body, context, diags);
   if (diags.hasErrors) return { value: file, diagnostics: diags.items };
   const mockProviders = new Map<string, MockProvider>();

@@ -4,11 +4,14 @@ import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import type { Expression, Traversal } from "@landform/hcl";
 import type { CheckRule } from "../check-rule.js";
 import type { PassedProvider, ProviderConfig, VersionRequirement } from "../module.js";
+import type { VariableConfig } from "../variable.js";
 
 /** A `.tftest.hcl` or `.tofutest.hcl` file. */
 export interface TestFile {
   readonly runs: readonly TestRun[];
   readonly variables: ReadonlyMap<string, Expression>;
+  /** The `variable` blocks, for values from outside that the file itself uses. */
+  readonly declaredVariables: ReadonlyMap<string, VariableConfig>;
   /** By local name and alias: `aws`, `aws.west`. */
   readonly providers: ReadonlyMap<string, ProviderConfig>;
   readonly mockProviders: ReadonlyMap<string, MockProvider>;

@@ -14,6 +14,7 @@ import type { ModuleScope } from "../evaluate/module-scope.js";
 import type { CheckedObject } from "../walk/findings.js";
 import { worstStatus } from "./check-rules.js";
 import { type ConditionResult, evaluatePart } from "./condition.js";
+import { evaluateValidationMessage } from "./validation-message.js";
 
 /** A variable with its value, to be validated. */
 export interface ValidatedVariable {
@@ -82,7 +83,7 @@ function validate(
   const result = evaluatePart(rule.condition, scope, found);
   for (const diagnostic of found.items) diags.add(diagnostic);
   const message = new DiagnosticList();
-  const messageValue = evaluatePart(rule.errorMessage, scope, message);
+  const messageValue = evaluateValidationMessage(rule, scope, dialect, message);
   for (const diagnostic of message.items) diags.add(diagnostic);
   if (found.hasErrors) return { status: "error" };
   if (result.kind === "unknown") return { status: "unknown" };

@@ -3,6 +3,7 @@ import type { OutputConfig } from "@landform/config";
 import {
   deepMarksOf,
   formatPath,
+  indexStep,
   type Mark,
   type Marks,
   markAtPaths,
@@ -10,8 +11,14 @@ import {
   type Value,
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
-import type { Diagnostic, DiagnosticExtra, DiagnosticSink, SourceRange } from "@landform/diagnostics";
-import type { Body, Expression } from "@landform/hcl";
+import {
+  type Diagnostic,
+  type DiagnosticExtra,
+  DiagnosticList,
+  type DiagnosticSink,
+  type SourceRange,
+} from "@landform/diagnostics";
+import { type Body, type Expression, justAttributes } from "@landform/hcl";
 import { warningAt } from "../diagnostics.js";
 import { rangeAtPath } from "../resource/range-at-path.js";
 import { isDeprecatedValueMark, markedValueUsed } from "./deprecated-value.js";
@@ -87,9 +94,22 @@ export function reportDeprecatedArguments(
   diags: DiagnosticSink,
 ): Value {
   return takeDeprecations(value, "final", (mark, path) => {
-    const problem = derived("This value", mark, rangeAtPath(body, path));
+    const problem = derived(
+      "This value",
+      mark,
+      isDeprecatedValueMark(mark) ? nearestRange(body, path) : rangeAtPath(body, path),
+    );
     diags.add(address === undefined ? problem : { ...problem, address });
   });
+}
+
+/** Of the argument or item that holds the value at `path`, which may lead further into that value. */
+function nearestRange(body: Body, path: Path): SourceRange {
+  const [argument, item] = path;
+  const name = argument?.kind === "attribute" ? argument.name : "";
+  const expression = justAttributes(body, new DiagnosticList()).get(name)?.expression;
+  if (expression === undefined || item?.kind !== "attribute") return rangeAtPath(body, path);
+  return rangeAtPath(body, [...path.slice(0, 1), indexStep(item.name)]);
 }
 
 function takeDeprecations(value: Value, use: ValueUse, report: (mark: Mark, path: Path) => void): Value {

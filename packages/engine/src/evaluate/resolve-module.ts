@@ -43,7 +43,9 @@ export function resolveModule(
 function typedCallValue(call: LiveCall, node: ModuleNode): Value {
   if (call.repetition.kind !== "unknown") return asTypedCollection(callValue(call), node);
   const [instance] = call.instances.values();
-  return instance === undefined ? dynamicUnknown : unknownCallValue(instance);
+  const hasTypes = [...node.module.outputs.values()].some(({ type }) => type !== undefined);
+  if (instance === undefined || (call.repetition.by !== undefined && !hasTypes)) return callValue(call);
+  return unknownCallValue(instance);
 }
 
 /** `module.m.out` and `module.m[key].out`, when there are such an instance and output. */

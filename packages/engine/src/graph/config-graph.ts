@@ -13,6 +13,7 @@ import { checkProviderFunctions } from "./transforms/check-provider-functions.js
 import { connectModules } from "./transforms/connect-modules.js";
 import { connectReferences } from "./transforms/connect-references.js";
 import { keepSelected } from "./transforms/keep-selected.js";
+import { reportInvalidReferences } from "./transforms/report-invalid-references.js";
 import { type ConfigVertex, formatVariable, formatVertex, type VariableVertex } from "./vertex.js";
 
 /** Everything, whatever is selected. */
@@ -20,6 +21,7 @@ export const mirrorSteps: Readonly<Record<string, GraphTransform<ConfigVertex, C
   checkPassedProviders,
   addModuleCalls,
   addNamedValues,
+  reportInvalidReferences,
   addResources,
   addOrphans,
   addActionBlocks,

@@ -1,4 +1,5 @@
-import type { RawInput, TestFile, TestRun } from "@landform/config";
+import { hasFeature } from "@landform/addrs";
+import type { ModuleNode, RawInput, TestFile, TestRun } from "@landform/config";
 import { emptyObjectValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { formatTraversal } from "@landform/hcl";
@@ -95,7 +96,9 @@ export async function destroyTested(
   input: RunInput,
 ): Promise<{ readonly state: State; readonly diagnostics: readonly Diagnostic[] }> {
   const diags = new DiagnosticList();
-  const prepared = prepare(input, diags);
+  const { config, dialect } = input.context;
+  const destroyable = hasFeature(dialect, "testCleanupIgnoresPreventDestroy") ? withoutPreventDestroy(config) : config;
+  const prepared = prepare({ ...input, context: { ...input.context, config: destroyable } }, diags);
   if (prepared === undefined) return { state: input.state, diagnostics: diags.items };
   const { context, variables } = prepared;
   // The run has told its warnings already.
@@ -106,6 +109,15 @@ export async function destroyTested(
   }
   const { state, diagnostics } = await apply(context, { plan: planned.value, variables: variables.inputs });
   return { state, diagnostics: [...before, ...planned.diagnostics, ...diagnostics] };
+}
+
+function withoutPreventDestroy(node: ModuleNode): ModuleNode {
+  const managedResources = new Map(node.module.managedResources);
+  for (const [name, resource] of managedResources) {
+    managedResources.set(name, { ...resource, lifecycle: { ...resource.lifecycle, preventDestroy: false } });
+  }
+  const children = new Map([...node.children].map(([name, child]) => [name, withoutPreventDestroy(child)]));
+  return { ...node, module: { ...node.module, managedResources }, children };
 }
 
 function planRequest({ run, state, variables, context }: PreparedRun): PlanRequest {

@@ -1,19 +1,21 @@
 import { type Dialect, languageOf } from "@landform/addrs";
 import {
   type InputValue,
+  markInput,
   parseInput,
+  prepareInputValue,
   type RawInput,
   type TestFile,
   type TestRun,
   type VariableConfig,
 } from "@landform/config";
 import { objectValue, stringValue, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import { evaluate, type FunctionTable, type Scope } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";
 import { type RunOutputs, resolveRun } from "./resolve-run.js";
-import { isAvailable, namesNeeded, warnOfUndeclared } from "./variable-references.js";
+import { isAvailable, variableStages, warnOfUndeclared } from "./variable-references.js";
 
 export interface TestVariablesInput {
   readonly file: TestFile;
@@ -44,6 +46,11 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
   for (const [name, { default: value }] of declared) if (value !== undefined) values.set(name, value);
   /** Without defaults. */
   const set = new Map<string, Value>();
+  const assign = (name: string, value: Value, range: SourceRange): void => {
+    values.set(name, value);
+    set.set(name, value);
+    if (declared.has(name)) inputs.set(name, { value, source: "call", range });
+  };
   for (const [name, raw] of given) {
     const variable = declared.get(name);
     const value = variable === undefined ? undeclaredInput(raw) : parseInput(raw, variable, diags);
@@ -52,27 +59,28 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
     values.set(name, value.value);
     set.set(name, value.value);
   }
+  for (const [name, variable] of file.declaredVariables) {
+    if (file.variables.has(name)) continue;
+    const raw = given.get(name);
+    const context = { address: `var.${name}`, dialect };
+    const value = markInput(
+      variable,
+      prepareInputValue(variable, raw && parseInput(raw, variable, diags), context, diags),
+    );
+    assign(name, value, variable.range);
+  }
   const isStrict = dialect.name === "terraform";
   const scope = testScope(values, input);
-  const needed = isStrict ? namesNeeded(input) : undefined;
-  for (const place of ["file", "run"] as const) {
-    const variables = place === "file" ? file.variables : run.variables;
+  for (const { place, variables } of variableStages(input)) {
     const inPlace = isStrict ? testScope(new Map(set), input) : scope;
     const evaluated = Array.from(variables, ([name, expression]) => {
-      if (place === "file" && needed?.has(name) === false) return undefined;
       if (isStrict && !isAvailable(expression, { place, run, file, set, outputs: input.outputs, dialect }, diags)) {
         return undefined;
       }
       const value = orUndefined(diags, (found) => evaluate(expression, inPlace, found));
       return value && { name, value, range: expression.range };
     });
-    for (const each of evaluated) {
-      if (each === undefined) continue;
-      const { name, value, range } = each;
-      values.set(name, value);
-      set.set(name, value);
-      if (declared.has(name)) inputs.set(name, { value, source: "call", range });
-    }
+    for (const each of evaluated) if (each !== undefined) assign(each.name, each.value, each.range);
   }
   if (isStrict) warnOfUndeclared(input, diags);
   for (const variable of declared.values()) {

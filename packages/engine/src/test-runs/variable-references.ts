@@ -1,4 +1,4 @@
-import { type Dialect, formatReference, type Reference } from "@landform/addrs";
+import { type Dialect, formatReference, hasFeature, type Reference } from "@landform/addrs";
 import type { TestFile, TestRun } from "@landform/config";
 import { asMap, asString, isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
@@ -30,7 +30,7 @@ export function isAvailable(expression: Expression, where: VariablePlace, diags:
   return !problems.hasErrors;
 }
 
-function unavailable(reference: Reference, { place, file, set, outputs }: VariablePlace) {
+function unavailable(reference: Reference, { place, file, set, outputs, dialect }: VariablePlace) {
   const { subject } = reference;
   if (subject.kind === "providerFunction") return undefined;
   if (subject.kind === "variable") {
@@ -42,7 +42,7 @@ function unavailable(reference: Reference, { place, file, set, outputs }: Variab
     return { summary: "Reference to unavailable variable", detail };
   }
   if (subject.kind === "run") {
-    if (place === "file") {
+    if (place === "file" && !hasFeature(dialect, "testFileVariables")) {
       return { summary: invalid, detail: "You can not reference run blocks from within the file variables block." };
     }
     const value = outputs.get(subject.name);
@@ -87,8 +87,40 @@ interface VariablesOfRun {
   readonly dialect: Dialect;
 }
 
+/** Variables that are evaluated together; they see those of earlier stages. */
+interface VariableStage {
+  readonly place: VariablePlace["place"];
+  readonly variables: Iterable<readonly [string, Expression]>;
+}
+
+/** The variables of the file and of the run, in the order of their evaluation. */
+export function variableStages(input: VariablesOfRun): readonly VariableStage[] {
+  const { file, run, dialect } = input;
+  const last: VariableStage = { place: "run", variables: run.variables };
+  if (dialect.name === "tofu") return [{ place: "file", variables: file.variables }, last];
+  if (hasFeature(dialect, "testFileVariables")) return [...inDependencyOrder(input), last];
+  const needed = namesNeeded(input);
+  return [{ place: "file", variables: [...file.variables].filter(([name]) => needed.has(name)) }, last];
+}
+
+/** In a cycle, one variable comes before another that it refers to, which is then reported as unavailable. */
+function inDependencyOrder({ file, run, declared, dialect }: VariablesOfRun): readonly VariableStage[] {
+  const stages: VariableStage[] = [];
+  const seen = new Set<string>();
+  const visit = (name: string): void => {
+    const expression = file.variables.get(name);
+    if (expression === undefined || seen.has(name)) return;
+    seen.add(name);
+    variableNamesIn([expression], dialect).forEach(visit);
+    stages.push({ place: "file", variables: [[name, expression]] });
+  };
+  variableNamesIn([...run.variables.values()], dialect).forEach(visit);
+  for (const name of namesNeeded({ file, run, declared, dialect })) if (!run.variables.has(name)) visit(name);
+  return stages;
+}
+
 /** The variables of the file that a run has a use for: the others are not even evaluated. */
-export function namesNeeded({ run, declared, dialect }: VariablesOfRun): ReadonlySet<string> {
+function namesNeeded({ run, declared, dialect }: VariablesOfRun): ReadonlySet<string> {
   const expressions = [...run.variables.values(), ...assertedExpressions(run)];
   return new Set([...declared.keys(), ...variableNamesIn(expressions, dialect)]);
 }

@@ -37,12 +37,13 @@ function suggestionFor({ mode, type }: ResourceConfig, schemas: ProviderSchemas,
   if (mode === "list") return "";
   const modes: readonly Mode[] = ["managed", "data", "ephemeral"];
   const other = modes.find((candidate) => schemasByMode(schemas, candidate).has(type));
+  if (mode === "ephemeral" && dialect.name === "terraform") return "";
   if (other === undefined) return didYouMean(type, schemas.resourceTypes.keys());
   const [wanted, given] = [words[other].block, words[mode].block];
   if (dialect.name === "tofu") {
     return `\n\nDid you intend to use a block of type "${wanted}" "${type}"? If so, declare this using a block of type "${wanted}" instead of one of type "${given}".`;
   }
-  if (mode === "ephemeral" || other === "ephemeral") return "";
+  if (other === "ephemeral") return "";
   const kind = other === "managed" ? "managed resource type" : "data source";
   return `\n\nDid you intend to use the ${kind} "${type}"? If so, declare this using a "${wanted}" block instead of a "${given}" block.`;
 }

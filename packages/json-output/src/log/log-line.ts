@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
 import { diagnosticDocument } from "../diagnostic-document.js";
@@ -42,7 +42,8 @@ function formatOffset(minutes: number): string {
 
 /** The first line of all. */
 export function versionLine({ name, productName, version }: Dialect): LogLine {
-  const fields = { [name]: version, type: "version", ui: "1.2" };
+  const ui = hasFeature({ name, version }, "uiVersion13") ? "1.3" : "1.2";
+  const fields = { [name]: version, type: "version", ui };
   return { level: "info", message: `${productName} ${version}`, fields };
 }
 

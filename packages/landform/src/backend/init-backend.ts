@@ -4,6 +4,7 @@ import { type Diagnostic, hasErrors, invariant } from "@landform/diagnostics";
 import { isJsonObject, valueJson } from "@landform/json-output";
 import type { Project } from "../project.js";
 import { type BackendRecord, writeBackendRecord } from "./backend-record.js";
+import { checkBackendType } from "./check-backend-type.js";
 import { noOverrides } from "./decode-backend.js";
 import { choiceNeeded } from "./init-needed.js";
 import { type Migration, type MigrationResult, migrateStates, type NamedBackend } from "./migrate-states.js";
@@ -46,10 +47,8 @@ export interface InitializedBackend {
 export async function initBackend(project: Project, options: InitBackendOptions): Promise<InitializedBackend> {
   const block = project.root.module.backend;
   const type = block && backendTypeNamed(block.type, project.dialect.name);
-  if (block !== undefined && type === undefined) {
-    const problem = noSuchBackend(block.type, project.dialect, block.typeRange);
-    return { diagnostics: [{ ...problem, summary: "Unsupported backend type" }], sources: new Map() };
-  }
+  const unsupported = checkBackendType(project);
+  if (unsupported.length > 0) return { diagnostics: unsupported, sources: new Map() };
   const overrides = type && (await readOverrides(options.configOptions, type, project));
   const sources = overrides?.sources ?? new Map<string, Uint8Array>();
   if (overrides !== undefined && hasErrors(overrides.diagnostics))

@@ -1,12 +1,12 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { BackendSetup } from "./open-backend.js";
 
 /** A set up that is not that of the configuration: other commands than `init` go no further. */
 export type OutdatedSetup = Extract<BackendSetup, { readonly kind: "initial" | "changed" | "unset" }>;
 
-export function initNeeded(setup: OutdatedSetup, { name, productName }: Dialect): Diagnostic {
-  const separator = setup.kind === "changed" ? ":" : ",";
+export function initNeeded(setup: OutdatedSetup, { name, productName, version }: Dialect): Diagnostic {
+  const separator = setup.kind === "changed" && !hasFeature({ name, version }, "stateStoreWording") ? ":" : ",";
   return {
     severity: "error",
     summary: `Backend initialization required${separator} please run "${name} init"`,

@@ -18,3 +18,10 @@ function reasonFor(type: string, { productName }: Dialect): string {
 }
 
 const removed: ReadonlySet<string> = new Set(["artifactory", "etcd", "etcdv3", "manta", "swift"]);
+
+/** Falling back to a local state would plan to create everything again. */
+export function cloudNotAvailable(subject: SourceRange): Diagnostic {
+  const detail =
+    'landform cannot use the remote workspaces that a "cloud" block selects. Migrate the state to a backend that it supports, such as "s3", "pg" or "http". To validate or test only, initialize with -backend=false.';
+  return { severity: "error", summary: "The cloud block is not supported", detail, subject };
+}

@@ -24,7 +24,7 @@ import {
   noOverrides,
 } from "./decode-backend.js";
 import { initNeeded } from "./init-needed.js";
-import { noSuchBackend } from "./no-such-backend.js";
+import { cloudNotAvailable, noSuchBackend } from "./no-such-backend.js";
 
 /** A kind of backend with the arguments to make one. */
 export interface BackendSettings {
@@ -53,7 +53,8 @@ export async function backendSetup(
 ): Promise<WithDiagnostics<BackendSetup | undefined>> {
   const { value: record, diagnostics } = await readBackendRecord(project.dataDirectory.backendState);
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
-  const block = project.root.module.backend;
+  const { backend: block, cloud } = project.root.module;
+  if (cloud !== undefined) return failed(cloudNotAvailable(cloud.range));
   if (block === undefined) return found(record === undefined ? { kind: "none" } : { kind: "unset", record });
   const type = backendTypeNamed(block.type, project.dialect.name);
   if (type === undefined) return failed(noSuchBackend(block.type, project.dialect, block.typeRange));

@@ -23,7 +23,6 @@ export async function encryptionOfDirectory(options: ProjectOptions): Promise<Wi
     files: nodeConfigFiles,
     resolveModule: async () => undefined,
     rootInputs,
-    askForInputs,
     workspace,
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, ...functionAccess }),
   });

@@ -1,5 +1,6 @@
-import { type InputValue, parseInputs } from "@landform/config";
-import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/addrs";
+import { type InputValue, parseInputs, withoutRequired } from "@landform/config";
+import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import type { Project } from "../project.js";
 import { collectInputs, type VariableOption } from "./collect-inputs.js";
 
@@ -15,4 +16,19 @@ export async function readVariables(
   const diags = new DiagnosticList();
   diags.addAll(collected.diagnostics);
   return { value: parseInputs(collected.value, root.module.variables, diags), diagnostics: diags.items };
+}
+
+/**
+ * Values that cannot be read or that no variable is declared for, where the dialect checks all values whenever it needs
+ * those of `const` variables. No variable is required here.
+ */
+export async function givenValueProblems(
+  { directory, env, root, dialect }: Project,
+  options: readonly VariableOption[] = [],
+): Promise<readonly Diagnostic[]> {
+  if (!hasFeature(dialect, "constModuleSources")) return [];
+  const { value: given } = await collectInputs({ directory, env, options, sources: new Map() });
+  const diags = new DiagnosticList();
+  parseInputs(given, withoutRequired(root.module.variables), diags);
+  return diags.items;
 }

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { cleanPath } from "@landform/addrs";
+import { cleanPath, hasFeature, languageOf } from "@landform/addrs";
 import {
   checkTestProviders,
   loadTestFiles,
@@ -10,8 +10,10 @@ import {
 } from "@landform/config";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { type TestEvent, type TestSuiteResult, test } from "@landform/engine";
+import type { Scope } from "@landform/hcl";
+import { functionTable } from "@landform/lang";
 import { collectInputs, type VariableOption } from "../inputs/collect-inputs.js";
-import { type Project, sourceLookup } from "../project.js";
+import { functionAccess, type Project, sourceLookup } from "../project.js";
 import { validationProblems } from "../providers/check-providers.js";
 import { operationContext, type RunOptions } from "../run-operation.js";
 import { loadTestModules } from "./test-modules.js";
@@ -40,7 +42,12 @@ export async function loadTests(
     const value = { files: new Map(), modules: new Map(), lookup: sourceLookup(project.sources), directory };
     return { value, diagnostics: [foreignTestDirectory] };
   }
-  const loaded = await loadTestFiles(directory, { dialect, files: nodeConfigFiles, testDirectory });
+  const loaded = await loadTestFiles(directory, {
+    dialect,
+    files: nodeConfigFiles,
+    testDirectory,
+    mockScope: mockScope(project),
+  });
   const { files } = loaded.value;
   diags.addAll(loaded.diagnostics);
   checkTestProviders(files, project.root.module, dialect, diags);
@@ -54,6 +61,12 @@ export async function loadTests(
   }
   const value = { files, modules, lookup: sourceLookup(sources), directory: testDirectory };
   return { value, diagnostics: diags.items };
+}
+
+function mockScope({ dialect, directory }: Project): Scope | undefined {
+  if (!hasFeature(dialect, "mockFunctions")) return undefined;
+  const options = { dialect: languageOf(dialect), baseDirectory: directory, ...functionAccess };
+  return { dialect: options.dialect, functions: functionTable(options) };
 }
 
 /** Is `directory` one inside the project's? */

@@ -19,7 +19,7 @@ export interface FunctionOptions {
   readonly planTimestamp?: number;
   /** Make functions whose result differs from call to call unknown, as a plan must. */
   readonly pureOnly?: boolean;
-  /** The console has a function `type`, and no `plantimestamp`. */
+  /** The console has a function `type`. */
   readonly isConsole?: boolean;
   /** How deep `templatefile` may be called inside templates; 1024 by default. */
   readonly maxTemplateDepth?: number;

@@ -51,5 +51,5 @@ function* listedEntries({ dialect, isConsole, planTimestamp }: FunctionOptions):
   yield* Object.entries(sharedFunctions);
   if (dialect === "tofu") yield* Object.entries(tofuFunctions);
   if (isConsole === true) yield ["type", typeFunction];
-  else yield ["plantimestamp", planTimestampFunction(planTimestamp)];
+  yield ["plantimestamp", planTimestampFunction(planTimestamp)];
 }

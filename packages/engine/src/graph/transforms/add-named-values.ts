@@ -1,4 +1,4 @@
-import type { ModuleNode } from "@landform/config";
+import { type ModuleNode, tellingOfFeatures } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, contentOf } from "@landform/hcl";
@@ -9,11 +9,11 @@ import type { ConfigVertex } from "../vertex.js";
 /** Add variables, locals, outputs and checks. Arguments of module calls that are missing or unknown are reported. */
 export function addNamedValues(
   draft: GraphDraft<ConfigVertex>,
-  input: Pick<ConfigGraphInput, "config">,
+  input: Pick<ConfigGraphInput, "config" | "dialect">,
   diags: DiagnosticSink,
 ): void {
   for (const module of modulesIn(input.config)) {
-    const inputs = inputsOf(module, diags);
+    const inputs = inputsOf(module, tellingOfFeatures("module", input, diags));
     for (const config of module.module.variables.values()) {
       const expression = inputs.get(config.name)?.expression;
       draft.add({ kind: "variable", module, config, ...(expression === undefined ? {} : { input: expression }) });

@@ -6,6 +6,7 @@ import { type Block, type Body, justAttributes } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import { type BlockSchema, impliedType } from "@landform/schema";
 import { errorAt, warningAt } from "../../diagnostics.js";
+import { reportDeprecatedArguments } from "../../evaluate/deprecation.js";
 import type { ModuleScope } from "../../evaluate/module-scope.js";
 import { connectionBody } from "../../provisioners/connection-body.js";
 import { connectionSchema, provisionerSchema } from "../../provisioners/schemas.js";
@@ -46,7 +47,7 @@ function decode(body: Body, schema: BlockSchema, scope: ModuleScope, diags: Diag
   const inner = scope.checks === undefined ? scope : scope.checks.body(body, schema, found);
   const value = inner === undefined ? unknownValue(impliedType(schema)) : decodeBody(body, schema, inner, found);
   for (const diagnostic of found.items) diags.add(diagnostic);
-  return withoutMarksDeep(value).value;
+  return withoutMarksDeep(reportDeprecatedArguments(value, body, undefined, diags)).value;
 }
 
 type Problem = readonly [summary: string, detail?: string];

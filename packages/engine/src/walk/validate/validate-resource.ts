@@ -1,4 +1,5 @@
 import { formatConfigResource, hasFeature, type ResourceMode, unkeyedInstanceOf } from "@landform/addrs";
+import { tellingOfFeatures } from "@landform/config";
 import { dynamicUnknown, unknownValue, type Value, withMark, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
@@ -98,7 +99,8 @@ async function validateArguments(
   };
   if (config.mode === "list") return validateList(instance, diags);
   const { mode } = config;
-  const value = await evaluateConfig(instance, diags, "reported");
+  const sink = config.type === "terraform_data" ? tellingOfFeatures(config.type, run.context, diags) : diags;
+  const value = await evaluateConfig(instance, sink, "reported");
   if (value === undefined) return;
   checkLifecycle(vertex, run, diags);
   const response = await run.limiter.run(() => askProvider(block, mode, withoutMarksDeep(value).value));
