@@ -21,7 +21,7 @@ export {
 } from "./evaluate/for-each-problems.js";
 export type { StaticEvaluator } from "./evaluate/static-evaluator.js";
 export { undeclaredLocal, undeclaredVariable } from "./evaluate/undeclared-value.js";
-export { type AskForInputs, retryWithInputs } from "./inputs/ask-for-inputs.js";
+export { type AskForInputs, askForInputsIn } from "./inputs/ask-for-inputs.js";
 export type { InputSource, InputValue, RawInput } from "./inputs/input-value.js";
 export { missingInput, parseInput, parseInputs, withoutRequired } from "./inputs/parse-inputs.js";
 export { type InputContext, markInput, prepareInputValue } from "./inputs/prepare-input-value.js";

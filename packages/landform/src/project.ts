@@ -7,7 +7,6 @@ import {
   loadConfig,
   nodeConfigFiles,
   resolveInstalledModules,
-  retryWithInputs,
 } from "@landform/config";
 import {
   type Diagnostic,
@@ -109,8 +108,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
   const { evaluator } = loaded.value;
   const config = loaded.value.root.module.encryption;
   const encryption =
-    options.encryption ??
-    once(() => retryWithInputs(() => findEncryption({ config, evaluator, env, dialect }), askForInputs));
+    options.encryption ?? once(() => findEncryption({ config, evaluator, askForInputs, env, dialect }));
   const reattached = parseReattachedProviders(env.TF_REATTACH_PROVIDERS, dialect.registryHost);
   const diagnostics: readonly Diagnostic[] = [
     ...manifest.diagnostics,

@@ -59,6 +59,10 @@ describe("encode_expr", () => {
 });
 
 describe("encode_tfvars", () => {
+  it("writes nothing for an empty object", async () => {
+    expect(await (await open()).call("encode_tfvars", {})).toBe("");
+  });
+
   it("writes one attribute a line", async () => {
     const value = { a: "multi\nline", b: [1, [2]], cc: null, ddd: {} };
     expect(await (await open()).call("encode_tfvars", value)).toBe(

@@ -67,14 +67,15 @@ module "b" { source = terraform.workspace }
       "main.tf": `variable "v" {
   const = true
   validation {
-    condition = var.v != "./missing"
+    condition = var.v != "./m"
     error_message = "Not allowed."
   }
 }
 module "m" { source = var.v }
 `,
+      "m/main.tf": "",
     },
-    commands: ["init -json -var v=./missing"],
+    commands: ["init -json -var v=./m"],
     want: ["main.tf:1: Invalid value for variable"],
   },
   {

@@ -33,7 +33,9 @@ export async function initProjectProviders(
   { upgrade, backend, lockFileMode, pluginDirectories }: InitProviderFlags,
 ): Promise<boolean> {
   const { env, originalDirectory } = context;
-  const found = backend ? await readStateOnly(context) : (await StateSession.open(project, {})).value?.manager;
+  // With -backend=false the state is read only if that works as things are.
+  const unasked = { ...project, askForInputs: async () => 0 };
+  const found = backend ? await readStateOnly(context) : (await StateSession.open(unasked, {})).value?.manager;
   if (found === undefined && backend) return false;
   if (pluginDirectories.length > 0 && report(context, await writePluginPath(project.dataDirectory, pluginDirectories)))
     return false;

@@ -1,6 +1,6 @@
+import { type Dialect, formatAbsResourceInstance, hasFeature } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { type EngineEvent, formatIdentity, type ObjectId, type ResourceEvent } from "@landform/engine";
-import { type Dialect, formatAbsResourceInstance, hasFeature } from "@landform/addrs";
 import type { Action } from "@landform/plan";
 import type { CommandContext } from "../command.js";
 import { invocationProgress } from "./invocation-progress.js";

@@ -254,6 +254,12 @@ function reportBackendAndCloud(
   if (added.backends.length === 0 && added.clouds.length === 0) return;
   const cloud = formatRange(draft.cloud.range);
   const backend = formatRange(draft.backend.range);
+  if (hasFeature(context.dialect, "stateStoreWording")) {
+    const summary = "Conflicting 'cloud' and 'backend' configuration blocks are present";
+    const detail = `A module may declare either one 'cloud' block OR one 'backend' block for configuring state storage. The 'cloud' block is configured at ${cloud}; a 'backend' is configured at ${backend}. Remove the 'backend' block to configure HCP Terraform or Terraform Enterprise.`;
+    diags.add({ severity: "error", summary, detail, subject: draft.backend.range });
+    return;
+  }
   const words = isTofu(context)
     ? {
         summary: "Both a backend and a cloud configuration are present",

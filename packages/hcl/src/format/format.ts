@@ -47,7 +47,7 @@ function prepare(source: string | Uint8Array, filename: string): Prepared {
 
 function formatTokens(tokens: TokenList, rewrites: readonly Rewrite[], dialect: Dialect | undefined): string {
   const formatted = alignedText(linesOf(tokens, rewrites)) + blanksAtEnd(tokens);
-  return dialect !== "tofu" && !formatted.endsWith("\n") ? `${formatted}\n` : formatted;
+  return (dialect ?? "tofu") !== "tofu" && !formatted.endsWith("\n") ? `${formatted}\n` : formatted;
 }
 
 /** Blanks behind the last line's end stay, as spaces: the reference has no line to take them off. */

@@ -1,6 +1,6 @@
 import { languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
-import { type BackendConfig, retryWithInputs } from "@landform/config";
+import type { BackendConfig } from "@landform/config";
 import { orderText, stringValue, tupleValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import { type Attribute, justAttributes, type SyntheticBody } from "@landform/hcl";
@@ -39,15 +39,6 @@ export function backendHash(config: BackendConfig, type: BackendType, project: P
   const schema = withNothingRequired(type.schema);
   const value = decodeBody(bodyOf(config, attributes), schema, { dialect: languageOf(project.dialect) }, ignored);
   return crc32(Buffer.from(orderText(tupleValue([stringValue(config.type), value]))));
-}
-
-/** Ask for the variables without a value that the block refers to. */
-export async function askForBackendInputs(config: BackendConfig, project: Project): Promise<void> {
-  await retryWithInputs(() => {
-    const diags = new DiagnosticList();
-    evaluateArguments(config, project, diags);
-    return { diagnostics: diags.items };
-  }, project.askForInputs);
 }
 
 function evaluateArguments(

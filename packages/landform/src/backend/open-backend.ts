@@ -8,7 +8,7 @@ import {
   type LocalBackendOptions,
   localBackendType,
 } from "@landform/backends";
-import type { BackendConfig } from "@landform/config";
+import { askForInputsIn, type BackendConfig } from "@landform/config";
 import { attributeStep, type Value, valueFromJson, valuesEqual } from "@landform/cty";
 import type { Diagnostic, SourceRange, WithDiagnostics } from "@landform/diagnostics";
 import { rangeAtPath } from "@landform/engine";
@@ -16,13 +16,7 @@ import type { PlanBackend } from "@landform/plan";
 import { emptyValue, impliedType } from "@landform/schema";
 import type { Project } from "../project.js";
 import { type BackendRecord, readBackendRecord } from "./backend-record.js";
-import {
-  askForBackendInputs,
-  type BackendOverrides,
-  backendHash,
-  decodeBackend,
-  noOverrides,
-} from "./decode-backend.js";
+import { type BackendOverrides, backendHash, decodeBackend, noOverrides } from "./decode-backend.js";
 import { initNeeded } from "./init-needed.js";
 import { cloudNotAvailable, noSuchBackend } from "./no-such-backend.js";
 
@@ -58,7 +52,7 @@ export async function backendSetup(
   if (block === undefined) return found(record === undefined ? { kind: "none" } : { kind: "unset", record });
   const type = backendTypeNamed(block.type, project.dialect.name);
   if (type === undefined) return failed(noSuchBackend(block.type, project.dialect, block.typeRange));
-  await askForBackendInputs(block, project);
+  await askForInputsIn([block.body], project);
   const hash = backendHash(block, type, project);
   const recorded = record?.type === block.type ? recordedSettings(record, project) : undefined;
   if (recorded !== undefined && record?.hash === hash && overrides.size === 0)

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { hasFeature, languageOf } from "@landform/addrs";
-import { loadConfig, nodeConfigFiles, retryWithInputs } from "@landform/config";
+import { loadConfig, nodeConfigFiles } from "@landform/config";
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { functionTable } from "@landform/lang";
 import { earlyInputs } from "../inputs/early-inputs.js";
@@ -27,8 +27,8 @@ export async function encryptionOfDirectory(options: ProjectOptions): Promise<Wi
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, ...functionAccess }),
   });
   if (value.rootErrors.length > 0) return { value: undefined, diagnostics: value.rootErrors };
-  const find = () => findEncryption({ config: value.root.module.encryption, evaluator: value.evaluator, env, dialect });
-  return retryWithInputs(find, askForInputs);
+  const { root, evaluator } = value;
+  return findEncryption({ config: root.module.encryption, evaluator, askForInputs, env, dialect });
 }
 
 /** Reading files as text is much cheaper than reading what they say, and few have anything to say about this. */

@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import type { EncryptionConfig, StaticEvaluator } from "@landform/config";
+import { type AskForInputs, askForInputsIn, type EncryptionConfig, type StaticEvaluator } from "@landform/config";
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { type Encryption, noEncryption } from "./encryption.js";
 
@@ -8,6 +8,7 @@ export interface EncryptionSource {
   readonly config: EncryptionConfig | undefined;
   /** Of the root module. */
   readonly evaluator: StaticEvaluator;
+  readonly askForInputs: AskForInputs;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly dialect: Dialect;
 }
@@ -23,6 +24,11 @@ export async function findEncryption(source: EncryptionSource): Promise<WithDiag
   const { config, env } = source;
   const text = (env[environmentVariable] ?? "").trim();
   if (config === undefined && text === "") return { value: noEncryption, diagnostics: [] };
+  const blocks = [...(config?.keyProviders ?? []), ...(config?.methods ?? [])];
+  await askForInputsIn(
+    blocks.map(({ body }) => body),
+    source,
+  );
   const { openEncryption } = await import("./open-encryption.js");
   return openEncryption(source, text);
 }
