@@ -23,6 +23,7 @@ export const featureReleases = {
   declaredSensitivity: { terraform: "1.15", tofu: "1.6" },
   deprecatedAttributes: { terraform: "1.15" },
   deprecation: { terraform: "1.15", tofu: "1.10" },
+  destroyTriggers: { terraform: "1.16" },
   enabledArgument: { tofu: "1.11" },
   encryption: { tofu: "1.7" },
   fixedWidthElapsedTime: { terraform: "1.12" },
@@ -50,6 +51,7 @@ export const featureReleases = {
   testCleanupIgnoresPreventDestroy: { terraform: "1.14" },
   /** `variable` blocks in test files; file-level `variables` may refer to each other and to runs. */
   testFileVariables: { terraform: "1.13" },
+  triggerFailureModes: { terraform: "1.16" },
   /** References to resources have their types during validation. */
   typedValidation: { terraform: "1.15", tofu: "1.6" },
   /** Version 1.3 of the `-json` log, with new messages of `init`. */

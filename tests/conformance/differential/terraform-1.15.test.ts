@@ -29,6 +29,10 @@ describe("the dialect terraform-1.15", () => {
   it.each([
     { command: "graph -format=mermaid", text: "" },
     { command: "console -scope=module.m", text: "" },
+    ...["events = [before_destroy]", "on_failure = halt"].map((argument) => ({
+      command: "validate",
+      text: `resource "a" "b" {\n  lifecycle {\n    action_trigger { ${argument} }\n  }\n}\n`,
+    })),
     { command: "validate", text: 'resource "terraform_data" "r" {\n  store {}\n}\n' },
   ])("names the release that has what it rejects: $command $text", async ({ command, text }) => {
     const { stderr } = await inFolder({ "main.tf": text }, () =>

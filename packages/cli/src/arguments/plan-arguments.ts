@@ -56,23 +56,12 @@ export async function planArguments(
       ...addressProblems(flags, dialect),
       ...invokeProblems(flags, dialect),
     ],
-    diagnostics: [
-      ...stateFlagWarnings(flags, dialect),
-      ...fromFiles,
-      ...variables.diagnostics,
-      ...stateFlagWarning(flags, dialect),
-    ],
+    diagnostics: [...stateFlagWarnings(flags, dialect), ...fromFiles, ...variables.diagnostics],
     sources: { source: (name) => targets?.sources.get(name) ?? excludes?.sources.get(name) },
   };
 }
 
 type Flags = FlagValues<typeof planFlags>;
-
-function stateFlagWarning({ state = "" }: Flags, dialect: CommandContext["dialect"]): readonly Diagnostic[] {
-  if (state === "" || !hasFeature(dialect, "stateFlagWarning")) return [];
-  const detail = 'Use the "path" attribute within the "local" backend to specify a file for state storage';
-  return [{ severity: "warning", summary: "Deprecated flag: -state", detail }];
-}
 
 function planMode(flags: Flags): PlanMode {
   if (flags.destroy) return "destroy";

@@ -1,4 +1,4 @@
-import { type Referenceable, type TriggerEvent, triggerEvents } from "@landform/addrs";
+import { featureNote, type Referenceable, type TriggerEvent, triggerEvents } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import {
   type Attribute,
@@ -12,6 +12,7 @@ import {
 import { referencesIn } from "@landform/lang";
 import type { ActionTrigger, TriggeredAction } from "../action.js";
 import type { DecodeContext } from "./decode-context.js";
+import { tellingOfFeatures } from "./features-elsewhere.js";
 import { expressionInJson } from "./quoted-reference.js";
 
 const schema: BodySchema = {
@@ -21,9 +22,9 @@ const schema: BodySchema = {
 
 /** Decode an `action_trigger` block. Whether its actions are declared is checked when the graph is built. */
 export function decodeActionTrigger(block: Block, context: DecodeContext, diags: DiagnosticSink): ActionTrigger {
-  const { attributes } = contentOf(block.body, schema, diags);
+  const { attributes } = contentOf(block.body, schema, tellingOfFeatures("action_trigger", context, diags));
   const condition = attributes.get("condition")?.expression;
-  const events = decodeEvents(elementsOf(attributes.get("events"), diags), diags);
+  const events = decodeEvents(elementsOf(attributes.get("events"), diags), context, diags);
   const elements = elementsOf(attributes.get("actions"), diags);
   const actions = decodeActions(elements, context, diags);
   if (elements.length === 0) diags.add(noneSpecified("action", block.headerRange));
@@ -35,14 +36,27 @@ function elementsOf(attribute: Attribute | undefined, diags: DiagnosticSink): re
   return (attribute && asStaticList(attribute.expression, diags)) ?? [];
 }
 
-function decodeEvents(elements: readonly Expression[], diags: DiagnosticSink): readonly TriggerEvent[] {
+function decodeEvents(
+  elements: readonly Expression[],
+  { dialect }: DecodeContext,
+  diags: DiagnosticSink,
+): readonly TriggerEvent[] {
   const events: TriggerEvent[] = [];
   for (const element of elements) {
     const keyword = keywordOf(element) ?? "";
     const event = triggerEvents.find((known) => known === keyword);
     if (event === undefined) {
       const detail = `The "event" argument supports the following values: ${triggerEvents.join(", ")}.`;
-      diags.add({ severity: "error", summary: `Invalid "event" value ${keyword}`, detail, subject: element.range });
+      const note = /^(?:before|after)_destroy$/.test(keyword) && {
+        note: featureNote("destroyTriggers", "this event", dialect),
+      };
+      diags.add({
+        severity: "error",
+        summary: `Invalid "event" value ${keyword}`,
+        detail,
+        ...note,
+        subject: element.range,
+      });
     } else if (events.includes(event)) {
       const detail = "The event is already defined in this action_trigger block.";
       diags.add({ severity: "error", summary: `Duplicate "${event}" event`, detail, subject: element.range });

@@ -13,6 +13,7 @@ export type Container =
   | "provider"
   | "module"
   | "import"
+  | "action_trigger"
   | "terraform_data"
   | "testFile"
   | "run";
@@ -26,6 +27,7 @@ const features: Readonly<Record<Container, Readonly<Record<string, Feature>>>> =
   lifecycle: { enabled: "enabledArgument", destroy: "lifecycleDestroy", action_trigger: "actions" },
   provider: { for_each: "providerForEach" },
   module: { lifecycle: "enabledArgument", ignore_nested_deprecations: "ignoreNestedDeprecations" },
+  action_trigger: { on_failure: "triggerFailureModes" },
   terraform_data: { store: "dataStoreBlock" },
   testFile: { test: "parallelTests", variable: "testFileVariables" },
   run: { parallel: "parallelTests" },

@@ -159,6 +159,7 @@ export class ConstEvaluator implements CallEvaluator {
     const local = this.#module.locals.get(name);
     if (local === undefined) diags.add(undeclaredLocal(this.#module, name, range));
     else if (this.#pending.includes(name)) diags.add(this.#cycleFrom(name));
+    else if (this.#pending.length >= maxDepth) diags.add(tooDeep(range));
     else if (!this.#locals.has(name)) {
       this.#pending.push(name);
       this.#locals.set(name, this.#evaluate(local.expression, diags) ?? dynamicUnknown);
@@ -173,6 +174,14 @@ export class ConstEvaluator implements CallEvaluator {
       .map((each) => this.inModule(`local.${each} (expand)`));
     return { severity: "error", summary: `Cycle: ${members.join(", ")}`, detail: "" };
   }
+}
+
+/** Keeps the recursion well inside the stack. */
+const maxDepth = 200;
+
+function tooDeep(subject: SourceRange): Diagnostic {
+  const detail = `A constant value depends on a chain of more than ${maxDepth} local values.`;
+  return { severity: "error", summary: "Local values nested too deeply", detail, subject };
 }
 
 function notConstant(subject: SourceRange): Diagnostic {
