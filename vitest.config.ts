@@ -1,7 +1,8 @@
 import { defaultServerConditions } from "vite";
 import { defineConfig } from "vitest/config";
 
-const units = { include: ["packages/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"] };
+/** No test mocks a module, so files can share the modules that their worker has loaded. */
+const units = { isolate: false, include: ["packages/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"] };
 const conformance = { include: ["conformance", "equivalence", "browser"].map((name) => `tests/${name}/**/*.test.ts`) };
 const endToEnd = {
   include: ["tests/e2e/**/*.test.ts", "tests/faults/**/*.test.ts"],
