@@ -1,3 +1,4 @@
+import { dialects } from "@landform/addrs";
 import { describe, expect, it } from "vitest";
 import { loadText, terraform, tofu } from "../testing/load-text.js";
 
@@ -83,3 +84,14 @@ describe("const", () => {
     expect(await load(child("false"))).toEqual(["Unable to use variable in static context"]);
   });
 });
+
+it.each([tofu, dialects["terraform-1.15"]])(
+  "keeps a long cycle behind a module source short in $version",
+  async (dialect) => {
+    const locals = Array.from({ length: 1000 }, (_, index) => `a${index} = local.a${(index + 1) % 1000}\n`);
+    const text = `module "m" { source = local.a0 }\nlocals {\n${locals.join("")}}\n`;
+    const { diagnostics } = await loadText({ "main.tf": text }, dialect);
+    expect(diagnostics.length).toBeGreaterThan(0);
+    expect(diagnostics.length).toBeLessThan(15);
+  },
+);

@@ -281,7 +281,7 @@ export class StaticEvaluator implements CallEvaluator {
   /** Pass on what went wrong with `name`, and say for what it was needed. */
   #explain(name: string, frame: Frame, problems: DiagnosticList, diags: DiagnosticSink): void {
     for (const problem of problems.items) diags.add(problem);
-    if (!problems.hasErrors) return;
+    if (!problems.hasErrors || (problems.items.length > longestChain && frame.outer !== undefined)) return;
     const detail = `${frame.subject} depends on ${this.inModule(name)} which is not available`;
     diags.add({ severity: "error", summary: "Unable to compute static value", detail, subject: frame.range });
   }
@@ -311,6 +311,9 @@ export class StaticEvaluator implements CallEvaluator {
     return dynamicUnknown;
   }
 }
+
+/** Of a longer chain of references, only the end and the outermost link are reported. */
+const longestChain = 10;
 
 const staticRoots: ReadonlySet<string> = new Set(["var", "local", "path", "terraform", "tofu"]);
 
