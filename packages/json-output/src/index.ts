@@ -24,13 +24,13 @@ export { invocationLine } from "./log/invocation-lines.js";
 export { listResultLines, listStartLine } from "./log/list-lines.js";
 export { diagnosticLine, formatLogLine, type LogLine, messageLine, versionLine } from "./log/log-line.js";
 export {
-  actionLines,
   type ChangeSummaryDocument,
   changeSummaryLine,
   type LoggedOutputs,
   outputsLine,
   type PlannedChangeDocument,
   planLines,
+  savedPlanLines,
 } from "./log/plan-lines.js";
 export {
   statusWord,

@@ -127,7 +127,7 @@ export async function applyPlan(
     variables: options.variables,
     journal: session.startJournal(),
     onState: (snapshot) => session.checkpoint(snapshot),
-    onActionEnd: () => session.countChange(),
+    onChangeEnd: () => session.countChange(),
   });
   const saved = await session.save(result.state);
   return { ...saved, state: result.state, diagnostics: [...result.diagnostics, ...saved.diagnostics] };

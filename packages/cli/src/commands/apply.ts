@@ -1,6 +1,6 @@
 import { type Diagnostic, quoted } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
-import { actionLines, changeSummaryLine, outputsLine } from "@landform/json-output";
+import { changeSummaryLine, outputsLine, savedPlanLines } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
 import { type AppliedPlan, applyPlan, openPlanFile, type Project, type StateSession, saveRefreshed } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -204,7 +204,7 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   if (session === undefined) return 1;
   return andClose(context, session, async () => {
     if (report(context, value.mismatches(session))) return 1;
-    if (context.jsonLog !== undefined) actionLines(value.plan, context.dialect).forEach(context.jsonLog.line);
+    if (context.jsonLog !== undefined) savedPlanLines(value.plan, context.dialect).forEach(context.jsonLog.line);
     return applyAndShow(job, value.project, session, { plan: value.plan, variables });
   });
 }

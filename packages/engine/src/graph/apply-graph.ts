@@ -5,9 +5,9 @@ import { connectTriggers } from "../ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "../ordering/drop-edges-between-providers.js";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
 import type { GraphRecipe } from "./build-graph.js";
-import { addActions } from "./transforms/add-actions.js";
+import { addChanges } from "./transforms/add-changes.js";
 import { dropIdleProviders } from "./transforms/drop-idle-providers.js";
-import { keepForDestroyActions } from "./transforms/keep-for-destroy-actions.js";
+import { keepForDestroyChanges } from "./transforms/keep-for-destroy-changes.js";
 import { type ConfigVertex, formatVertex, type Vertex } from "./vertex.js";
 
 /** The graph for carrying out a plan: that of the configuration, with a vertex for each thing to do. */
@@ -15,13 +15,13 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
   return {
     start: config,
     steps: {
-      addActions,
+      addChanges,
       connectDestroys,
       connectChecks,
       dropEdgesBetweenProviders,
       connectTriggers,
       dropIdleProviders,
-      keepForDestroyActions,
+      keepForDestroyChanges,
     },
     describe: formatVertex,
   };

@@ -29,7 +29,7 @@ import type { BlockSchema } from "@landform/schema";
 import type { ResourceState } from "@landform/state";
 
 /** What a graph is made of. */
-export type Vertex = ConfigVertex | ActionVertex;
+export type Vertex = ConfigVertex | ChangeVertex;
 
 /** Something as written, in all instances of its module at once. */
 export type ConfigVertex =
@@ -49,7 +49,7 @@ export type ConfigVertex =
 export type InvocationVertex = ActionBlockVertex | TriggerVertex | DirectInvocationVertex;
 
 /** A planned change being carried out. */
-export type ActionVertex = ApplyVertex | DestroyVertex | ForgetVertex | BarrierVertex;
+export type ChangeVertex = ApplyVertex | DestroyVertex | ForgetVertex | BarrierVertex;
 
 interface InModule<Kind extends string> {
   readonly kind: Kind;

@@ -26,7 +26,7 @@ import { withProviders } from "../providers/with-providers.js";
 import { removedBlocks } from "../refactoring/removed-blocks.js";
 import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
-import { applyVertex, isAction, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { applyVertex, isChange, recordApplyEffect } from "../walk/apply/apply-vertex.js";
 import { createRun } from "../walk/create-run.js";
 import type { Effect, Findings } from "../walk/findings.js";
 import { inspectionOf } from "../walk/inspect.js";
@@ -112,7 +112,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     {
       name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",
       run,
-      execute: (vertex) => (isAction(vertex) ? act(vertex, run, request) : applyVertex(vertex, run)),
+      execute: (vertex) => (isChange(vertex) ? act(vertex, run, request) : applyVertex(vertex, run)),
       record: run.record,
     },
     diags,
@@ -140,9 +140,9 @@ function knownOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
   return new Map(known.map(({ name, after, sensitive }) => [name, sensitive ? withMark(after, "sensitive") : after]));
 }
 
-async function act(vertex: Vertex, run: ApplyRun, { onActionEnd }: ApplyRequest): Promise<Findings> {
+async function act(vertex: Vertex, run: ApplyRun, { onChangeEnd }: ApplyRequest): Promise<Findings> {
   const findings = await applyVertex(vertex, run);
-  onActionEnd?.();
+  onChangeEnd?.();
   return findings;
 }
 

@@ -1,7 +1,7 @@
 import type { GraphDraft } from "@landform/dag";
 import type { BarrierVertex, Vertex } from "../graph/vertex.js";
 
-/** Read the data sources of checks when everything else has been done: checks are about what came of it. Needs all actions. */
+/** Read the data sources of checks when everything else has been done: checks are about what came of it. Needs all changes. */
 export function connectChecks(draft: GraphDraft<Vertex>): void {
   const made = [...draft.vertices()].filter((vertex) => vertex.kind === "apply");
   const nested = made.filter(({ resource }) => resource.config.checkName !== undefined);

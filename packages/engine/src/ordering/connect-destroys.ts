@@ -3,7 +3,7 @@ import type { GraphDraft } from "@landform/dag";
 import type { Plan } from "@landform/plan";
 import type { ApplyGraphInput } from "../graph/apply-graph-input.js";
 import type { ApplyVertex, DestroyVertex, Vertex } from "../graph/vertex.js";
-import { ActionGroups } from "./action-groups.js";
+import { ChangeGroups } from "./change-groups.js";
 import { GroupEdges } from "./group-edges.js";
 import { isDestroyedLate, objectBefore } from "./object-before.js";
 
@@ -15,19 +15,19 @@ import { isDestroyedLate, objectBefore } from "./object-before.js";
  * - A is destroyed before B is changed;
  * - but what is destroyed late (because its successor is made first) waits until what is around it has been changed.
  *
- * Needs all actions.
+ * Needs all changes.
  */
 export function connectDestroys(draft: GraphDraft<Vertex>, { plan, facts }: ApplyGraphInput): void {
   const actions = [...draft.vertices()].filter((vertex) => vertex.kind === "destroy" || vertex.kind === "apply");
   if (!actions.some(({ kind }) => kind === "destroy")) return;
-  const groups = new ActionGroups(draft.vertices(), plan.priorState);
+  const groups = new ChangeGroups(draft.vertices(), plan.priorState);
   const edges = new GroupEdges(draft);
   for (const vertex of actions) {
     const { change } = vertex;
     if (change.change.action === "no-op") continue;
     const known = isNewObject(vertex) ? facts.get(vertex.resource) : objectBefore(plan.priorState, change);
     for (const dependency of known?.dependencies ?? []) {
-      const find = (stage: Parameters<ActionGroups["find"]>[0]) => groups.find(stage, dependency, change.address);
+      const find = (stage: Parameters<ChangeGroups["find"]>[0]) => groups.find(stage, dependency, change.address);
       const early = find("destroyed early");
       edges.allWaitFor(find("destroyed late"), vertex);
       if (vertex.kind === "apply") {
@@ -50,7 +50,7 @@ function connectLeftOvers(
   draft: GraphDraft<Vertex>,
   actions: readonly (ApplyVertex | DestroyVertex)[],
   plan: Plan,
-  groups: ActionGroups,
+  groups: ChangeGroups,
 ): void {
   const leftOver = actions.filter(isLeftOver);
   if (leftOver.length === 0) return;

@@ -1,6 +1,6 @@
 import type { GraphDraft } from "@landform/dag";
 import type { BarrierVertex, Vertex } from "../graph/vertex.js";
-import type { ActionGroup } from "./action-groups.js";
+import type { ChangeGroup } from "./change-groups.js";
 
 /** Makes edges to and from whole groups: through barriers, so that their number does not multiply. */
 export class GroupEdges {
@@ -11,14 +11,14 @@ export class GroupEdges {
     this.#draft = draft;
   }
 
-  waitForAll(vertex: Vertex, group: ActionGroup | undefined): void {
+  waitForAll(vertex: Vertex, group: ChangeGroup | undefined): void {
     if (group === undefined) return;
     const [only, ...others] = group.members;
     const waitsFor = others.length === 0 ? only : this.#after(group);
     if (waitsFor !== undefined) this.#draft.connect({ vertex, waitsFor });
   }
 
-  allWaitFor(group: ActionGroup | undefined, waitsFor: Vertex): void {
+  allWaitFor(group: ChangeGroup | undefined, waitsFor: Vertex): void {
     if (group === undefined) return;
     const [only, ...others] = group.members;
     const vertex = others.length === 0 ? only : this.#before(group);
@@ -26,14 +26,14 @@ export class GroupEdges {
   }
 
   /** What waits for all members. */
-  #after({ name, members }: ActionGroup): BarrierVertex {
+  #after({ name, members }: ChangeGroup): BarrierVertex {
     return this.#barrier(`after ${name}`, (barrier) => {
       for (const member of members) this.#draft.connect({ vertex: barrier, waitsFor: member });
     });
   }
 
   /** What all members wait for. */
-  #before({ name, members }: ActionGroup): BarrierVertex {
+  #before({ name, members }: ChangeGroup): BarrierVertex {
     return this.#barrier(`before ${name}`, (barrier) => {
       for (const member of members) this.#draft.connect({ vertex: member, waitsFor: barrier });
     });

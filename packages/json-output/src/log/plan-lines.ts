@@ -55,7 +55,7 @@ export function planLines(plan: Plan, dialect: Pick<Dialect, "name" | "version">
 }
 
 /** What is about to be done by a saved plan, which told the rest when it was made: nothing if it has errors. */
-export function actionLines(plan: Plan, dialect: Pick<Dialect, "name">): readonly LogLine[] {
+export function savedPlanLines(plan: Plan, dialect: Pick<Dialect, "name">): readonly LogLine[] {
   if (plan.errored) return [];
   return plan.changes
     .filter((change) => isOfObject(change) && change.change.action !== "no-op")

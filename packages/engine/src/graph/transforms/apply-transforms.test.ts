@@ -16,9 +16,9 @@ import { buildGraph, type GraphTransform } from "../build-graph.js";
 import { wholeGraph } from "../config-graph.js";
 import { resourceFacts } from "../resource-facts.js";
 import type { Vertex } from "../vertex.js";
-import { addActions } from "./add-actions.js";
+import { addChanges } from "./add-changes.js";
 import { dropIdleProviders } from "./drop-idle-providers.js";
-import { keepForDestroyActions } from "./keep-for-destroy-actions.js";
+import { keepForDestroyChanges } from "./keep-for-destroy-changes.js";
 
 type Step = GraphTransform<Vertex, ApplyGraphInput>;
 
@@ -29,41 +29,41 @@ const pair = (version: number, first = false) =>
 
 describe("steps that make the graph of an apply", () => {
   it.each([
-    { name: "addActions: create", step: addActions, before: [], config: object("a") },
-    { name: "addActions: replace", step: addActions, before: [], state: pair(1), config: pair(2) },
-    { name: "addActions: nothing to do", step: addActions, before: [], state: pair(1), config: pair(1) },
+    { name: "addChanges: create", step: addChanges, before: [], config: object("a") },
+    { name: "addChanges: replace", step: addChanges, before: [], state: pair(1), config: pair(2) },
+    { name: "addChanges: nothing to do", step: addChanges, before: [], state: pair(1), config: pair(1) },
     {
       name: "connectDestroys: replace both",
       step: connectDestroys,
-      before: [addActions],
+      before: [addChanges],
       state: pair(1),
       config: pair(2),
     },
     {
       name: "connectDestroys: replace both, the new ones first",
       step: connectDestroys,
-      before: [addActions],
+      before: [addChanges],
       state: pair(1, true),
       config: pair(2, true),
     },
     {
       name: "connectDestroys: replace one that a new one refers to, the new one first",
       step: connectDestroys,
-      before: [addActions],
+      before: [addChanges],
       state: object("a", 'fixed = "1"', true),
       config: pair(2, true),
     },
     {
       name: "connectChecks",
       step: connectChecks,
-      before: [addActions],
+      before: [addChanges],
       config: `${object("a")}check "c" {\n  data "test_data" "d" {\n    name = "d"\n  }\n  assert {\n    condition     = data.test_data.d.result != null\n    error_message = "No."\n  }\n}\n`,
     },
-    { name: "dropIdleProviders", step: dropIdleProviders, before: [addActions], state: pair(1), config: pair(1) },
+    { name: "dropIdleProviders", step: dropIdleProviders, before: [addChanges], state: pair(1), config: pair(1) },
     {
-      name: "keepForDestroyActions",
-      step: keepForDestroyActions,
-      before: [addActions, connectDestroys, dropIdleProviders],
+      name: "keepForDestroyChanges",
+      step: keepForDestroyChanges,
+      before: [addChanges, connectDestroys, dropIdleProviders],
       state: pair(1),
       config: `locals {\n  l = 1\n}\n${pair(1)}`,
       mode: "destroy",

@@ -69,7 +69,7 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
 }
 
 /** Is it for what a plan says is to be done to an object? */
-export function isAction(vertex: Vertex): boolean {
+export function isChange(vertex: Vertex): boolean {
   if (vertex.kind === "apply") return vertex.change.change.action !== "no-op";
   return vertex.kind === "destroy" || vertex.kind === "forget";
 }

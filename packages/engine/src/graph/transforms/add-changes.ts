@@ -4,7 +4,7 @@ import { isReplace, type Plan, type ResourceInstanceChange } from "@landform/pla
 import { newDeposedKey } from "@landform/state";
 import type { ApplyGraphInput } from "../apply-graph-input.js";
 import {
-  type ActionVertex,
+  type ChangeVertex,
   type ExpansionVertex,
   isEphemeral,
   type ProviderVertex,
@@ -13,7 +13,7 @@ import {
 } from "../vertex.js";
 
 /** Add what each planned change takes: making, destroying or forgetting, in the order that replacing needs. */
-export function addActions(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
+export function addChanges(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
   const places = findPlaces(draft);
   for (const resource of places.resources.values()) {
     if (isEphemeral(resource)) continue;
@@ -81,11 +81,11 @@ function makingOf(
   change: ResourceInstanceChange,
   resource: ResourceVertex,
   key: { readonly deposedKey?: string },
-): ActionVertex {
+): ChangeVertex {
   return { kind: "apply", resource, change, ...key };
 }
 
-function endingOf(change: ResourceInstanceChange, key: { readonly deposedKey?: string }): ActionVertex | undefined {
+function endingOf(change: ResourceInstanceChange, key: { readonly deposedKey?: string }): ChangeVertex | undefined {
   const { action } = change.change;
   if (action === "forget" || action === "forget-then-create") return { kind: "forget", change };
   return action === "delete" || isReplace(action) ? { kind: "destroy", change, ...key } : undefined;

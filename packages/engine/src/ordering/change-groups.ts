@@ -14,14 +14,14 @@ import { isDestroyedLate } from "./object-before.js";
 export type Stage = "changed" | "destroyed early" | "destroyed late";
 
 /** All that happens at one stage to the objects of one resource that count for some other object. */
-export interface ActionGroup {
+export interface ChangeGroup {
   /** Tells groups apart. */
   readonly name: string;
   readonly members: readonly (ApplyVertex | DestroyVertex)[];
 }
 
 /** Finds what is going to happen to a resource. */
-export class ActionGroups {
+export class ChangeGroups {
   readonly #byResource = new Map<string, (ApplyVertex | DestroyVertex)[]>();
   readonly #byModuleInstance = new Map<string, (ApplyVertex | DestroyVertex)[]>();
 
@@ -40,7 +40,7 @@ export class ActionGroups {
    * What happens to `resource` (by `formatConfigResource`) as far as it counts for an object at `address`: inside the
    * same module only objects of the same instance of it do.
    */
-  find(stage: Stage, resource: string, address: AbsResourceInstance): ActionGroup | undefined {
+  find(stage: Stage, resource: string, address: AbsResourceInstance): ChangeGroup | undefined {
     const name = groupName(stage, resource);
     const members = this.#byResource.get(name);
     const first = members?.[0];

@@ -6,7 +6,7 @@ import { isEphemeral, type Vertex } from "../vertex.js";
  * When everything goes away: drop what no action waits for. What a resource refers to no longer counts then. Needs all
  * edges.
  */
-export function keepForDestroyActions(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
+export function keepForDestroyChanges(draft: GraphDraft<Vertex>, { plan }: ApplyGraphInput): void {
   if (plan.mode !== "destroy") return;
   for (const vertex of draft.vertices()) {
     if (vertex.kind !== "expansion" || isEphemeral(vertex.resource)) continue;
