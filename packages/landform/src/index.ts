@@ -1,7 +1,7 @@
 export { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 export { type DrawnVertex, type DrawRequest, resourceGraph } from "@landform/engine";
 export type { EmbeddedProvider } from "@landform/installer";
-export type { FoundResource, ListResults, ListSearch } from "@landform/plan";
+export type { ActionInvocation, FoundResource, InvocationEvent, ListResults, ListSearch } from "@landform/plan";
 export {
   type BackendChange,
   type InitBackendOptions,

@@ -1,5 +1,5 @@
 import { type Dialect, formatAbsActionInstance, type InstanceKey } from "@landform/addrs";
-import { containsMark, hasMark, nullValue, transformValue, type Value } from "@landform/cty";
+import { containsMark, hasMark, nullValue, transformValue, type Value, withMark } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Body, mergeBodies } from "@landform/hcl";
 import { type BlockSchema, impliedType } from "@landform/schema";
@@ -74,7 +74,10 @@ export async function validateAction(vertex: ActionBlockVertex, run: Run): Promi
 /** A configuration as plans keep it: with null in place of ephemeral values. */
 export function withoutEphemeral(config: Value): Value {
   if (!containsMark(config, "ephemeral")) return config;
-  return transformValue(config, (_, part) => (hasMark(part, "ephemeral") ? nullValue(part.type) : part));
+  return transformValue(config, (_, part) => {
+    if (!hasMark(part, "ephemeral")) return part;
+    return hasMark(part, "sensitive") ? withMark(nullValue(part.type), "sensitive") : nullValue(part.type);
+  });
 }
 
 interface ConfigSource {

@@ -8,23 +8,16 @@ import { CheckResults } from "../checks/check-results.js";
 import { declareChecks } from "../checks/declare-checks.js";
 import { unexpandedIn } from "../deferral/unexpanded.js";
 import { errorAt, executionHalted } from "../diagnostics.js";
-import { applyGraph } from "../graph/apply-graph.js";
-import { buildGraph } from "../graph/build-graph.js";
-import { configGraph, wholeGraph } from "../graph/config-graph.js";
-import type { ConfigGraphInput } from "../graph/config-graph-input.js";
-import { resourceFacts } from "../graph/resource-facts.js";
-import { isPlanned, parseSelection, partialApplyWarning } from "../graph/selection.js";
-import { keepSelected } from "../graph/transforms/keep-selected.js";
+import { buildApplyGraph } from "../graph/build-apply-graph.js";
+import { isPlanned, partialApplyWarning } from "../graph/selection.js";
 import type { Vertex } from "../graph/vertex.js";
 import { indexInvocations } from "../invocations/index-invocations.js";
-import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { ApplyJournal } from "../journal.js";
 import type { ApplyRequest, ApplyResult, InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
 import { withProviders } from "../providers/with-providers.js";
 import { removedBlocks } from "../refactoring/removed-blocks.js";
-import { indexState } from "../state-index.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, isChange, recordApplyEffect } from "../walk/apply/apply-vertex.js";
 import { createRun } from "../walk/create-run.js";
@@ -58,24 +51,10 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   }
   const schemas = await loadSchemas(context, plan.priorState, providers, diags);
   if (diags.hasErrors) return;
-  const { config, dialect, log } = context;
-  const prior = indexState(plan.priorState);
-  const selection = parseSelection(plan, diags);
-  const input: ConfigGraphInput = {
-    config,
-    state: prior,
-    schemas,
-    dialect,
-    ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, diags), invokesTriggers: true }),
-  };
-  const whole = buildGraph(wholeGraph, input, diags, log);
-  const mirrored =
-    whole === undefined || (input.selection ?? input.invoke) === undefined
-      ? whole
-      : buildGraph({ ...configGraph, start: whole, steps: { keepSelected } }, input, diags, log);
-  const facts = whole === undefined ? new Map() : resourceFacts(whole, input, { countsOrphans: false });
-  const graph = mirrored && buildGraph(applyGraph(mirrored), { plan, facts }, diags, log);
-  if (whole === undefined || mirrored === undefined || graph === undefined || diags.hasErrors) return;
+  const built = buildApplyGraph(context, plan, schemas, diags);
+  if (built === undefined || diags.hasErrors) return;
+  const { graph, facts, input } = built;
+  const { config, dialect, state: prior } = input;
   const run: ApplyRun = {
     ...createRun({
       context,
@@ -120,7 +99,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   await request.inspect?.(inspectionOf(run), diags.items);
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);
-  if (selection !== undefined) diags.add(partialApplyWarning(dialect));
+  if (plan.targets.length + plan.excludes.length > 0) diags.add(partialApplyWarning(dialect));
 }
 
 function deferredInstances({ deferred }: Plan): ApplyRun["deferred"] {

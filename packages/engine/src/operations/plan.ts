@@ -20,6 +20,7 @@ import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
 import { concerns, parseSelection, type Selection, selectionWarning } from "../graph/selection.js";
 import type { ConfigVertex } from "../graph/vertex.js";
+import { checkTriggerOrder } from "../invocations/check-trigger-order.js";
 import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
@@ -87,6 +88,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     const value =
       results &&
       assemblePlan({ context, request, results, schemas, startedAt, functionResults, errored: diags.hasErrors });
+    if (value !== undefined) checkTriggerOrder(planned.context, value, schemas, diags);
     return { value, diagnostics: diags.items };
   });
 }

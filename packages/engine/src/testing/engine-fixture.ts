@@ -57,15 +57,15 @@ function join(directory: string, relative: string): string {
   return parts.length === 0 ? "." : parts.join("/");
 }
 
-export async function contextFor(files: Files, cloud: TestCloud): Promise<OperationContext> {
+export async function contextFor(files: Files, cloud: TestCloud, dialect = tofu): Promise<OperationContext> {
   const factory = testProvider(cloud);
   return {
-    config: await loadFiles(files),
+    config: await loadFiles(files, dialect),
     providers: {
-      get: (address) => (formatProvider(address) === "registry.opentofu.org/hashicorp/test" ? factory : undefined),
+      get: (address) => (formatProvider(address) === `${dialect.registryHost}/hashicorp/test` ? factory : undefined),
     },
     provisioners: { get: () => loggingProvisioner(cloud) },
-    dialect: tofu,
+    dialect,
     workspace: "default",
     directories: { cwd: "/project", root: "." },
     parallelism: 10,

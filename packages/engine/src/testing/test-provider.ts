@@ -33,7 +33,7 @@ export class TestCloud {
   }
 }
 
-const { defineResource, defineDataSource } = withClient<TestCloud>();
+const { defineResource, defineDataSource, defineAction } = withClient<TestCloud>();
 
 const object = defineResource({
   type: "test_object",
@@ -85,6 +85,16 @@ const data = defineDataSource({
   },
 });
 
+const notify = defineAction({
+  type: "test_notify",
+  schema: { text: attr.string({ optional: true }), token: attr.string({ optional: true, writeOnly: true }) },
+  plan: ({ config, error }) => (config.text === "refused" ? error("Refused", "It can't be planned.") : undefined),
+  invoke({ config: { text, token }, client, error, progress }) {
+    progress("sending");
+    if (client.does(`notify ${token ?? text}`)) error("Notification failed", "Nobody listens.");
+  },
+});
+
 const shout = defineFunction({
   name: "shout",
   parameters: [parameter("word", types.string)],
@@ -92,7 +102,7 @@ const shout = defineFunction({
   call: ([word]) => (word === "" ? argumentError(0, "there is nothing to shout") : `${word.toUpperCase()}!`),
 });
 
-/** A provider with `test_object`, whose `result` is its `value` once applied, `data.test_data`, and the function `shout`. */
+/** A provider with `test_object`, whose `result` is its `value` once applied, `data.test_data`, `action.test_notify` and the function `shout`. */
 export function testProvider(cloud: TestCloud): ProviderFactory {
   const definition = defineProvider({
     name: "test",
@@ -104,6 +114,7 @@ export function testProvider(cloud: TestCloud): ProviderFactory {
     },
     resources: [object],
     dataSources: [data],
+    actions: [notify],
     functions: [shout],
   });
   return createProvider(definition);

@@ -82,6 +82,7 @@ export function testPlanDocumentLine(place: TestPlace, plan: PlanDocument, shown
         ...(resource_changes !== undefined && { resource_changes }),
         ...(resource_drift !== undefined && { resource_drift }),
         ...(relevant_attributes !== undefined && { relevant_attributes }),
+        ...(plan.action_invocations !== undefined && { action_invocations: plan.action_invocations }),
         ...schemaFields(shown),
       }
     : withoutPrior;

@@ -1,0 +1,48 @@
+import type { Graph } from "@landform/dag";
+import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import { parseInvoke } from "../invocations/parse-invoke.js";
+import type { OperationContext } from "../operation.js";
+import type { Schemas } from "../providers/schemas.js";
+import { indexState } from "../state-index.js";
+import { applyGraph } from "./apply-graph.js";
+import type { ApplyGraphInput } from "./apply-graph-input.js";
+import { buildGraph } from "./build-graph.js";
+import { configGraph, wholeGraph } from "./config-graph.js";
+import type { ConfigGraphInput } from "./config-graph-input.js";
+import { resourceFacts } from "./resource-facts.js";
+import { parseSelection } from "./selection.js";
+import { keepSelected } from "./transforms/keep-selected.js";
+import type { Vertex } from "./vertex.js";
+
+export interface BuiltApplyGraph {
+  readonly graph: Graph<Vertex>;
+  readonly facts: ApplyGraphInput["facts"];
+  readonly input: ConfigGraphInput;
+}
+
+/** The graph that carries out `plan`, with what it was made from. `undefined` after an error, such as a cycle. */
+export function buildApplyGraph(
+  { config, dialect, log }: Pick<OperationContext, "config" | "dialect" | "log">,
+  plan: Plan,
+  schemas: Schemas,
+  diags: DiagnosticSink,
+): BuiltApplyGraph | undefined {
+  const selection = parseSelection(plan, diags);
+  const input: ConfigGraphInput = {
+    config,
+    state: indexState(plan.priorState),
+    schemas,
+    dialect,
+    ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, diags), invokesTriggers: true }),
+  };
+  const whole = buildGraph(wholeGraph, input, diags, log);
+  if (whole === undefined) return undefined;
+  const isLimited = input.selection !== undefined || input.invoke !== undefined;
+  const selected = isLimited
+    ? buildGraph({ ...configGraph, start: whole, steps: { keepSelected } }, input, diags, log)
+    : whole;
+  const facts = resourceFacts(whole, input, { countsOrphans: false });
+  const graph = selected && buildGraph(applyGraph(selected), { plan, facts }, diags, log);
+  return graph && { graph, facts, input };
+}
