@@ -40,7 +40,7 @@ export interface RunOptions {
 
 /** Nothing of the machine's own configuration reaches the programs under test. */
 export function cleanEnvironment(extra: Readonly<Record<string, string>> = {}): NodeJS.ProcessEnv {
-  const env: NodeJS.ProcessEnv = { ...process.env, CHECKPOINT_DISABLE: "1", ...extra };
+  const env: NodeJS.ProcessEnv = { ...process.env, NO_COLOR: undefined, CHECKPOINT_DISABLE: "1", ...extra };
   for (const name of Object.keys(env))
     if (/^(TF_|LANDFORM_|NODE_EXTRA_CA_CERTS)/.test(name) && !(name in extra)) delete env[name];
   return env;
