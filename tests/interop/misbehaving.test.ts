@@ -98,6 +98,9 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
     { command: apply, breaks: "warning-ValidateResourceConfig" },
   ],
   "validating the provider": once(`provider "raw" { prefix = "p" }\n${thing}`, "error-ValidateProviderConfig"),
+  "referring to a deprecated attribute": [
+    { configuration: `${thing}output "o" { value = raw_thing.a.old }`, command: "validate" },
+  ],
   replacing: change(thing.replace('"one"', '"two"')),
   updating: change(thing.replace('"v"', '"w"')),
   "telling the module": once(meta, ""),

@@ -21,7 +21,7 @@ export const featureReleases = {
   dataStoreBlock: { terraform: "1.16" },
   /** `sensitive` also counts in a variable's own validation rules and for the callers of an output. */
   declaredSensitivity: { terraform: "1.15", tofu: "1.6" },
-  deprecatedAttributes: { terraform: "1.15" },
+  deprecatedAttributes: { terraform: "1.15", tofu: "1.12" },
   deprecation: { terraform: "1.15", tofu: "1.10" },
   destroyTriggers: { terraform: "1.16" },
   enabledArgument: { tofu: "1.11" },

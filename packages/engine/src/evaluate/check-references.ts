@@ -1,25 +1,17 @@
-import {
-  type Dialect,
-  formatProvider,
-  formatResource,
-  hasFeature,
-  type Reference,
-  type Resource,
-} from "@landform/addrs";
+import { formatProvider, formatResource, type Reference, type Resource } from "@landform/addrs";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { checkSteps } from "@landform/lang";
 import { errorAt } from "../diagnostics.js";
 import { resourceSchema, type Schemas } from "../providers/schemas.js";
 import { checkListSteps } from "../query/check-list-steps.js";
-import { reportDeprecatedAttributes } from "./deprecated-attributes.js";
+import { type DeprecationContext, reportDeprecatedAttributes } from "./deprecated-attributes.js";
 import { resourceConfig } from "./resource-config.js";
 import { actionUnavailable, selfUnavailable, undeclaredModule, undeclaredResource } from "./undeclared.js";
 
-export interface ReferenceCheck {
+export interface ReferenceCheck extends DeprecationContext {
   readonly module: ModuleNode;
   readonly schemas: Schemas;
-  readonly dialect: Dialect;
   /** The `check` block whose own data source may be referred to. */
   readonly checkName: string | undefined;
   /** What `self` stands for; not to be used when not given. */
@@ -87,9 +79,9 @@ function checkResourceReference(
   }
   checkKey(reference, config, diags);
   checkStepsInto(reference, config, check, diags);
-  if (!hasFeature(dialect, "deprecatedAttributes") || module.ignoresDeprecations === true) return;
+  if (module.ignoresDeprecations === true) return;
   const schema = resourceSchema(check.schemas, config.provider, config);
-  if (schema !== undefined) reportDeprecatedAttributes(reference, schema.block, diags);
+  if (schema !== undefined) reportDeprecatedAttributes(reference, schema.block, check, diags);
 }
 
 function checkStepsInto(

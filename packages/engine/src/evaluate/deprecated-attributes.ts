@@ -1,33 +1,78 @@
-import { formatReference, type Reference } from "@landform/addrs";
-import { type DiagnosticSink, quoted, rangeBetween } from "@landform/diagnostics";
+import { type Dialect, formatReference, hasFeature, type Reference } from "@landform/addrs";
+import { type Diagnostic, type DiagnosticSink, quoted, rangeBetween, type SourceRange } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
+import { warningAt } from "../diagnostics.js";
 import { deprecatedValueUsed } from "./deprecated-value.js";
+import { derivedFromDeprecated } from "./deprecation.js";
+
+export interface DeprecationContext {
+  readonly dialect: Dialect;
+  /** The reference is in a module that was downloaded. */
+  readonly isRemote?: boolean;
+}
 
 /** Warn of the resource type, the blocks and the attributes along `reference` that the provider has deprecated. */
-export function reportDeprecatedAttributes(reference: Reference, schema: BlockSchema, diags: DiagnosticSink): void {
-  const { range, remaining } = reference;
-  const warn = (steps: number, what: string, message = `Deprecated resource ${what}. ${advice}`): void => {
-    const origin = formatReference({ ...reference, remaining: remaining.slice(0, steps) });
-    diags.add(deprecatedValueUsed(origin, message, rangeBetween(range, remaining.at(-1)?.range ?? range)));
-  };
-  if (schema.deprecated === true) warn(0, "used as value", schema.deprecationMessage);
+export function reportDeprecatedAttributes(
+  reference: Reference,
+  schema: BlockSchema,
+  context: DeprecationContext,
+  diags: DiagnosticSink,
+): void {
+  for (const part of deprecatedParts(reference, schema)) {
+    const warning = warningFor(part, reference, context);
+    if (warning !== undefined) diags.add(warning);
+  }
+}
+
+interface DeprecatedPart {
+  readonly kind: "resource" | "block" | "attribute" | "nestedAttribute";
+  readonly name: string;
+  /** How many steps of the reference lead to it, and where the last one is. */
+  readonly steps: number;
+  readonly range: SourceRange;
+  readonly message: string | undefined;
+}
+
+function deprecatedParts({ range, remaining }: Reference, schema: BlockSchema): readonly DeprecatedPart[] {
+  const parts: DeprecatedPart[] = [];
+  if (schema.deprecated === true)
+    parts.push({ kind: "resource", name: "", steps: 0, range, message: schema.deprecationMessage });
   let container: Container | undefined = schema;
   for (const [index, step] of remaining.entries()) {
     if (step.kind !== "attribute") continue;
     const block: BlockSchema | undefined = container?.blockTypes?.get(step.name)?.block;
     const part = block ?? container?.attributes.get(step.name);
     if (part?.deprecated === true) {
-      warn(
-        index + 1,
-        `${block === undefined ? "attribute" : "block"} ${quoted(step.name)} used`,
-        part.deprecationMessage,
-      );
+      const attribute = container?.blockTypes === undefined ? "nestedAttribute" : "attribute";
+      const kind = block === undefined ? attribute : "block";
+      parts.push({ kind, name: step.name, steps: index + 1, range: step.range, message: part.deprecationMessage });
     }
     container = block ?? container?.attributes.get(step.name)?.nestedType;
   }
+  return parts;
 }
 
 /** A block, or the object type of a nested attribute. */
 type Container = Pick<BlockSchema, "attributes"> & Partial<Pick<BlockSchema, "blockTypes">>;
+
+function warningFor(
+  { kind, name, steps, range, message }: DeprecatedPart,
+  reference: Reference,
+  { dialect, isRemote = false }: DeprecationContext,
+): Diagnostic | undefined {
+  if (!hasFeature(dialect, "deprecatedAttributes")) {
+    const detail = `The attribute ${quoted(name)} is deprecated. ${advice}`;
+    return kind === "attribute" ? warningAt(range, "Deprecated attribute", detail) : undefined;
+  }
+  const { remaining } = reference;
+  const cause = formatReference({ ...reference, remaining: remaining.slice(0, steps) });
+  const whole = rangeBetween(reference.range, remaining.at(-1)?.range ?? reference.range);
+  if (dialect.name === "tofu") {
+    const use = { kind: "deprecation", cause, mergeKey: cause, isRemote } as const;
+    return derivedFromDeprecated("This value", { use, message: message ?? "" }, whole);
+  }
+  const what = kind === "resource" ? "used as value" : `${kind === "block" ? kind : "attribute"} ${quoted(name)} used`;
+  return deprecatedValueUsed(cause, message ?? `Deprecated resource ${what}. ${advice}`, whole);
+}
 
 const advice = "Refer to the provider documentation for details.";

@@ -63,7 +63,8 @@ function codeOf({ node: { call } }: LiveModule): string {
   return call?.sourceAddress === undefined ? "" : formatModuleSource(call.sourceAddress);
 }
 
-function isRemote(module: LiveModule): boolean {
+/** Whether the module, or one that calls it, was downloaded. */
+export function isRemote(module: LiveModule): boolean {
   const address = module.node.call?.sourceAddress;
   if (address !== undefined && address.kind !== "local") return true;
   return module.parent !== undefined && isRemote(module.parent);
@@ -134,7 +135,12 @@ function hasDeprecations(marks: Marks): boolean {
 
 function derived(what: string, mark: Mark, subject: SourceRange): Diagnostic {
   if (isDeprecatedValueMark(mark)) return markedValueUsed(mark, subject);
-  const { use, message } = deprecationIn(mark);
-  const detail = `${what} is derived from ${use.cause}, which is deprecated with the following message:\n\n${message}`;
+  return derivedFromDeprecated(what, deprecationIn(mark), subject);
+}
+
+/** OpenTofu's warning; `what` begins its sentence. */
+export function derivedFromDeprecated(what: string, { use, message }: Deprecation, subject: SourceRange): Diagnostic {
+  const ending = message === "" ? "." : ` with the following message:\n\n${message}`;
+  const detail = `${what} is derived from ${use.cause}, which is deprecated${ending}`;
   return { ...warningAt(subject, "Value derived from a deprecated source", detail), extra: use };
 }

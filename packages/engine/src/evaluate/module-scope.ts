@@ -4,6 +4,7 @@ import type { FunctionTable, Scope } from "@landform/hcl";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { Schemas } from "../providers/schemas.js";
 import { type ChecksFirst, checksFirst } from "./check-first.js";
+import { isRemote } from "./deprecation.js";
 import type { LiveModule } from "./live-module.js";
 import { type InstanceData, noInstanceData } from "./repetition.js";
 import { resolveInstanceName } from "./resolve-instance-name.js";
@@ -43,7 +44,14 @@ export function createScopes(
   const withChecks = (scope: Scope, module: LiveModule, { self, checkName }: Place): ModuleScope => {
     if (schemas === undefined) return scope;
     const { dialect } = context;
-    const check = { module: module.node, schemas, dialect, self: self?.resource, checkName };
+    const check = {
+      module: module.node,
+      schemas,
+      dialect,
+      self: self?.resource,
+      checkName,
+      isRemote: isRemote(module),
+    };
     return Object.assign(scope, { checks: checksFirst(scope, check) });
   };
   const scopeOf = (module: LiveModule): ModuleScope => {

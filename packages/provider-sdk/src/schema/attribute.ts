@@ -133,7 +133,7 @@ function createSchema<W, C>(
     ...((computed === true || hasDefault) && { computed: true }),
     ...(sensitive === true && { sensitive }),
     ...(writeOnly === true && { writeOnly }),
-    ...(deprecated !== undefined && { deprecated: true }),
+    ...(deprecated !== undefined && { deprecated: true, deprecationMessage: deprecated }),
     ...(description !== undefined && { description, descriptionKind: "markdown" }),
   };
 }

@@ -98,6 +98,6 @@ export function blockSchema(
     attributes: attributeSchemas(attributes),
     blockTypes: new Map(blockTypes.sort(([a], [b]) => (a < b ? -1 : 1))),
     ...(options.description !== undefined && { description: options.description, descriptionKind: "markdown" }),
-    ...(options.deprecated !== undefined && { deprecated: true }),
+    ...(options.deprecated !== undefined && { deprecated: true, deprecationMessage: options.deprecated }),
   };
 }

@@ -1,8 +1,7 @@
 import { cp, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { formatVersion, type Provider, type Version } from "@landform/addrs";
-import type { WithDiagnostics } from "@landform/diagnostics";
-import { fileProblem } from "@landform/diagnostics";
+import { fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { type Environment, runProgram } from "../../modules/run-program.js";
 import { withTemporaryDirectory } from "../../temporary-directory.js";
 import { packPackage } from "../pack-package.js";

@@ -1,0 +1,34 @@
+import { dialects } from "@landform/addrs";
+import { attr, createProvider, defineDataSource, defineProvider } from "@landform/provider-sdk";
+import { expect, it } from "vitest";
+import { validate } from "../operations/validate.js";
+import { contextFor } from "../testing/engine-fixture.js";
+import { TestCloud } from "../testing/test-provider.js";
+
+const region = defineDataSource({
+  type: "test_region",
+  schema: { id: attr.string({ computed: true }), name: attr.string({ computed: true, deprecated: "Use id." }) },
+  read: () => ({ id: "a", name: "a" }),
+});
+const provider = createProvider(defineProvider({ name: "test", version: "1.0.0", dataSources: [region] }));
+const source = 'data "test_region" "r" {}\noutput "o" { value = [data.test_region.r.id, data.test_region.r.name] }';
+
+it.each([
+  {
+    dialect: "terraform",
+    want: 'Deprecated attribute: The attribute "name" is deprecated. Refer to the provider documentation for details.',
+  },
+  { dialect: "terraform-1.15", want: "Deprecated value used: Use id." },
+  {
+    dialect: "tofu",
+    want: "Value derived from a deprecated source: This value is derived from data.test_region.r.name, which is deprecated with the following message:\n\nUse id.",
+  },
+] as const)("warns of a reference to a deprecated attribute as $dialect does", async ({ dialect, want }) => {
+  const context = await contextFor({ "main.tf": source }, new TestCloud());
+  const { diagnostics } = await validate({
+    ...context,
+    dialect: dialects[dialect],
+    providers: { get: () => provider },
+  });
+  expect(diagnostics.map(({ summary, detail }) => `${summary}: ${detail}`)).toEqual([want]);
+});
