@@ -122,6 +122,11 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
     beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
     afterAll(() => rmSync(providers, { recursive: true, force: true }));
 
+    it("importing an object of another type is refused", async () => {
+      const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));
+      expect(text).toContain("Error: Provider produced invalid object");
+    });
+
     it.each(Object.entries(cases))("%s", async (_, steps) => {
       const [ours, theirs] = await Promise.all([
         traceOf("landform", providers, steps),

@@ -14,7 +14,6 @@ import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.j
 import type { PlanRun } from "../walk/plan/plan-run.js";
 import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
 import { walk } from "../walk/walk.js";
-import { validateConfig } from "./validate.js";
 
 export interface ImportRequest {
   readonly state: State;
@@ -25,7 +24,10 @@ export interface ImportRequest {
   readonly id: string;
 }
 
-/** Take one object that exists already into the state, at once and without a plan. After an error the state is the same. */
+/**
+ * Take one object that exists already into the state, at once and without a plan. After an error the state is the same.
+ * The configuration is not validated first: people import into an empty block and fill it in from the state.
+ */
 export function importObject(
   context: OperationContext,
   request: ImportRequest,
@@ -33,10 +35,8 @@ export function importObject(
   const { state, address, id } = request;
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
-    const constants = new ConstantLocals();
     if (isManaged(state, address)) diags.add(alreadyManaged(address, context));
     const schemas = await loadSchemas(context, state, providers, diags);
-    if (!diags.hasErrors) await validateConfig(context, providers, schemas, diags, constants);
     if (diags.hasErrors) return { state, diagnostics: diags.items };
     const { config, dialect } = context;
     const input = { config, state: indexState(state), schemas, dialect };
@@ -47,7 +47,7 @@ export function importObject(
       request: onlyLooking(request),
       providers,
       schemas,
-      constants,
+      constants: new ConstantLocals(),
       startedAt: context.now?.() ?? new Date(),
       moves: { previousAddress: (where: AbsResourceInstance) => where },
       removed: [],
@@ -57,6 +57,7 @@ export function importObject(
     const run: PlanRun = {
       ...started,
       options: { ...started.options, expectsMissing: true },
+      needsKnownProviders: true,
       requestedImports: [{ address, id }],
     };
     await walk(

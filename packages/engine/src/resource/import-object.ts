@@ -1,4 +1,5 @@
 import type { Dialect } from "@landform/addrs";
+import { conforms } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
@@ -10,7 +11,7 @@ import { formatIdentity } from "./format-identity.js";
 import { knownIdentity } from "./identity.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { refreshObject } from "./refresh.js";
-import { providerName, type ResourceInstance } from "./resource-block.js";
+import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 
 /** Take an object that exists already under management: find it, then read it. `undefined` after an error or a deferral. */
 export async function importObject(
@@ -40,6 +41,11 @@ export async function importObject(
     return undefined;
   }
   const intro = `While attempting to import with ${means}, the provider ${providerName(block)}`;
+  if (!conforms(imported.state.type, block.type)) {
+    const detail = `${intro} returned a ${imported.typeName} object that does not fit the schema of ${block.typeName}.\n\n${providerBug}`;
+    diags.add(errorAt(undefined, "Provider produced invalid object", detail));
+    return undefined;
+  }
   if (!keepsToItself(instance, imported.state, toldWriteOnly, { intro }, diags)) return undefined;
   const foundIdentity = knownIdentity(instance, imported.identity, diags);
   if (identity !== undefined && foundIdentity === undefined && block.dialect.name === "terraform") {

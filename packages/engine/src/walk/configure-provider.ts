@@ -1,9 +1,10 @@
-import { formatAbsProviderInstance, formatProvider, type InstanceKey } from "@landform/addrs";
-import { type Value, withoutMarksDeep } from "@landform/cty";
+import { formatAbsProviderConfig, formatAbsProviderInstance, formatProvider, type InstanceKey } from "@landform/addrs";
+import { isWhollyKnown, type Value, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, invariant, quoted } from "@landform/diagnostics";
 import { type Expression, mergeBodies } from "@landform/hcl";
 import type { Provider } from "@landform/provider-protocol";
 import { emptyValue } from "@landform/schema";
+import { errorAt } from "../diagnostics.js";
 import { evaluateForEach } from "../evaluate/evaluate-for-each.js";
 import { evaluateBody } from "../evaluate/evaluate-value.js";
 import { type InstanceData, instanceData, instanceKeys, noInstanceData } from "../evaluate/repetition.js";
@@ -116,7 +117,11 @@ export function providerConfigValue(
   if (config === undefined) return emptyValue(block);
   const scope = run.context.test?.providerScope(config) ?? run.scopes.in(module, data);
   const value = evaluateBody(config.body, block, scope, diags);
-  return value === undefined ? undefined : withoutMarksDeep(value).value;
+  if (value === undefined) return undefined;
+  if (run.needsKnownProviders !== true || isWhollyKnown(value)) return withoutMarksDeep(value).value;
+  const detail = `The configuration for ${formatAbsProviderConfig(vertex.address)} depends on values that cannot be determined until apply.`;
+  diags.add(errorAt(config.range, "Invalid provider configuration", detail));
+  return undefined;
 }
 
 /** Where the configuration is implied, errors need a word about why there is one at all. */

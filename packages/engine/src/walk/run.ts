@@ -24,6 +24,8 @@ export interface Run {
   readonly openObjects: OpenObjects;
   /** How often these calls and blocks are repeated is not known, by address; `"any"`: of each that may be so. */
   readonly unexpanded: ReadonlySet<string> | "any";
+  /** An unknown value in a provider configuration is an error, because no apply follows that would know it. */
+  readonly needsKnownProviders?: boolean;
   /** Providers may defer their configuration: in a plan that allows deferral, and while a partial plan is applied. */
   readonly deferralAllowed: boolean;
   /** Given for the variables of the root module. */
