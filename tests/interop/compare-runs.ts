@@ -75,7 +75,7 @@ interface Call {
 
 /**
  * Calls but for those about schemas, which are kept from one process to the next, and those by which a provider is made
- * ready: terraform does that for plans too that have nothing to do. This terraform knows no identities, and asks for
+ * ready: terraform does that for plans too that have nothing to do. This terraform asks for
  * deferral where nothing comes of it.
  */
 function callsIn(file: string): readonly unknown[] {
@@ -83,19 +83,13 @@ function callsIn(file: string): readonly unknown[] {
   return lines
     .map((line): Call & Record<string, unknown> => JSON.parse(line))
     .filter(({ rpc }) => !/Schema|ValidateProviderConfig|ConfigureProvider/.test(rpc))
-    .map(({ process: _, identity: __, capabilities: ___, ...call }) => call);
+    .map(({ process: _, capabilities: __, ...call }) => call);
 }
 
 function stateIn(file: string): unknown {
   const text = readIfThere(file);
   if (text === undefined) return undefined;
   const { lineage: _, serial: __, ...state } = JSON.parse(text);
-  for (const { instances } of state.resources) {
-    for (const instance of instances) {
-      delete instance.identity;
-      delete instance.identity_schema_version;
-    }
-  }
   return state;
 }
 

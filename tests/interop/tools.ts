@@ -2,10 +2,11 @@ import { spawn } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { cleanEnvironment, landform } from "../e2e/sandbox.js";
+import { newerTerraform } from "../newer-terraform.js";
 
 /** Our program or the real one, in a folder of its own. */
 export interface Tool {
-  readonly program: "landform" | "terraform";
+  readonly program: "landform" | "terraform" | "terraform-1.15";
   readonly directory: string;
   run(...argv: readonly string[]): Promise<Outcome>;
   /** Fails the test where the program does; gives what it prints. */
@@ -42,7 +43,10 @@ function start(
   cwd: string,
   env: Readonly<Record<string, string>>,
 ): Promise<Outcome> {
-  const [file, options] = program === "landform" ? [landform, ["-dialect=terraform"]] : [program, []];
+  const [file, options] =
+    program === "landform"
+      ? [landform, ["-dialect=terraform"]]
+      : [program === "terraform" ? program : newerTerraform, []];
   return new Promise((resolve, reject) => {
     const child = spawn(file, [...options, ...argv], {
       cwd,

@@ -25,6 +25,12 @@ const schema = {
     { name: attr.string({ optional: true }), mail: attr.string({ optional: true, computed: true }) },
     { optional: true },
   ),
+  logins: attr.listNested({ name: attr.string({ optional: true }) }, { optional: true, sensitive: true }),
+  admin: attr.singleNested({ name: attr.string({ optional: true }) }, { optional: true, sensitive: true }),
+  limits: attr.mapNested(
+    { most: attr.number({ optional: true }) },
+    { optional: true, computed: true, useStateForUnknown: true },
+  ),
   disk: block.list({ id: attr.string({ optional: true, computed: true }), label: attr.string({ optional: true }) }),
   legacy: block.list({ label: attr.string({ optional: true }) }, { deprecated: "Use disk." }),
 };
@@ -50,6 +56,9 @@ function serverNamed(name: string): Partial<StateOf<typeof schema>> {
       { id: "d-1", label: "" },
       { id: null, label: "data" },
     ],
+    logins: [{ name: "hush" }],
+    admin: { name: "hush" },
+    limits: { "a b": { most: 1 } },
     legacy: [{ label: "old" }],
   };
 }
@@ -69,7 +78,16 @@ export function cloudProvider({ generatesConfig }: { readonly generatesConfig: b
       version: 2,
       attributes: { name: "required", region: "optional", slot: "optional", zones: "optional", public: "optional" },
     },
-    create: ({ planned }) => ({ ...planned, id: "s-2", slot: 2, address: null, key: null, owner: null, disk: [] }),
+    create: ({ planned }) => ({
+      ...planned,
+      id: "s-2",
+      slot: 2,
+      address: null,
+      key: null,
+      owner: null,
+      limits: null,
+      disk: [],
+    }),
     update: "stateOnly",
     import: ({ id, identity }) => serverNamed(identity?.name ?? id),
     list: {

@@ -13,7 +13,7 @@ const some = stringValue("x");
 /** What is written for one attribute of this schema and value. */
 function written(attribute: AttributeSchema, value: Value, marksWriteOnly = false): string {
   const schema = { attributes: new Map([["a", attribute]]), blockTypes: new Map() };
-  return formatSource(writeBody(schema, objectValue({ a: value }), { from: "state", marksWriteOnly: marksWriteOnly }));
+  return formatSource(writeBody(schema, objectValue({ a: value }), { from: "state", marksWriteOnly }));
 }
 
 describe("writeBody, an attribute", () => {

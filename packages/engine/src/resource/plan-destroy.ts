@@ -54,7 +54,9 @@ export function planForget(instance: ResourceInstance, object: DecodedObject): P
       action: "forget",
       before: object.value,
       after: nullValue(block.type),
-      ...(object.identity === undefined ? {} : { beforeIdentity: object.identity }),
+      ...(object.identity === undefined || block.dialect.name === "terraform"
+        ? {}
+        : { beforeIdentity: object.identity }),
     },
     requiredReplace: [],
     private: new Uint8Array(),

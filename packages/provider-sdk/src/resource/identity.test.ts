@@ -12,7 +12,11 @@ const server = defineResource({
     name: attr.string({ required: true }),
     id: attr.string({ computed: true, useStateForUnknown: true }),
   },
-  identity: { version: 1, attributes: { region: "optional", id: "required" } },
+  identity: {
+    version: 1,
+    attributes: { region: "optional", id: "required" },
+    upgrades: { 0: ({ stored }) => ({ region: String(stored.zone), id: String(stored.key) }) },
+  },
   create: ({ planned }) => ({ ...planned, id: `${planned.region}-1` }),
   update: ({ planned, prior }) => ({ ...planned, id: prior.id }),
   import: ({ id, identity }) => ({ id: identity?.id ?? id, region: identity?.region ?? "home", name: "found" }),
@@ -60,6 +64,15 @@ describe("identity", () => {
     expect(imported).toMatchObject([{ state: { kind: "known" }, identity }]);
     const byId = await provider.importResourceState({ typeName: "cloud_server", id: "x" });
     expect(byId.imported[0]?.identity).toEqual(objectValue({ region: stringValue("home"), id: stringValue("x") }));
+  });
+
+  it("is upgraded by the hook for its stored version", async () => {
+    const provider = await createProvider(cloud)();
+    const stored = { version: 0, json: '{"zone":"north","key":"north-1"}' };
+    expect(await provider.upgradeResourceIdentity({ typeName: "cloud_server", stored })).toEqual({
+      upgradedIdentity: identity,
+      diagnostics: [],
+    });
   });
 
   it("names only what is there", () => {

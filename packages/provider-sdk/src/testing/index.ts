@@ -1,2 +1,2 @@
-export { createProviderTester, type ProviderTester } from "./provider-tester.js";
+export { createProviderTester, type ProviderTester, type TestListResult } from "./provider-tester.js";
 export { type PlainConfig, ProviderTestError, type TestObject, type TestPlan } from "./test-object.js";

@@ -1,0 +1,149 @@
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import process from "node:process";
+import { serveForReattach } from "@landform/provider-protocol/serve";
+import { emptyState } from "@landform/state";
+import { dialects, openProject, queryProject } from "landform";
+import { afterAll, describe, expect, it } from "vitest";
+import { haveNewerTerraform, withoutNewerTerraform } from "../../newer-terraform.js";
+import { useOwnFolders } from "../../own-folder.js";
+import { runInProcess } from "../../run-tofu.js";
+import { type Outcome, toolIn } from "../tools.js";
+import { block, type Case, cases, imported, list } from "./cases.js";
+import { cloudProvider } from "./provider.js";
+
+const plain = cloudProvider({ generatesConfig: false });
+const generating = cloudProvider({ generatesConfig: true });
+const servedPlain = await serveForReattach(plain.open(), "hashicorp/cloud");
+const servedGenerating = await serveForReattach(generating.open(), "hashicorp/cloud");
+afterAll(() => Promise.all([servedPlain.stop(), servedGenerating.stop()]));
+useOwnFolders();
+
+type Program = (command: string, generatesConfig?: boolean) => Promise<Outcome>;
+
+/** With the provider in process. */
+const inDialect =
+  (dialect: string): Program =>
+  (command, generatesConfig) =>
+    runInProcess(["terraform", `-dialect=${dialect}`, ...command.split(" ")], {}, [
+      generatesConfig ? generating : plain,
+    ]);
+const ours = inDialect("terraform-1.15");
+
+/** With the provider served over the plugin protocol. */
+const real: Program = (command, generatesConfig) => {
+  const { reattach } = generatesConfig ? servedGenerating : servedPlain;
+  return toolIn(".", "terraform-1.15", { TF_REATTACH_PROVIDERS: reattach, TF_CLI_ARGS: "-no-color" }).run(
+    ...command.split(" "),
+  );
+};
+
+function write(files: Case["files"]): void {
+  writeFileSync(
+    "versions.tf",
+    block("terraform", block("required_providers", 'cloud = { source = "hashicorp/cloud" }')),
+  );
+  for (const [name, text] of Object.entries(files)) writeFileSync(name, text);
+}
+
+async function transcript(program: Program, { files, commands, generatesConfig }: Case): Promise<string> {
+  process.chdir(mkdtempSync("run"));
+  write(files);
+  let text = "";
+  for (const command of commands) {
+    const { code, stdout, stderr } = command.startsWith("cat ")
+      ? { code: 0, stdout: readFileSync(command.slice("cat ".length), "utf8"), stderr: "" }
+      : await program(command, generatesConfig);
+    text += `$ ${command} (exit ${code})\n${stdout}${stderr}`;
+  }
+  process.chdir("..");
+  return text.replaceAll(/"(@timestamp|lineage|serial)":[^,]*,| after \d+s|(Acquiring|Releasing) state lock.*\n/g, "");
+}
+
+async function succeed(program: Program, command: string): Promise<string> {
+  const { code, stdout, stderr } = await program(command);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+  return stdout;
+}
+
+const server = 'resource "cloud_server" "a" { name = "a" }\n';
+const ephemeral = block('variable "e"', "ephemeral = true", 'default = "hunter2"');
+
+describe("queries and identities", () => {
+  it.each(cases)("$name", async (each) => {
+    expect(await transcript(ours, each)).toMatchSnapshot();
+  });
+
+  it("keeps ephemeral values out of the JSON log and of plans", async () => {
+    write({ "a.tfquery.hcl": list("a", "[var.e]", "limit = 0"), "main.tf": ephemeral });
+    expect(await succeed(ours, "query -json")).toContain('"names":[null]');
+    write({ "import.tf": imported("a", "identity = { name = var.e }") });
+    expect((await ours("plan")).stderr).toContain("The import identity cannot be ephemeral.");
+  });
+
+  it.each([
+    {
+      from: '"identity_schema_version": 2',
+      to: '"identity_schema_version": 3',
+      want: "managed by newer provider version",
+    },
+    {
+      from: '"identity": {',
+      to: '"identity": { "other": 1,',
+      want: 'failed to decode identity: unsupported attribute "other"',
+    },
+  ])("refuses a state with $to", async ({ from, to, want }) => {
+    write({ "main.tf": server });
+    await succeed(ours, "apply -auto-approve");
+    writeFileSync("terraform.tfstate", readFileSync("terraform.tfstate", "utf8").replace(from, to));
+    expect(await ours("plan")).toMatchObject({ code: 1, stderr: expect.stringContaining(want) });
+  });
+
+  it("has neither in the dialect of Terraform 1.11", async () => {
+    const older = inDialect("terraform");
+    write({ "main.tf": server, "a.tfquery.hcl": list("a", "[]") });
+    await succeed(ours, "apply -auto-approve");
+    const commands = [
+      "show -json",
+      "providers schema -json",
+      "plan -replace=cloud_server.a -out=plan",
+      "show -json plan",
+      "apply plan",
+    ];
+    for (const command of commands) expect(await succeed(older, command)).not.toMatch(/identity|list_resource/);
+    expect(readFileSync("terraform.tfstate", "utf8")).not.toContain("identity");
+    expect((await older("query")).stderr).toContain('Terraform 1.11.4 has no command named "query"');
+  });
+
+  it("imports by a partial identity in OpenTofu too", async () => {
+    write({ "main.tf": imported("a", 'identity = { name = "a" }') });
+    await succeed(inDialect("tofu"), "plan -out=plan");
+    expect(await succeed(inDialect("tofu"), "apply plan")).toContain("1 imported");
+  });
+
+  it("is a function of the library", async () => {
+    write({ "a.tfquery.hcl": list("b", '["y", "z"]') + list("a", '["x"]') });
+    const providers = [{ type: "cloud", version: "1.0.0", create: async () => plain.open() }];
+    const { value: project } = await openProject({ dialect: dialects["terraform-1.15"], queryFiles: true, providers });
+    const { value, diagnostics } = await queryProject(project, emptyState, { variables: new Map() });
+    expect(diagnostics).toEqual([]);
+    expect(value.map(({ found }) => found.map(({ displayName }) => displayName))).toEqual([
+      ["Server x"],
+      ["Server y", "Server z"],
+    ]);
+  });
+});
+
+describe.skipIf(!haveNewerTerraform())(`compared with Terraform (${withoutNewerTerraform})`, () => {
+  it.each(cases)("$name", async (each) => {
+    expect(await transcript(ours, each)).toBe(await transcript(real, each));
+  });
+
+  it.each([
+    { name: "Terraform applies our plan", planner: ours, applier: real },
+    { name: "we apply Terraform's plan", planner: real, applier: ours },
+  ])("an import by identity: $name", async ({ planner, applier }) => {
+    write({ "main.tf": imported("a", 'identity = { name = "a" }') });
+    await succeed(planner, "plan -out=plan");
+    expect(await succeed(applier, "apply plan")).toContain("Import complete [identity=name=a,public=<null>,");
+  });
+});
