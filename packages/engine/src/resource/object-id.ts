@@ -1,8 +1,14 @@
 import { asString, type Value } from "@landform/cty";
 import type { ObjectId } from "../operation.js";
 
-/** By which attribute people recognise an object: `id`, else `name`, else the tag of that name. Never a secret one. */
+/** As `objectIdOrName`, but a type that has an `id` is known by nothing else: so in all messages but those of a running change. */
 export function objectId(value: Value): ObjectId | undefined {
+  const found = objectIdOrName(value);
+  return found?.key === "id" || attribute(value, "id") === undefined ? found : undefined;
+}
+
+/** By which attribute people recognise an object: `id`, else `name`, else the tag of that name. Never a secret one. */
+export function objectIdOrName(value: Value): ObjectId | undefined {
   if (value.kind !== "known" || value.type.kind !== "object") return undefined;
   for (const key of ["id", "name"]) {
     const text = textOf(attribute(value, key));

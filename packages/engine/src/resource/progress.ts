@@ -1,6 +1,6 @@
 import type { Change } from "@landform/plan";
 import type { Outcome } from "./carry-out.js";
-import { objectId } from "./object-id.js";
+import { objectId, objectIdOrName } from "./object-id.js";
 import type { ResourceInstance } from "./resource-block.js";
 
 export const progressIntervalMs = 10_000;
@@ -14,7 +14,7 @@ export async function withProgress(
 ): Promise<Outcome> {
   const startedAt = performance.now();
   const elapsedMs = () => performance.now() - startedAt;
-  const before = objectId(change.before);
+  const before = objectIdOrName(change.before);
   const { action } = change;
   const about = (id: ReturnType<typeof objectId>) => ({
     address,
@@ -28,7 +28,7 @@ export async function withProgress(
   }, progressIntervalMs);
   try {
     const outcome = await work();
-    const id = (outcome.value && objectId(outcome.value)) ?? before;
+    const id = (outcome.value && objectId(outcome.value)) ?? objectId(change.before);
     block.emit({ kind: outcome.failed ? "applyFailed" : "applyDone", elapsedMs: elapsedMs(), ...about(id) });
     return outcome;
   } finally {
