@@ -9,6 +9,7 @@ export type FeatureReleases = Readonly<Partial<Record<Dialect["name"], string>>>
  */
 export const featureReleases = {
   actions: { terraform: "1.14" },
+  assertionDiffs: { terraform: "1.12" },
   backendValidation: { terraform: "1.15" },
   backendVariables: { tofu: "1.8" },
   consistentFileFunctions: { terraform: "1.13" },
@@ -35,6 +36,7 @@ export const featureReleases = {
   jsonInto: { tofu: "1.12" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },
+  missingFailureContinues: { terraform: "1.12" },
   mockFunctions: { terraform: "1.15" },
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
   outputTypes: { terraform: "1.15" },

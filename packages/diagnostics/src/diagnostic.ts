@@ -22,6 +22,8 @@ export interface Diagnostic {
   readonly values?: readonly ExpressionValue[];
   /** Both sides of a comparison that failed, as the evaluator has values: for those who know how to show them. */
   readonly compared?: readonly [left: unknown, right: unknown];
+  /** Terraform: the operands of a failed test assertion. */
+  readonly operands?: Operands;
   /** The call during which an expression failed, such as `upper(str)`. */
   readonly functionCall?: FunctionCallContext;
   /** What a program may want to know beyond the words, told apart by `kind`. */
@@ -32,6 +34,16 @@ export interface Diagnostic {
 export interface ExpressionValue {
   readonly traversal: string;
   readonly statement: string;
+}
+
+/** `left` and `right` are indented JSON without secrets. */
+export interface Operands {
+  readonly left: string;
+  readonly right: string;
+  /** Empty if there is none. */
+  readonly warning: string;
+  /** Show both in full, and the diagnostic's `values`, besides the difference. */
+  readonly verbose: boolean;
 }
 
 export interface FunctionCallContext {

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "./diagnostic.js";
+import { operandLines } from "./operand-lines.js";
 import { type Snippet, type SourceLookup, snippetOf, splitHighlight } from "./snippet.js";
 import type { TextStyle } from "./style.js";
 import { wrapParagraphs } from "./wrap.js";
@@ -53,7 +54,7 @@ function locationLines(diagnostic: Diagnostic, options: RenderOptions): string[]
 }
 
 function snippetLines(diagnostic: Diagnostic, snippet: Snippet, style: TextStyle): string[] {
-  const { subject, functionCall } = diagnostic;
+  const { subject, functionCall, operands } = diagnostic;
   const inContext = snippet.context === undefined ? "" : `, in ${snippet.context}`;
   const lines = [`  on ${subject?.filename ?? ""} line ${subject?.start.line ?? 0}${inContext}:`];
   const [before, marked, after] = splitHighlight(snippet);
@@ -67,15 +68,18 @@ function snippetLines(diagnostic: Diagnostic, snippet: Snippet, style: TextStyle
   const values = [...snippet.values].sort((a, b) =>
     a.traversal < b.traversal ? -1 : a.traversal > b.traversal ? 1 : 0,
   );
-  if (values.length > 0 || functionCall !== undefined) {
+  if (values.length > 0 || functionCall !== undefined || operands !== undefined) {
     lines.push(`    ${style.gray("├────────────────")}`);
     if (functionCall?.signature !== undefined) {
       const open = functionCall.signature.indexOf("(");
       const name = style.bold(functionCall.name);
       lines.push(`    ${style.gray("│")} while calling ${name}${functionCall.signature.slice(open)}`);
     }
-    for (const { traversal, statement } of values) {
-      lines.push(`    ${style.gray("│")} ${style.bold(traversal)} ${statement}`);
+    const bar = `    ${style.gray("│")} `;
+    if (operands !== undefined) lines.push(...operandLines(operands, style).map((line) => bar + line), "");
+    for (const { traversal, statement } of operands?.verbose === false ? [] : values) {
+      const [first, ...rest] = statement.split("\n");
+      lines.push(`${bar}${style.bold(traversal)} ${first}`, ...rest.map((line) => `${bar}  ${line}`));
     }
   }
   return lines;

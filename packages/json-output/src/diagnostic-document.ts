@@ -60,6 +60,12 @@ export interface SnippetDocument {
   readonly highlight_end_offset: number;
   readonly values: readonly { readonly traversal: string; readonly statement: string }[];
   readonly function_call?: FunctionCallDocument;
+  readonly test_assertion_expr?: {
+    readonly lhs: string;
+    readonly rhs: string;
+    readonly warning: string;
+    readonly show_verbose: boolean;
+  };
 }
 
 export interface FunctionCallDocument {
@@ -128,6 +134,7 @@ function positionDocument({ line, column, byte }: PositionDocument): PositionDoc
 function snippetDocument(diagnostic: Diagnostic, sources: SourceLookup): SnippetDocument | undefined {
   const snippet = snippetOf(diagnostic, sources);
   if (snippet === undefined) return undefined;
+  const { operands } = diagnostic;
   const call = functionCallDocument(diagnostic);
   return {
     context: snippet.context ?? null,
@@ -137,6 +144,14 @@ function snippetDocument(diagnostic: Diagnostic, sources: SourceLookup): Snippet
     highlight_end_offset: snippet.highlightEnd,
     values: snippet.values.map(({ traversal, statement }) => ({ traversal, statement })),
     ...(call !== undefined && { function_call: call }),
+    ...(operands && {
+      test_assertion_expr: {
+        lhs: operands.left,
+        rhs: operands.right,
+        warning: operands.warning,
+        show_verbose: operands.verbose,
+      },
+    }),
   };
 }
 

@@ -21,6 +21,7 @@ const flags = {
   "test-directory": flag.optionalString(),
   var: flag.list(),
   "var-file": flag.list(),
+  "run-parallelism": flag.integer(0),
   verbose: flag.bool(),
   parallelism: flag.integer(10),
 };
@@ -37,6 +38,11 @@ export const test: Command = {
       { flag: "-json", text: "Print machine-readable output, one JSON object per line." },
       { flag: "-junit-xml=FILE", text: "Also write the results to this file as JUnit XML." },
       { flag: "-no-color", text: "Disable coloured output." },
+      { flag: "-parallelism=n", text: "Limit the concurrent operations within a run. Defaults to 10." },
+      {
+        flag: "-run-parallelism=n",
+        text: "Limit the concurrent parallel runs (dialect terraform-1.15). Defaults to 10.",
+      },
       { flag: "-test-directory=path", text: 'The additional directory to search for test files. Defaults to "tests".' },
       { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
       { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
@@ -46,12 +52,11 @@ export const test: Command = {
   async run(given, argv) {
     const context = await withJsonLog(given, argv);
     const ordered: OrderedFlag[] = [];
-    // An upper limit, which running in order always keeps.
-    const known = hasFeature(context.dialect, "parallelTests")
-      ? { ...flags, "run-parallelism": flag.integer(10) }
-      : flags;
-    const parsed = parseFlags(argv, known, (one) => ordered.push(one));
+    const parsed = parseFlags(argv, flags, (one) => ordered.push(one));
     if (parsed.error !== undefined) return usageError(context, test.usage, parsed.error);
+    if (ordered.some(({ name }) => name === "run-parallelism") && !hasFeature(context.dialect, "parallelTests")) {
+      return usageError(context, test.usage, "flag provided but not defined: -run-parallelism");
+    }
     const variables = variableOptions(ordered);
     if (report(context, variables.diagnostics)) return 1;
     return runTests(context, parsed.flags, variables.options);
@@ -86,7 +91,9 @@ async function runTests(
       {
         env: context.env,
         variables,
-        parallelism: values.parallelism,
+        ...(values.parallelism > 0 && { parallelism: values.parallelism }),
+        ...(values["run-parallelism"] > 0 && { runParallelism: values["run-parallelism"] }),
+        verbose: values.verbose,
         originalDirectory: context.originalDirectory,
         stop: interrupts.graceful,
         signal: interrupts.forced,

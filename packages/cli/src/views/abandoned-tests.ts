@@ -13,9 +13,8 @@ export interface OpenTestFile {
   readonly name: string;
   /** What is there, by module. */
   readonly made: readonly TestedState[];
-  /** What runs now, and the plan that is being applied. */
-  readonly run?: TestRun;
-  readonly applied?: Plan;
+  /** What runs now, each with the plan that it is applying. */
+  readonly running: ReadonlyMap<TestRun, Plan | undefined>;
 }
 
 /** Follows tests, so that at any time it is known what they have made and not destroyed yet. */
@@ -27,13 +26,15 @@ export interface TestFollower {
 
 export function followTests(): TestFollower {
   let open: OpenTestFile | undefined;
+  const running = new Map<TestRun, Plan | undefined>();
   return {
     onEvent(event) {
-      if (event.kind === "fileStart") open = { name: event.file, made: [] };
+      if (event.kind === "fileStart") open = { name: event.file, made: [], running };
       else if (event.kind === "fileDone") open = undefined;
-      else if (event.kind === "runStart") open = { name: event.file, made: event.made, run: event.run };
-      else if (event.kind === "cleanupStart") open = { name: event.result.name, made: event.made };
-      else if (event.kind === "runPlanned" && open !== undefined) open = { ...open, applied: event.plan };
+      else if (event.kind === "runStart") running.set(event.run, undefined);
+      else if (event.kind === "runPlanned") running.set(event.run, event.plan);
+      else if (event.kind === "runDone") running.delete(event.result.run);
+      if ("made" in event && open !== undefined) open = { ...open, made: event.made };
     },
     file: () => open,
   };
@@ -46,12 +47,13 @@ export function showAbandoned(context: CommandContext, file: OpenTestFile): void
   jsonLog?.line(abandonedLine(file, dialect));
 }
 
-function abandonedText({ name, run, made, applied }: OpenTestFile, { productName }: Dialect): string {
+function abandonedText({ name, made, running }: OpenTestFile, { productName }: Dialect): string {
   const lists = made.map(({ run: by, state }) => {
     const origin = by.module === undefined ? moduleOf(by) : `for ${JSON.stringify(by.name)} ${moduleOf(by)}`;
     return listed(`${productName} has already created the following resources ${origin}:`, objectsIn(state));
   });
-  if (run !== undefined && applied !== undefined) {
+  for (const [run, applied] of running) {
+    if (applied === undefined) continue;
     const origin = `for ${JSON.stringify(run.name)} ${moduleOf(run)}`;
     const text = `${productName} was in the process of creating the following resources ${origin}, and they may not have been destroyed:`;
     lists.push(listed(text, created(applied)));
@@ -67,13 +69,16 @@ function moduleOf({ module }: TestRun): string {
   return `from ${module === undefined ? "the module under test" : JSON.stringify(formatModuleSource(module.source))}`;
 }
 
-function abandonedLine({ name, run, made, applied }: OpenTestFile, dialect: Dialect): LogLine {
+function abandonedLine({ name, made, running }: OpenTestFile, dialect: Dialect): LogLine {
   const ofOthers = made.filter((one) => one.run.module !== undefined);
   const remains = {
     made: made.filter((one) => one.run.module === undefined).flatMap(({ state }) => objectsIn(state)),
     madeByRuns: new Map(ofOthers.map((one) => [one.run.name, objectsIn(one.state)])),
-    planned: applied === undefined ? [] : created(applied).map(({ instance }) => instance),
+    planned: [...running.values()]
+      .flatMap((applied) => (applied ? created(applied) : []))
+      .map(({ instance }) => instance),
   };
+  const [run] = running.keys();
   return testInterruptLine({ file: name, ...(run && { run: run.name }) }, remains, dialect);
 }
 

@@ -47,8 +47,7 @@ const terraformSchema: BodySchema = {
 export function decodeRun(block: Block, context: DecodeContext, diags: DiagnosticSink): TestRun {
   const schema = schemaForDialect("run", isTofu(context) ? tofuSchema : terraformSchema, context);
   const content = contentOf(block.body, schema, tellingOfFeatures("run", context, diags));
-  // Only checked: runs are done in order.
-  decodeBool(content.attributes.get("parallel"), context, diags);
+  const parallel = decodeBool(content.attributes.get("parallel"), context, diags);
   const name = block.labels[0] ?? "";
   checkName(name, "run block name", block.labelRanges[0], diags);
   const module = decodeModule(content.blocks, context, diags);
@@ -67,6 +66,7 @@ export function decodeRun(block: Block, context: DecodeContext, diags: Diagnosti
     expectFailures,
     ...(problems.items.length > 0 && { problems: problems.items }),
     overrides: decodeOverrides(content.blocks, context, diags),
+    ...(parallel !== undefined && { parallel }),
     ...(stateKey !== undefined && { stateKey }),
     range: block.headerRange,
     nameRange: block.labelRanges[0] ?? block.headerRange,

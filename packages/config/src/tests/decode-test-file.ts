@@ -6,12 +6,13 @@ import {
   formatRange,
   type SourceRange,
 } from "@landform/diagnostics";
-import { type Block, type Body, type BodySchema, contentOf } from "@landform/hcl";
+import { type Block, type Body, type BodySchema, contentOf, justAttributes } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { decodeProvider } from "../decode/decode-provider.js";
 import { decodeVariable } from "../decode/decode-variable.js";
 import { isInDialect, tellingOfFeatures } from "../decode/features-elsewhere.js";
 import { decodeBool } from "../decode/literal.js";
+import { singleBlock } from "../decode/special-blocks.js";
 import { buildVariable } from "../merge/build-module.js";
 import type { ProviderConfig } from "../module.js";
 import { decodeMockProvider } from "./decode-mock-provider.js";
@@ -40,12 +41,13 @@ export function decodeTestFile(body: Body, context: DecodeContext, diags: Diagno
     blocks: testFileSchema.blocks.filter(({ type }) => isInDialect("testFile", type, context)),
   };
   const { blocks } = contentOf(body, schema, tellingOfFeatures("testFile", context, diags));
-  for (const block of blocks) if (block.type === "test") checkTestSettings(block, context, diags);
+  const settings = decodeTestSettings(blocks, context, diags);
+  checkVariableNames(blocks, diags);
   const declared = blocks
     .filter(({ type }) => type === "variable")
     .map((block) => decodeVariable(block, context, diags));
   return {
-    runs: decodeRuns(blocks, context, diags),
+    runs: decodeRuns(blocks, context, diags).map((run) => ({ ...settings, ...run })),
     variables: decodeVariables(blocks, "test file", diags),
     declaredVariables: new Map(declared.map((block) => [block.name, buildVariable(block)])),
     ...decodeAllProviders(blocks, context, diags),
@@ -53,10 +55,33 @@ export function decodeTestFile(body: Body, context: DecodeContext, diags: Diagno
   };
 }
 
-/** `parallel` allows runs to overlap and does not require it: they are done in order. */
-function checkTestSettings({ body }: Block, context: DecodeContext, diags: DiagnosticSink): void {
-  const { attributes } = contentOf(body, { attributes: [{ name: "parallel" }], blocks: [] }, diags);
-  decodeBool(attributes.get("parallel"), context, diags);
+/** A name may have one `variable` block, and only if the `variables` block does not set it. */
+function checkVariableNames(blocks: readonly Block[], diags: DiagnosticSink): void {
+  const variables = blocks.find(({ type }) => type === "variables");
+  const set = variables === undefined ? [] : justAttributes(variables.body, new DiagnosticList());
+  const seen = new Map(Array.from(set, ([name, { range }]) => [name, range]));
+  for (const { type, labels, headerRange: subject } of blocks) {
+    if (type !== "variable") continue;
+    const [name = ""] = labels;
+    const first = seen.get(name);
+    seen.set(name, first ?? subject);
+    if (first === undefined) continue;
+    const detail = `This test file already has a variable named ${name} defined at ${formatRange(first)}.`;
+    diags.add({ severity: "error", summary: 'Duplicate "variable" block names', detail, subject });
+  }
+}
+
+/** The `test` block: defaults for all runs. */
+function decodeTestSettings(
+  blocks: readonly Block[],
+  context: DecodeContext,
+  diags: DiagnosticSink,
+): Pick<TestRun, "parallel"> {
+  const detail = (first: string) => `This test file already has a "test" block defined at ${first}.`;
+  const block = singleBlock(blocks, "test", { summary: 'Multiple "test" blocks', detail }, diags);
+  if (block === undefined) return {};
+  const { attributes } = contentOf(block.body, { attributes: [{ name: "parallel" }], blocks: [] }, diags);
+  return { parallel: decodeBool(attributes.get("parallel"), context, diags) ?? false };
 }
 
 function decodeRuns(blocks: readonly Block[], context: DecodeContext, diags: DiagnosticSink): readonly TestRun[] {

@@ -33,6 +33,8 @@ export interface TestRun {
   /** What is wrong with the run although it can be read: told when its turn comes, and by validation. */
   readonly problems?: readonly Diagnostic[];
   readonly overrides: Overrides;
+  /** May overlap with other such runs; by its own argument, or that of the file's `test` block. */
+  readonly parallel?: boolean;
   /** Terraform: runs with one key share a state. */
   readonly stateKey?: string;
   readonly range: SourceRange;

@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/addrs";
 import { type CheckRule, conversionWords, type TestRun } from "@landform/config";
 import { asBool, bool, convert, isConversionError, type Value, withoutMarks } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
@@ -8,6 +8,7 @@ import { errorMessage } from "../checks/condition.js";
 import { comparedIn, errorAt, valueError } from "../diagnostics.js";
 import { referenceRange, unresolved } from "../evaluate/resolved.js";
 import type { Inspection } from "../operation.js";
+import { assertionDetails } from "./assertion-details.js";
 import { explainRunInAssertion, explainUnknownRun, type RunOutputs, resolveRun } from "./resolve-run.js";
 import { type TestStatus, worstOf } from "./test-results.js";
 
@@ -21,6 +22,7 @@ export interface AssertionInput {
   /** Declared by the module: these it knows itself. */
   readonly declared: { has(name: string): boolean };
   readonly dialect: Dialect;
+  readonly verbose: boolean;
 }
 
 export interface Assertions {
@@ -87,7 +89,12 @@ function assertionScope(
   };
 }
 
-function checkAssertion(rule: CheckRule, scope: Scope, { dialect }: AssertionInput, diags: DiagnosticSink): TestStatus {
+function checkAssertion(
+  rule: CheckRule,
+  scope: Scope,
+  { dialect, verbose }: AssertionInput,
+  diags: DiagnosticSink,
+): TestStatus {
   const found = new DiagnosticList();
   const message = errorMessage(rule, { scope, dialect }, found);
   const result = evaluate(rule.condition, scope, found);
@@ -111,7 +118,11 @@ function checkAssertion(rule: CheckRule, scope: Scope, { dialect }: AssertionInp
   }
   if (asBool(converted)) return "pass";
   const failure = { summary: "Test assertion failed", detail: message, subject: rule.condition.range };
-  diags.add(expressionError({ ...failure, ...comparedIn(rule.condition, scope) }, rule.condition, scope));
+  diags.add(
+    hasFeature(dialect, "assertionDiffs")
+      ? { severity: "error", ...failure, ...assertionDetails(rule.condition, scope, verbose) }
+      : expressionError({ ...failure, ...comparedIn(rule.condition, scope) }, rule.condition, scope),
+  );
   return "fail";
 }
 

@@ -29,9 +29,15 @@ function isAbout({ subject }: Reference, address: string): boolean {
   return address === name || (subject.kind === "resource" && address.startsWith(`${name}[`));
 }
 
+const missingSummary = "Missing expected failure";
+
+export function isMissingFailure({ summary }: Diagnostic): boolean {
+  return summary === missingSummary;
+}
+
 function missingFailure({ subject, range }: Reference): Diagnostic {
   const detail = `The checkable object, ${formatReferenceable(subject)}, was expected to report an error but did not.`;
-  return errorAt(range, "Missing expected failure", detail);
+  return errorAt(range, missingSummary, detail);
 }
 
 /**

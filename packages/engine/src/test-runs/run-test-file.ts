@@ -1,18 +1,13 @@
 import type { ModuleNode, RawInput, TestFile, TestRun } from "@landform/config";
 import { dynamicUnknown, objectValue, type Value } from "@landform/cty";
+import { type VisitOutcome, walkGraph } from "@landform/dag";
 import type { Plan } from "@landform/plan";
 import { emptyState, type State } from "@landform/state";
 import type { OperationContext } from "../operation.js";
 import { idleOverrides } from "./check-overrides.js";
+import { runOrder, stateKey } from "./run-order.js";
 import { destroyTested, type RunInput, type RunOutcome, runTest } from "./run-test.js";
-import {
-  type TestEvent,
-  type TestedState,
-  type TestFileResult,
-  type TestRunResult,
-  type TestStatus,
-  worstOf,
-} from "./test-results.js";
+import { type TestEvent, type TestedState, type TestFileResult, type TestRunResult, worstOf } from "./test-results.js";
 
 /** What all files of a suite share. */
 export interface SuiteInput {
@@ -24,6 +19,10 @@ export interface SuiteInput {
   readonly modules: ReadonlyMap<TestRun, ModuleNode>;
   /** Aborted: finish the run that goes on, clean up, skip the rest. */
   readonly stop?: AbortSignal | undefined;
+  /** At most so many `parallel` runs at once. */
+  readonly runParallelism: number;
+  /** Failed assertions show both operands and the referenced values besides their difference. */
+  readonly verbose?: boolean | undefined;
   readonly emit: (event: TestEvent) => void;
 }
 
@@ -32,31 +31,24 @@ interface ModuleState extends TestedState {
   readonly index: number;
 }
 
-/** Do the runs of a file in order, each with the state that earlier runs of its module left, then destroy all of it. */
+/** What the runs of a file have left so far. */
+interface FileProgress {
+  readonly name: string;
+  readonly file: TestFile;
+  /** By `stateKey`. */
+  readonly states: Map<string, ModuleState>;
+  readonly outputs: Map<string, Value>;
+  readonly results: Map<TestRun, TestRunResult>;
+}
+
+/** Do the runs of a file, each with the state that earlier runs of its module left, then destroy all of it. */
 export async function runTestFile(name: string, file: TestFile, suite: SuiteInput): Promise<TestFileResult> {
   suite.emit({ kind: "fileStart", file: name });
-  const states = new Map<string, ModuleState>();
-  const outputs = new Map<string, Value>();
-  const results: TestRunResult[] = [];
-  let status: TestStatus = "pass";
-  for (const [index, run] of file.runs.entries()) {
-    const key = stateKey(run);
-    const isSkipped = status === "error" || suite.stop?.aborted === true;
-    if (!isSkipped) suite.emit({ kind: "runStart", file: name, run, made: [...states.values()] });
-    const onPlan = (plan: Plan) => suite.emit({ kind: "runPlanned", file: name, run, plan });
-    const { result, state }: RunOutcome = isSkipped
-      ? skipped(run)
-      : await runTest(runInput(name, file, run, states.get(key)?.state ?? emptyState, suite, outputs), onPlan);
-    if (state !== undefined) {
-      states.set(key, { state, run, index });
-      outputs.set(run.name, outputsOf(state));
-    } else if (result.plan !== undefined && suite.context.dialect.name === "terraform") {
-      outputs.set(run.name, plannedOutputs(result.plan));
-    }
-    status = worstOf([status, result.status]);
-    results.push(result);
-    suite.emit({ kind: "runDone", file: name, result });
-  }
+  const progress: FileProgress = { name, file, states: new Map(), outputs: new Map(), results: new Map() };
+  await walkGraph(runOrder(file), { visit: (run) => visitRun(run, progress, suite), atOnce: suite.runParallelism });
+  const { states, outputs } = progress;
+  const results = file.runs.flatMap((run) => progress.results.get(run) ?? []);
+  const status = worstOf(["pass", ...results.map((each) => each.status)]);
   const configs = [suite.context.config, ...file.runs.flatMap((run) => suite.modules.get(run) ?? [])];
   const isTerraform = suite.context.dialect.name === "terraform";
   const diagnostics = isTerraform ? idleOverrides(configs, file.overrides) : [];
@@ -68,14 +60,29 @@ export async function runTestFile(name: string, file: TestFile, suite: SuiteInpu
   return result;
 }
 
-function skipped(run: TestRun): RunOutcome {
-  return { result: { run, status: "skip", diagnostics: [] } };
+/** After an error in any run, those that have not started are skipped. */
+async function visitRun(run: TestRun, progress: FileProgress, suite: SuiteInput): Promise<VisitOutcome> {
+  const { name, file, states, outputs, results } = progress;
+  const key = stateKey(run);
+  const isSkipped = suite.stop?.aborted === true || [...results.values()].some(({ status }) => status === "error");
+  if (!isSkipped) suite.emit({ kind: "runStart", file: name, run });
+  const onPlan = (plan: Plan) => suite.emit({ kind: "runPlanned", file: name, run, plan });
+  const { result, state }: RunOutcome = isSkipped
+    ? skipped(run)
+    : await runTest(runInput(name, file, run, states.get(key)?.state ?? emptyState, suite, outputs), onPlan);
+  if (state !== undefined) {
+    states.set(key, { state, run, index: file.runs.indexOf(run) });
+    outputs.set(run.name, outputsOf(state));
+  } else if (result.plan !== undefined && suite.context.dialect.name === "terraform") {
+    outputs.set(run.name, plannedOutputs(result.plan));
+  }
+  results.set(run, result);
+  suite.emit({ kind: "runDone", file: name, result, made: [...states.values()] });
+  return "done";
 }
 
-/** Runs about one module share its state, as do those of Terraform that say so. */
-function stateKey({ stateKey: own, module }: TestRun): string {
-  if (own !== undefined) return `key ${own}`;
-  return module === undefined ? "" : `module ${JSON.stringify(module.source)}`;
+function skipped(run: TestRun): RunOutcome {
+  return { result: { run, status: "skip", diagnostics: [] } };
 }
 
 function outputsOf({ outputs }: State): Value {
@@ -93,11 +100,19 @@ function runInput(
   file: TestFile,
   run: TestRun,
   state: State,
-  { context, modules, givenTo }: SuiteInput,
+  { context, modules, givenTo, verbose = false }: SuiteInput,
   outputs: RunInput["outputs"],
 ): RunInput {
   const config = modules.get(run) ?? context.config;
-  return { context: { ...context, config }, file, run, given: givenTo(name), outputs: new Map(outputs), state };
+  return {
+    context: { ...context, config },
+    file,
+    run,
+    given: givenTo(name),
+    outputs: new Map(outputs),
+    state,
+    verbose,
+  };
 }
 
 async function cleanUp(file: string, input: RunInput, { emit }: SuiteInput): Promise<void> {

@@ -10,10 +10,10 @@ import type { Inspect, OperationContext, PlanRequest } from "../operation.js";
 import { apply } from "../operations/apply.js";
 import { plan } from "../operations/plan.js";
 import { type Assertions, checkAssertions } from "./check-assertions.js";
-import { settleFailures, withPrematureFailures } from "./expected-failures.js";
+import { isMissingFailure, settleFailures, withPrematureFailures } from "./expected-failures.js";
 import type { RunOutputs } from "./resolve-run.js";
 import { testConfig } from "./test-config.js";
-import type { TestRunResult } from "./test-results.js";
+import { type TestRunResult, worstOf } from "./test-results.js";
 import { type TestVariables, testVariables } from "./test-scope.js";
 
 /** A run, and what is there when it begins. */
@@ -25,6 +25,7 @@ export interface RunInput {
   /** Given for variables from outside the test file. */
   readonly given: ReadonlyMap<string, RawInput>;
   readonly outputs: RunOutputs;
+  readonly verbose: boolean;
   readonly state: State;
 }
 
@@ -72,7 +73,7 @@ async function planOnly(prepared: PreparedRun): Promise<RunOutcome> {
   const diagnostics = settleFailures(run.expectFailures, planned.diagnostics);
   const isShown = planned.value !== undefined && !hasErrors(diagnostics);
   const seen = isShown ? { plan: planned.value } : {};
-  return { result: { ...conclude(run, diagnostics, watched.assertions()), ...seen } };
+  return { result: { ...conclude(prepared, diagnostics, watched.assertions()), ...seen } };
 }
 
 async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void): Promise<RunOutcome> {
@@ -88,7 +89,7 @@ async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void)
   // Checks tell again, when all is known, what is wrong.
   const ofPlan = planned.diagnostics.filter(({ extra }) => extra?.kind !== "check" || extra.objectKind !== "check");
   const all = [...ofPlan, ...settleFailures(run.expectFailures, diagnostics)];
-  return { state, result: { ...conclude(run, all, watched.assertions()), plan: planned.value, state } };
+  return { state, result: { ...conclude(prepared, all, watched.assertions()), plan: planned.value, state } };
 }
 
 /** Destroy what is left of runs; `input.run` is the last that changed the state. */
@@ -135,13 +136,14 @@ function planRequest({ run, state, variables, context }: PreparedRun): PlanReque
 }
 
 /** Evaluates the assertions of a run when its operation is over. */
-function watch({ file, run, outputs, variables, context }: PreparedRun) {
+function watch({ file, run, outputs, variables, context, verbose }: PreparedRun) {
   let assertions: Assertions | undefined;
   const { dialect, config } = context;
   const inspect: Inspect = async (inspection) => {
     const input = {
       run,
       runs: file.runs,
+      verbose,
       outputs,
       variables: variables.values,
       declared: config.module.variables,
@@ -154,13 +156,20 @@ function watch({ file, run, outputs, variables, context }: PreparedRun) {
 
 /** Assertions say nothing where something else went wrong. */
 function conclude(
-  run: TestRun,
+  { run, context }: PreparedRun,
   diagnostics: readonly Diagnostic[],
   assertions: Assertions | undefined,
 ): Pick<TestRunResult, "run" | "status" | "diagnostics"> {
-  if (hasErrors(diagnostics)) return { run, status: "error", diagnostics };
-  if (assertions === undefined) return { run, status: "pass", diagnostics };
-  return { run, status: assertions.status, diagnostics: [...diagnostics, ...assertions.diagnostics] };
+  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  if (errors.length > 0) {
+    const goesOn =
+      run.command === "apply" &&
+      hasFeature(context.dialect, "missingFailureContinues") &&
+      errors.every(isMissingFailure);
+    if (!goesOn) return { run, status: "error", diagnostics };
+  }
+  const status = worstOf([errors.length > 0 ? "fail" : "pass", assertions?.status ?? "pass"]);
+  return { run, status, diagnostics: [...diagnostics, ...(assertions?.diagnostics ?? [])] };
 }
 
 function failed(run: TestRun, diagnostics: readonly Diagnostic[]): RunOutcome {

@@ -54,10 +54,15 @@ export interface TestedState {
 /** What happens while tests run. `made`: what is there then, by module. */
 export type TestEvent =
   | { readonly kind: "fileStart"; readonly file: string }
-  | { readonly kind: "runStart"; readonly file: string; readonly run: TestRun; readonly made: readonly TestedState[] }
+  | { readonly kind: "runStart"; readonly file: string; readonly run: TestRun }
   /** The plan is about to be applied. */
   | { readonly kind: "runPlanned"; readonly file: string; readonly run: TestRun; readonly plan: Plan }
-  | { readonly kind: "runDone"; readonly file: string; readonly result: TestRunResult }
+  | {
+      readonly kind: "runDone";
+      readonly file: string;
+      readonly result: TestRunResult;
+      readonly made: readonly TestedState[];
+    }
   /** What the runs of a module made is about to be destroyed; `run` is the last of them. */
   | { readonly kind: "runCleanupStart"; readonly file: string; readonly run: TestRun }
   | { readonly kind: "cleanupDone"; readonly file: string; readonly result: CleanupResult }

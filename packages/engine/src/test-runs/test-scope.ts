@@ -10,8 +10,8 @@ import {
   type VariableConfig,
 } from "@landform/config";
 import { objectValue, stringValue, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
-import { evaluate, type FunctionTable, type Scope } from "@landform/hcl";
+import { DiagnosticList, type DiagnosticSink, hasErrors, type SourceRange } from "@landform/diagnostics";
+import { evaluate, type FunctionTable, parseExpression, type Scope } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";
 import { type RunOutputs, resolveRun } from "./resolve-run.js";
@@ -53,7 +53,7 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
   };
   for (const [name, raw] of given) {
     const variable = declared.get(name);
-    const value = variable === undefined ? undeclaredInput(raw) : parseInput(raw, variable, diags);
+    const value = variable === undefined ? undeclaredInput(raw, dialect) : parseInput(raw, variable, diags);
     if (value === undefined) continue;
     if (variable !== undefined) inputs.set(name, value);
     values.set(name, value.value);
@@ -71,13 +71,14 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
   }
   const isStrict = dialect.name === "terraform";
   const scope = testScope(values, input);
-  for (const { place, variables } of variableStages(input)) {
+  for (const { place, variables, isOptional } of variableStages(input)) {
+    const problems = isOptional ? new DiagnosticList() : diags;
     const inPlace = isStrict ? testScope(new Map(set), input) : scope;
     const evaluated = Array.from(variables, ([name, expression]) => {
-      if (isStrict && !isAvailable(expression, { place, run, file, set, outputs: input.outputs, dialect }, diags)) {
+      if (isStrict && !isAvailable(expression, { place, run, file, set, outputs: input.outputs, dialect }, problems)) {
         return undefined;
       }
-      const value = orUndefined(diags, (found) => evaluate(expression, inPlace, found));
+      const value = orUndefined(problems, (found) => evaluate(expression, inPlace, found));
       return value && { name, value, range: expression.range };
     });
     for (const each of evaluated) if (each !== undefined) assign(each.name, each.value, each.range);
@@ -91,12 +92,23 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
   return { inputs, scope, values };
 }
 
-/** What is given for a variable that only tests know; of texts nobody says how to read them. */
-function undeclaredInput(raw: RawInput): InputValue | undefined {
-  if (raw.kind === "text") return { value: stringValue(raw.text), source: raw.source };
+/** What is given for a variable that only tests know. Terraform reads a text as an expression. */
+function undeclaredInput(raw: RawInput, dialect: Dialect): InputValue | undefined {
+  if (raw.kind === "text")
+    return {
+      value: (dialect.name === "terraform" && constantIn(raw.text)) || stringValue(raw.text),
+      source: raw.source,
+    };
   const problems = new DiagnosticList();
   const value = evaluate(raw.expression, undefined, problems);
   return problems.hasErrors ? undefined : { value, source: raw.source, range: raw.expression.range };
+}
+
+function constantIn(text: string): Value | undefined {
+  const { value, diagnostics } = parseExpression(text, "");
+  return hasErrors(diagnostics)
+    ? undefined
+    : orUndefined(new DiagnosticList(), (found) => evaluate(value, undefined, found));
 }
 
 /** `values` may grow while the scope is in use. */

@@ -5,6 +5,7 @@ import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import { errorAt, warningAt } from "../diagnostics.js";
+import { providerExpressions } from "./provider-expressions.js";
 import { explainUnknownRun, type RunOutputs } from "./resolve-run.js";
 
 // Terraform says what values of variables in test files may refer to; OpenTofu only sees what it can find.
@@ -35,6 +36,12 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
   if (subject.kind === "providerFunction") return undefined;
   if (subject.kind === "variable") {
     if (set.has(subject.name)) return undefined;
+    if (hasFeature(dialect, "testFileVariables")) {
+      const why = file.variables.has(subject.name)
+        ? "has errors or depends on itself"
+        : "does not exist within this test file";
+      return { summary: "Reference to unavailable variable", detail: `The input variable "${subject.name}" ${why}.` };
+    }
     const detail =
       place === "file"
         ? `The input variable "${subject.name}" is not available to the current context. You can only reference global variables.`
@@ -53,6 +60,12 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
     if (!file.runs.some(({ name }) => name === subject.name)) return explainUnknownRun(subject.name);
     const detail = `The run block "${subject.name}" has not executed yet. You can only reference run blocks that are in the same test file and will execute before the current run block.`;
     return { summary: "Reference to unavailable run block", detail };
+  }
+  if (hasFeature(dialect, "testFileVariables")) {
+    return {
+      summary: invalid,
+      detail: "You can only reference run blocks and variables from within Terraform Test files.",
+    };
   }
   return {
     summary: invalid,
@@ -91,6 +104,8 @@ interface VariablesOfRun {
 interface VariableStage {
   readonly place: VariablePlace["place"];
   readonly variables: Iterable<readonly [string, Expression]>;
+  /** Only `provider` blocks refer to them, which this run may not use: one that cannot be evaluated is left out. */
+  readonly isOptional?: boolean;
 }
 
 /** The variables of the file and of the run, in the order of their evaluation. */
@@ -100,7 +115,13 @@ export function variableStages(input: VariablesOfRun): readonly VariableStage[] 
   if (dialect.name === "tofu") return [{ place: "file", variables: file.variables }, last];
   if (hasFeature(dialect, "testFileVariables")) return [...inDependencyOrder(input), last];
   const needed = namesNeeded(input);
-  return [{ place: "file", variables: [...file.variables].filter(([name]) => needed.has(name)) }, last];
+  const ofProviders = new Set(variableNamesIn(providerExpressions(file), dialect).filter((name) => !needed.has(name)));
+  const among = (names: ReadonlySet<string>) => [...file.variables].filter(([name]) => names.has(name));
+  return [
+    { place: "file", variables: among(needed) },
+    { place: "file", variables: among(ofProviders), isOptional: true },
+    last,
+  ];
 }
 
 /** In a cycle, one variable comes before another that it refers to, which is then reported as unavailable. */
@@ -116,7 +137,9 @@ function inDependencyOrder({ file, run, declared, dialect }: VariablesOfRun): re
   };
   variableNamesIn([...run.variables.values()], dialect).forEach(visit);
   for (const name of namesNeeded({ file, run, declared, dialect })) if (!run.variables.has(name)) visit(name);
-  return stages;
+  const required = stages.splice(0);
+  variableNamesIn(providerExpressions(file), dialect).forEach(visit);
+  return [...required, ...stages.map((stage) => ({ ...stage, isOptional: true }))];
 }
 
 /** The variables of the file that a run has a use for: the others are not even evaluated. */
@@ -135,7 +158,7 @@ export function warnOfUndeclared({ run, declared, dialect }: VariablesOfRun, dia
   }
 }
 
-function assertedExpressions({ asserts }: TestRun): readonly Expression[] {
+export function assertedExpressions({ asserts }: TestRun): readonly Expression[] {
   return asserts.flatMap(({ condition, errorMessage }) => [condition, errorMessage]);
 }
 

@@ -19,6 +19,7 @@ export function expressionValues(
   expression: Expression,
   scope: Scope | undefined,
   cause?: DiagnosticExtra,
+  describe: typeof describeValue = describeValue,
 ): readonly ExpressionValue[] {
   const values = new Map<string, ExpressionValue>();
   for (const traversal of traversalsIn(expression)) {
@@ -26,7 +27,7 @@ export function expressionValues(
     if (found === undefined) continue;
     const name = formatTraversal(found.traversal);
     if (values.has(name)) continue;
-    const statement = statementOn(found.value, cause);
+    const statement = statementOn(found.value, cause, describe);
     if (statement !== undefined) values.set(name, { traversal: name, statement });
   }
   return [...values.values()].sort((a, b) => compareStrings(a.traversal, b.traversal));
@@ -54,11 +55,15 @@ interface PartWithValue {
   readonly value: Value;
 }
 
-function statementOn(value: Value, cause: DiagnosticExtra | undefined): string | undefined {
+function statementOn(
+  value: Value,
+  cause: DiagnosticExtra | undefined,
+  describe: typeof describeValue,
+): string | undefined {
   const { causedByUnknown = false, causedBySensitive = false } = cause?.kind === "expression" ? cause : {};
   const secret = confidentiality(value.marks);
   if (secret !== undefined) return causedBySensitive ? `has ${secret} value` : undefined;
-  if (value.kind !== "unknown") return `is ${describeValue(value)}`;
+  if (value.kind !== "unknown") return `is ${describe(value)}`;
   return describeUnknown(value, causedByUnknown);
 }
 

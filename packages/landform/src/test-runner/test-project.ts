@@ -86,6 +86,10 @@ export interface TestOptions extends Omit<RunOptions, "onEvent"> {
   readonly variables: readonly VariableOption[];
   /** Aborted: finish the run that goes on, clean up, skip the rest. */
   readonly stop?: AbortSignal;
+  /** At most so many `parallel` runs at once; 10 when not given. */
+  readonly runParallelism?: number;
+  /** Failed assertions show both operands and the referenced values besides their difference. */
+  readonly verbose?: boolean | undefined;
   readonly onEvent?: (event: TestEvent) => void;
 }
 
@@ -93,7 +97,7 @@ export interface TestOptions extends Omit<RunOptions, "onEvent"> {
 export async function testProject(
   project: Project,
   { files, modules, directory: testDirectory }: Pick<ProjectTests, "files" | "modules" | "directory">,
-  { env, variables, stop, onEvent, ...options }: TestOptions,
+  { env, variables, stop, onEvent, runParallelism, verbose, ...options }: TestOptions,
 ): Promise<WithDiagnostics<TestSuiteResult | undefined>> {
   const notInstalled = await validationProblems(project);
   if (notInstalled.length > 0) return { value: undefined, diagnostics: notInstalled };
@@ -113,6 +117,8 @@ export async function testProject(
     files,
     modules,
     givenTo,
+    verbose,
+    runParallelism,
     ...(stop && { stop }),
     ...(onEvent && { onEvent }),
   });
