@@ -2,7 +2,7 @@ import { formatProvider, hasFeature, type Provider } from "@landform/addrs";
 import type { TestRun } from "@landform/config";
 import { type Diagnostic, fileProblem, hasErrors, quoted } from "@landform/diagnostics";
 import { replaceFile } from "@landform/installer";
-import { loadTests, type Project, SchemaCatalog, testProject } from "landform";
+import { defaultTestDirectory, loadTests, type Project, SchemaCatalog, testProject } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
@@ -18,7 +18,7 @@ const flags = {
   filter: flag.list(),
   json: flag.bool(),
   "junit-xml": flag.string(),
-  "test-directory": flag.optionalString(),
+  "test-directory": flag.string(defaultTestDirectory),
   var: flag.list(),
   "var-file": flag.list(),
   "run-parallelism": flag.integer(0),
