@@ -27,7 +27,7 @@ export const fmt: Command = {
     synopsis: "fmt [options] [target...]",
     summary: "Reformat your configuration in the standard style",
     description: [
-      "Rewrites configuration files (.tf, .tofu), variable files (.tfvars) and test files in the standard style. Files in JSON syntax stay as they are.",
+      "Rewrites configuration files (.tf, .tofu), variable files (.tfvars), test files and query files in the standard style. Files in JSON syntax stay as they are.",
       'Each target is a directory or a file; the default is the current directory. "-" formats standard input and prints the result.',
     ],
     options: [

@@ -36,7 +36,7 @@ export const query: Command = {
       },
       {
         flag: "-var 'NAME=VALUE'",
-        text: "A value for a variable of the root module or a query file. Can be repeated.",
+        text: "Set a variable of the root module or a query file. Can be repeated.",
       },
       { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
       { flag: "-json", text: "Print one JSON object a line." },
