@@ -149,7 +149,7 @@ function showLockWait(context: CommandContext): void {
 }
 
 /** Do `use`, then close the state whatever happened; problems with the lock are shown and make the exit code 1. */
-export async function andClose(
+export async function closingSession(
   context: CommandContext,
   session: StateSession,
   use: () => Promise<number>,

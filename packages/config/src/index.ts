@@ -1,7 +1,7 @@
 export type { ActionConfig, ActionTrigger, TriggeredAction } from "./action.js";
 export { allResources } from "./all-resources.js";
 export type { CheckRule } from "./check-rule.js";
-export { tellingOfFeatures } from "./decode/features-elsewhere.js";
+export { withFeatureNotes } from "./decode/unsupported-features.js";
 export type {
   EncryptionConfig,
   EncryptionMethodConfig,
@@ -11,7 +11,7 @@ export type {
 } from "./encryption/encryption.js";
 export { mergeEncryption } from "./encryption/merge-encryption.js";
 export { parseEncryption } from "./encryption/parse-encryption.js";
-export { conversionWords } from "./evaluate/conversion-words.js";
+export { conversionMessage } from "./evaluate/conversion-message.js";
 export { convertToConstraint } from "./evaluate/convert-to-constraint.js";
 export {
   type ForEachProblem,

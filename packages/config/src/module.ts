@@ -34,7 +34,7 @@ export interface ModuleNode {
   readonly version?: string;
 }
 
-/** What the files of one module directory say, merged with their overrides. Maps are in source order. */
+/** The declarations of one module directory, merged with their overrides. Maps are in source order. */
 export interface Module {
   /** As given by the caller, for messages and `path.module`: `.` or `./modules/a`. */
   readonly directory: string;

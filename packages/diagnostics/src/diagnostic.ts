@@ -3,30 +3,30 @@ import type { SourceRange } from "./source-range.js";
 export type Severity = "error" | "warning";
 
 /**
- * A problem for a person to act on. `summary` names the kind of problem, always in the same words; `detail` says
- * what, why and what to do. Lines of `detail` that start with a blank are never re-wrapped.
+ * An error or warning for the user. `summary` is a fixed name for the kind of problem; `detail` explains it and says
+ * what to do. Lines of `detail` that start with a space are never re-wrapped.
  */
 export interface Diagnostic {
   readonly severity: Severity;
   readonly summary: string;
   readonly detail: string;
-  /** For people, after `detail`: what the reference tools do not say. Programs are not given it. */
+  /** Extra advice that Terraform does not give. Shown after `detail` in text output, and omitted from JSON. */
   readonly note?: string;
-  /** Exactly what is wrong. */
+  /** The source range of the problem. */
   readonly subject?: SourceRange;
-  /** What to show around `subject`; contains it. */
+  /** A wider range to show in the snippet. Contains `subject`. */
   readonly context?: SourceRange;
   /** The object this is about, such as a resource instance address. */
   readonly address?: string;
-  /** Values of the references in the expression that failed, already turned into words. */
+  /** Descriptions of the values that the failed expression refers to. */
   readonly values?: readonly ExpressionValue[];
-  /** Both sides of a comparison that failed, as the evaluator has values: for those who know how to show them. */
+  /** The operands of a failed comparison. They are cty values, a type that this package cannot import. */
   readonly compared?: readonly [left: unknown, right: unknown];
   /** Terraform: the operands of a failed test assertion. */
   readonly operands?: Operands;
   /** The call during which an expression failed, such as `upper(str)`. */
   readonly functionCall?: FunctionCallContext;
-  /** What a program may want to know beyond the words, told apart by `kind`. */
+  /** Structured details for other code, discriminated by `kind`. */
   readonly extra?: DiagnosticExtra;
 }
 
@@ -50,7 +50,7 @@ export interface FunctionCallContext {
   readonly name: string;
   /** The signature as shown to a person: `upper(str)`. */
   readonly signature?: string;
-  /** A function that is none of the language's own, as the evaluator has it: for those who know its signature. */
+  /** The function object if it is not built in, from which higher layers read its signature. */
   readonly callee?: unknown;
   /** Whose function it is: signatures differ a little. */
   readonly dialect?: "terraform" | "terraform-1.15" | "tofu";
@@ -66,7 +66,7 @@ export type DiagnosticExtra =
   /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */
   | { readonly kind: "deprecatedValue"; readonly origin: string }
   /**
-   * Something deprecated is used, `cause`: whoever uses it, people are told once. Told together with others of the same
-   * `mergeKey`. `isRemote`: it is declared in a package from elsewhere.
+   * A use of the deprecated item `cause`, shown once however often it occurs. Warnings with one `mergeKey` are
+   * consolidated. `isRemote`: the item is declared in a remote module.
    */
   | { readonly kind: "deprecation"; readonly cause: string; readonly mergeKey: string; readonly isRemote: boolean };

@@ -11,7 +11,7 @@ import type { ApplyJournal } from "./journal.js";
 import type { Mocks } from "./mocks/mocks.js";
 import type { ProvisionerSource } from "./provisioners/provisioner.js";
 
-/** What every operation is handed. Nothing here is process-wide: two operations can run side by side. */
+/** The inputs shared by all operations. Nothing is process-wide, so operations can run concurrently. */
 export interface OperationContext {
   readonly config: ModuleNode;
   readonly providers: ProviderSource;
@@ -26,41 +26,41 @@ export interface OperationContext {
   /** For the time stamp of a plan; the clock by default. */
   readonly now?: () => Date;
   readonly test?: TestSetting;
-  /** At most so many provider operations at once. */
+  /** The maximum number of concurrent provider operations. */
   readonly parallelism: number;
   readonly onEvent?: (event: EngineEvent) => void;
   /** Nothing is logged when not given. */
   readonly log?: Log;
-  /** Aborted: start nothing new, ask providers to stop, end with what is known. */
+  /** When aborted, no new work starts, providers are asked to stop, and the operation returns a partial result. */
   readonly signal?: AbortSignal;
 }
 
-/** What is different while a configuration is being tested. */
+/** Mocks and overrides that apply while a configuration is under test. */
 export interface TestSetting {
   readonly mocks: Mocks;
-  /** The outputs of a module instance that is nothing else in the test. */
+  /** The outputs of an overridden module instance. */
   readonly outputsOf: (instance: ModuleInstance) => ReadonlyMap<string, Value> | undefined;
-  /** Where names in a provider configuration of the test file have their meaning. */
+  /** The scope for a provider configuration declared in the test file. */
   readonly providerScope: (config: ProviderConfig) => Scope | undefined;
 }
 
-/** The values of a root module when an operation is over, while providers are still there for their functions. */
+/** Access to the root module's values at the end of an operation, while provider functions can still be called. */
 export interface Inspection {
   readonly scope: Scope;
-  /** Report references that can't be right, whatever the values are: evaluating would not tell of all of them. */
+  /** Report statically invalid references, some of which evaluation would not reach. */
   readonly checkReferences: (expression: Expression, diags: DiagnosticSink) => void;
-  /** Of an expression of a test, report only what resources and modules that it refers to don't have. */
+  /** For a test expression, check only its references to resources and modules. */
   readonly checkObjects: (expression: Expression, diags: DiagnosticSink) => void;
   readonly output: (name: string) => Value | undefined;
-  /** Evaluates until functions of providers have answered. */
+  /** Repeat `work` until every provider function that it calls has returned. */
   readonly settle: <T>(work: () => T) => T | Promise<T>;
 }
-/** `diagnostics`: what was found by then. */
+/** `diagnostics` are those of the operation so far. */
 export type Inspect = (inspection: Inspection, diagnostics: readonly Diagnostic[]) => Promise<void>;
 
 export interface ProviderSource {
   get(provider: ProviderAddress): ProviderFactory | undefined;
-  /** What the provider has said of its schemas, for who only wants to read them; starts nothing. */
+  /** The provider's schemas, if they are available without starting it. */
   knownSchemas?(provider: ProviderAddress): ProviderSchemas | undefined;
 }
 
@@ -78,7 +78,7 @@ export interface PlanRequest {
   readonly forceReplace: readonly string[];
   /** The address of an action to invoke. Only what it depends on is refreshed; `mode` must be `refresh-only`. */
   readonly invoke?: string;
-  /** Leave to a later plan what can't be planned as long as `count` or `for_each` are not known, instead of failing. */
+  /** Defer blocks with an unknown `count` or `for_each` to a later plan instead of failing. */
   readonly allowDeferral?: boolean;
   readonly backend: Plan["backend"];
   readonly generateConfigPath?: string;
@@ -89,9 +89,9 @@ export interface PlanRequest {
 export interface ApplyRequest {
   readonly plan: Plan;
   readonly variables: InputValues;
-  /** Without it, what a provider answered is lost with the process until `onState` has it. */
+  /** Records each provider result at once. Without it, a crash loses the changes since the last saved snapshot. */
   readonly journal?: ApplyJournal;
-  /** Called after each change; `snapshot` gives the state as it is then. Not free: take one now and then. */
+  /** Called after each change. `snapshot` copies the current state, so call it sparingly. */
   readonly onState?: (snapshot: () => State) => void;
   /** A planned change is over, whatever came of it. */
   readonly onChangeEnd?: () => void;
@@ -104,10 +104,10 @@ export interface ApplyResult {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** What happens, as it happens: for progress lines and logs. */
+/** A progress event, for the UI and logs. */
 export type EngineEvent = ResourceEvent | InvocationEvent;
 
-/** What happens to a resource instance. `id` is how people recognise the object. */
+/** A progress event of a resource instance. `id` identifies the object to the user. */
 export type ResourceEvent =
   | {
       readonly kind: "refreshStart" | "refreshDone";

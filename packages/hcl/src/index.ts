@@ -38,7 +38,7 @@ export type {
   SetAttribute,
   SetLabels,
 } from "./edit/edit-request.js";
-export { conversionWords } from "./evaluate/conversion-words.js";
+export { conversionMessage } from "./evaluate/conversion-message.js";
 export { describeValue } from "./evaluate/describe-value.js";
 export { evaluate, nestedTooDeeply } from "./evaluate/evaluate.js";
 export { type ExpressionClosure, expressionClosureOf, expressionClosureType } from "./evaluate/expression-closure.js";

@@ -30,11 +30,11 @@ import { builtinProvisioners } from "./provisioners/index.js";
 import type { StateSession } from "./state/state-session.js";
 
 export interface RunOptions {
-  /** At most so many provider operations at once; 10 when not given. */
+  /** The maximum number of concurrent provider operations. Defaults to 10. */
   readonly parallelism?: number;
   readonly onEvent?: (event: EngineEvent) => void;
   readonly signal?: AbortSignal;
-  /** For `path.cwd`; the project's directory when not given. */
+  /** The value of `path.cwd`. Defaults to the project's directory. */
   readonly originalDirectory?: string;
 }
 
@@ -46,15 +46,15 @@ export interface PlanOptions extends RunOptions {
   readonly forceReplace?: readonly string[];
   /** The address of an action: plan to invoke it and to change nothing else. Implies the mode `refresh-only`. */
   readonly invoke?: string;
-  /** Leave to a later plan what can't be planned as long as `count` or `for_each` are not known, instead of failing. */
+  /** Defer blocks with an unknown `count` or `for_each` to a later plan instead of failing. */
   readonly allowDeferral?: boolean;
   readonly generateConfigPath?: string;
   readonly variables: InputValues;
-  /** Called with the values that there would be, for looking at them. Functions are then those of the console. */
+  /** Called with a scope of the planned values, as in `console -plan`. Enables the console-only functions. */
   readonly inspect?: Inspect;
 }
 
-/** Check the configuration against itself and the providers' schemas; nothing is asked of the outside. */
+/** Check the configuration for consistency and against provider schemas, without reading state or remote objects. */
 export async function validateProject(
   project: Project,
   options: RunOptions = {},
@@ -65,7 +65,7 @@ export async function validateProject(
   return { diagnostics: [...found, ...backend] };
 }
 
-/** What would have to change so that everything is as the configuration says. */
+/** Plan the changes that would make the infrastructure match the configuration. */
 export async function planProject(
   project: Project,
   session: StateSession,
@@ -108,11 +108,11 @@ function noConfigurationFiles({ productName }: Dialect): Diagnostic {
 }
 
 export interface AppliedPlan extends ApplyResult {
-  /** The state as JSON where it could not be saved anywhere. */
+  /** The state as JSON, set only if it could not be saved anywhere. */
   readonly stateJson?: string;
 }
 
-/** Do what a plan says, saving the state while it changes and at the end. */
+/** Apply a plan, saving the state periodically and at the end. */
 export async function applyPlan(
   project: Project,
   session: StateSession,
@@ -133,10 +133,7 @@ export async function applyPlan(
   return { ...saved, state: result.state, diagnostics: [...result.diagnostics, ...saved.diagnostics] };
 }
 
-/**
- * Store what planning has found: objects as they are now, and outputs as far as the plan knows what they will be. That is
- * what the `refresh` command of Terraform and OpenTofu comes to, which plans as if to apply.
- */
+/** Save a plan's refreshed objects and known outputs without applying its changes, as the `refresh` command does. */
 export async function saveRefreshed(session: StateSession, planned: Plan): Promise<AppliedPlan> {
   const problems = await session.prepareToSave();
   if (hasErrors(problems)) return { state: session.manager.state, diagnostics: problems };
@@ -144,7 +141,7 @@ export async function saveRefreshed(session: StateSession, planned: Plan): Promi
   return { ...(await session.save(state)), state };
 }
 
-/** Take an object that exists already into the state, as the declared instance at `address`. */
+/** Import an existing object into the state. The configuration must declare the resource at `address`. */
 export async function importIntoState(
   project: Project,
   session: StateSession,
@@ -175,7 +172,7 @@ export async function queryProject(
   return query(operationContext(project, options), { ...options, state });
 }
 
-/** Let `use` look at the root module with the values that the state has, for evaluating expressions by hand. */
+/** Call `use` with a scope that evaluates expressions in the root module against a state. */
 export function openConsole<T>(
   project: Project,
   state: State,
@@ -187,7 +184,7 @@ export function openConsole<T>(
   return evaluationScope({ ...context, functionAccess: access }, state, options.variables, use);
 }
 
-/** What the engine would do in which order, for people to look at. */
+/** Build the dependency graph that the `graph` command prints. */
 export async function drawProject(
   project: Project,
   request: DrawRequest,

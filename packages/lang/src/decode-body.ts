@@ -13,7 +13,7 @@ import {
   type Block,
   type Body,
   contentOf,
-  conversionWords,
+  conversionMessage,
   evaluate,
   expandDynamicBlocks,
   expressionError,
@@ -85,7 +85,7 @@ function decodeAttribute(
   if (!isConversionError(converted)) return converted;
   const problem = {
     summary: "Incorrect attribute value type",
-    detail: `Inappropriate value for attribute ${quoted(attribute.name)}: ${conversionWords({ ...converted, path: [] }, scope)}.`,
+    detail: `Inappropriate value for attribute ${quoted(attribute.name)}: ${conversionMessage({ ...converted, path: [] }, scope)}.`,
     subject: expression.range,
     context: rangeBetween(attribute.nameRange, expression.range),
   };

@@ -13,7 +13,7 @@ import { type Interrupts, operationCanceled, watchInterrupts } from "../interrup
 import { askForApproval } from "../operations/approval.js";
 import { type PlannedProject, withPlan } from "../operations/run-plan.js";
 import { savedPlanInputs } from "../saved-plan-inputs.js";
-import { andClose, openState } from "../session.js";
+import { closingSession, openState } from "../session.js";
 import { type AppliedCounts, appliedSummary, countApplied, resultLine } from "../views/apply-result.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { showsText } from "../views/output-mode.js";
@@ -202,7 +202,7 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   if (variables === undefined) return 1;
   const session = await openState(context, value.project, values, "OperationTypeApply", interrupts.graceful);
   if (session === undefined) return 1;
-  return andClose(context, session, async () => {
+  return closingSession(context, session, async () => {
     if (report(context, value.mismatches(session))) return 1;
     if (context.jsonLog !== undefined) savedPlanLines(value.plan, context.dialect).forEach(context.jsonLog.line);
     return applyAndShow(job, value.project, session, { plan: value.plan, variables });

@@ -10,7 +10,7 @@ import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
-import { andClose, loadProject, openState, readInputs } from "../session.js";
+import { closingSession, loadProject, openState, readInputs } from "../session.js";
 import { formatType } from "../views/format-type.js";
 import { formatValue } from "../views/format-value.js";
 import { report } from "../views/report.js";
@@ -58,7 +58,7 @@ export const console: Command = {
     const session = await openState(context, project, parsed.flags, "OperationTypeInvalid");
     if (session === undefined) return 1;
     return unlockedByInterrupt(session, () =>
-      andClose(context, session, () =>
+      closingSession(context, session, () =>
         parsed.flags.plan
           ? withPlannedValues(context, project, session, inputs.values)
           : withStoredValues(context, project, session, inputs.values),

@@ -16,7 +16,7 @@ import { variableOptions } from "../arguments/variable-options.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
 import { operationCanceled, watchInterrupts } from "../interrupts.js";
-import { andClose, loadProject, openState, readInputs } from "../session.js";
+import { closingSession, loadProject, openState, readInputs } from "../session.js";
 import { showImport } from "../views/import-progress.js";
 import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
@@ -79,7 +79,7 @@ export const importObject: Command = withJsonOption({
         signal,
         onEvent: showImport(context),
       };
-      return await andClose(context, session, async () => {
+      return await closingSession(context, session, async () => {
         const result = await interrupts.unlessForced(importIntoState(project, session, address, id, options));
         if (result === "abandoned") {
           report(context, [operationCanceled]);

@@ -6,7 +6,7 @@ import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
 import { type Interrupts, operationCanceled, watchInterrupts } from "../interrupts.js";
-import { andClose, loadProject, openState, type ReadInputs, readInputs } from "../session.js";
+import { closingSession, loadProject, openState, type ReadInputs, readInputs } from "../session.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { missingCommand } from "../views/missing-command.js";
 import { showProgress } from "../views/progress.js";
@@ -93,7 +93,7 @@ async function queryHere(job: QueryJob): Promise<number> {
   if (inputs === undefined) return 1;
   const session = await openState(context, project, unlocked, "OperationTypePlan", interrupts.graceful);
   if (session === undefined) return 1;
-  return andClose(context, session, async () => {
+  return closingSession(context, session, async () => {
     const diagnostics = await runQuery(job, project, session.manager.state, inputs);
     return report(context, [...inputs.warnings, ...diagnostics], { sources: project.lookup }) ? 1 : 0;
   });

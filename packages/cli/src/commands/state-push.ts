@@ -5,7 +5,7 @@ import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command } from "../command.js";
 import { projectOfThisVersion } from "../operations/change-state.js";
-import { andClose, openState } from "../session.js";
+import { closingSession, openState } from "../session.js";
 import { report, reportError } from "../views/report.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
 import { withJsonOption } from "../views/with-json-log.js";
@@ -44,7 +44,7 @@ export const statePush: Command = withJsonOption({
       return reportError(context, `Error reading source state "${path}"`, "There is no state in it.");
     const session = await openState(context, project, parsed.flags, "state-push");
     if (session === undefined) return 1;
-    return andClose(context, session, async () => {
+    return closingSession(context, session, async () => {
       const refusal = session.manager.replace(file, { force: parsed.flags.force || session.completesRecovery(file) });
       if (refusal !== undefined) return reportError(context, "Failed to write state", `${refusal}.`);
       return report(context, await session.manager.persist()) ? 1 : 0;

@@ -10,7 +10,7 @@ import type { Command, CommandContext, OptionHelp } from "../command.js";
 import { currentWorkspace, isWorkspaceName } from "../current-workspace.js";
 import { projectOptions } from "../project-options.js";
 import { openForState } from "../read-state.js";
-import { andClose } from "../session.js";
+import { closingSession } from "../session.js";
 import { report } from "../views/report.js";
 import { refuse, tell } from "../views/tell.js";
 import { tooManyArguments, usageError, wrongArguments } from "../views/usage-error.js";
@@ -217,7 +217,7 @@ async function copyState({ context, project, flags }: WorkspaceJob, name: string
   );
   const { value: opened } = session;
   if (report(context, session.diagnostics) || opened === undefined) return 1;
-  return andClose(context, opened, async () => {
+  return closingSession(context, opened, async () => {
     if (file === undefined) return 0;
     return report(context, (await opened.save(file.state)).diagnostics) ? 1 : 0;
   });

@@ -4,7 +4,7 @@ import { openProject, type Project, type StateSession } from "landform";
 import type { CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { reportNoState } from "../read-state.js";
-import { andClose, openState, type StateFlagValues } from "../session.js";
+import { closingSession, openState, type StateFlagValues } from "../session.js";
 import { report } from "../views/report.js";
 import { type Message, tell } from "../views/tell.js";
 
@@ -62,7 +62,7 @@ export async function withStateToChange(
   const stateFlags = { "state-out": undefined, ...flags, ...(backup === "dated" && datedBackup(flags)) };
   const session = await openState(context, project, stateFlags, operation);
   if (session === undefined) return 1;
-  return andClose(context, session, async () =>
+  return closingSession(context, session, async () =>
     mayBeAbsent || session.manager.exists ? use(session) : reportNoState(context),
   );
 }

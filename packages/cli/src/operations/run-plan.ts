@@ -18,7 +18,7 @@ import { withVariablePrompts } from "../ask-variable.js";
 import type { CommandContext } from "../command.js";
 import { type Interrupts, operationCanceled } from "../interrupts.js";
 import {
-  andClose,
+  closingSession,
   isEmptyConfiguration,
   openForOperation,
   openState,
@@ -83,7 +83,7 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
   if (inputs === undefined) return fail();
   const session = await openState(context, project, flags, job.operation, signal);
   if (session === undefined) return fail();
-  return andClose(context, session, async () => {
+  return closingSession(context, session, async () => {
     // Without a configuration, a normal plan would destroy everything.
     const mode = isEmptyConfiguration(project) && args.mode === "normal" ? "refresh-only" : args.mode;
     const planned = await showPlan({ ...job, args: { ...args, mode } }, project, session, {

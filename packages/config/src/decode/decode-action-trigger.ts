@@ -12,8 +12,8 @@ import {
 import { referencesIn } from "@landform/lang";
 import type { ActionTrigger, TriggeredAction } from "../action.js";
 import type { DecodeContext } from "./decode-context.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
 import { expressionInJson } from "./quoted-reference.js";
+import { withFeatureNotes } from "./unsupported-features.js";
 
 const schema: BodySchema = {
   attributes: [{ name: "events", required: true }, { name: "condition" }, { name: "actions", required: true }],
@@ -22,7 +22,7 @@ const schema: BodySchema = {
 
 /** Decode an `action_trigger` block. Whether its actions are declared is checked when the graph is built. */
 export function decodeActionTrigger(block: Block, context: DecodeContext, diags: DiagnosticSink): ActionTrigger {
-  const { attributes } = contentOf(block.body, schema, tellingOfFeatures("action_trigger", context, diags));
+  const { attributes } = contentOf(block.body, schema, withFeatureNotes("action_trigger", context, diags));
   const condition = attributes.get("condition")?.expression;
   const events = decodeEvents(elementsOf(attributes.get("events"), diags), context, diags);
   const elements = elementsOf(attributes.get("actions"), diags);

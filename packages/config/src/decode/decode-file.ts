@@ -20,8 +20,8 @@ import { decodeRemoved } from "./decode-removed.js";
 import { decodeResource } from "./decode-resource.js";
 import { decodeTerraform, type TerraformBlock } from "./decode-terraform.js";
 import { decodeVariable, type VariableBlock } from "./decode-variable.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
 import type { ResourceBlock } from "./resource-block.js";
+import { withFeatureNotes } from "./unsupported-features.js";
 
 /** What one file declares, in source order by kind of block. */
 export interface DecodedFile {
@@ -73,7 +73,7 @@ function fileSchema({ dialect }: DecodeContext): BodySchema {
 export function decodeFile(body: Body, filename: string, context: DecodeContext, diags: DiagnosticSink): DecodedFile {
   const file = emptyFile(requiredVersionsIn(body, filename, context, diags));
   if (!isTofu(context)) checkExperiments(body, diags);
-  const content = contentOf(body, fileSchema(context), tellingOfFeatures("file", context, diags));
+  const content = contentOf(body, fileSchema(context), withFeatureNotes("file", context, diags));
   for (const block of content.blocks) decodeBlock(block, file, context, diags);
   return file;
 }

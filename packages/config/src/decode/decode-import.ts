@@ -21,8 +21,8 @@ import {
 import type { ProviderRef } from "../module.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeProviderRef } from "./decode-provider-ref.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
 import { expressionInJson } from "./quoted-reference.js";
+import { withFeatureNotes } from "./unsupported-features.js";
 
 /** An `import` block as written. */
 export interface ImportBlock {
@@ -64,7 +64,7 @@ export function decodeImport(block: Block, context: DecodeContext, diags: Diagno
   const content = contentOf(
     block.body,
     hasIdentities ? identitySchema : idSchema,
-    tellingOfFeatures("import", context, problems),
+    withFeatureNotes("import", context, problems),
   );
   const toAttribute = content.attributes.get("to");
   const target = toAttribute && decodeTo(toAttribute, context, problems);

@@ -7,9 +7,9 @@ import { checkNoSelfReference, decodeCheckRule } from "./decode-check-rule.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeIgnoreChanges } from "./decode-ignore-changes.js";
 import { decodeReplaceTriggeredBy } from "./decode-replace-triggered-by.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
 import { decodeBool } from "./literal.js";
 import type { LifecycleBlock } from "./resource-block.js";
+import { withFeatureNotes } from "./unsupported-features.js";
 
 export interface Lifecycle {
   readonly block: LifecycleBlock;
@@ -44,7 +44,7 @@ export function decodeLifecycle(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): Lifecycle {
-  const content = contentOf(block.body, lifecycleSchema(context), tellingOfFeatures("lifecycle", context, diags));
+  const content = contentOf(block.body, lifecycleSchema(context), withFeatureNotes("lifecycle", context, diags));
   const enabled = content.attributes.get("enabled");
   if (address.mode !== "managed") reportManagedArguments(content, address.mode, block, context, diags);
   return {

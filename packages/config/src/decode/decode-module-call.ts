@@ -14,12 +14,12 @@ import type { PassedProvider } from "../module.js";
 import type { DecodeContext } from "./decode-context.js";
 import { decodeDependsOn } from "./decode-depends-on.js";
 import { decodeProviderRef } from "./decode-provider-ref.js";
-import { schemaForDialect, tellingOfFeatures } from "./features-elsewhere.js";
 import { decodeBool } from "./literal.js";
 import { moduleCallSchema } from "./module-call-schema.js";
 import { checkName } from "./names.js";
 import { checkRepetition } from "./repetition.js";
 import { reportReservedBlocks, singleBlock, withEscapeBlock } from "./special-blocks.js";
+import { schemaForDialect, withFeatureNotes } from "./unsupported-features.js";
 
 /** A `module` block as written: what was not given has no key. `source` and `version` are not evaluated yet. */
 export interface ModuleCallBlock {
@@ -60,7 +60,7 @@ export function decodeModuleCall(block: Block, context: DecodeContext, diags: Di
     reserved,
     "module",
     context.dialect.productName,
-    tellingOfFeatures("module", context, diags),
+    withFeatureNotes("module", context, diags),
   );
   const passed = providers && decodePassedProviders(providers, context, diags);
   return {

@@ -14,9 +14,9 @@ import { schemaIn } from "../merge/override-schema.js";
 import { decodeCheckRule } from "./decode-check-rule.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeDependsOn } from "./decode-depends-on.js";
-import { schemaForDialect, tellingOfFeatures } from "./features-elsewhere.js";
 import { decodeBool, decodeString } from "./literal.js";
 import { checkName } from "./names.js";
+import { schemaForDialect, withFeatureNotes } from "./unsupported-features.js";
 
 /** An `output` block as written: what was not given has no key. */
 export interface OutputBlock {
@@ -50,7 +50,7 @@ const outputSchema: BodySchema = { attributes, blocks };
 
 export function decodeOutput(block: Block, context: DecodeContext, diags: DiagnosticSink): OutputBlock {
   const schema = schemaIn(context, schemaForDialect("output", outputSchema, context));
-  const content = contentOf(block.body, schema, tellingOfFeatures("output", context, diags));
+  const content = contentOf(block.body, schema, withFeatureNotes("output", context, diags));
   const name = block.labels[0] ?? "";
   checkName(name, "output name", block.labelRanges[0], diags);
   const description = decodeString(content.attributes.get("description"), context, diags);

@@ -11,10 +11,10 @@ import {
 import type { VersionRequirement } from "../module.js";
 import type { DecodeContext } from "./decode-context.js";
 import { checkLocalName } from "./decode-provider-ref.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
 import { decodeString } from "./literal.js";
 import { badNameDetail } from "./names.js";
 import { reportReservedBlocks, withEscapeBlock } from "./special-blocks.js";
+import { withFeatureNotes } from "./unsupported-features.js";
 import { decodeVersionRequirement } from "./version-requirement.js";
 
 /** A `provider` block as written: what was not given has no key. */
@@ -68,7 +68,7 @@ export function decodeProvider(block: Block, context: DecodeContext, diags: Diag
   const reserved = hasFeature(context.dialect, "providerForEach")
     ? ["count", "depends_on", "source"]
     : ["count", "depends_on", "for_each", "source"];
-  const refused = tellingOfFeatures("provider", context, diags);
+  const refused = withFeatureNotes("provider", context, diags);
   for (const attribute of reserved.map((reservedName) => attributes.get(reservedName))) {
     if (attribute === undefined) continue;
     refused.add({

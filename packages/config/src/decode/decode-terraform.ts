@@ -16,7 +16,7 @@ import type { BackendConfig, CloudConfig } from "../module.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { checkLocalName } from "./decode-provider-ref.js";
 import { decodeRequiredProviders, type RequiredProvidersBlock } from "./decode-required-providers.js";
-import { tellingOfFeatures } from "./features-elsewhere.js";
+import { withFeatureNotes } from "./unsupported-features.js";
 
 /** What the `terraform` blocks of a file say. */
 export interface TerraformBlock {
@@ -47,7 +47,7 @@ export function decodeTerraform(block: Block, context: DecodeContext, diags: Dia
   const content = contentOf(
     block.body,
     isTofu(context) ? tofuSchema : terraformSchema,
-    tellingOfFeatures("terraform", context, diags),
+    withFeatureNotes("terraform", context, diags),
   );
   if (!isTofu(context)) checkLanguage(content.attributes.get("language"), context, diags);
   const backends: BackendConfig[] = [];

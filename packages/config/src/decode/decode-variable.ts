@@ -13,15 +13,15 @@ import {
 } from "@landform/hcl";
 import { discardedAttributes } from "@landform/lang";
 import type { CheckRule } from "../check-rule.js";
-import { conversionWords } from "../evaluate/conversion-words.js";
+import { conversionMessage } from "../evaluate/conversion-message.js";
 import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import { decodeRuleParts } from "./decode-check-rule.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 import { decodeVariableType, type VariableType } from "./decode-variable-type.js";
-import { schemaForDialect, tellingOfFeatures } from "./features-elsewhere.js";
 import { decodeBool, decodeString } from "./literal.js";
 import { isModuleMetaName } from "./module-call-schema.js";
 import { checkName } from "./names.js";
+import { schemaForDialect, withFeatureNotes } from "./unsupported-features.js";
 
 /** A `variable` block as written: what was not given has no key. */
 export interface VariableBlock {
@@ -49,7 +49,7 @@ export function decodeVariable(block: Block, context: DecodeContext, diags: Diag
   const content = contentOf(
     block.body,
     schemaForDialect("variable", schema, context),
-    tellingOfFeatures("variable", context, diags),
+    withFeatureNotes("variable", context, diags),
   );
   const name = block.labels[0] ?? "";
   checkName(name, "variable name", block.labelRanges[0], diags);
@@ -139,7 +139,7 @@ function decodeDefault(
   const subject = attribute.expression.range;
   if (isTofu(context) && type !== undefined) warnAboutDiscarded(attribute, type, diags);
   if (isConversionError(converted)) {
-    const detail = `This default value is not compatible with the variable's type constraint: ${conversionWords(converted, context)}.`;
+    const detail = `This default value is not compatible with the variable's type constraint: ${conversionMessage(converted, context)}.`;
     diags.add({ severity: "error", summary, detail, subject });
     return dynamicUnknown;
   }

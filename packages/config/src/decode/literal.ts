@@ -1,7 +1,7 @@
 import { asBool, asString, bool, convert, isConversionError, string, type Type, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, type Expression, evaluate, startRange } from "@landform/hcl";
-import { conversionWords } from "../evaluate/conversion-words.js";
+import { conversionMessage } from "../evaluate/conversion-message.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
 
 /** A constant bool argument; `undefined` when it is absent or, as `diags` then tells, not one. */
@@ -47,7 +47,7 @@ export function constantOf(
   diags: DiagnosticSink,
 ): Value | undefined {
   const converted = convert(value, type);
-  const reason = isConversionError(converted) ? conversionWords(converted, context) : reasonAgainst(converted);
+  const reason = isConversionError(converted) ? conversionMessage(converted, context) : reasonAgainst(converted);
   if (reason === undefined && !isConversionError(converted)) return converted;
   diags.add({
     severity: "error",

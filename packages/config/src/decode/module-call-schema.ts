@@ -1,6 +1,6 @@
 import type { BodySchema } from "@landform/hcl";
 import type { DecodeContext } from "./decode-context.js";
-import { schemaForDialect } from "./features-elsewhere.js";
+import { schemaForDialect } from "./unsupported-features.js";
 
 /** What a `module` block takes besides the inputs of the module. */
 export const moduleCallSchema: BodySchema = {

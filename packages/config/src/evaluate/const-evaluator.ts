@@ -34,7 +34,7 @@ import { referencesIn } from "@landform/lang";
 import { prepareInputValue } from "../inputs/prepare-input-value.js";
 import { directoryFromRoot } from "../load/directory-from-root.js";
 import type { VariableConfig } from "../variable.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import type { CallEvaluator, StaticModule, StaticSurroundings } from "./static-evaluator.js";
 import { undeclaredLocal, undeclaredVariable } from "./undeclared-value.js";
 
@@ -94,7 +94,7 @@ export class ConstEvaluator implements CallEvaluator {
     if (value === undefined) return undefined;
     const text = convert(value, string);
     if (isConversionError(text)) {
-      return fail("Incorrect value type", `Invalid expression value: ${conversionWords(text, this.#surroundings)}.`);
+      return fail("Incorrect value type", `Invalid expression value: ${conversionMessage(text, this.#surroundings)}.`);
     }
     if (text.kind !== "unknown") return text;
     return fail(`Unknown module ${name}`, "Only literal values and const variables can be evaluated during init.");

@@ -32,11 +32,11 @@ import {
 } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import type { DecodeContext } from "../decode/decode-context.js";
-import { tellingOfStaticValues } from "../decode/features-elsewhere.js";
+import { withStaticValueNotes } from "../decode/unsupported-features.js";
 import { directoryFromRoot } from "../load/directory-from-root.js";
 import type { LocalConfig } from "../module.js";
 import type { VariableConfig } from "../variable.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { convertToConstraint } from "./convert-to-constraint.js";
 import { forEachProblemsInTofu } from "./for-each-problems.js";
 
@@ -114,7 +114,7 @@ export class StaticEvaluator implements CallEvaluator {
   ): Value | undefined {
     const { dialect } = this.#surroundings;
     if (!hasFeature(dialect, feature))
-      return evaluate(expression, undefined, tellingOfStaticValues(feature, dialect, diags));
+      return evaluate(expression, undefined, withStaticValueNotes(feature, dialect, diags));
     return this.#evaluate(expression, { subject: this.inModule(subject), range }, diags);
   }
 
@@ -244,7 +244,7 @@ export class StaticEvaluator implements CallEvaluator {
   #prepare(variable: VariableConfig, given: Value, diags: DiagnosticSink): Value | undefined {
     const converted = convertToConstraint(given, variable);
     if (isConversionError(converted)) {
-      const reason = conversionWords({ ...converted, path: [] }, this.#surroundings);
+      const reason = conversionMessage({ ...converted, path: [] }, this.#surroundings);
       const detail = `The given value is not suitable for var.${variable.name} declared at ${formatRange(variable.range)}: ${reason}.`;
       diags.add({ severity: "error", summary: "Invalid value for input variable", detail });
       return undefined;

@@ -1,7 +1,7 @@
 import type { Dialect } from "@landform/addrs";
 import { containsMark, convert, isConversionError, unknownValue, type Value, withMark } from "@landform/cty";
 import { type DiagnosticSink, formatRange, quoted, type SourceRange } from "@landform/diagnostics";
-import { conversionWords } from "../evaluate/conversion-words.js";
+import { conversionMessage } from "../evaluate/conversion-message.js";
 import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import type { VariableConfig } from "../variable.js";
 import type { InputValue } from "./input-value.js";
@@ -30,7 +30,7 @@ export function prepareInputValue(
   }
   const converted = convertToConstraint(given.value, variable);
   if (isConversionError(converted)) {
-    const reason = conversionWords({ ...converted, path: [] }, context);
+    const reason = conversionMessage({ ...converted, path: [] }, context);
     diags.add(unsuitable(variable, given, reason, context));
     return unknownValue(variable.type);
   }
@@ -50,7 +50,7 @@ function convertDefault(
 ): Value | "unsuitable" {
   const converted = convert(value, variable.constraint);
   if (!isConversionError(converted)) return converted;
-  const reason = conversionWords({ ...converted, path: [] }, context);
+  const reason = conversionMessage({ ...converted, path: [] }, context);
   const detail = `The default value for variable ${quoted(variable.name)} is incompatible with its type constraint: ${reason}.`;
   const summary = "Invalid default value for module argument";
   diags.add({ severity: "error", summary, detail, subject: variable.range });

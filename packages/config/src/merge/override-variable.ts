@@ -2,7 +2,7 @@ import { convert, isConversionError } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { VariableBlock } from "../decode/decode-variable.js";
-import { conversionWords } from "../evaluate/conversion-words.js";
+import { conversionMessage } from "../evaluate/conversion-message.js";
 
 /** Change a variable as an override file says, and fit its default to its type again. */
 export function overrideVariable(
@@ -18,7 +18,7 @@ export function overrideVariable(
   if (merged.default === undefined) return merged;
   const converted = merged.type === undefined ? merged.default : convert(merged.default, merged.type.constraint);
   if (isConversionError(converted)) {
-    const detail = `${reasonFor(override)}: ${conversionWords(converted, context)}.`;
+    const detail = `${reasonFor(override)}: ${conversionMessage(converted, context)}.`;
     diags.add({ severity: "error", summary, detail, subject });
     return merged;
   }

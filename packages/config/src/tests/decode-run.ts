@@ -20,10 +20,10 @@ import type { CheckRule } from "../check-rule.js";
 import { decodeSoundCheckRule } from "../decode/decode-check-rule.js";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { decodePassedProviders } from "../decode/decode-module-call.js";
-import { schemaForDialect, tellingOfFeatures } from "../decode/features-elsewhere.js";
 import { decodeBool, decodeString } from "../decode/literal.js";
 import { checkName } from "../decode/names.js";
 import { unquoteReference } from "../decode/quoted-reference.js";
+import { schemaForDialect, withFeatureNotes } from "../decode/unsupported-features.js";
 import { decodeVersionRequirement } from "../decode/version-requirement.js";
 import { sourceProblem } from "../merge/build-module-call.js";
 import { decodeOverrides, overrideBlockRules } from "./decode-override.js";
@@ -46,7 +46,7 @@ const terraformSchema: BodySchema = {
 
 export function decodeRun(block: Block, context: DecodeContext, diags: DiagnosticSink): TestRun {
   const schema = schemaForDialect("run", isTofu(context) ? tofuSchema : terraformSchema, context);
-  const content = contentOf(block.body, schema, tellingOfFeatures("run", context, diags));
+  const content = contentOf(block.body, schema, withFeatureNotes("run", context, diags));
   const parallel = decodeBool(content.attributes.get("parallel"), context, diags);
   const name = block.labels[0] ?? "";
   checkName(name, "run block name", block.labelRanges[0], diags);

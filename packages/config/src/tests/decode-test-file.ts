@@ -10,9 +10,9 @@ import { type Block, type Body, type BodySchema, contentOf, justAttributes } fro
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { decodeProvider } from "../decode/decode-provider.js";
 import { decodeVariable } from "../decode/decode-variable.js";
-import { isInDialect, tellingOfFeatures } from "../decode/features-elsewhere.js";
 import { decodeBool } from "../decode/literal.js";
 import { singleBlock } from "../decode/special-blocks.js";
+import { isInDialect, withFeatureNotes } from "../decode/unsupported-features.js";
 import { buildVariable } from "../merge/build-module.js";
 import type { ProviderConfig } from "../module.js";
 import { decodeMockProvider } from "./decode-mock-provider.js";
@@ -40,7 +40,7 @@ export function decodeTestFile(body: Body, context: DecodeContext, diags: Diagno
     attributes: [],
     blocks: testFileSchema.blocks.filter(({ type }) => isInDialect("testFile", type, context)),
   };
-  const { blocks } = contentOf(body, schema, tellingOfFeatures("testFile", context, diags));
+  const { blocks } = contentOf(body, schema, withFeatureNotes("testFile", context, diags));
   const settings = decodeTestSettings(blocks, context, diags);
   checkVariableNames(blocks, diags);
   const declared = blocks

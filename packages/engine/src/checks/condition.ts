@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import { type CheckRule, conversionWords } from "@landform/config";
+import { type CheckRule, conversionMessage } from "@landform/config";
 import {
   asBool,
   asString,
@@ -72,7 +72,7 @@ export function checkCondition(
   if (result.kind === "null") return invalid("Condition expression must return either true or false, not null.");
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
-    return invalid(`Invalid condition result value: ${conversionWords(converted, context)}.`);
+    return invalid(`Invalid condition result value: ${conversionMessage(converted, context)}.`);
   }
   if (converted.kind !== "known" || asBool(converted))
     return { status: converted.kind === "known" ? "pass" : "unknown" };
@@ -118,7 +118,7 @@ export function errorMessage(
     diags.add(valueError(rule.errorMessage, context.scope, "Invalid error message", detail));
     return "";
   };
-  if (isConversionError(converted)) return unsuitable(conversionWords(converted, context));
+  if (isConversionError(converted)) return unsuitable(conversionMessage(converted, context));
   if (converted.kind === "unknown") return "";
   if (converted.kind === "null") return unsuitable("must not be null");
   for (const mark of ["sensitive", "ephemeral"] as const) {

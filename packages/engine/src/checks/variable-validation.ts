@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import { type CheckRule, conversionWords, type VariableConfig } from "@landform/config";
+import { type CheckRule, conversionMessage, type VariableConfig } from "@landform/config";
 import { asBool, asString, bool, convert, isConversionError, string, type Value, withoutMarks } from "@landform/cty";
 import {
   type DiagnosticExtra,
@@ -96,7 +96,7 @@ function validate(
   }
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
-    return invalid(`Invalid validation condition result value: ${conversionWords(converted, { dialect })}.`);
+    return invalid(`Invalid validation condition result value: ${conversionMessage(converted, { dialect })}.`);
   }
   if (converted.kind !== "known") return { status: "unknown" };
   if (asBool(converted)) return { status: "pass" };
@@ -141,7 +141,7 @@ function failureText(
   if (value.kind === "null") return "";
   const converted = convert(value, string);
   if (isConversionError(converted)) {
-    const why = conversionWords(converted, { dialect });
+    const why = conversionMessage(converted, { dialect });
     report("Invalid error message", `Unsuitable value for error message: ${why}.`);
     return "";
   }

@@ -1,6 +1,6 @@
 import { convert, dynamicUnknown, isConversionError, type Type, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Body, conversionWords, type Expression, evaluate } from "@landform/hcl";
+import { type Body, conversionMessage, type Expression, evaluate } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
@@ -32,7 +32,7 @@ export function convertArgument(
 ): Value | undefined {
   const converted = convert(value, type);
   if (!isConversionError(converted)) return converted;
-  const detail = `Invalid expression value: ${conversionWords(converted, scope)}.`;
+  const detail = `Invalid expression value: ${conversionMessage(converted, scope)}.`;
   diags.add(errorAt(expression.range, "Incorrect value type", detail));
   return undefined;
 }

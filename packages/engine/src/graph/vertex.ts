@@ -31,7 +31,7 @@ import type { ResourceState } from "@landform/state";
 /** What a graph is made of. */
 export type Vertex = ConfigVertex | ChangeVertex;
 
-/** Something as written, in all instances of its module at once. */
+/** A configuration object, covering all instances of its module. */
 export type ConfigVertex =
   | VariableVertex
   | LocalVertex
@@ -89,7 +89,7 @@ export interface ExpansionVertex extends InModule<"expansion"> {
 /** All instances of a `resource`, `data` or `ephemeral` block; what refers to the block waits for this. */
 export interface ResourceVertex extends InModule<"resource"> {
   readonly address: ConfigResource;
-  /** By which name its module knows it: `data.aws_ami.web`. */
+  /** The address relative to its module: `data.aws_ami.web`. */
   readonly localName: string;
   readonly config: ResourceConfig;
   readonly provider: AbsProviderConfig;
@@ -128,27 +128,27 @@ export interface DirectInvocationVertex extends InModule<"directInvocation"> {
   readonly action: ActionBlockVertex;
 }
 
-/** Create, update or read one instance, or check its conditions; the making part of a replacement too. */
+/** Create, update or read one instance, or check its conditions. Also the create half of a replacement. */
 export interface ApplyVertex {
   readonly kind: "apply";
   readonly resource: ResourceVertex;
   readonly change: ResourceInstanceChange;
-  /** The key that the present object gets when the new one is made before it is destroyed. */
+  /** The deposed key that the current object gets in a create-before-destroy replacement. */
   readonly deposedKey?: string;
 }
-/** Destroy one object; the taking away part of a replacement too. */
+/** Destroy one object. Also the destroy half of a replacement. */
 export interface DestroyVertex {
   readonly kind: "destroy";
   readonly change: ResourceInstanceChange;
-  /** Under which key the object is by then, if it is not the current one. */
+  /** Set if the object is deposed by the time it is destroyed. */
   readonly deposedKey?: string;
 }
-/** Drop one object from the state and leave it as it is. */
+/** Remove one object from the state without destroying it. */
 export interface ForgetVertex {
   readonly kind: "forget";
   readonly change: ResourceInstanceChange;
 }
-/** Does nothing: waits for many so that many can wait for one. */
+/** A no-op that joins n dependencies to m dependents with n + m edges instead of n * m. */
 export interface BarrierVertex {
   readonly kind: "barrier";
   readonly label: string;
@@ -222,7 +222,7 @@ function objectName({ change, deposedKey }: DestroyVertex): string {
   return deposedKey === undefined ? address : `${address} (deposed ${deposedKey})`;
 }
 
-/** By which name the vertex's module knows a resource: `data.aws_ami.web`. */
+/** A resource's address relative to its module: `data.aws_ami.web`. */
 export function localName(vertex: ResourceVertex): string {
   return vertex.localName;
 }

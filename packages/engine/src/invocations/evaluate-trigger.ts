@@ -9,7 +9,7 @@ import {
 import type { ActionTrigger, TriggeredAction } from "@landform/config";
 import { asBool, bool, convert, isConversionError, type Value, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { asTraversal, conversionWords, traversalsIn } from "@landform/hcl";
+import { asTraversal, conversionMessage, traversalsIn } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
@@ -83,7 +83,7 @@ export function conditionHolds(
   if (value === undefined) return false;
   const result = convert(withoutMarksDeep(value).value, bool);
   if (isConversionError(result))
-    return refuse("Incorrect value type", `Invalid expression value: ${conversionWords(result, scope)}.`);
+    return refuse("Incorrect value type", `Invalid expression value: ${conversionMessage(result, scope)}.`);
   if (result.kind !== "unknown") return result.kind === "known" && asBool(result);
   const detail = "The condition expression resulted in an unknown value, but it must be a known boolean value.";
   return refuse("Condition must be known", detail);

@@ -32,7 +32,7 @@ export interface Moves {
 export function moveObjects(config: ModuleNode, state: State, dialect: Dialect): Moves {
   const statements = explicitMoves(config);
   const mover = new Mover(state);
-  for (const statement of orderMoves(statements) ?? []) mover.carryOut(statement);
+  for (const statement of orderMoves(statements) ?? []) mover.applyResourceChange(statement);
   const patterns = statements.flatMap((statement) => [
     patternOf(statement, statement.from),
     patternOf(statement, statement.to),
@@ -62,7 +62,7 @@ class Mover {
     return this.#moved.size === 0 ? this.#start : this.#working.snapshot();
   }
 
-  carryOut(statement: MoveStatement): void {
+  applyResourceChange(statement: MoveStatement): void {
     const moves = [...this.#working.resources()].flatMap((resource) =>
       Array.from(
         resource.instances.keys(),

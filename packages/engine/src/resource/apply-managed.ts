@@ -8,7 +8,7 @@ import { errorAt } from "../diagnostics.js";
 import type { ProviderOperation } from "../journal.js";
 import { runProvisioners } from "../provisioners/run-provisioners.js";
 import type { Effect } from "../walk/findings.js";
-import { carryOut, type Outcome } from "./carry-out.js";
+import { applyResourceChange, type Outcome } from "./apply-change.js";
 import { isAsPlanned } from "./check-final-plan.js";
 import { evaluateConfig, validateConfig } from "./evaluate-config.js";
 import { managerOf } from "./manager-of.js";
@@ -137,7 +137,7 @@ async function change(
   // On record before anybody is told of it.
   task.record({ kind: "asking", operation: operationOf(instance, making.action) });
   const outcome = await withProgress(instance, making, undefined, async () => {
-    const made = await carryOut(
+    const made = await applyResourceChange(
       instance,
       { ...plan, change: making },
       config,

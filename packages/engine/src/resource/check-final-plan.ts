@@ -5,7 +5,7 @@ import { quoted } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { assertObjectCompatible, formatProblem } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
-import { actionWords } from "./carry-out.js";
+import { actionWords } from "./apply-change.js";
 import type { PlannedChange } from "./plan-change.js";
 import { providerBug, type ResourceInstance } from "./resource-block.js";
 

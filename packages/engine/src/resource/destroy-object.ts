@@ -4,7 +4,7 @@ import type { ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
 import { type Provisioning, runProvisioners } from "../provisioners/run-provisioners.js";
 import type { Effect } from "../walk/findings.js";
-import { carryOut, type Outcome } from "./carry-out.js";
+import { applyResourceChange, type Outcome } from "./apply-change.js";
 import { managerOf } from "./manager-of.js";
 import type { PlannedChange } from "./plan-change.js";
 import { planDestroy } from "./plan-destroy.js";
@@ -34,7 +34,7 @@ export async function destroyObject(
   const outcome = await withProgress(instance, plan.change, deposedKey, async () => {
     const isReady = provisioning === undefined || object.status === "tainted";
     if (!isReady && !(await runProvisioners(instance, provisioning, object.value, diags))) return untouched(object);
-    return carryOut(instance, plan, nullValue(instance.block.type), {}, diags);
+    return applyResourceChange(instance, plan, nullValue(instance.block.type), {}, diags);
   });
   return afterDestroying(instance, object, outcome, deposedKey, diags);
 }

@@ -1,5 +1,5 @@
 import type { Change } from "@landform/plan";
-import type { Outcome } from "./carry-out.js";
+import type { Outcome } from "./apply-change.js";
 import { objectId, objectIdOrName } from "./object-id.js";
 import type { ResourceInstance } from "./resource-block.js";
 

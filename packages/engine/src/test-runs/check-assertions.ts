@@ -1,5 +1,5 @@
 import { type Dialect, hasFeature } from "@landform/addrs";
-import { type CheckRule, conversionWords, type TestRun } from "@landform/config";
+import { type CheckRule, conversionMessage, type TestRun } from "@landform/config";
 import { asBool, bool, convert, isConversionError, type Value, withoutMarks } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Expression, evaluate, expressionError, type Scope } from "@landform/hcl";
@@ -113,7 +113,7 @@ function checkAssertion(
   }
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
-    const why = conversionWords(converted, { dialect });
+    const why = conversionMessage(converted, { dialect });
     return refuse("Invalid condition run", `Invalid condition run value: ${why}.`);
   }
   if (asBool(converted)) return "pass";

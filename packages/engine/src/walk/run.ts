@@ -8,7 +8,7 @@ import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
 import type { Schemas } from "../providers/schemas.js";
 
-/** What the executors of one walk share. They only read it; what they find out the walk writes down. */
+/** The data shared by the executors of one walk. They only read it; the walk records their effects. */
 export interface Run {
   readonly context: OperationContext;
   readonly schemas: Schemas;
@@ -22,7 +22,7 @@ export interface Run {
   readonly limiter: Limiter;
   /** Closed when the walk is over. */
   readonly openObjects: OpenObjects;
-  /** How often these calls and blocks are repeated is not known, by address; `"any"`: of each that may be so. */
+  /** The addresses of blocks and module calls whose instances are unknown; `"any"` if that may be true of all. */
   readonly unexpanded: ReadonlySet<string> | "any";
   /** An unknown value in a provider configuration is an error, because no apply follows that would know it. */
   readonly needsKnownProviders?: boolean;

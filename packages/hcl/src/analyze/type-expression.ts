@@ -14,7 +14,7 @@ import {
   type Value,
 } from "@landform/cty";
 import { type DiagnosticSink, quoted, rangeBetween, type SourceRange } from "@landform/diagnostics";
-import { conversionWords } from "../evaluate/conversion-words.js";
+import { conversionMessage } from "../evaluate/conversion-message.js";
 import { evaluate } from "../evaluate/evaluate.js";
 import { evaluationSink } from "../evaluate/evaluation-sink.js";
 import type { Scope } from "../evaluate/scope.js";
@@ -210,7 +210,7 @@ function parseAttribute(
   diags.add({
     severity: "error",
     summary: "Invalid default value for optional attribute",
-    detail: `This default value is not compatible with the attribute's type constraint: ${conversionWords(value, scope)}.`,
+    detail: `This default value is not compatible with the attribute's type constraint: ${conversionMessage(value, scope)}.`,
     subject: defaultExpression.range,
   });
   return { ...constraint, optional: true };

@@ -1,7 +1,7 @@
 import { asString, convert, friendlyName, isConversionError, string, type Value } from "@landform/cty";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import { asStaticList, asTraversal } from "../analyze/static.js";
-import { conversionWords } from "../evaluate/conversion-words.js";
+import { conversionMessage } from "../evaluate/conversion-message.js";
 import { isIterableType } from "../evaluate/elements.js";
 import { evaluate } from "../evaluate/evaluate.js";
 import { evaluationSink } from "../evaluate/evaluation-sink.js";
@@ -158,7 +158,7 @@ function evaluateLabel(expression: Expression, scope: Scope, diags: DiagnosticSi
     return undefined;
   };
   if (isConversionError(value)) {
-    return refuse(`Cannot use this value as a dynamic block label: ${conversionWords(value, scope)}.`);
+    return refuse(`Cannot use this value as a dynamic block label: ${conversionMessage(value, scope)}.`);
   }
   if (value.kind === "null") return refuse("Cannot use a null value as a dynamic block label.");
   if (value.kind === "unknown") {

@@ -16,7 +16,7 @@ import {
 import { quoted, type SourceRange } from "@landform/diagnostics";
 import type { Expression, FunctionCallExpression } from "../syntax/expression.js";
 import { startRange } from "../syntax/start-range.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { elementsOfCollection } from "./elements.js";
 import { evaluateNode } from "./evaluate.js";
 import type { EvaluationSink } from "./evaluation-sink.js";
@@ -117,7 +117,7 @@ function argumentValue(call: Call, argument: Expression, parameter: Parameter | 
   if (value.type === parameter.type || parameter.type.kind === "dynamic") return value;
   const converted = convert(value, parameter.type);
   if (!isConversionError(converted)) return converted;
-  reportArgument(call, argument, parameter, conversionWords(converted, call.scope));
+  reportArgument(call, argument, parameter, conversionMessage(converted, call.scope));
   return unknownValue(parameter.type);
 }
 

@@ -14,7 +14,7 @@ import {
 import { rangeBetween, type SourceRange } from "@landform/diagnostics";
 import type { ConditionalExpression, Expression } from "../syntax/expression.js";
 import { conditionalRefinement } from "./conditional-refinement.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { describeTypeMismatch } from "./describe-type-mismatch.js";
 import { evaluateNode } from "./evaluate.js";
 import { droppingSink, type EvaluationSink, HeldDiagnostics } from "./evaluation-sink.js";
@@ -74,7 +74,7 @@ export function evaluateConditional(
   const result = convert(taken ? whenTrue : whenFalse, type);
   if (!isConversionError(result)) return withMarks(result, marks);
   const about = taken ? expression.whenTrue : expression.whenFalse;
-  const detail = `The ${taken} result value has the wrong type: ${conversionWords(result, scope)}.`;
+  const detail = `The ${taken} result value has the wrong type: ${conversionMessage(result, scope)}.`;
   report("Inconsistent conditional result types", detail, about.range, about);
   return withMarks(unknownValue(type), marks);
 }

@@ -16,7 +16,7 @@ import {
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import type { Expression, ForExpression } from "../syntax/expression.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { type Elements, elementsOfCollection, isIterableType } from "./elements.js";
 import { evaluateNode } from "./evaluate.js";
 import type { EvaluationSink } from "./evaluation-sink.js";
@@ -74,7 +74,7 @@ function tryCondition(loop: Loop): Marks | undefined {
   }
   const converted = convert(value, bool);
   if (isConversionError(converted)) {
-    const detail = `The 'if' clause value is invalid: ${conversionWords(converted, loop.scope)}.`;
+    const detail = `The 'if' clause value is invalid: ${conversionMessage(converted, loop.scope)}.`;
     report(loop, "Invalid 'for' condition", detail, condition, loop.scope);
     return undefined;
   }
@@ -138,7 +138,7 @@ function isIncluded(loop: Loop, scope: Scope): boolean {
   }
   const converted = convert(value, bool);
   if (isConversionError(converted)) {
-    const detail = `The 'if' clause value is invalid: ${conversionWords(converted, scope)}.`;
+    const detail = `The 'if' clause value is invalid: ${conversionMessage(converted, scope)}.`;
     reportOnce(loop, "Invalid 'for' condition", detail, condition, scope);
     return false;
   }
@@ -163,7 +163,7 @@ function keyOf(loop: Loop, expression: Expression, scope: Scope): string | undef
   }
   const converted = convert(key, string);
   if (isConversionError(converted)) {
-    const detail = `The key expression produced an invalid result: ${conversionWords(converted, scope)}.`;
+    const detail = `The key expression produced an invalid result: ${conversionMessage(converted, scope)}.`;
     reportOnce(loop, "Invalid object key", detail, expression, scope);
     return undefined;
   }

@@ -22,7 +22,7 @@ import {
 import { formatRange, hasErrors, invariant, quoted, type SourceRange, unreachable } from "@landform/diagnostics";
 import { hasTemplateMarkers, templateOf } from "../json/json-template.js";
 import type { JsonMember, JsonNode } from "../syntax/expression.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { evaluateNode } from "./evaluate.js";
 import { droppingSink, type EvaluationSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
@@ -116,7 +116,7 @@ function evaluateName(
   const name = convert(key, string);
   if (name.kind === "known" || name.kind === "unknown") return name;
   const detail = isConversionError(name)
-    ? `Cannot use this expression as an object key: ${conversionWords(name, scope)}.`
+    ? `Cannot use this expression as an object key: ${conversionMessage(name, scope)}.`
     : "Cannot use null value as an object key.";
   const problem = { summary: "Invalid object key expression", detail, subject: member.nameRange };
   const about: JsonNode = member.value;

@@ -14,7 +14,7 @@ import {
   withoutMarks,
 } from "@landform/cty";
 import type { ObjectExpression, ObjectItem, ObjectKey } from "../syntax/expression.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { evaluateNode } from "./evaluate.js";
 import type { EvaluationSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
@@ -78,7 +78,7 @@ function keyName(key: Value, item: ObjectItem, scope: Scope | undefined, diags: 
   }
   const converted = convert(withoutMarks(key).value, string);
   if (isConversionError(converted)) {
-    const detail = `Can't use this value as a key: ${conversionWords(converted, scope)}.`;
+    const detail = `Can't use this value as a key: ${conversionMessage(converted, scope)}.`;
     diags.add(expressionError({ summary: "Incorrect key type", detail, subject: range }, expression, scope));
     return undefined;
   }

@@ -11,7 +11,7 @@ import {
   withMarks,
 } from "@landform/cty";
 import type { BinaryExpression, BinaryOperator, Expression, UnaryExpression } from "../syntax/expression.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { evaluateNode } from "./evaluate.js";
 import { type EvaluationSink, HeldDiagnostics } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
@@ -95,7 +95,7 @@ function convertOperand(
   if (value.type === type) return value;
   const converted = convert(value, type);
   if (!isConversionError(converted)) return converted;
-  const detail = `Unsuitable value for ${side} operand: ${conversionWords(converted, scope)}.`;
+  const detail = `Unsuitable value for ${side} operand: ${conversionMessage(converted, scope)}.`;
   const problem = { summary: "Invalid operand", detail, subject: operand.range, context: whole.range };
   diags.add(expressionError(problem, operand, scope));
   return undefined;

@@ -15,7 +15,7 @@ import {
   withMarks,
 } from "@landform/cty";
 import type { Expression, TemplateExpression, TemplateForExpression } from "../syntax/expression.js";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import { elementsOfCollection } from "./elements.js";
 import { evaluateNode } from "./evaluate.js";
 import { evaluateFor } from "./evaluate-for.js";
@@ -74,7 +74,7 @@ function toText(
   }
   const text = convert(value, string);
   if (!isConversionError(text)) return asString(text);
-  return refuse(`Cannot include the given value in a string template: ${conversionWords(text, scope)}.`);
+  return refuse(`Cannot include the given value in a string template: ${conversionMessage(text, scope)}.`);
 }
 
 const invalidInterpolation = "Invalid template interpolation value";
@@ -139,6 +139,6 @@ function joinable(
   }
   const text = convert(result, string);
   if (!isConversionError(text)) return text;
-  const reason = conversionWords(text, scope);
+  const reason = conversionMessage(text, scope);
   return refuse(`Cannot include one of the interpolation results into the string template: ${reason}.`);
 }

@@ -17,7 +17,7 @@ import {
   withMarks,
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
-import { conversionWords } from "./conversion-words.js";
+import { conversionMessage } from "./conversion-message.js";
 import type { Scope } from "./scope.js";
 import { dialectOf } from "./scope-lookup.js";
 
@@ -125,7 +125,7 @@ function withKey(
   use: (key: Value) => Value | StepProblem,
 ): Value | StepProblem {
   const converted = convert(key, type);
-  return isConversionError(converted) ? noElement(conversionWords(converted, scope)) : use(converted);
+  return isConversionError(converted) ? noElement(conversionMessage(converted, scope)) : use(converted);
 }
 
 function sequenceElement(sequence: Value, key: Value, scope: Scope | undefined): Value | StepProblem {

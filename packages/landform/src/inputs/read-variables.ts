@@ -5,8 +5,8 @@ import type { Project } from "../project.js";
 import { collectInputs, type VariableOption } from "./collect-inputs.js";
 
 /**
- * What a plan takes as its `variables`: all that is given for those of the root module, in the environment, in the files
- * that are read unasked, and in `options`, which come last.
+ * Read the root variable values for a plan. `options` override automatically loaded files, which override the
+ * environment.
  */
 export async function readVariables(
   { directory, env, root, sources }: Project,

@@ -22,7 +22,7 @@ import { loadTestModules } from "./test-modules.js";
 export interface ProjectTests {
   /** By path from the project's directory, in the order in which they run. */
   readonly files: ReadonlyMap<string, TestFile>;
-  /** Of runs about other modules. */
+  /** The module under test, for runs that have a `module` block. */
   readonly modules: ReadonlyMap<TestRun, ModuleNode>;
   /** For rendering diagnostics about the project and its tests. */
   readonly lookup: SourceLookup;
@@ -84,7 +84,7 @@ export interface TestOptions extends Omit<RunOptions, "onEvent"> {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** `-var` and `-var-file`, in order. */
   readonly variables: readonly VariableOption[];
-  /** Aborted: finish the run that goes on, clean up, skip the rest. */
+  /** When aborted, the current run finishes, cleanup runs, and the remaining runs are skipped. */
   readonly stop?: AbortSignal;
   /** At most so many `parallel` runs at once; 10 when not given. */
   readonly runParallelism?: number;
@@ -93,7 +93,7 @@ export interface TestOptions extends Omit<RunOptions, "onEvent"> {
   readonly onEvent?: (event: TestEvent) => void;
 }
 
-/** Run the tests of a project. `undefined` when values for variables can't be read, or packages are not in place. */
+/** Run a project's tests. The value is undefined if variables are invalid or provider packages are missing. */
 export async function testProject(
   project: Project,
   { files, modules, directory: testDirectory }: Pick<ProjectTests, "files" | "modules" | "directory">,

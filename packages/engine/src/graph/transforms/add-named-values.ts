@@ -1,4 +1,4 @@
-import { type ModuleNode, tellingOfFeatures } from "@landform/config";
+import { type ModuleNode, withFeatureNotes } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Attribute, contentOf } from "@landform/hcl";
@@ -13,7 +13,7 @@ export function addNamedValues(
   diags: DiagnosticSink,
 ): void {
   for (const module of modulesIn(input.config)) {
-    const inputs = inputsOf(module, tellingOfFeatures("module", input, diags));
+    const inputs = inputsOf(module, withFeatureNotes("module", input, diags));
     for (const config of module.module.variables.values()) {
       const expression = inputs.get(config.name)?.expression;
       draft.add({ kind: "variable", module, config, ...(expression === undefined ? {} : { input: expression }) });

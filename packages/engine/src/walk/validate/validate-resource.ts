@@ -1,5 +1,5 @@
 import { formatConfigResource, hasFeature, type ResourceMode, unkeyedInstanceOf } from "@landform/addrs";
-import { tellingOfFeatures } from "@landform/config";
+import { withFeatureNotes } from "@landform/config";
 import { dynamicUnknown, unknownValue, type Value, withMark, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
@@ -99,7 +99,7 @@ async function validateArguments(
   };
   if (config.mode === "list") return validateList(instance, diags);
   const { mode } = config;
-  const sink = config.type === "terraform_data" ? tellingOfFeatures(config.type, run.context, diags) : diags;
+  const sink = config.type === "terraform_data" ? withFeatureNotes(config.type, run.context, diags) : diags;
   const value = await evaluateConfig(instance, sink, "reported");
   if (value === undefined) return;
   checkLifecycle(vertex, run, diags);

@@ -2,7 +2,7 @@ import { type Dialect, languageOf } from "@landform/addrs";
 import { type ConversionError, conversionErrorMessage } from "@landform/cty";
 
 /** Why a value can't be converted, as the dialect says it. */
-export function conversionWords(
+export function conversionMessage(
   error: ConversionError,
   { dialect }: { readonly dialect: Pick<Dialect, "name" | "version"> },
 ): string {

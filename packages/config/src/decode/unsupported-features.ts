@@ -48,7 +48,7 @@ const refusals: ReadonlySet<string> = new Set([
  * A sink for what is refused in a block: a note is added where the other language, or a later version of this one, has
  * what is not expected here.
  */
-export function tellingOfFeatures(container: Container, context: InDialect, diags: DiagnosticSink): DiagnosticSink {
+export function withFeatureNotes(container: Container, context: InDialect, diags: DiagnosticSink): DiagnosticSink {
   return {
     add(diagnostic) {
       const note = refusals.has(diagnostic.summary) ? noteOn(diagnostic, container, context) : undefined;
@@ -57,8 +57,8 @@ export function tellingOfFeatures(container: Container, context: InDialect, diag
   };
 }
 
-/** As `tellingOfFeatures`, for an argument that must be a literal without `feature`. */
-export function tellingOfStaticValues(feature: Feature, dialect: Dialect, diags: DiagnosticSink): DiagnosticSink {
+/** As `withFeatureNotes`, for an argument that must be a literal without `feature`. */
+export function withStaticValueNotes(feature: Feature, dialect: Dialect, diags: DiagnosticSink): DiagnosticSink {
   const note = featureNote(feature, "variables and local values here", dialect);
   return {
     add: (diagnostic) =>

@@ -32,7 +32,7 @@ export interface Outcome {
 }
 
 /** Have the provider carry out a planned change. `config` is wholly known and without marks; null to destroy. */
-export async function carryOut(
+export async function applyResourceChange(
   instance: ResourceInstance,
   { change, private: plannedPrivate }: Pick<PlannedChange, "change" | "private">,
   config: Value,
