@@ -25,7 +25,7 @@ export async function configureProvider(vertex: ProviderVertex, run: Run): Promi
   return { diagnostics: diags.items, effects: [configuredEffect(vertex, provider, run)] };
 }
 
-/** Start one provider for each element. */
+/** Start one provider for each element, all at once. */
 async function configureEach(vertex: ProviderVertex, forEach: Expression, run: Run): Promise<Findings> {
   const diags = new DiagnosticList();
   const [module] = run.modules.instancesOf(vertex.module);
@@ -33,9 +33,13 @@ async function configureEach(vertex: ProviderVertex, forEach: Expression, run: R
   const context = { scope: run.scopes.in(module), dialect: run.context.dialect };
   const repetition = evaluateForEach(forEach, context, diags);
   const instances = new Map<InstanceKey, Provider>();
-  for (const key of repetition === undefined ? [] : instanceKeys(repetition)) {
+  const started = (repetition === undefined ? [] : instanceKeys(repetition)).map(async (key) => {
+    const found = new DiagnosticList();
     const data = repetition === undefined ? noInstanceData : instanceData(repetition, key);
-    const provider = await configureOne(vertex, { key, data }, run, diags);
+    return { key, found, provider: await configureOne(vertex, { key, data }, run, found) };
+  });
+  for (const { key, found, provider } of await Promise.all(started)) {
+    diags.addAll(found.items);
     if (provider !== undefined) instances.set(key, provider);
   }
   const [any = await run.providers.any(vertex.address.provider)] = instances.values();
