@@ -18,6 +18,7 @@ export type {
   DiagnosticsResponse,
   EphemeralHandleRequest,
   FunctionSignature,
+  FunctionsResponse,
   GenerateConfigRequest,
   GenerateConfigResponse,
   ImportedObject,

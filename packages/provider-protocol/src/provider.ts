@@ -33,6 +33,8 @@ export interface Provider {
   renewEphemeral(request: EphemeralHandleRequest): Promise<RenewEphemeralResponse>;
   closeEphemeral(request: EphemeralHandleRequest): Promise<DiagnosticsResponse>;
 
+  /** The functions that exist now. Only for providers whose configuration can add to those in the schemas. */
+  functions?(): Promise<FunctionsResponse>;
   callFunction(request: CallFunctionRequest): Promise<CallFunctionResponse>;
 
   validateListConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
@@ -269,6 +271,9 @@ export interface RenewEphemeralResponse extends DiagnosticsResponse {
   readonly renewAt?: Date;
 }
 
+export interface FunctionsResponse extends DiagnosticsResponse {
+  readonly functions: ProviderSchemas["functions"];
+}
 export interface CallFunctionRequest {
   readonly name: string;
   readonly args: readonly Value[];

@@ -57,7 +57,7 @@ export function createScopes(
   const scopeOf = (module: LiveModule): ModuleScope => {
     const known = moduleScopes.get(module);
     if (known !== undefined) return known;
-    const functions = providerFunctions.tableFor(module.node.module);
+    const functions = providerFunctions.tableFor(module.node);
     const scope: Scope = {
       resolve: (reference, diags) => resolveName(context, module, reference, diags),
       parent: functions === undefined ? functionScope : { functions, parent: functionScope },

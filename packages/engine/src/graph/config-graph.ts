@@ -9,8 +9,8 @@ import { addProviders } from "./transforms/add-providers.js";
 import { addResources } from "./transforms/add-resources.js";
 import { addTriggers } from "./transforms/add-triggers.js";
 import { checkPassedProviders } from "./transforms/check-passed-providers.js";
-import { checkProviderFunctions } from "./transforms/check-provider-functions.js";
 import { connectModules } from "./transforms/connect-modules.js";
+import { connectProviderFunctions } from "./transforms/connect-provider-functions.js";
 import { connectReferences } from "./transforms/connect-references.js";
 import { keepSelected } from "./transforms/keep-selected.js";
 import { reportInvalidReferences } from "./transforms/report-invalid-references.js";
@@ -27,7 +27,7 @@ export const mirrorSteps: Readonly<Record<string, GraphTransform<ConfigVertex, C
   addActionBlocks,
   addTriggers,
   addProviders,
-  checkProviderFunctions,
+  connectProviderFunctions,
   connectReferences,
   connectModules,
 };

@@ -52,7 +52,7 @@ export function providerNotPresent(object: string, needed: AbsProviderConfig): D
  * Where the configuration is that a module knows as `local`: its own, the one that its caller passes, or, for one
  * without alias, the nearest that a module above has for the same provider; at last an empty one in the root.
  */
-function findProvider(
+export function findProvider(
   lookup: ProviderLookup,
   module: ModuleNode,
   local: LocalProviderConfig,

@@ -1,5 +1,10 @@
-import { type Dialect, formatProvider, type Provider as ProviderAddress } from "@landform/addrs";
-import type { Module } from "@landform/config";
+import {
+  formatAbsProviderConfig,
+  formatProvider,
+  type LocalProviderConfig,
+  type Provider as ProviderAddress,
+} from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import {
   type CtyFunction,
   dynamic,
@@ -13,14 +18,14 @@ import {
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import type { FunctionTable, MissingFunction } from "@landform/hcl";
-import type { CallFunctionResponse, FunctionSignature } from "@landform/provider-protocol";
-import type { ProviderInstances } from "./provider-instances.js";
+import type { CallFunctionResponse, FunctionSignature, FunctionsResponse } from "@landform/provider-protocol";
+import { findProvider, type ProviderLookup } from "./provider-for.js";
+import type { ConfiguredProvider, ProviderInstances } from "./provider-instances.js";
 import type { Schemas } from "./schemas.js";
 
-export interface ProviderFunctionsInput {
+export interface ProviderFunctionsInput extends ProviderLookup {
   readonly providers: ProviderInstances;
   readonly schemas: Schemas;
-  readonly dialect: Dialect;
   readonly isValidation: boolean;
 }
 
@@ -34,6 +39,8 @@ type Calls = Map<string, () => Promise<void>>;
 export class ProviderFunctions {
   readonly #input: ProviderFunctionsInput;
   readonly #answers = new Map<string, Answer>();
+  /** What configured providers list, by the address of the configuration. */
+  readonly #listed = new Map<string, FunctionsResponse | undefined>();
   /** Calls without an answer; made for the first, as nearly no work has one. */
   #pending: Calls | undefined;
 
@@ -42,8 +49,8 @@ export class ProviderFunctions {
   }
 
   /** What expressions of a module can call; none when it declares no providers. */
-  tableFor(module: Module): FunctionTable | undefined {
-    if (module.requiredProviders.size === 0) return undefined;
+  tableFor(module: ModuleNode): FunctionTable | undefined {
+    if (module.module.requiredProviders.size === 0) return undefined;
     return {
       get: (name) => this.#find(name, module),
       names: () => [],
@@ -67,41 +74,67 @@ export class ProviderFunctions {
     return pending;
   }
 
-  #find(name: string, module: Module): CtyFunction | undefined {
+  #find(name: string, module: ModuleNode): CtyFunction | undefined {
     const called = parseName(name, module);
     if (called === undefined) return undefined;
     const signature = this.#input.schemas.get(called.provider)?.functions.get(called.name);
     if (signature !== undefined) return this.#callable(called, signature);
+    if (this.#input.dialect.name !== "tofu") return undefined;
     // A provider may have more functions once it is configured.
-    return this.#input.isValidation && this.#input.dialect.name === "tofu" ? anyFunction : undefined;
+    if (this.#input.isValidation) return anyFunction;
+    const address = findProvider(this.#input, module, called, called.provider);
+    const configured = address && this.#input.providers.configured(address);
+    return configured && this.#findConfigured(called, configured);
   }
 
-  #callable({ provider, name }: CalledFunction, signature: FunctionSignature): CtyFunction {
+  /** The list of functions is fetched like an answer: until it is there, any call is accepted and its result unknown. */
+  #findConfigured(called: CalledFunction, configured: ConfiguredProvider): CtyFunction | undefined {
+    const key = formatAbsProviderConfig(configured.address);
+    if (!this.#listed.has(key)) {
+      this.#pending ??= new Map();
+      this.#pending.set(key, async () => void this.#listed.set(key, await configured.provider.functions?.()));
+      return anyFunction;
+    }
+    const listed = this.#listed.get(key);
+    const problem = listed?.diagnostics.find(({ severity }) => severity === "error");
+    if (problem !== undefined)
+      return { ...anyFunction, call: () => functionError(`${problem.summary}: ${problem.detail}`) };
+    const signature = listed?.functions.get(called.name);
+    return signature && this.#callable(called, signature, configured);
+  }
+
+  #callable(called: CalledFunction, signature: FunctionSignature, configured?: ConfiguredProvider): CtyFunction {
+    const owner =
+      configured === undefined ? formatProvider(called.provider) : formatAbsProviderConfig(configured.address);
     const { returnType, ...rest } = signature;
     return {
       ...rest,
       returnType: () => returnType,
       call: (args) => {
         if (hidesUnknowns(args, signature)) return unknownValue(returnType);
-        const key = `${formatProvider(provider)} ${name} ${args.map(keyOf).join(" ")}`;
+        const key = `${owner} ${called.name} ${args.map(keyOf).join(" ")}`;
         const known = this.#answers.get(key);
         if (known !== undefined) return known;
         this.#pending ??= new Map();
         this.#pending.set(key, async () => {
-          this.#answers.set(key, await this.#ask(provider, name, args));
+          this.#answers.set(key, await this.#ask(called, args, configured));
         });
         return unknownValue(returnType);
       },
     };
   }
 
-  async #ask(address: ProviderAddress, name: string, args: readonly Value[]): Promise<Answer> {
-    const provider = await this.#input.providers.any(address);
+  async #ask(
+    { provider: address, name }: CalledFunction,
+    args: readonly Value[],
+    configured?: ConfiguredProvider,
+  ): Promise<Answer> {
+    const provider = configured?.provider ?? (await this.#input.providers.any(address));
     if (provider === undefined) return functionError(`provider ${quoted(formatProvider(address))} is not available`);
     return answerOf(await provider.callFunction({ name, args }));
   }
 
-  #explain(name: string, module: Module): MissingFunction | undefined {
+  #explain(name: string, module: ModuleNode): MissingFunction | undefined {
     const called = parseName(name, module);
     if (called === undefined) return undefined;
     if (this.#input.dialect.name === "terraform") {
@@ -118,19 +151,19 @@ function hidesUnknowns(args: readonly Value[], { parameters, variadic }: Functio
   return args.some((arg, index) => !isWhollyKnown(arg) && (parameters[index] ?? variadic)?.allowUnknown !== true);
 }
 
-interface CalledFunction {
+interface CalledFunction extends LocalProviderConfig {
   readonly provider: ProviderAddress;
-  readonly localName: string;
   readonly name: string;
 }
 
 /** `provider::NAME::FUNCTION` or `provider::NAME::ALIAS::FUNCTION`, where the module declares the provider. */
-function parseName(text: string, { requiredProviders }: Module): CalledFunction | undefined {
+function parseName(text: string, { module: { requiredProviders } }: ModuleNode): CalledFunction | undefined {
   const [namespace, localName = "", ...rest] = text.split("::");
   const name = rest.at(-1);
   const declared = namespace === "provider" ? requiredProviders.get(localName) : undefined;
   if (declared === undefined || name === undefined || rest.length > 2) return undefined;
-  return { provider: declared.source, localName, name };
+  const alias = rest.at(-2);
+  return { provider: declared.source, localName, name, ...(alias !== undefined && { alias }) };
 }
 
 function keyOf(arg: Value): string {

@@ -31,7 +31,13 @@ export interface RunInput {
 export function createRun(input: RunInput): Run {
   const { context, schemas, providers, variables, isApply, isValidation = false } = input;
   const { dialect, workspace, directories } = context;
-  const providerFunctions = new ProviderFunctions({ providers, schemas, dialect, isValidation });
+  const providerFunctions = new ProviderFunctions({
+    config: context.config,
+    providers,
+    schemas,
+    dialect,
+    isValidation,
+  });
   return {
     context,
     schemas,

@@ -3,6 +3,7 @@ import type {
   CallFunctionRequest,
   CallFunctionResponse,
   FunctionSignature,
+  FunctionsResponse,
   Provider,
   ProviderDiagnostic,
 } from "../provider.js";
@@ -10,10 +11,15 @@ import { callFunctionRequest, callFunctionResponse } from "../wire/shared-messag
 import { decodedValue, type ProviderSession } from "./provider-session.js";
 
 /** Calls of functions. A null goes to the provider as a null, for parameters that allow it. */
-export function functionCalls(session: ProviderSession): Pick<Provider, "callFunction"> {
+export function functionCalls(session: ProviderSession): Pick<Provider, "functions" | "callFunction"> {
+  let listed: FunctionsResponse | undefined;
   return {
+    async functions() {
+      listed = await session.functions();
+      return listed;
+    },
     async callFunction(request) {
-      const signature = (await session.schemas()).functions.get(request.name);
+      const signature = (await session.schemas()).functions.get(request.name) ?? listed?.functions.get(request.name);
       if (signature === undefined) {
         return failure(`invalid CallFunctionRequest: function ${request.name} not defined in provider schema`);
       }

@@ -1,7 +1,8 @@
 import type { AttributeFieldNumbers } from "../wire/schema-messages.js";
 
-/** The calls of the protocol that we make, as version 6 names them. */
+/** The calls of the protocol that we make or serve, as version 6 names them. */
 export type RpcName =
+  | "GetMetadata"
   | "GetProviderSchema"
   | "GetResourceIdentitySchemas"
   | "ValidateProviderConfig"
@@ -19,6 +20,7 @@ export type RpcName =
   | "OpenEphemeralResource"
   | "RenewEphemeralResource"
   | "CloseEphemeralResource"
+  | "GetFunctions"
   | "CallFunction"
   | "UpgradeResourceIdentity"
   | "GenerateResourceConfig"

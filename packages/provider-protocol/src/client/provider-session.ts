@@ -1,5 +1,5 @@
 import { nullValue, type Type, type Value } from "@landform/cty";
-import type { ProviderDiagnostic, ProviderSchemas } from "../provider.js";
+import type { FunctionsResponse, ProviderDiagnostic, ProviderSchemas } from "../provider.js";
 import { type DynamicValue, decodeValue } from "../wire/dynamic-value.js";
 import type { DecodedMessage, Message } from "../wire/message.js";
 import { noSchemas } from "../wire/provider-schemas.js";
@@ -16,6 +16,7 @@ export type EncodeValue = (value: Value, type: Type) => DynamicValue;
 /** Calls to one provider. Problems go to the `diags` of the call. */
 export interface ProviderSession {
   schemas(): Promise<ProviderSchemas>;
+  functions(): Promise<FunctionsResponse>;
   /** Ask; the diagnostics of the answer are added to `diags`. Undefined, with an error, when there is no answer. */
   exchange<Q, A extends WithDiagnosticsField>(
     name: RpcName,
@@ -47,6 +48,7 @@ export function createDeadSession(problem: ProviderDiagnostic): ProviderSession 
   const fail = async (diags: ProviderDiagnostic[]): Promise<undefined> => void diags.push(problem);
   return {
     schemas: async () => noSchemas([problem]),
+    functions: async () => ({ functions: new Map(), diagnostics: [problem] }),
     exchange: async (_name, _request, _values, _response, diags) => fail(diags),
     ask: async (_name, _request, _values, _response, diags) => fail(diags),
     async *stream(_name, _request, _values, _response, diags) {

@@ -1,12 +1,13 @@
 import type { Type, Value } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
-import type { ProviderDiagnostic, ProviderSchemas } from "../provider.js";
+import type { FunctionsResponse, ProviderDiagnostic, ProviderSchemas } from "../provider.js";
 import type { RpcChannel, RpcResult } from "../rpc/rpc-channel.js";
 import { createSchemaDecoder } from "../wire/decode-schema.js";
 import { decodeDiagnostics } from "../wire/diagnostics.js";
 import { type DynamicValue, encodeValue } from "../wire/dynamic-value.js";
 import type { Message } from "../wire/message.js";
 import { decodeProviderSchemas, decodeResponses, noSchemas, type SchemaResponses } from "../wire/provider-schemas.js";
+import { functionsResponse } from "../wire/schema-messages.js";
 import { empty } from "../wire/shared-messages.js";
 import type { Protocol, RpcName } from "./protocol.js";
 import type { EncodeValue, ProviderSession, WithDiagnosticsField } from "./provider-session.js";
@@ -38,6 +39,24 @@ export class RunningSession implements ProviderSession {
   schemas(): Promise<ProviderSchemas> {
     this.#schemas ??= this.#loadSchemas();
     return this.#schemas;
+  }
+
+  async functions(): Promise<FunctionsResponse> {
+    const result = await this.#call("GetFunctions", noBytes);
+    if (result.kind === "rpcError") {
+      const diagnostics = result.code === "unimplemented" ? [] : [await this.#failure("GetFunctions", result)];
+      return { functions: new Map(), diagnostics };
+    }
+    try {
+      const decoder = createSchemaDecoder(this.#options.protocol.attributeFields);
+      const { functions, diagnostics } = functionsResponse.decode(result.bytes);
+      return {
+        functions: new Map([...functions].map(([name, bytes]) => [name, decoder.functionSignature(bytes)])),
+        diagnostics: decodeDiagnostics(diagnostics),
+      };
+    } catch (error) {
+      return { functions: new Map(), diagnostics: [unreadableReply(error)] };
+    }
   }
 
   async exchange<Q, A extends WithDiagnosticsField>(

@@ -19,6 +19,7 @@ import type { Provider } from "../provider.js";
 import type { RpcChannel } from "../rpc/rpc-channel.js";
 import { protocol5 } from "../v5/protocol.js";
 import { protocol6 } from "../v6/protocol.js";
+import { metadataResponse } from "../wire/schema-messages.js";
 import { providerCalls } from "./provider-calls.js";
 
 const thing = defineResource({
@@ -227,5 +228,26 @@ describe.each([
     expect((await provider.renewEphemeral(handle)).renewAt).toEqual(new Date(2_000_000_001_000));
     expect((await provider.closeEphemeral(handle)).diagnostics).toMatchObject([{ summary: "Closed" }]);
     expect(await provider.callFunction({ name: "shout", args: [text("hi")] })).toEqual({ result: text("HI") });
+  });
+});
+
+describe.each([protocol5, protocol6])("listings of $service", (protocol) => {
+  it.each([
+    { lacks: "", want: ["shout"] },
+    { lacks: "GetFunctions", want: [] },
+  ])("have the functions $want", async ({ lacks, want }) => {
+    const listed = await (await connected(protocol, lacks)).functions?.();
+    expect(listed?.diagnostics).toEqual([]);
+    expect([...(listed?.functions.keys() ?? [])]).toEqual(want);
+  });
+
+  it("have the names of types as metadata", async () => {
+    const handler = (await providerCalls(definition.open(), protocol)).get(`/${protocol.service}/GetMetadata`);
+    const metadata = typeof handler === "function" && metadataResponse.decode(await handler(new Uint8Array()));
+    expect(metadata).toMatchObject({
+      dataSources: [{ name: "x_data" }],
+      ephemeralResources: [{ name: "x_lease" }],
+      functions: [{ name: "shout" }],
+    });
   });
 });

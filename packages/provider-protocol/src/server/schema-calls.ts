@@ -2,7 +2,13 @@ import type { Protocol } from "../client/protocol.js";
 import type { SchemaMap } from "../provider.js";
 import { encodeDiagnostics } from "../wire/diagnostics.js";
 import { createSchemaEncoder } from "../wire/encode-schema.js";
-import { actionSchemaMessage, identitySchemasResponse, providerSchemaResponse } from "../wire/schema-messages.js";
+import {
+  actionSchemaMessage,
+  functionsResponse,
+  identitySchemasResponse,
+  metadataResponse,
+  providerSchemaResponse,
+} from "../wire/schema-messages.js";
 import { empty } from "../wire/shared-messages.js";
 import { answering, type ServedCalls, type ServedProvider } from "./served-provider.js";
 
@@ -29,9 +35,24 @@ export function schemaCalls({ schemas }: ServedProvider, { attributeFields }: Pr
   };
   const identities = { identitySchemas: encoded(schemas.identities, encoder.identity) };
   return {
+    GetMetadata: answering(empty, metadataResponse, async () => ({
+      serverCapabilities: response.serverCapabilities,
+      diagnostics: response.diagnostics,
+      dataSources: namesIn(schemas.dataSources),
+      resources: namesIn(schemas.resourceTypes),
+      functions: namesIn(schemas.functions),
+      ephemeralResources: namesIn(schemas.ephemeralResourceTypes),
+      listResources: namesIn(schemas.listResourceTypes),
+      actions: namesIn(schemas.actions),
+    })),
+    GetFunctions: answering(empty, functionsResponse, async () => ({ functions: response.functions })),
     GetProviderSchema: answering(empty, providerSchemaResponse, async () => response),
     GetResourceIdentitySchemas: answering(empty, identitySchemasResponse, async () => identities),
   };
+}
+
+function namesIn(schemas: SchemaMap<unknown>) {
+  return Array.from(schemas.keys(), (name) => ({ name }));
 }
 
 function encoded<T>(schemas: SchemaMap<T>, encode: (schema: T) => Uint8Array): ReadonlyMap<string, Uint8Array> {

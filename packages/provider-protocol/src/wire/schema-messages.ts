@@ -151,3 +151,19 @@ export const identitySchemasResponse = message({
   identitySchemas: encodedMap(1),
   diagnostics: repeated(2, diagnostic),
 });
+
+export const functionsResponse = message({ functions: encodedMap(1), diagnostics: repeated(2, diagnostic) });
+
+const named = message({ name: text(1) });
+
+/** The names of what a provider has, without schemas. Multiplexing servers ask for it; engines do not. */
+export const metadataResponse = message({
+  serverCapabilities: nested(1, serverCapabilities),
+  diagnostics: repeated(2, diagnostic),
+  dataSources: repeated(3, named),
+  resources: repeated(4, named),
+  functions: repeated(5, named),
+  ephemeralResources: repeated(6, named),
+  listResources: repeated(7, named),
+  actions: repeated(9, named),
+});

@@ -1,4 +1,5 @@
 import { type AbsProviderConfig, formatAbsProviderConfig } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
 import { moduleAt } from "../../config-tree.js";
 import { providerConfigAt } from "../../providers/provider-for.js";
@@ -12,9 +13,7 @@ export function addProviders(draft: GraphDraft<ConfigVertex>, input: Pick<Config
     const key = formatAbsProviderConfig(address);
     const known = providers.get(key);
     if (known !== undefined) return known;
-    const module = moduleAt(input.config, address.module) ?? input.config;
-    const config = providerConfigAt(module, address);
-    const vertex: ProviderVertex = { kind: "provider", module, address, ...(config === undefined ? {} : { config }) };
+    const vertex = providerVertex(input.config, address);
     providers.set(key, vertex);
     draft.add(vertex);
     return vertex;
@@ -25,4 +24,10 @@ export function addProviders(draft: GraphDraft<ConfigVertex>, input: Pick<Config
     if (vertex.kind === "orphan" && vertex.address.resource.mode !== "managed") continue;
     draft.connect({ vertex, waitsFor: vertexFor(vertex.provider) });
   }
+}
+
+export function providerVertex(root: ModuleNode, address: AbsProviderConfig): ProviderVertex {
+  const module = moduleAt(root, address.module) ?? root;
+  const config = providerConfigAt(module, address);
+  return { kind: "provider", module, address, ...(config === undefined ? {} : { config }) };
 }
