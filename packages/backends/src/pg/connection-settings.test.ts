@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { connectionSettings } from "./connection-settings.js";
 
@@ -25,5 +26,24 @@ describe("connectionSettings", () => {
     },
   ])("$text $env", ({ text, env, want }) => {
     expect(connectionSettings(text, env)).toEqual({ ...want, connectionTimeoutMillis: 0 });
+  });
+
+  const file = import.meta.filename;
+  const content = readFileSync(file, "utf8");
+
+  it.each([
+    {
+      name: "verifies the server if there is a root certificate",
+      env: { PGSSLROOTCERT: file },
+      want: { ssl: { rejectUnauthorized: true, ca: content } },
+    },
+    {
+      name: "presents a client certificate",
+      env: { PGSSLCERT: file, PGSSLKEY: file },
+      want: { ssl: { cert: content, key: content } },
+    },
+    { name: "passes session options", env: { PGOPTIONS: "-c role=r" }, want: { options: "-c role=r" } },
+  ])("$name", ({ env, want }) => {
+    expect(connectionSettings("sslmode=require", env)).toMatchObject(want);
   });
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { ClientConfig } from "pg";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -12,13 +12,17 @@ export function connectionSettings(text: string, env: Environment): ClientConfig
   const word = (name: string, variable: string, fallback = ""): string => given.get(name) || env[variable] || fallback;
   const user = word("user", "PGUSER", env.USER ?? "");
   const password = word("password", "PGPASSWORD");
+  const options = word("options", "PGOPTIONS");
+  const application = word("application_name", "PGAPPNAME");
   return {
     host: word("host", "PGHOST", "localhost"),
     port: Number(word("port", "PGPORT", "5432")),
     user,
     database: word("dbname", "PGDATABASE", user),
     ...(password !== "" && { password }),
-    ssl: encryption(word("sslmode", "PGSSLMODE", "require"), word("sslrootcert", "PGSSLROOTCERT")),
+    ...(options !== "" && { options }),
+    ...(application !== "" && { application_name: application }),
+    ssl: encryption(word),
     connectionTimeoutMillis: 1000 * Number(word("connect_timeout", "PGCONNECT_TIMEOUT", "0")),
   };
 }
@@ -46,12 +50,22 @@ function wordsOf(text: string): ReadonlyMap<string, string> {
   );
 }
 
-function encryption(mode: string, rootCertificate: string): ClientConfig["ssl"] {
+function encryption(word: (name: string, variable: string) => string): ClientConfig["ssl"] {
+  const mode = word("sslmode", "PGSSLMODE") || "require";
   if (mode === "disable") return false;
-  if (mode === "require") return { rejectUnauthorized: false };
+  const root = word("sslrootcert", "PGSSLROOTCERT");
+  const certificate = word("sslcert", "PGSSLCERT");
+  const key = word("sslkey", "PGSSLKEY");
+  const client = {
+    ...(certificate !== "" && { cert: readFileSync(certificate, "utf8") }),
+    ...(key !== "" && { key: readFileSync(key, "utf8") }),
+  };
+  // As in libpq, `require` means `verify-ca` if the root certificate exists.
+  if (mode === "require" && !existsSync(root)) return { ...client, rejectUnauthorized: false };
   return {
+    ...client,
     rejectUnauthorized: true,
-    ...(rootCertificate !== "" && { ca: readFileSync(rootCertificate, "utf8") }),
-    ...(mode === "verify-ca" && { checkServerIdentity: () => undefined }),
+    ...(root !== "" && { ca: readFileSync(root, "utf8") }),
+    ...((mode === "verify-ca" || mode === "require") && { checkServerIdentity: () => undefined }),
   };
 }
