@@ -16,10 +16,10 @@ export interface Arguments {
   number(name: string): number;
 }
 
-/** Reads arguments that are text, numbers or booleans, by name. */
+/** Reads arguments that are text, numbers or booleans, by name. A null `config`, as of an omitted object, has none. */
 export function readArguments(config: Value, defaults: ArgumentDefaults, env: BackendContext["env"]): Arguments {
   const text = (name: string): string => {
-    const value = attributeOf(config, name);
+    const value = config.kind === "known" ? attributeOf(config, name) : undefined;
     if (value?.kind === "known") return textOf(value);
     const { env: variables = [], fallback = "" } = defaults[name] ?? {};
     return variables.map((variable) => env[variable] ?? "").find((found) => found !== "") ?? fallback;

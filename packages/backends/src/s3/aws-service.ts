@@ -19,7 +19,7 @@ export interface AwsService {
   /** How often to ask again. */
   readonly retries: number;
   /** Without: requests are not signed. */
-  readonly credentials?: AwsCredentials;
+  readonly credentials?: () => Promise<AwsCredentials>;
 }
 
 export interface AwsRequest {
@@ -54,7 +54,7 @@ export async function askAws(service: AwsService, request: AwsRequest): Promise<
   const { operation, url, method, headers = {}, body } = request;
   const unsigned = { url, method, headers, ...(body !== undefined && { body }) };
   const signed = credentials
-    ? signedHeaders(unsigned, { credentials, region, service: name, now: new Date() })
+    ? signedHeaders(unsigned, { credentials: await credentials(), region, service: name, now: new Date() })
     : headers;
   const words = `operation error ${title}: ${operation}`;
   const answer = await http.send({ ...unsigned, headers: signed, redirects: 0, retries });

@@ -14,8 +14,15 @@ import { S3Bucket } from "./s3-bucket.js";
 import { findIdentity } from "./s3-identity.js";
 import type { S3Settings } from "./s3-settings.js";
 import { bucketProblem, S3StateStore } from "./s3-state-store.js";
+import { serviceUrl } from "./service-url.js";
 
 export async function createS3Backend(settings: S3Settings, context: BackendContext): Promise<CreatedBackend> {
+  const invalid = (["s3", "dynamodb", "sts"] as const).find((name) => !URL.canParse(serviceUrl(name, settings)));
+  if (invalid !== undefined)
+    return {
+      value: undefined,
+      diagnostics: [problem(`invalid ${invalid} endpoint: check the "endpoints" and "region" arguments`)],
+    };
   const http = await httpClient(settings, context);
   if (typeof http === "string") return { value: undefined, diagnostics: [problem(http)] };
   const { credentials, diagnostics } = await findIdentity(settings, http, context);
@@ -106,9 +113,9 @@ class S3Backend implements Backend {
   }
 
   #tableFor(path: string): DynamoTable {
-    const { endpoints, region, locks } = this.#settings;
+    const { locks } = this.#settings;
     const service = { ...this.#service, title: "DynamoDB", name: "dynamodb" };
-    const url = new URL(endpoints.dynamodb || `https://dynamodb.${region}.amazonaws.com`);
+    const url = new URL(serviceUrl("dynamodb", this.#settings));
     return new DynamoTable(service, url, locks.table, path);
   }
 }

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { escapePath, textsOf } from "@landform/http";
 import { type AwsAnswer, type AwsProblem, type AwsService, askAws } from "./aws-service.js";
 import type { S3Settings } from "./s3-settings.js";
+import { serviceUrl } from "./service-url.js";
 
 /** The objects of a bucket. */
 export class S3Bucket {
@@ -98,10 +99,9 @@ interface RequestParts {
 }
 
 /** The bucket is a part of the host's name where it can be, else of the path. */
-function bucketAddress({ bucket, region, endpoints, usesPathStyle, usesFips, usesDualStack }: S3Settings): string {
-  const domain = region.startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
-  const name = `s3${usesFips ? "-fips" : ""}${usesDualStack ? ".dualstack" : ""}.${region}.${domain}`;
-  const endpoint = new URL(endpoints.s3 || `https://${name}`);
+function bucketAddress(settings: S3Settings): string {
+  const { bucket, usesPathStyle } = settings;
+  const endpoint = new URL(serviceUrl("s3", settings));
   const base = endpoint.href.replace(/\/$/, "");
   const isAddress = /^(?:\d+\.){3}\d+$|^\[/.test(endpoint.hostname);
   const canBeInHost = /^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$/.test(bucket);

@@ -1,12 +1,22 @@
 import { readFile } from "node:fs/promises";
-import { type AwsCredentials, awsCredentials, type HttpClient, readAwsProfile, textsOf } from "@landform/http";
+import {
+  type AwsCredentials,
+  awsCredentials,
+  awsCredentialsFrom,
+  awsProfileKeys,
+  type HttpClient,
+  readAwsProfile,
+  textsOf,
+} from "@landform/http";
 import { parseDuration } from "@landform/lang";
 import type { BackendContext, BackendProblem } from "../backend.js";
 import { type AwsService, askAws } from "./aws-service.js";
+import { renewingCredentials } from "./renewing-credentials.js";
 import type { AssumedRole, IdentitySettings, S3Settings } from "./s3-settings.js";
+import { serviceUrl } from "./service-url.js";
 
 export interface FoundIdentity {
-  readonly credentials?: AwsCredentials;
+  readonly credentials?: AwsService["credentials"];
   readonly diagnostics: readonly BackendProblem[];
 }
 
@@ -24,12 +34,13 @@ export async function findIdentity(
     region: identity.stsRegion || settings.region,
     retries: settings.retries,
   };
-  const url = new URL(settings.endpoints.sts || `https://sts.${sts.region}.amazonaws.com`);
-  const found = await credentialsOf(identity, { sts, url, context });
+  const url = new URL(serviceUrl("sts", settings));
+  const find = () => credentialsOf(identity, { sts, url, context });
+  const found = await find();
   if (found === undefined) return { diagnostics: [noCredentials(context)] };
   if (typeof found === "string") return { diagnostics: [failure("Cannot assume IAM Role", found)] };
   const problems = await verify(identity, found, { sts, url, context });
-  return { credentials: found, diagnostics: problems };
+  return { credentials: renewingCredentials(found, find), diagnostics: problems };
 }
 
 interface Asking {
@@ -59,14 +70,50 @@ async function ownCredentials(
     ...(skipsMachine && { AWS_EC2_METADATA_DISABLED: "true" }),
     ...(machineEndpoint !== "" && { AWS_EC2_METADATA_SERVICE_ENDPOINT: machineEndpoint }),
   };
-  if (profile === "" && env.AWS_ACCESS_KEY_ID) return awsCredentials("", env, http, files);
-  const settings = await readAwsProfile(profile || env.AWS_PROFILE || "default", env, files);
-  const arn = settings.get("role_arn");
+  if (profile === "") {
+    const keys = await awsCredentialsFrom("Environment", env, http);
+    if (keys !== undefined) return keys;
+    const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile, AWS_ROLE_ARN: arn, AWS_ROLE_SESSION_NAME: sessionName = "" } = env;
+    if (tokenFile && arn) return assumeWithToken({ ...noRole, arn, sessionName, token: "", tokenFile }, asking);
+  }
+  return profileCredentials(profile, files, { ...asking, context: { ...asking.context, env } });
+}
+
+/** Follows a chain of `source_profile`; `chain` has the profiles that led here. An empty name is the default profile. */
+async function profileCredentials(
+  profile: string,
+  files: IdentitySettings["files"],
+  asking: Asking,
+  chain: readonly string[] = [],
+): Promise<AwsCredentials | string | undefined> {
+  const { env } = asking.context;
+  const { http } = asking.sts;
+  const name = profile || env.AWS_PROFILE || "default";
+  const settings = await readAwsProfile(name, env, files);
+  const keys = awsProfileKeys(settings);
+  if (chain.length > 0 && keys !== undefined) return keys;
+  if (chain.includes(name)) return `source_profile forms a cycle: ${[...chain, name].join(", ")}`;
+  const role = roleOfProfile(settings);
+  if (role.arn === "") return awsCredentials(profile, env, http, files);
+  const tokenFile = settings.get("web_identity_token_file");
+  if (tokenFile !== undefined) return assumeWithToken({ ...role, token: "", tokenFile }, asking);
   const source = settings.get("source_profile");
-  if (arn === undefined || source === undefined) return awsCredentials(profile, env, http, files);
-  const base = await awsCredentials(source, env, http, files);
-  const role = { ...noRole, arn, sessionName: settings.get("role_session_name") ?? "" };
-  return base && assume({ ...role, externalId: settings.get("external_id") ?? "" }, base, asking);
+  const base =
+    source === undefined
+      ? (keys ?? (await awsCredentialsFrom(settings.get("credential_source") ?? "", env, http)))
+      : await profileCredentials(source, files, asking, [...chain, name]);
+  return typeof base === "object" ? assume(role, base, asking) : base;
+}
+
+function roleOfProfile(settings: ReadonlyMap<string, string>): AssumedRole {
+  const text = (name: string) => settings.get(name) ?? "";
+  return {
+    ...noRole,
+    arn: text("role_arn"),
+    sessionName: text("role_session_name"),
+    externalId: text("external_id"),
+    duration: text("duration_seconds"),
+  };
 }
 
 const noRole: AssumedRole = {
@@ -82,7 +129,7 @@ const noRole: AssumedRole = {
 };
 
 function assume(role: AssumedRole, credentials: AwsCredentials, { sts, url }: Asking) {
-  return askForRole({ ...sts, credentials }, url, "AssumeRole", roleParameters(role));
+  return askForRole({ ...sts, credentials: async () => credentials }, url, "AssumeRole", roleParameters(role));
 }
 
 async function assumeWithToken(
@@ -106,8 +153,14 @@ async function askForRole(
   const [accessKeyId] = textsOf("AccessKeyId", document);
   const [secretAccessKey] = textsOf("SecretAccessKey", document);
   const [sessionToken] = textsOf("SessionToken", document);
+  const [expiration] = textsOf("Expiration", document);
   if (accessKeyId === undefined || secretAccessKey === undefined) return `${operation}: no credentials in the answer`;
-  return { accessKeyId, secretAccessKey, ...(sessionToken !== undefined && { sessionToken }) };
+  return {
+    accessKeyId,
+    secretAccessKey,
+    ...(sessionToken !== undefined && { sessionToken }),
+    ...(expiration !== undefined && { expiration }),
+  };
 }
 
 function askSts(service: AwsService, url: URL, operation: string, parameters: Readonly<Record<string, string>>) {
@@ -156,7 +209,7 @@ async function verify(
 ): Promise<readonly BackendProblem[]> {
   const isLimited = allowedAccounts.length > 0 || forbiddenAccounts.length > 0;
   if (skipsValidation && !isLimited) return [];
-  const answer = await askSts({ ...sts, credentials }, url, "GetCallerIdentity", {});
+  const answer = await askSts({ ...sts, credentials: async () => credentials }, url, "GetCallerIdentity", {});
   if (answer.kind === "awsProblem")
     return [failure(`validating provider credentials: retrieving caller identity from STS: ${answer.message}`)];
   const [account = ""] = textsOf("Account", answer.body.toString());

@@ -189,15 +189,7 @@ const sessionNames = { env: ["AWS_ROLE_SESSION_NAME"] };
 
 function webIdentityIn(config: Value, env: BackendContext["env"]): IdentitySettings["webIdentity"] {
   const nested = attributeOf(config, "assume_role_with_web_identity");
-  if (nested?.kind !== "known") {
-    const { AWS_WEB_IDENTITY_TOKEN_FILE: tokenFile = "", AWS_ROLE_ARN = "" } = env;
-    if (tokenFile === "" || AWS_ROLE_ARN === "") return undefined;
-    return {
-      ...roleFrom(config, { arn: AWS_ROLE_ARN, sessionName: env.AWS_ROLE_SESSION_NAME ?? "" }),
-      token: "",
-      tokenFile,
-    };
-  }
+  if (nested?.kind !== "known") return undefined;
   const { text } = readArguments(nested, tokens, env);
   const token = text("web_identity_token");
   return { ...roleFrom(nested, {}, env), token, tokenFile: text("web_identity_token_file") };
@@ -211,11 +203,12 @@ const tokens: ArgumentDefaults = {
 function textSet(config: Value, name: string): readonly string[] {
   const value = attributeOf(config, name);
   if (value?.kind !== "known") return [];
-  return Array.from(elementsOf(value), ([, element]) => asString(element));
+  return [...elementsOf(value)].flatMap(([, element]) => (element.kind === "known" ? [asString(element)] : []));
 }
 
 function textMap(config: Value, name: string): Readonly<Record<string, string>> {
   const value = attributeOf(config, name);
   if (value?.kind !== "known") return {};
-  return Object.fromEntries(Array.from(asMap(value), ([key, element]) => [key, asString(element)]));
+  const given = [...asMap(value)].filter(([, element]) => element.kind === "known");
+  return Object.fromEntries(given.map(([key, element]) => [key, asString(element)]));
 }

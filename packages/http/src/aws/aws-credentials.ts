@@ -9,7 +9,8 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * The user's credentials for AWS: of the named profile, else from the environment, the profile that the environment
- * names, the container or the machine that we run on.
+ * names, the container or the machine that we run on. A profile that needs a role or a helper program gives none, because the
+ * machine has another identity than the one that was asked for.
  */
 export async function awsCredentials(
   profile: string,
@@ -17,25 +18,37 @@ export async function awsCredentials(
   http: HttpClient,
   files?: AwsFiles,
 ): Promise<AwsCredentials | undefined> {
-  return (
-    (profile === "" ? keysOf(env.AWS_ACCESS_KEY_ID || env.AWS_ACCESS_KEY, env) : undefined) ??
-    (await fromProfile(profile || env.AWS_PROFILE || "default", env, files)) ??
-    (profile === "" ? ((await fromContainer(env, http)) ?? (await fromMachine(env, http))) : undefined)
-  );
+  const keys = profile === "" ? fromEnvironment(env) : undefined;
+  if (keys !== undefined) return keys;
+  const settings = await readAwsProfile(profile || env.AWS_PROFILE || "default", env, files);
+  const stored = awsProfileKeys(settings);
+  const isMissing = settings.size === 0 && Boolean(profile || env.AWS_PROFILE);
+  if (stored !== undefined || isMissing || otherSources.some((name) => settings.has(name))) return stored;
+  return (await fromContainer(env, http)) ?? fromMachine(env, http);
 }
 
-function keysOf(accessKeyId: string | undefined, env: Environment): AwsCredentials | undefined {
+const otherSources = ["role_arn", "credential_process", "sso_session", "sso_start_url"];
+
+/** The credentials of one source, named as in a profile's `credential_source`. */
+export async function awsCredentialsFrom(
+  source: string,
+  env: Environment,
+  http: HttpClient,
+): Promise<AwsCredentials | undefined> {
+  if (source === "Environment") return fromEnvironment(env);
+  if (source === "EcsContainer") return fromContainer(env, http);
+  return source === "Ec2InstanceMetadata" ? fromMachine(env, http) : undefined;
+}
+
+function fromEnvironment(env: Environment): AwsCredentials | undefined {
+  const accessKeyId = env.AWS_ACCESS_KEY_ID || env.AWS_ACCESS_KEY;
   const secretAccessKey = env.AWS_SECRET_ACCESS_KEY || env.AWS_SECRET_KEY;
   if (!accessKeyId || !secretAccessKey) return undefined;
   return { accessKeyId, secretAccessKey, ...(env.AWS_SESSION_TOKEN && { sessionToken: env.AWS_SESSION_TOKEN }) };
 }
 
-async function fromProfile(
-  name: string,
-  env: Environment,
-  files: AwsFiles | undefined,
-): Promise<AwsCredentials | undefined> {
-  const settings = await readAwsProfile(name, env, files);
+/** The keys that are written in a profile. */
+export function awsProfileKeys(settings: ReadonlyMap<string, string>): AwsCredentials | undefined {
   const accessKeyId = settings.get("aws_access_key_id");
   const secretAccessKey = settings.get("aws_secret_access_key");
   const sessionToken = settings.get("aws_session_token");
@@ -91,8 +104,14 @@ function decodeCredentials(text: string | undefined): AwsCredentials | undefined
     const accessKeyId = fields.get("AccessKeyId");
     const secretAccessKey = fields.get("SecretAccessKey");
     const sessionToken = fields.get("Token");
+    const expiration = fields.get("Expiration");
     if (typeof accessKeyId !== "string" || typeof secretAccessKey !== "string") return undefined;
-    return { accessKeyId, secretAccessKey, ...(typeof sessionToken === "string" && { sessionToken }) };
+    return {
+      accessKeyId,
+      secretAccessKey,
+      ...(typeof sessionToken === "string" && { sessionToken }),
+      ...(typeof expiration === "string" && { expiration }),
+    };
   } catch {
     return undefined;
   }

@@ -14,9 +14,16 @@ export async function readAwsProfile(
   env: Readonly<Record<string, string | undefined>>,
   files: AwsFiles = {},
 ): Promise<ReadonlyMap<string, string>> {
-  const folder = path.join(env.HOME || homedir(), ".aws");
-  const config = files.config ?? [env.AWS_CONFIG_FILE || path.join(folder, "config")];
-  const credentials = files.credentials ?? [env.AWS_SHARED_CREDENTIALS_FILE || path.join(folder, "credentials")];
+  const home = env.HOME || homedir();
+  const folder = path.join(home, ".aws");
+  const expanded = (file: string) =>
+    file.replace(/^~(?=\/)|\$(\w+)/g, (_, variable?: string) =>
+      variable === undefined ? home : (env[variable] ?? ""),
+    );
+  const config = files.config?.map(expanded) ?? [env.AWS_CONFIG_FILE || path.join(folder, "config")];
+  const credentials = files.credentials?.map(expanded) ?? [
+    env.AWS_SHARED_CREDENTIALS_FILE || path.join(folder, "credentials"),
+  ];
   const found = await Promise.all([
     ...config.map((file) => settingsIn(file, name === "default" ? name : `profile ${name}`)),
     ...credentials.map((file) => settingsIn(file, name)),

@@ -5,6 +5,8 @@ export interface AwsCredentials {
   readonly secretAccessKey: string;
   /** Of temporary credentials. */
   readonly sessionToken?: string;
+  /** When temporary credentials expire, in RFC 3339 format. */
+  readonly expiration?: string;
 }
 
 export interface SignedScope {
