@@ -80,6 +80,9 @@ function collectFromNested(value: Value, nested: Nested, flag: Flag, path: Path,
     collectFromObject(value, schema, flag, path, found);
     return;
   }
-  for (const [key, element] of keyedElements(value))
+  for (const [key, element] of keyedElements(value)) {
+    // A mark inside a set moves to the whole set; an unknown or null element has nothing to mark.
+    if (flag === "sensitive" && element.kind !== "known") continue;
     collectFromObject(element, schema, flag, indexPath(path, key), found);
+  }
 }

@@ -31,7 +31,11 @@ export function plannedUnknownObject(block: BlockSchema, config: Value): Value {
 }
 
 function mergeObject(schema: ObjectSchema, prior: Value, config: Value): Value {
-  if (config.kind !== "known") return prior;
+  return config.kind === "known" ? mergeMembers(schema, prior, config) : prior;
+}
+
+/** An unknown `config` gives an object with every member unknown. */
+function mergeMembers(schema: ObjectSchema, prior: Value, config: Value): Value {
   const shape = shapeOf(schema);
   const merged = new Map<string, Value>();
   for (const member of shape.members) {
@@ -90,7 +94,7 @@ function mergeElements(
 }
 
 function mergeElement(schema: ObjectSchema, prior: Value, config: Value): Value {
-  if (isNestedAttribute(schema)) return config.kind === "null" ? config : mergeObject(schema, prior, config);
+  if (isNestedAttribute(schema)) return config.kind === "null" ? config : mergeMembers(schema, prior, config);
   return proposedNew(schema, prior, config);
 }
 

@@ -106,7 +106,7 @@ function convertToSequence(value: KnownValue, wanted: ListType | SetType): Value
   for (const each of given) {
     const converted = convertTo(each, element);
     if (converted.kind === "conversionError") return within(indexStep(elements.length), converted);
-    elements.push(converted);
+    elements.push(type.kind === "tuple" && wanted.kind === "list" ? converted : unmarkedIfNull(converted));
   }
   const wrap = wanted.kind === "set" ? setValue : listValue;
   if (!hasDynamic(element)) return wrap(withoutOptionalAttributes(element), elements);
@@ -212,7 +212,7 @@ function objectFromObject(value: KnownValue, wanted: ObjectType): Value | Conver
     const attribute = given.get(name);
     const converted = attribute === undefined ? missing(type) : convertTo(attribute, type);
     if (converted.kind === "conversionError") return within(attributeStep(name), converted);
-    attributes.set(name, converted);
+    attributes.set(name, unmarkedIfNull(converted));
   }
   return objectLike(wanted, attributes);
 }
@@ -237,9 +237,14 @@ function objectFromMap(
     }
     const converted = convertTo(element, type);
     if (converted.kind === "conversionError") return within(indexStep(name), converted);
-    attributes.set(name, converted);
+    attributes.set(name, unmarkedIfNull(converted));
   }
   return objectLike(wanted, attributes);
+}
+
+/** As in go-cty, a null loses its marks when the object, set or list around it is converted. */
+function unmarkedIfNull(value: Value): Value {
+  return value.kind === "null" && value.marks.size > 0 ? nullValue(value.type) : value;
 }
 
 function missing(type: Type): Value {

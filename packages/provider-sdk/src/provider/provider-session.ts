@@ -177,6 +177,7 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   }
 
   planAction(request: TypedConfigRequest): Promise<DiagnosticsResponse> {
+    if (this.#deferral) return deferredResponse(this.#deferral, {}, {});
     return named(this.#parts.catalog.actions, request.typeName).plan(request, this.#call());
   }
 

@@ -13,6 +13,7 @@ import {
   setValue,
   stringValue,
   tupleValue,
+  unknownValue,
   type Value,
 } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
@@ -132,7 +133,7 @@ function runPass(shape: PlanShape, stage: Stage, parent: Place | undefined, pass
     const before = attributeOf(planned, name) ?? absent;
     const inner = {
       prior: attributeOf(prior, name) ?? absent,
-      config: attributeOf(config, name) ?? absent,
+      config: config.kind === "unknown" ? unknownValue(absent.type) : (attributeOf(config, name) ?? absent),
       planned: before,
     };
     const after = planMember(member, inner, { parent, step: name }, pass);
