@@ -1,23 +1,16 @@
+import type { Json } from "@landform/json-output";
 import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSchema } from "@landform/schema";
 import { blanksInBlock, blanksInside, withoutBlanks } from "./blank-texts.js";
-import {
-  type ChangeView,
-  elementOf,
-  forcesReplacement,
-  isAbsent,
-  itemsOf,
-  memberNames,
-  memberOf,
-  withoutNull,
-} from "./change-view.js";
-import { actionOf, diffMembers, diffSequence, diffSet } from "./diff-collection.js";
+import { type ChangeView, forcesReplacement, isAbsent, memberNames, memberOf, withoutNull } from "./change-view.js";
+import { actionOf, diffByIndex, diffMembers, diffSet } from "./diff-collection.js";
 import type { DiffNode, NestedBlockDiff } from "./diff-node.js";
-import { type DiffOptions, diffJson, diffMember, diffUnknown, nodeOf } from "./diff-value.js";
+import { type DiffOptions, diffMember, diffSpecial, diffUnknown, nodeOf } from "./diff-value.js";
+import { diffWriteOnly, type Surroundings } from "./diff-write-only.js";
 
 /** Compare two objects of one schema. Attributes that are null on both sides are left out. */
 export function diffBlock(view: ChangeView, schema: BlockSchema, given: DiffOptions): DiffNode {
-  const options = { ...given, blanks: blanksInBlock(given.blanks, schema) };
-  const attributes = diffAttributes(view, schema.attributes, options);
+  const options = { ...given, blanks: blanksInBlock(given.blanks, schema), ownerAction: actionOf(view, []) };
+  const attributes = diffAttributes(view, schema.attributes, options, "block");
   const blocks = new Map<string, readonly NestedBlockDiff[]>();
   for (const [name, nested] of schema.blockTypes) {
     const member = memberOf(view, name);
@@ -40,48 +33,52 @@ function diffAttributes(
   view: ChangeView,
   schemas: ReadonlyMap<string, AttributeSchema>,
   options: DiffOptions,
+  container: Surroundings["container"],
 ): ReadonlyMap<string, DiffNode> {
   const attributes = new Map<string, DiffNode>();
   const writeOnly = new Map<string, ChangeView>();
   for (const [name, attribute] of schemas) {
     const whole = memberOf(view, name);
-    const member = withoutNull(options.blanks === "leftOutOfBlocks" ? withoutBlanks(whole) : whole);
+    const member = withoutNull(
+      options.blanks === "leftOutOfBlocks" && container === "block" ? withoutBlanks(whole) : whole,
+    );
     if (attribute.writeOnly === true) writeOnly.set(name, member);
     else if (!isAbsent(member)) attributes.set(name, diffAttribute(member, attribute, options));
   }
   if (writeOnly.size === 0) return attributes;
-  const action = actionOf(view, options.writeOnlyFollow === "siblings" ? attributes.values() : []);
+  const around = { container, withSiblings: actionOf(view, attributes.values()) };
   for (const [name, member] of writeOnly) {
-    const isUpdate = action === "no-op" && forcesReplacement(member) && options.writeOnlyFollow === "siblings";
-    attributes.set(name, nodeOf(member, isUpdate ? "update" : action, { kind: "writeOnly" }));
+    const diff = diffWriteOnly(member, around, options);
+    if (diff !== undefined) attributes.set(name, diff);
   }
   return new Map([...attributes].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function diffAttribute(view: ChangeView, attribute: AttributeSchema, options: DiffOptions): DiffNode {
   if (attribute.nestedType === undefined) return diffMember(view, attribute.type ?? { kind: "dynamic" }, options);
-  return diffNestedAttribute(view, attribute.nestedType, options);
+  const ownerAction = view.unknown === true ? "no-op" : actionOf(view, []);
+  return diffNestedAttribute(view, attribute.nestedType, { ...options, ownerAction });
 }
 
 function diffNestedAttribute(view: ChangeView, nested: NestedAttributeType, options: DiffOptions): DiffNode {
-  // Hidden as a whole: it does not depend on what is inside.
-  if (view.beforeSensitive === true || view.afterSensitive === true) return diffJson(view, options);
+  const hidden =
+    isSensitive(view) && diffSpecial(view, options, (inner, within) => diffNestedAttribute(inner, nested, within));
+  if (hidden) return hidden;
   if (view.unknown === true) {
     // Attributes of one object are told to be unknown then, others to be deleted.
-    const unknown =
-      nested.nesting === "single" && Object.fromEntries([...nested.attributes.keys()].map((name) => [name, true]));
-    return diffUnknown(view, (gone) => diffNestedAttribute({ ...gone, unknown }, nested, options));
+    const unknown = nested.nesting === "single" && allUnknown(nested.attributes);
+    return diffUnknown(view, options, (gone) => diffNestedAttribute({ ...gone, unknown }, nested, inSequence(options)));
   }
   const single = { ...nested, nesting: "single" } as const;
   const object = (inner: ChangeView): DiffNode => diffNestedAttribute(inner, single, options);
   const element = (inner: ChangeView): DiffNode => diffNestedAttribute(inner, single, inSequence(options));
   switch (nested.nesting) {
     case "single": {
-      const attributes = diffAttributes(view, nested.attributes, options);
+      const attributes = diffAttributes(view, nested.attributes, options, "object");
       return nodeOf(view, actionOf(view, attributes.values()), { kind: "object", attributes, nested: true });
     }
     case "list": {
-      const { parts, action } = diffSequence(view, element, options.sequences, () => true);
+      const { parts, action } = diffByIndex(view, element);
       return nodeOf(view, action, { kind: "list", elements: parts, context: false });
     }
     case "set": {
@@ -100,6 +97,10 @@ function diffNestedBlocks(
   nested: NestedBlockSchema,
   options: DiffOptions,
 ): readonly NestedBlockDiff[] {
+  if (isSensitive(view)) {
+    const blocks = diffNestedBlocks(revealed(view), nested, options);
+    return blocks.map((block) => ({ ...block, diff: hideBlock(view, block.diff) }));
+  }
   if (view.unknown === true) return diffUnknownBlocks(view, nested, options);
   // What all blocks of a kind force, each of them says.
   const oneOf = (inner: ChangeView, within: DiffOptions): DiffNode => {
@@ -107,17 +108,15 @@ function diffNestedBlocks(
     return forcesReplacement(view) ? { ...diff, forcesReplacement: true } : diff;
   };
   const one = (inner: ChangeView): NestedBlockDiff => ({ diff: oneOf(inner, options) });
-  const element = (inner: ChangeView): NestedBlockDiff => ({ diff: oneOf(inner, inSequence(options)) });
+  const element = (inner: ChangeView): DiffNode => oneOf(inner, inSequence(options));
   switch (nested.nesting) {
     case "single":
     case "group":
       return isAbsent(view) ? [] : [one(view)];
-    case "list": {
-      const length = Math.max(itemsOf(view.before).length, itemsOf(view.after).length);
-      return Array.from({ length }, (_, index) => element(elementOf(view, index, index)));
-    }
+    case "list":
+      return diffByIndex(view, element).parts.map((diff) => ({ diff }));
     case "set":
-      return diffSet(view, (inner) => element(inner).diff).parts.map((diff) => ({ diff }));
+      return diffSet(view, element).parts.map((diff) => ({ diff }));
     case "map":
       return memberNames(view).map((key) => ({ key, ...one(memberOf(view, key)) }));
   }
@@ -129,10 +128,18 @@ function diffUnknownBlocks(
   nested: NestedBlockSchema,
   options: DiffOptions,
 ): readonly NestedBlockDiff[] {
+  if (options.mergesUnknownBlocks === true) {
+    const unknown = allUnknown(nested.block.attributes);
+    return [{ diff: diffUnknown(view, options, (gone) => diffBlock({ ...gone, unknown }, nested.block, options)) }];
+  }
   const gone = { ...view, after: undefined, unknown: false, replacePaths: [] };
   const isNew = view.before === undefined || view.before === null;
   const unknown = nodeOf(view, isNew ? "create" : "update", { kind: "unknown" });
   return [{ diff: unknown }, ...(isNew ? [] : diffNestedBlocks(gone, nested, options))];
+}
+
+function allUnknown(attributes: BlockSchema["attributes"]): Json {
+  return Object.fromEntries([...attributes.keys()].map((name) => [name, true]));
 }
 
 function inSequence(options: DiffOptions): DiffOptions {
@@ -141,9 +148,33 @@ function inSequence(options: DiffOptions): DiffOptions {
 
 /** Blocks whose sensitivity covers the whole block keep their content to themselves. */
 function diffOneBlock(view: ChangeView, schema: BlockSchema, options: DiffOptions): DiffNode {
-  const hidden = view.beforeSensitive === true || view.afterSensitive === true;
-  if (!hidden) return diffBlock(view, schema, options);
-  const inner = diffBlock({ ...view, beforeSensitive: false, afterSensitive: false }, schema, options);
-  const action = inner.action === "no-op" && view.beforeSensitive !== view.afterSensitive ? "update" : inner.action;
-  return nodeOf(view, action, { kind: "sensitiveBlock", inner });
+  return isSensitive(view)
+    ? hideBlock(view, diffBlock(revealed(view), schema, options))
+    : diffBlock(view, schema, options);
+}
+
+/** `view` is the block's own, or that of all blocks of its type. A new or removed block counts only on its own side. */
+function hideBlock(view: ChangeView, inner: DiffNode): DiffNode {
+  const wasSensitive = view.beforeSensitive === true;
+  const isSensitive = view.afterSensitive === true;
+  if ((inner.action === "create" && !isSensitive) || (inner.action === "delete" && !wasSensitive)) return inner;
+  const action = inner.action === "no-op" && wasSensitive !== isSensitive ? "update" : inner.action;
+  return {
+    kind: "sensitiveBlock",
+    action,
+    forcesReplacement: inner.forcesReplacement,
+    inner,
+    wasSensitive,
+    isSensitive,
+  };
+}
+
+function isSensitive(view: ChangeView): boolean {
+  return view.beforeSensitive === true || view.afterSensitive === true;
+}
+
+/** Without the sensitivity of the whole; that of its parts stays. */
+function revealed(view: ChangeView): ChangeView {
+  const { beforeSensitive: before, afterSensitive: after } = view;
+  return { ...view, beforeSensitive: before !== true && before, afterSensitive: after !== true && after };
 }

@@ -1,36 +1,53 @@
 import { type Json, jsonEqual } from "@landform/json-output";
 import { type ChangeView, elementOf, itemsOf, memberNames, memberOf } from "./change-view.js";
-import { combineActions, type DiffAction, type DiffNode, ownAction } from "./diff-node.js";
+import { combineActions, type DiffAction, type DiffNode, ownAction, type SequenceStyle } from "./diff-node.js";
 import { pairElements } from "./pair-elements.js";
 
 /** Compares one part of a container. */
 export type DiffPart = (view: ChangeView) => DiffNode;
-
-/** How two sequences are lined up: by position where that reads better, else along what they have in common. */
-export type SequenceStyle = "aligned" | "positional";
 
 interface Parts<T> {
   readonly parts: T;
   readonly action: DiffAction;
 }
 
-/** `part` is given the place of an element too: where it is now, or was. */
+/** Two `pairable` elements at the same place are shown as an update. */
 export function diffSequence(
   view: ChangeView,
-  part: (view: ChangeView, index: number) => DiffNode,
+  part: DiffPart,
   style: SequenceStyle,
   pairable: (element: Json) => boolean,
 ): Parts<readonly DiffNode[]> {
   const before = itemsOf(view.before);
   const after = itemsOf(view.after);
-  const positional = style === "positional" && before.length === after.length && !isReordering(before, after);
-  const pairs = positional
-    ? before.map((_, index) => ({ before: index, after: index }))
-    : pairElements(before, after, { equal: jsonEqual, pairable });
+  if (style === "positional" && before.length === after.length && !isReordering(before, after))
+    return diffByIndex(view, part);
+  const pairs = pairElements(before, after, {
+    equal: jsonEqual,
+    pairable: (a, b) => (pairable(a) && pairable(b)) || (style === "aligned" && shareLine(a, b)),
+  });
   return withAction(
     view,
-    pairs.map((pair) => part(elementOf(view, pair.before, pair.after), pair.after < 0 ? pair.before : pair.after)),
+    pairs.map((pair) => part(elementOf(view, pair.before, pair.after))),
   );
+}
+
+/** For tuples, and for lists of nested attributes and blocks. */
+export function diffByIndex(
+  view: ChangeView,
+  part: (view: ChangeView, index: number) => DiffNode,
+): Parts<readonly DiffNode[]> {
+  const length = Math.max(itemsOf(view.before).length, itemsOf(view.after).length);
+  return withAction(
+    view,
+    Array.from({ length }, (_, index) => part(elementOf(view, index, index), index)),
+  );
+}
+
+function shareLine(a: Json, b: Json): boolean {
+  if (typeof a !== "string" || typeof b !== "string") return false;
+  const lines = new Set(a.split("\n"));
+  return b.split("\n").some((line) => lines.has(line));
 }
 
 /** Sets have no positions: equal elements match, the others come and go. */
@@ -39,12 +56,20 @@ export function diffSet(view: ChangeView, part: DiffPart): Parts<readonly DiffNo
   const after = itemsOf(view.after);
   const unmatched = new Set(after.keys());
   const nodes = before.map((element, index) => {
-    const match = firstMatch(unmatched, (candidate) => jsonEqual(after[candidate], element));
+    const match = firstMatch(
+      unmatched,
+      (candidate) => jsonEqual(after[candidate], element) && staysAsItIs(elementOf(view, index, candidate)),
+    );
     if (match !== undefined) unmatched.delete(match);
     return part(elementOf(view, index, match ?? -1));
   });
   for (const index of unmatched) nodes.push(part(elementOf(view, -1, index)));
   return withAction(view, nodes);
+}
+
+/** An unknown element is null in JSON, but does not match a null. */
+function staysAsItIs({ unknown, beforeSensitive, afterSensitive }: ChangeView): boolean {
+  return unknown !== true && (beforeSensitive === true) === (afterSensitive === true);
 }
 
 export function diffMembers(
@@ -66,9 +91,8 @@ export function actionOf(view: ChangeView, parts: Iterable<DiffNode>): DiffActio
 
 function isReordering(before: readonly Json[], after: readonly Json[]): boolean {
   if (before.every((element, index) => jsonEqual(element, after[index]))) return false;
-  const left = before.map((element) => JSON.stringify(element)).sort();
-  const right = after.map((element) => JSON.stringify(element)).sort();
-  return left.every((text, index) => text === right[index]);
+  const kept = new Set(after.map((element) => JSON.stringify(element)));
+  return before.every((element) => kept.has(JSON.stringify(element)));
 }
 
 function firstMatch(candidates: Iterable<number>, matches: (candidate: number) => boolean): number | undefined {

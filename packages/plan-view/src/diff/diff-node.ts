@@ -6,22 +6,32 @@ export type DiffAction = "no-op" | "create" | "update" | "delete";
 /** The difference between two values as a tree, ready to be shown. */
 export type DiffNode = DiffBase & DiffShape;
 
+/** How two sequences are lined up: by position where that reads better, else along what they have in common. */
+export type SequenceStyle = "aligned" | "positional";
+
 interface DiffBase {
   readonly action: DiffAction;
   readonly forcesReplacement: boolean;
 }
 
 export type DiffShape =
-  | { readonly kind: "primitive"; readonly isString: boolean; readonly before: Json; readonly after: Json }
+  | {
+      readonly kind: "primitive";
+      readonly isString: boolean;
+      readonly before: Json;
+      readonly after: Json;
+      /** For arrays in a string that holds JSON. */
+      readonly sequences: SequenceStyle;
+    }
   /** Known after apply; `before` as a deletion where there was something. */
   | { readonly kind: "unknown"; readonly before?: DiffNode }
   | {
-      readonly kind: "sensitive";
+      readonly kind: "sensitive" | "sensitiveBlock";
       readonly inner: DiffNode;
       readonly wasSensitive: boolean;
       readonly isSensitive: boolean;
     }
-  | { readonly kind: "writeOnly" }
+  | { readonly kind: "writeOnly"; readonly isSensitive: boolean }
   /** Both sides exist and have nothing in common, such as a list that becomes a string. */
   | { readonly kind: "typeChange"; readonly before: DiffNode; readonly after: DiffNode }
   /** With `context` one unchanged neighbour of each change is shown too. */
@@ -32,9 +42,7 @@ export type DiffShape =
   | { readonly kind: "map"; readonly elements: ReadonlyMap<string, DiffNode>; readonly aligned: boolean }
   /** `nested`: its attributes have a schema of their own and tell their deletion one by one. */
   | { readonly kind: "object"; readonly attributes: ReadonlyMap<string, DiffNode>; readonly nested: boolean }
-  | BlockShape
-  /** A block with sensitive content: nothing inside is told. */
-  | { readonly kind: "sensitiveBlock"; readonly inner: DiffNode };
+  | BlockShape;
 
 export interface BlockShape {
   readonly kind: "block";

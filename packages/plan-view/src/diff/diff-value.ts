@@ -2,13 +2,19 @@ import type { Type } from "@landform/cty";
 import { isJsonArray, isJsonObject, type Json, jsonEqual } from "@landform/json-output";
 import { type BlankTexts, blanksInside, withoutBlanks } from "./blank-texts.js";
 import { type ChangeView, forcesReplacement, isAbsent, memberOf, withoutNull } from "./change-view.js";
-import { type DiffPart, diffMembers, diffSequence, diffSet, type SequenceStyle } from "./diff-collection.js";
-import type { DiffAction, DiffNode, DiffShape } from "./diff-node.js";
+import { type DiffPart, diffByIndex, diffMembers, diffSequence, diffSet } from "./diff-collection.js";
+import type { DiffAction, DiffNode, DiffShape, SequenceStyle } from "./diff-node.js";
 
 export interface DiffOptions {
   readonly sequences: SequenceStyle;
-  /** Whether a write-only attribute counts as changed with the object it is in, or with what else changes in that. */
+  /** Whether a write-only attribute counts as changed with its owner, or with the attributes beside it. */
   readonly writeOnlyFollow: "object" | "siblings";
+  /** Whether the enclosing block or nested attribute is created or deleted. */
+  readonly ownerAction?: DiffAction;
+  /** Blocks that become unknown are shown as one that changes (OpenTofu), not as an unknown one beside the old ones. */
+  readonly mergesUnknownBlocks?: boolean;
+  /** A value that becomes unknown has "forces replacement" on both sides of the arrow (OpenTofu). */
+  readonly repeatsReplaceNote?: boolean;
   readonly blanks: BlankTexts;
 }
 
@@ -29,7 +35,7 @@ export function diffTyped(view: ChangeView, type: Type, options: DiffOptions): D
     case "string":
     case "number":
     case "bool":
-      return diffPrimitive(options.blanks === "asNull" ? withoutBlanks(view) : view, type.kind === "string");
+      return diffPrimitive(options.blanks === "asNull" ? withoutBlanks(view) : view, type.kind === "string", options);
     case "list": {
       const pairable = (): boolean => type.element.kind === "object";
       const { parts, action } = diffSequence(view, inSequence(type.element), options.sequences, pairable);
@@ -38,7 +44,7 @@ export function diffTyped(view: ChangeView, type: Type, options: DiffOptions): D
     case "tuple": {
       const element = (inner: ChangeView, index: number): DiffNode =>
         inSequence(type.elements[index] ?? { kind: "dynamic" })(inner);
-      const { parts, action } = diffSequence(view, element, options.sequences, isJsonObject);
+      const { parts, action } = diffByIndex(view, element);
       return nodeOf(view, action, { kind: "list", elements: parts, context: true });
     }
     case "set": {
@@ -80,8 +86,8 @@ export function diffJson(full: ChangeView, options: DiffOptions): DiffNode {
   if (before !== after && before !== undefined && after !== undefined) {
     return nodeOf(view, "update", {
       kind: "typeChange",
-      before: diffJson({ ...view, after: undefined, unknown: false }, options),
-      after: diffJson({ ...view, before: undefined }, options),
+      before: diffJson({ ...view, after: undefined, unknown: false, afterSensitive: false }, options),
+      after: diffJson({ ...view, before: undefined, beforeSensitive: false }, options),
     });
   }
   const shape = before ?? after;
@@ -94,11 +100,11 @@ export function diffJson(full: ChangeView, options: DiffOptions): DiffNode {
     const { parts, action } = diffMembers(view, part);
     return nodeOf(view, action, { kind: "object", attributes: parts, nested: false });
   }
-  return diffPrimitive(view, shape === "string");
+  return diffPrimitive(view, shape === "string", options);
 }
 
 /** Sensitive and unknown values, whatever their type. */
-function diffSpecial(
+export function diffSpecial(
   view: ChangeView,
   options: DiffOptions,
   inside: (view: ChangeView, options: DiffOptions) => DiffNode,
@@ -113,20 +119,25 @@ function diffSpecial(
     return nodeOf(view, isMarked ? "update" : inner.action, { kind: "sensitive", inner, wasSensitive, isSensitive });
   }
   if (view.unknown !== true) return undefined;
-  return diffUnknown(view, (gone) => inside(gone, within));
+  return diffUnknown(view, options, (gone) => inside(gone, within));
 }
 
 /** What will be there is not known; what is there goes, and looks as `before` shows it. */
-export function diffUnknown(view: ChangeView, before: DiffPart): DiffNode {
+export function diffUnknown(view: ChangeView, options: DiffOptions, before: DiffPart): DiffNode {
   if (view.before === undefined || view.before === null) return nodeOf(view, "create", { kind: "unknown" });
-  const gone = { ...view, after: undefined, unknown: false, replacePaths: [] };
+  const gone = {
+    ...view,
+    after: undefined,
+    unknown: false,
+    replacePaths: options.repeatsReplaceNote === true ? view.replacePaths : [],
+  };
   return nodeOf(view, "update", { kind: "unknown", before: before(gone) });
 }
 
-function diffPrimitive(view: ChangeView, isString: boolean): DiffNode {
+function diffPrimitive(view: ChangeView, isString: boolean, { sequences }: DiffOptions): DiffNode {
   const before = view.before ?? null;
   const after = view.after ?? null;
-  return nodeOf(view, primitiveAction(view), { kind: "primitive", isString, before, after });
+  return nodeOf(view, primitiveAction(view), { kind: "primitive", isString, before, after, sequences });
 }
 
 /** An element that is null is there all the same: what was null is updated, not created. */

@@ -7,7 +7,7 @@ export interface ElementPair {
 export interface PairOptions<T> {
   readonly equal: (a: T, b: T) => boolean;
   /** Elements that may be shown as an update of each other though they are not equal. */
-  readonly pairable: (element: T) => boolean;
+  readonly pairable: (before: T, after: T) => boolean;
 }
 
 /**
@@ -19,7 +19,7 @@ export function pairElements<T>(
   after: readonly T[],
   options: PairOptions<T>,
 ): readonly ElementPair[] {
-  const common = commonSubsequence(before, after, options.equal);
+  const common = earliest(commonSubsequence(before, after, options.equal), before, after, options.equal);
   const pairs: ElementPair[] = [];
   let left = 0;
   let right = 0;
@@ -27,12 +27,7 @@ export function pairElements<T>(
     while (left < next.before) {
       const one = before[left];
       const other = after[right];
-      const together =
-        one !== undefined &&
-        other !== undefined &&
-        right < next.after &&
-        options.pairable(one) &&
-        options.pairable(other);
+      const together = one !== undefined && other !== undefined && right < next.after && options.pairable(one, other);
       pairs.push({ before: left, after: together ? right : -1 });
       left++;
       if (together) right++;
@@ -41,6 +36,28 @@ export function pairElements<T>(
     if (left < before.length && right < after.length) pairs.push({ before: left++, after: right++ });
   }
   return pairs;
+}
+
+/** Where an element is repeated, the reference tools keep its first occurrence and show the others as changes. */
+function earliest<T>(
+  common: readonly ElementPair[],
+  before: readonly T[],
+  after: readonly T[],
+  equal: (a: T, b: T) => boolean,
+): readonly ElementPair[] {
+  const firstLike = (items: readonly T[], index: number, from: number): number => {
+    const item = items[index];
+    const found = items.slice(from, index).findIndex((other) => item !== undefined && equal(other, item));
+    return found === -1 ? index : from + found;
+  };
+  let last: ElementPair = { before: -1, after: -1 };
+  return common.map((pair) => {
+    last = {
+      before: firstLike(before, pair.before, last.before + 1),
+      after: firstLike(after, pair.after, last.after + 1),
+    };
+    return last;
+  });
 }
 
 /** Equal pairs in order. What both sequences start and end with costs nothing, so long lists with a small change are cheap. */

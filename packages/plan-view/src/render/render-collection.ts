@@ -78,7 +78,7 @@ export function renderMembers(node: MembersNode, context: RenderContext, renderN
   if (members.size === 0) return `{}${suffix}${replace}`;
   const nested = node.kind === "object" && node.nested;
   // An object of a value tells no deletions, only those with a schema of their own do; a map while it stays.
-  const quietMap = context.quietNull || node.action === "delete" || isNestedMap;
+  const quietMap = node.action === "delete" || isNestedMap;
   const inside = deeper(context, { quietNull: isMap ? quietMap : !nested });
   const named = [...members].map(([name, member]) => ({
     name: isMap ? JSON.stringify(name) : attributeName(name),

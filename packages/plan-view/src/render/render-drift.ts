@@ -61,12 +61,23 @@ function renderDriftedObject(change: ResourceChangeDocument, plan: PlanDocument,
   };
   const told =
     options.mode === "refresh-only" ? change.change : relevantChange(change.change, relevantIn(change, plan));
-  const node: DiffNode = diffOf({ ...change, change: told }, options.resources);
+  const diff = diffOf({ ...change, change: told }, options.resources);
+  const node = action === "delete" ? withWriteOnlyDeleted(diff) : diff;
   const keyword = change.mode === "data" ? "data" : "resource";
   lines.push(
     `${resourceSymbol(action, options)} ${keyword} ${JSON.stringify(change.type)} ${JSON.stringify(change.name)} ${renderNode(node, context)}`,
   );
   return lines.join("\n");
+}
+
+/** Write-only attributes go with a deleted object, relevant or not. */
+function withWriteOnlyDeleted(node: DiffNode): DiffNode {
+  if (node.kind !== "block") return node;
+  const attributes = new Map(node.attributes);
+  for (const [name, attribute] of node.attributes) {
+    if (attribute.kind === "writeOnly") attributes.set(name, { ...attribute, action: "delete" });
+  }
+  return { ...node, attributes };
 }
 
 /** Does anything that this object drifted in appear among the attributes that the plan's changes come from? */

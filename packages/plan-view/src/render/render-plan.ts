@@ -53,7 +53,13 @@ export function renderPlan(plan: PlanDocument, options: PlanRenderOptions): stri
 export function diffOptions(options: Pick<PlanRenderOptions, "dialect">): DiffOptions {
   return options.dialect === "terraform"
     ? { sequences: "positional", writeOnlyFollow: "object", blanks: "asNull" }
-    : { sequences: "aligned", writeOnlyFollow: "siblings", blanks: "leftOutOfBlocks" };
+    : {
+        sequences: "aligned",
+        writeOnlyFollow: "siblings",
+        blanks: "leftOutOfBlocks",
+        mergesUnknownBlocks: true,
+        repeatsReplaceNote: true,
+      };
 }
 
 /** A no-op is shown when it moves or imports something; deletes of data sources are nobody's business. */

@@ -20,7 +20,7 @@ function renderPair(node: PrimitiveNode, before: string, after: string, context:
     case "create":
       return `${after}${replace}`;
     case "delete":
-      return `${before}${nullSuffix("delete", context)}${replace}`;
+      return `${before}${node.isString && node.before === null ? "" : nullSuffix("delete", context)}${replace}`;
     case "no-op":
       return `${before}${replace}`;
     case "update":
@@ -115,7 +115,7 @@ function renderJsonText(
   renderNode: RenderNode,
 ): string {
   const sides = { before, after, unknown: false, beforeSensitive: false, afterSensitive: false, replacePaths: [] };
-  const diff = diffJson(sides, { sequences: "aligned", writeOnlyFollow: "object", blanks: "asText" });
+  const diff = diffJson(sides, { sequences: node.sequences, writeOnlyFollow: "object", blanks: "asText" });
   const onlyBlanks = node.action === "update" && jsonEqual(before, after);
   const about = node.forcesReplacement ? "# whitespace changes force replacement" : "# whitespace changes";
   const blanks = onlyBlanks ? ` ${context.style.gray(about)}` : "";
@@ -147,5 +147,5 @@ function renderJsonTypeChange(
       : renderStrings({ ...node, action, forcesReplacement: false, before: value, after: value }, quiet, renderNode);
   const from = side(before, node.before, "delete");
   const to = side(after, node.after, "create");
-  return `${from} ${arrow(context)} ${to}${replaceNote(node.forcesReplacement, context)}`;
+  return `${from} ${arrow(context)} ${to}`;
 }
