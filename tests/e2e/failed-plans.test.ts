@@ -56,15 +56,15 @@ it("does not count an output that stays unknown as something that refreshing cha
   expect(planned.code).toBe(0);
 });
 
-it("raises the serial by one for each change and one at the end, whenever it wrote", async () => {
+it("as Terraform, raises the serial by one for each change and one at the end, whenever it wrote", async () => {
   const box = sandbox({ "main.tf": 'resource "terraform_data" "a" {\n  count = 3\n}\n' });
   const serial = (): unknown => (JSON.parse(box.read("terraform.tfstate")) as { serial: unknown }).serial;
-  await box.run(["apply", "-auto-approve"]);
+  await box.run(["apply", "-auto-approve"], { dialect: "terraform" });
   expect(serial()).toBe(4);
-  await box.run(["apply", "-auto-approve", "-replace=terraform_data.a[0]"]);
+  await box.run(["apply", "-auto-approve", "-replace=terraform_data.a[0]"], { dialect: "terraform" });
   expect(serial()).toBe(7);
-  await box.run(["apply", "-auto-approve"]);
+  await box.run(["apply", "-auto-approve"], { dialect: "terraform" });
   expect(serial()).toBe(7);
-  await box.run(["destroy", "-auto-approve"]);
+  await box.run(["destroy", "-auto-approve"], { dialect: "terraform" });
   expect(serial()).toBe(11);
 });

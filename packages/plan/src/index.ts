@@ -8,6 +8,7 @@ export type { AttributeCause, Cause, Explanation, Origin, OutputExplanation, Wri
 export type { ConfigSnapshot, ModuleSnapshot } from "./file/config-snapshot.js";
 export { decodePlan, type PlanStates, type SchemaLookup } from "./file/decode-plan.js";
 export { formatTimestamp } from "./file/encode-plan.js";
+export { cloudPlanProblem, planProblem } from "./file/not-a-plan.js";
 export {
   formatPlanFile,
   isPlanFileError,

@@ -16,6 +16,7 @@ import {
 } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
 import { type IdentitySchema, impliedType, markSensitive, type Schema } from "@landform/schema";
+import { flatmapToJson } from "./legacy/decode-flatmap.js";
 import type { DecodedObject, StoredObject } from "./state.js";
 
 /** The schemas that tell what a stored object's JSON means. */
@@ -40,10 +41,8 @@ export function isObjectError(result: DecodedObject | StoredObject | ObjectError
  */
 export function decodeObject(stored: StoredObject, schemas: ObjectSchemas): DecodedObject | ObjectError {
   const { schema } = schemas;
-  if (stored.attributesJson === undefined) {
-    return objectError("attributes are in the form of a version before 0.12: the provider has to upgrade them first");
-  }
-  const value = valueFromJson(stored.attributesJson, impliedType(schema.block));
+  const type = impliedType(schema.block);
+  const value = valueFromJson(stored.attributesJson ?? flatmapToJson(stored.attributesFlat ?? {}, type), type);
   if (value.kind === "jsonError") return objectError(jsonErrorMessage(value));
   const identity = decodeIdentity(stored, schemas.identity);
   if (identity?.kind === "objectError") return identity;

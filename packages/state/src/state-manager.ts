@@ -96,11 +96,10 @@ export class StateManager {
   /**
    * Write the state to the store. The serial rises when it differs from what is stored, and before the first such
    * write the snapshot that was there is backed up. `isCopy`: the state with its serial comes from another store; see
-   * `StateStore.writesUnchanged` for what becomes of it. Where
-   * something has changed, and each change is told to the store, the serial rises to `leastSerial` at least: the
-   * reference tools write local files after each change.
+   * `StateStore.writesUnchanged` for what becomes of it.
+   * `localSerial` is the serial that a changed local file gets, however often it was written during the run.
    */
-  async persist({ isCopy = false, leastSerial = 0 } = {}): Promise<readonly Diagnostic[]> {
+  async persist({ isCopy = false, localSerial = 0 } = {}): Promise<readonly Diagnostic[]> {
     const file = this.file();
     const differs = this.#stored === undefined || !statesEqual(file.state, this.#stored.state);
     // Where the store is not written without need, another encryption is a change like any other.
@@ -111,9 +110,9 @@ export class StateManager {
     const backupDiagnostics = await this.#backUpBefore(file);
     if (hasErrors(backupDiagnostics)) return backupDiagnostics;
     const hasChanged = changed || (this.#stored !== undefined && this.#unsaved === undefined);
-    const least = hasChanged && this.#store.writesUnchanged === true ? leastSerial : 0;
+    const isGiven = localSerial > 0 && hasChanged && this.#store.writesUnchanged === true;
     const serial = this.#isNextInHistory(file, changed, isCopy) ? file.serial + 1 : file.serial;
-    const next = { ...file, serial: Math.max(serial, least) };
+    const next = { ...file, serial: isGiven ? Math.max(file.serial, localSerial) : serial };
     this.#log.trace?.(serialMessage(file, next));
     const encrypted = await this.#encrypt(next);
     if (isEncryptionProblem(encrypted)) return encryptionErrors(encrypted);

@@ -5,7 +5,7 @@ import {
   formatAbsProviderInstance,
   formatModuleInstance,
 } from "@landform/addrs";
-import { compareStrings, jsonString, typeToJsonText, valueToJson } from "@landform/cty";
+import { compareStrings, jsonString, typeToJsonText, type Value, valueToJson } from "@landform/cty";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
 import { formatObject } from "./format-object.js";
 import { compact, indented, type Layout } from "./layout.js";
@@ -36,14 +36,14 @@ export function formatStateFile(file: StateFile, layout: StateLayout, dialect?: 
 
 /** Outputs that have no JSON form, such as infinity; `formatStateFile` writes null for them. */
 export function unstorableOutputs(state: State): readonly Diagnostic[] {
-  const problems: Diagnostic[] = [];
-  for (const [name, { value }] of state.outputs) {
-    const json = valueToJson(value, value.type);
-    if (typeof json === "string") continue;
-    const detail = `An error occurred while serializing output value ${quoted(name)}: ${json.message}.`;
-    problems.push({ severity: "error", summary: "Failed to serialize output value in state", detail });
-  }
-  return problems;
+  return [...state.outputs].flatMap(([name, { value }]) => unstorableOutput(name, value) ?? []);
+}
+
+export function unstorableOutput(name: string, value: Value): Diagnostic | undefined {
+  const json = valueToJson(value, value.type);
+  if (typeof json === "string") return undefined;
+  const detail = `An error occurred while serializing output value ${quoted(name)}: ${json.message}.`;
+  return { severity: "error", summary: "Failed to serialize output value in state", detail };
 }
 
 function formatDocument(file: StateFile, layout: Layout, dialect: Dialect | undefined): string {

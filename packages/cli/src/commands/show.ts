@@ -220,7 +220,9 @@ async function showState(
     [...(state?.resources.values() ?? [])].map(({ provider }) => provider.provider),
   );
   const { value, diagnostics } = stateDocument(state, schemas, context.dialect);
-  if (report(context, diagnostics)) return 1;
+  // The reference tools print these errors as bare text.
+  for (const { summary, detail } of diagnostics) context.terminal.err(`${summary}: ${detail}\n`);
+  if (diagnostics.length > 0) return 1;
   const writeJson = json ? context.terminal.out : context.jsonInto;
   writeJson?.(formatDocument(value));
   if (!json) context.terminal.out(state === undefined ? "No state.\n" : stateText(value, schemas, context));

@@ -18,6 +18,9 @@ export interface ReportOptions {
   readonly sources?: SourceLookup;
 }
 
+/** Beyond this many, errors with one summary are shown once and counted. `-json` still has every one. */
+const mostErrorsListed = 500;
+
 const noSources: SourceLookup = { source: () => undefined };
 
 /** Show problems: errors on standard error, warnings on standard output. Tells whether there were errors. */
@@ -31,8 +34,10 @@ export function report(
   const sorted = sortDiagnostics(diagnostics);
   for (const diagnostic of sorted) jsonLog?.diagnostic(diagnostic, options.sources ?? noSources);
   if (!showsText(context)) return failed;
-  const shown = withoutRepeats(consolidate(filterDeprecations(sorted, deprecations), consolidated));
   const warn = context.printsDocument === true ? terminal.err : terminal.out;
+  const isFlood = sorted.filter(({ severity }) => severity === "error").length > mostErrorsListed;
+  const grouped = isFlood ? [...consolidated, "error" as const] : consolidated;
+  const shown = withoutRepeats(consolidate(filterDeprecations(sorted, deprecations), grouped));
   const compact = compactWarnings && !failed;
   if (compact && shown.length > 0) warn(compactText(shown, terminal.style, dialect));
   for (const diagnostic of compact ? [] : shown) {

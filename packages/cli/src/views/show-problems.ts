@@ -1,4 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import { cloudPlanProblem, planProblem } from "@landform/plan";
 
 /** A file that `show` cannot open. */
 export function unreadableFile(file: string, info: { isDirectory(): boolean } | undefined): Diagnostic {
@@ -25,10 +26,6 @@ function whyUnreadable(file: string, info: { isDirectory(): boolean } | undefine
   return info.isDirectory() ? `read ${file}: is a directory` : `open ${file}: permission denied`;
 }
 
-function planProblem(asPlan: string, asCloudPlan: string): string {
-  return `couldn't load the provided path as either a local plan file (${asPlan}) or a saved cloud plan (${asCloudPlan})`;
-}
-
 /** A file that is something else. `problems` is what keeps it from being a state. */
 export function neitherStateNorPlan(file: string, problems: readonly Diagnostic[], content: Uint8Array): Diagnostic {
   const texts = problems.map(({ summary, detail }) => `${summary}: ${detail}`);
@@ -37,18 +34,6 @@ export function neitherStateNorPlan(file: string, problems: readonly Diagnostic[
   const why = texts.length > 1 ? `${texts.length} problems:\n${list}` : first;
   const asCloudPlan = cloudPlanProblem(new TextDecoder().decode(content));
   return problem(`Error reading ${file} as a statefile: ${why}`, "zip: not a valid zip file", asCloudPlan);
-}
-
-function cloudPlanProblem(text: string): string {
-  try {
-    JSON.parse(text);
-    return "invalid remote plan format, must be 1";
-  } catch {
-    const first = text.trimStart()[0];
-    return first === undefined || first === "{" || first === "["
-      ? "unexpected end of JSON input"
-      : `invalid character '${first}' looking for beginning of value`;
-  }
 }
 
 function problem(asState: string, asPlan: string, asCloudPlan: string): Diagnostic {

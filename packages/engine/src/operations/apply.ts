@@ -20,6 +20,7 @@ import { withProviders } from "../providers/with-providers.js";
 import { removedBlocks } from "../refactoring/removed-blocks.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, isChange, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
 import { createRun } from "../walk/create-run.js";
 import type { Effect, Findings } from "../walk/findings.js";
 import { inspectionOf } from "../walk/inspect.js";
@@ -30,6 +31,7 @@ export function apply(context: OperationContext, request: ApplyRequest): Promise
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
     const working = new WorkingState(request.plan.priorState);
+    restoreUnstorableOutputs(working, request.plan);
     await applyTo(working, { context, request, providers }, diags);
     return { state: working.snapshot(), diagnostics: diags.items };
   });

@@ -29,6 +29,7 @@ import { excludedMoves } from "../refactoring/excluded-moves.js";
 import { missingImportTargets, notGenerated } from "../refactoring/import-targets.js";
 import { blockedMoves, type Moves, moveObjects } from "../refactoring/move-objects.js";
 import { forgottenObjects, type RemovedBlock, removedBlocks, stillDeclared } from "../refactoring/removed-blocks.js";
+import { unconvertedMoves } from "../refactoring/unconverted-moves.js";
 import { validateMoves } from "../refactoring/validate-moves.js";
 import { indexState, type StateIndex } from "../state-index.js";
 import { checkableObjects } from "../walk/evaluate-check.js";
@@ -178,7 +179,9 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   // A wrong move statement may be what made everything else wrong.
   const moveProblems = validateMoves(moves.statements, run.modules);
   diags.addAll(hasErrors(moveProblems) ? moveProblems : [...found.items, ...moveProblems]);
-  if (hasErrors(moveProblems)) return undefined;
+  const unconverted = unconvertedMoves(moves, run.results.previousRun);
+  if (!diags.hasErrors && context.signal?.aborted !== true) diags.addAll(unconverted);
+  if (hasErrors(moveProblems) || unconverted.length > 0) return undefined;
   if (dialect.name === "terraform") diags.addAll(forgottenObjects(run.results.changes));
   const blocked = diags.hasErrors ? undefined : blockedMoves(moves, dialect);
   if (blocked !== undefined) diags.add(blocked);

@@ -12,6 +12,7 @@ import { referencesIn, referencesInBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
 import { callerOf } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
+import { writtenAt } from "../explanation/written-argument.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 
 /**
@@ -67,6 +68,23 @@ export class ReferenceSources {
     }
   }
 
+  /**
+   * As `of`, by the coarser rule of the reference tools for `relevant_attributes`: a whole collection of blocks counts as
+   * the whole resource, and a reference to one of its blocks is not followed.
+   */
+  relevantTo(placed: PlacedReference): readonly PlacedReference[] {
+    const {
+      place,
+      reference: { subject, remaining },
+    } = placed;
+    if (subject.kind !== "resource" && subject.kind !== "resourceInstance") return this.of(placed);
+    const block = resourceConfig(place.node.module, subject.resource);
+    const schema = block && resourceSchema(this.#schemas, block.provider, block)?.block;
+    const nesting = schema?.blockTypes.get(attributeName(remaining) ?? "")?.nesting;
+    if (nesting === undefined || nesting === "single" || nesting === "group") return this.of(placed);
+    return remaining.length === 1 ? this.ofResource(place, subject.resource) : [];
+  }
+
   ofOutput(place: Place | undefined, name: string): readonly PlacedReference[] {
     return place === undefined ? [] : inExpression(place, place.node.module.outputs.get(name)?.expression);
   }
@@ -76,8 +94,15 @@ export class ReferenceSources {
     const block = resourceConfig(place.node.module, resource);
     const schema = block && resourceSchema(this.#schemas, block.provider, block)?.block;
     if (block === undefined || schema === undefined) return [];
+    // An argument is read by itself: the body would also yield the `for_each` of every dynamic block.
+    const written = name === undefined ? undefined : writtenAt(block.body, [{ kind: "attribute", name }]);
+    if (name !== undefined && written === undefined && !schema.blockTypes.has(name)) return [];
     const narrowed = name === undefined ? schema : this.#narrow(schema, name);
-    return referencesInBody(block.body, narrowed, new DiagnosticList()).map((reference) => ({
+    const ignored = new DiagnosticList();
+    const references = written?.expression
+      ? referencesIn(written.expression, ignored)
+      : referencesInBody(block.body, narrowed, ignored);
+    return references.map((reference) => ({
       place: isRepetition(reference) ? { ...place, block } : place,
       reference,
     }));

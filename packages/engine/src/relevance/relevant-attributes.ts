@@ -48,7 +48,7 @@ export function relevantAttributes(
   for (const placed of queue.pending) {
     const attribute = resourceAttribute(placed.place.module, placed.reference);
     if (attribute !== undefined) found.push(attribute);
-    queue.add(sources.of(placed));
+    queue.add(sources.relevantTo(placed));
   }
   return found;
 }

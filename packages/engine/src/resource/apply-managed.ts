@@ -129,7 +129,7 @@ async function change(
   const { block, config: written, name } = instance;
   const making = isReplace(plan.change.action) ? { ...plan.change, action: "create" as const } : plan.change;
   if (onlySensitivityChanges(plan)) {
-    const object = prior && { ...prior, value: making.after };
+    const object = prior && { ...prior, value: making.after, dependencies: block.dependencies };
     if (object !== undefined) keep(instance, task, object, effects, diags);
     return { object, failed: false };
   }

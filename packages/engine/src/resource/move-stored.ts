@@ -7,7 +7,7 @@ import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";
 import type { FoundObject } from "./found-object.js";
 import { knownIdentity } from "./identity.js";
-import { reportFromProvider } from "./provider-diagnostics.js";
+import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 
 /** Have the provider of an object's new type make it one of that type. `undefined` after an error. */
@@ -33,7 +33,7 @@ export async function moveStored(
   });
   return orUndefined(diags, (found) => {
     // Terraform moves before it knows what stands at the new address.
-    reportFromProvider(response.diagnostics, block.dialect.name === "terraform" ? {} : { address: name }, found);
+    reportFromProvider(response.diagnostics, block.dialect.name === "terraform" ? {} : aboutInstance(instance), found);
     const value = response.targetState;
     if (!conforms(value.type, block.type)) {
       const detail = `Provider ${providerName(block)} moved the state of ${name}, but produced an invalid result.\n\n${providerBug}`;

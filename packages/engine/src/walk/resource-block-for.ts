@@ -19,7 +19,7 @@ export function resourceBlockFor(
   if (provider === undefined) return undefined;
   const schema = schemasByMode(provider.schemas, resource.mode).get(resource.type);
   if (schema === undefined) {
-    const detail = `The provider ${address.provider.namespace}/${address.provider.type} does not support resource type "${resource.type}".`;
+    const detail = `The provider ${address.provider.namespace}/${address.provider.type} does not support resource type "${resource.type}".\n\nIf the state has objects of this type, use a version of the provider that supports it, or remove them with the "state rm" command.`;
     diags.add(errorAt(undefined, "Invalid resource type", detail));
     return undefined;
   }

@@ -6,6 +6,7 @@ import type { InputValues } from "@landform/engine";
 import { lockFileName, parseLockFile, providerRequirements, readFileIfExists, replaceFile } from "@landform/installer";
 import {
   type ConfigSnapshot,
+  cloudPlanProblem,
   decodePlan,
   formatPlanFile,
   isPlanFileError,
@@ -13,6 +14,7 @@ import {
   type Plan,
   type PlanFile,
   type PlanFileError,
+  planProblem,
   readPlanFile,
   type SchemaLookup,
 } from "@landform/plan";
@@ -81,15 +83,15 @@ export async function openPlanFile(
   let bytes: Uint8Array;
   try {
     // In this order, so that the problem is named as the reference tools name it.
-    await stat(file);
+    if ((await stat(file)).isDirectory()) return failed(notLoaded(file, directoryGiven));
     bytes = await readFile(file);
   } catch (error) {
-    return failed(problem(`Failed to load "${file}" as a plan file`, `Error: ${fileProblem(error, file)}`));
+    return failed(notLoaded(file, `Error: ${fileProblem(error, file)}`));
   }
   const decrypted = await (encryption.plan?.decrypt(bytes) ?? { plain: bytes });
-  if (isEncryptionProblem(decrypted)) return failed(undecipherable(file, decrypted.message));
+  if (isEncryptionProblem(decrypted)) return failed(unusable(file, decrypted.message));
   const read = await readPlanFile(decrypted.plain, options.dialect);
-  if (isPlanFileError(read)) return failed(unreadable(file, read));
+  if (isPlanFileError(read)) return failed(unreadable(file, read, bytes));
   if (typeof read.config === "string")
     return failed(problem("Failed to read configuration from plan file", read.config));
   const opened = await decodeOpened(read, read.config, { ...options, encryption: async () => found });
@@ -152,15 +154,21 @@ function staleness({ priorState: { lineage, serial } }: PlanFile, { manager }: S
   return [problem("Saved plan is stale", detail)];
 }
 
-function undecipherable(file: string, reason: string): Diagnostic {
-  return unreadable(file, { kind: "planFileError", stage: "open", isPlan: true, message: reason });
+const directoryGiven =
+  "The specified path is a directory, not a plan file. You can use the global -chdir flag to use this directory as the configuration root.";
+
+function unreadable(file: string, { stage, message, isPlan }: PlanFileError, content: Uint8Array): Diagnostic {
+  if (stage !== "open") return problem("Error reading plan file", `${message}.`);
+  if (isPlan) return unusable(file, message);
+  return notLoaded(file, `Error: ${planProblem(message, cloudPlanProblem(new TextDecoder().decode(content)))}`);
 }
 
-function unreadable(file: string, { stage, message }: PlanFileError): Diagnostic {
-  const summary = stage === "open" ? `Failed to load "${file}" as a plan file` : "Error reading plan file";
-  const detail =
-    stage === "open" ? `Error: couldn't load the provided path as a local plan file (${message})` : `${message}.`;
-  return problem(summary, detail);
+function unusable(file: string, reason: string): Diagnostic {
+  return notLoaded(file, `Error: couldn't load the provided path as a local plan file (${reason})`);
+}
+
+function notLoaded(file: string, detail: string): Diagnostic {
+  return problem(`Failed to load "${file}" as a plan file`, detail);
 }
 
 function problem(summary: string, detail: string): Diagnostic {

@@ -193,7 +193,7 @@ export class StateSession {
     this.#latest = undefined;
     this.manager.setState(snapshot());
     const started = performance.now();
-    this.#writing = this.#persist(this.#firstSerial + this.#changes).finally(() => {
+    this.#writing = this.#persist(Math.max(1, this.#changes)).finally(() => {
       this.#lastWriteEnd = performance.now();
       this.#lastWriteMs = this.#lastWriteEnd - started;
       this.#writing = undefined;
@@ -201,9 +201,12 @@ export class StateSession {
     });
   }
 
-  #persist(leastSerial: number): Promise<readonly Diagnostic[]> {
-    this.#journal?.saving(Math.max(this.manager.serial + 1, leastSerial));
-    return this.manager.persist({ leastSerial });
+  /** In a local file, Terraform raises the serial for each of `steps`, OpenTofu once in a run. 0: not an apply. */
+  #persist(steps: number): Promise<readonly Diagnostic[]> {
+    const rise = this.#dialect.name === "tofu" ? 1 : steps;
+    const localSerial = steps > 0 && this.#store.writesUnchanged ? this.#firstSerial + rise : 0;
+    this.#journal?.saving(localSerial || this.manager.serial + 1);
+    return this.manager.persist({ localSerial });
   }
 
   /** Save the latest checkpoint, before an immediate exit. */
@@ -222,7 +225,7 @@ export class StateSession {
     this.#latest = undefined;
     await this.#writing;
     this.manager.setState(state);
-    const diagnostics = await this.#persist(this.#changes === 0 ? 0 : this.#firstSerial + this.#changes + 1);
+    const diagnostics = await this.#persist(this.#changes === 0 ? 0 : this.#changes + 1);
     if (!hasErrors(diagnostics)) {
       this.#journal?.finish();
       return { diagnostics };

@@ -18,6 +18,7 @@ import type { ApplyRun } from "./apply-run.js";
 import { destroyInstance } from "./destroy-instance.js";
 import { expandPlanned } from "./expand-planned.js";
 import { forgetInstance } from "./forget-instance.js";
+import { onlyIfStorable } from "./storable-outputs.js";
 
 /** What carrying out a plan does at each kind of vertex. */
 export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<Findings> {
@@ -26,13 +27,11 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
       return evaluateVariable(vertex, run);
     case "local":
       return evaluateLocal(vertex, run);
-    case "output":
+    case "output": {
       if (run.plan.mode === "destroy") return evaluateUnchecked(vertex, run);
-      return evaluateOutput(vertex, run, {
-        severity: "error",
-        before: run.plan.priorState.outputs,
-        planned: run.plannedOutputs,
-      });
+      const options = { severity: "error", before: run.plan.priorState.outputs, planned: run.plannedOutputs } as const;
+      return onlyIfStorable(evaluateOutput(vertex, run, options), vertex.config.range);
+    }
     case "moduleCall":
       return expandModuleCall(vertex, run);
     case "provider":

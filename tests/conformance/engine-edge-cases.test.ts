@@ -1,0 +1,117 @@
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import process from "node:process";
+import { setTimeout } from "node:timers/promises";
+import type { PlanDocument } from "@landform/json-output";
+import { attr, block, defineProvider, defineResource } from "@landform/provider-sdk";
+import { expect, it } from "vitest";
+import { useOwnFolders } from "../own-folder.js";
+import { runInProcess } from "../run-tofu.js";
+
+useOwnFolders();
+
+const thing = defineResource({
+  type: "test_thing",
+  schema: {
+    name: attr.string({ optional: true }),
+    pause: attr.number({ optional: true }),
+    rules: attr.listNested({ port: attr.number({ default: 80 }) }, { optional: true }),
+    part: block.list({ host: attr.string({ optional: true }) }),
+  },
+  create: ({ planned }) => setTimeout(planned.pause ?? 0, planned),
+  update: ({ planned }) => planned,
+});
+const provider = defineProvider({ name: "test", version: "1.0.0", resources: [thing] });
+
+/** `;` in `source` stands for a line break. */
+async function run(commandLine: string, source?: string) {
+  const env = { PATH: process.env.PATH, LANDFORM_EXPERIMENTS: "deferral" };
+  const words = commandLine.split(" ");
+  if (source !== undefined) {
+    writeFileSync("main.tf", source.replaceAll(";", "\n"));
+    await runInProcess([...words.slice(0, 1), "init"], env, [provider]);
+  }
+  return runInProcess(words, env, [provider]);
+}
+
+const apply = (source: string) => run("terraform apply -auto-approve", source);
+const state = () => JSON.parse(readFileSync("terraform.tfstate", "utf8"));
+const later = "resource terraform_data later { input = 0 };";
+
+it("does not take an unknown element of a nested attribute for the prior one", async () => {
+  await apply("resource test_thing a { rules = [{ port = 1 }] }");
+  const { stderr } = await apply(
+    `${later}resource test_thing a { rules = [[{ port = 2 }][terraform_data.later.output]] }`,
+  );
+  expect(stderr).toBe("");
+  expect(state().resources[1].instances[0].attributes.rules).toEqual([{ port: 2 }]);
+});
+
+it("updates dependencies when only sensitivity changes", async () => {
+  await apply(`${later}resource test_thing a { name = terraform_data.later.output }`);
+  await apply(`${later}resource test_thing a { name = sensitive("0") }`);
+  expect(state().resources[1].instances[0].dependencies).toBeUndefined();
+});
+
+it("drops the mark of a null when the object around it is converted", async () => {
+  const { stdout } = await apply('output o { value = issensitive((true ? { a = sensitive(null) } : { a = "" }).a) }');
+  expect(stdout).toContain("o = false");
+});
+
+it.each(["1 / 0", "[1 / terraform_data.later.output]"])(
+  "keeps the stored output when the new one is %s",
+  async (value) => {
+    await apply("output o { value = 1 }");
+    const { code, stderr } = await apply(`${later}output o { value = ${value} }`);
+    expect({ code, errors: stderr.match(/^Error: .*/gm) }).toEqual({
+      code: 1,
+      errors: ["Error: Failed to serialize output value in state"],
+    });
+    expect(state()).toMatchObject({ outputs: { o: { value: 1 } }, resources: [{ name: "later" }] });
+    expect(existsSync("errored.tfstate")).toBe(false);
+  },
+);
+
+it.each([
+  ["tofu", 1],
+  ["terraform", 4],
+])("%s raises the serial by %i for three slow changes", async (program, want) => {
+  await run(`${program} apply -auto-approve -parallelism=1`, "resource test_thing a {;count = 3;pause = 100;}");
+  expect(state().serial).toBe(want);
+});
+
+it.each([
+  ["name", ["terraform_data.x", "test_thing.a"]],
+  ["pause", ["test_thing.a"]],
+  ["part[0].host", ["test_thing.a"]],
+  ["part[*].host", ["terraform_data.x", "terraform_data.y", "test_thing.a"]],
+])("finds the relevant attributes behind %s as Terraform does", async (path, want) => {
+  const source = `resource terraform_data x {};resource terraform_data y {}
+    resource test_thing a {;name = terraform_data.x.id;dynamic part {;for_each = [terraform_data.y.id];content {};};};`;
+  await apply(source);
+  await run("terraform plan -out=plan", `${source}output o { value = [test_thing.a.${path}] }`);
+  const plan: PlanDocument = JSON.parse((await run("terraform show -json plan")).stdout);
+  expect(plan.relevant_attributes?.map(({ resource }) => resource).sort()).toEqual(want);
+});
+
+it.each([
+  ["the provider refuses", "1", "Unable to Move Resource State"],
+  ["its instances are deferred", "terraform_data.later.output", "Cannot move to another resource type yet"],
+])("saves no plan with an object moved to another type when %s", async (_, count, want) => {
+  await apply("resource terraform_data old { count = 1 }");
+  const source = `${later}resource test_thing a { count = ${count} };moved {;from = terraform_data.old;to = test_thing.a;}`;
+  expect((await run("terraform plan -allow-deferral -out=plan", source)).stderr).toContain(want);
+  expect(existsSync("plan")).toBe(false);
+});
+
+it.each([
+  [3, 3, "count.index is 2"],
+  [600, 1, "(and 599 more similar errors elsewhere)"],
+])("shows %i failed conditions as %i errors", async (count, shown, text) => {
+  const condition = 'precondition {;condition = count.index < 0;error_message = "No.";}';
+  const { stderr } = await run(
+    "terraform plan",
+    `resource terraform_data a {;count = ${count};lifecycle {;${condition};};}`,
+  );
+  expect(stderr.match(/^Error: /gm)).toHaveLength(shown);
+  expect(stderr).toContain(text);
+});
