@@ -18,7 +18,9 @@ const object = defineResource({
     password: attr.string({ optional: true, writeOnly: true }),
     id: attr.string({ computed: true }),
   },
-  plan: ({ config, client }) => void deferUntilExists(client, config.needs),
+  plan: ({ config, client }) => {
+    deferUntilExists(client, config.needs);
+  },
   create({ planned, client }) {
     client.add(planned.name);
     return { ...planned, id: planned.name };
