@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import process from "node:process";
 import { setTimeout } from "node:timers/promises";
 import type { PlanDocument } from "@landform/json-output";
-import { attr, block, defineProvider, defineResource } from "@landform/provider-sdk";
+import { attr, block, defineDataSource, defineProvider, defineResource } from "@landform/provider-sdk";
 import { expect, it } from "vitest";
 import { useOwnFolders } from "../own-folder.js";
 import { runInProcess } from "../run-tofu.js";
@@ -20,7 +20,23 @@ const thing = defineResource({
   create: ({ planned }) => setTimeout(planned.pause ?? 0, planned),
   update: ({ planned }) => planned,
 });
-const provider = defineProvider({ name: "test", version: "1.0.0", resources: [thing] });
+let plans = 0;
+/** Plans another `item` each time, or changes it while creating. */
+const fickle = defineResource({
+  type: "test_fickle",
+  schema: {
+    when: attr.string({ required: true }),
+    item: block.set({ secret: attr.string({ required: true }), count: attr.number({ computed: true }) }),
+  },
+  plan: ({ planned }) => ({ ...planned, item: [{ secret: "hunter2", count: planned.when === "plan" ? plans++ : 0 }] }),
+  create: ({ planned }) => ({ ...planned, item: [{ secret: "hunter2", count: 1 }] }),
+});
+const echo = defineDataSource({
+  type: "test_echo",
+  schema: { name: attr.string({ optional: true }) },
+  read: ({ config }) => config,
+});
+const provider = defineProvider({ name: "test", version: "1.0.0", resources: [thing, fickle], dataSources: [echo] });
 
 /** `;` in `source` stands for a line break. */
 async function run(commandLine: string, source?: string) {
@@ -114,4 +130,20 @@ it.each([
   );
   expect(stderr.match(/^Error: /gm)).toHaveLength(shown);
   expect(stderr).toContain(text);
+});
+
+it.each(["plan", "apply"])("hides sensitive values when a provider is inconsistent in %s", async (when) => {
+  const { stderr } = await apply(`resource test_fickle a {;when = "${when}";item { secret = sensitive("hunter2") };}`);
+  expect(stderr).toContain("Provider produced inconsistent");
+  expect(stderr).not.toContain("hunter2");
+});
+
+it("keeps a removed instance of a data source that is not targeted", async () => {
+  await apply("data test_echo d { count = 2 }");
+  const { code } = await run(
+    "terraform apply -auto-approve -target=data.test_echo.d[0]",
+    "data test_echo d { count = 1 }",
+  );
+  expect(code).toBe(0);
+  expect(state().resources[0].instances).toHaveLength(2);
 });

@@ -73,8 +73,21 @@ function compareBlocks(
   path: Path,
   problems: PathProblem[],
 ): void {
-  const planned = withoutMarks(plannedBlocks).value;
-  const actual = withoutMarks(actualBlocks).value;
+  const found: PathProblem[] = [];
+  compareUnmarkedBlocks(nested, withoutMarks(plannedBlocks).value, withoutMarks(actualBlocks).value, path, found);
+  // A set of blocks carries the marks of everything in it.
+  const isSensitive = plannedBlocks.marks.has("sensitive") || actualBlocks.marks.has("sensitive");
+  if (found.length > 0 && isSensitive) problems.push({ path, message: "inconsistent values for sensitive attribute" });
+  else problems.push(...found);
+}
+
+function compareUnmarkedBlocks(
+  nested: NestedBlockSchema,
+  planned: Value,
+  actual: Value,
+  path: Path,
+  problems: PathProblem[],
+): void {
   if (nested.nesting === "single" || nested.nesting === "group") {
     // An unknown placeholder may turn out to be no block at all.
     if (planned.kind === "unknown" && actual.kind === "null") return;

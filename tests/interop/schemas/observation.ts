@@ -21,22 +21,24 @@ export function observedDifferences(theirs: Observation, ours: Observation): rea
   ];
 }
 
-/** Terraform's text leaves out some elements that were null or missing and become unknown. Ours shows them. */
+/** Terraform's text leaves out some elements that were null, empty or missing and become unknown. Ours shows them. */
 function withHiddenUnknowns(planJson: string): readonly string[] {
   return changesIn(JSON.parse(planJson || "{}"))
     .filter(({ change }) => isObject(change) && hasNewUnknownElement(change.before, change.after_unknown))
     .map(({ address }) => String(address));
 }
 
+const isBlank = (value: unknown): boolean => (value ?? "") === "";
+
 function hasNewUnknownElement(before: unknown, unknown: unknown): boolean {
   if (Array.isArray(unknown)) {
     const elements: readonly unknown[] = Array.isArray(before) ? before : [];
-    if (elements.includes(null) && unknown.includes(true)) return true;
+    if (elements.some(isBlank) && unknown.includes(true)) return true;
     return unknown.some((flags) => [undefined, ...elements].some((element) => hasNewUnknownElement(element, flags)));
   }
   return Object.entries(isObject(unknown) ? unknown : {}).some(([key, flags]) => {
-    const member = isObject(before) ? (before[key] ?? null) : null;
-    return flags === true ? member === null && mapKeys.includes(key) : hasNewUnknownElement(member, flags);
+    const member = isObject(before) ? before[key] : null;
+    return flags === true ? isBlank(member) && mapKeys.includes(key) : hasNewUnknownElement(member, flags);
   });
 }
 

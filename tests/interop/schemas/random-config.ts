@@ -32,10 +32,20 @@ function blocksOfType(type: string, schema: SchemaDefinition, choices: Choices):
 }
 
 function lifecycle(schema: SchemaDefinition, choices: Choices): readonly string[] {
+  // Terraform gives a replacement the sensitivity of the ignored old value, and so can show a secret. We do not.
+  if (mayBeReplaced(schema)) return [];
   const ignored = Object.entries(schema)
     .filter(([name, member]) => isConfigurable(member) && choices.at(name).chance("ignored", 0.06))
     .map(([name]) => name);
   return ignored.length === 0 ? [] : [braces("lifecycle ", [`ignore_changes = [${ignored.join(", ")}]`])];
+}
+
+function mayBeReplaced(members: SchemaDefinition): boolean {
+  return Object.values(members).some((member) =>
+    member.kind === "block"
+      ? mayBeReplaced(member.members)
+      : member.requiresReplace !== undefined || mayBeReplaced(member.nested?.members ?? {}),
+  );
 }
 
 function isConfigurable(member: Attribute | Block): boolean {

@@ -53,7 +53,7 @@ export async function applyResourceChange(
   const found = new DiagnosticList();
   reportFromProvider(response.diagnostics, context, found);
   const identity = knownIdentity(instance, response.newIdentity, found);
-  const value = acceptedValue(instance, change.action, plannedState, response, found);
+  const value = acceptedValue(instance, change.action, change.after, response, found);
   for (const diagnostic of found.items) diags.add(diagnostic);
   return {
     value: value && withConfigMarks(value, paths, block.schema.block),

@@ -1,5 +1,4 @@
 import { formatProvider } from "@landform/addrs";
-import { withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { quoted } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
@@ -32,11 +31,7 @@ export function isAsPlanned(
   if (before !== now && !(before === "update" && now === "no-op")) {
     report(`changed the planned action from ${actionWords[before]} to ${actionWords[now]}`);
   }
-  const problems = assertObjectCompatible(
-    block.schema.block,
-    withoutMarksDeep(planned.change.after).value,
-    withoutMarksDeep(final.change.after).value,
-  );
+  const problems = assertObjectCompatible(block.schema.block, planned.change.after, final.change.after);
   for (const problem of problems) report(`produced an invalid new value for ${formatProblem(problem)}`);
   return isSame;
 }

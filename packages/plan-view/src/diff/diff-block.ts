@@ -9,7 +9,7 @@ import { diffWriteOnly, type Surroundings } from "./diff-write-only.js";
 
 /** Compare two objects of one schema. Attributes that are null on both sides are left out. */
 export function diffBlock(view: ChangeView, schema: BlockSchema, given: DiffOptions): DiffNode {
-  const options = { ...given, blanks: blanksInBlock(given.blanks, schema), ownerAction: actionOf(view, []) };
+  const options = { ...given, blanks: blanksInBlock(given.blanks, schema) };
   const attributes = diffAttributes(view, schema.attributes, options, "block");
   const blocks = new Map<string, readonly NestedBlockDiff[]>();
   for (const [name, nested] of schema.blockTypes) {
@@ -46,7 +46,7 @@ function diffAttributes(
     else if (!isAbsent(member)) attributes.set(name, diffAttribute(member, attribute, options));
   }
   if (writeOnly.size === 0) return attributes;
-  const around = { container, withSiblings: actionOf(view, attributes.values()) };
+  const around = { container, own: actionOf(view, []), withSiblings: actionOf(view, attributes.values()) };
   for (const [name, member] of writeOnly) {
     const diff = diffWriteOnly(member, around, options);
     if (diff !== undefined) attributes.set(name, diff);
@@ -56,8 +56,7 @@ function diffAttributes(
 
 function diffAttribute(view: ChangeView, attribute: AttributeSchema, options: DiffOptions): DiffNode {
   if (attribute.nestedType === undefined) return diffMember(view, attribute.type ?? { kind: "dynamic" }, options);
-  const ownerAction = view.unknown === true ? "no-op" : actionOf(view, []);
-  return diffNestedAttribute(view, attribute.nestedType, { ...options, ownerAction });
+  return diffNestedAttribute(view, attribute.nestedType, options);
 }
 
 function diffNestedAttribute(view: ChangeView, nested: NestedAttributeType, options: DiffOptions): DiffNode {

@@ -7,10 +7,8 @@ import type { DiffAction, DiffNode, DiffShape, SequenceStyle } from "./diff-node
 
 export interface DiffOptions {
   readonly sequences: SequenceStyle;
-  /** Whether a write-only attribute counts as changed with its owner, or with the attributes beside it. */
+  /** Whether a write-only attribute counts as changed with the object it is in, or with the attributes beside it. */
   readonly writeOnlyFollow: "object" | "siblings";
-  /** Whether the enclosing block or nested attribute is created or deleted. */
-  readonly ownerAction?: DiffAction;
   /** Blocks that become unknown are shown as one that changes (OpenTofu), not as an unknown one beside the old ones. */
   readonly mergesUnknownBlocks?: boolean;
   /** A value that becomes unknown has "forces replacement" on both sides of the arrow (OpenTofu). */
@@ -125,13 +123,13 @@ export function diffSpecial(
 /** What will be there is not known; what is there goes, and looks as `before` shows it. */
 export function diffUnknown(view: ChangeView, options: DiffOptions, before: DiffPart): DiffNode {
   if (view.before === undefined || view.before === null) return nodeOf(view, "create", { kind: "unknown" });
-  const gone = {
-    ...view,
-    after: undefined,
-    unknown: false,
-    replacePaths: options.repeatsReplaceNote === true ? view.replacePaths : [],
-  };
-  return nodeOf(view, "update", { kind: "unknown", before: before(gone) });
+  const gone = before({ ...view, after: undefined, unknown: false });
+  // Nested maps and sets put the note on their elements, where both tools keep it.
+  const keepsNote =
+    options.repeatsReplaceNote === true ||
+    (gone.kind === "map" && !gone.aligned) ||
+    (gone.kind === "set" && gone.nested);
+  return nodeOf(view, "update", { kind: "unknown", before: keepsNote ? gone : { ...gone, forcesReplacement: false } });
 }
 
 function diffPrimitive(view: ChangeView, isString: boolean, { sequences }: DiffOptions): DiffNode {

@@ -57,7 +57,6 @@ export function orphanTasks(
     return objectsOf(state).flatMap((object) => {
       const isDeclared = repetition !== undefined && hasInstance(repetition, object.key);
       if (isDeclared && object.deposedKey === undefined) return [];
-      if (state.resource.mode !== "managed") return [async () => ({ diagnostics: [], effects: [dropData(object)] })];
       const reason = repetition === undefined ? "delete_because_no_module" : deleteReason(vertex.config, object.key);
       return [orphanTask(object, block, { config: vertex.config, ...(module && { module }) }, reason, run)];
     });
@@ -84,6 +83,7 @@ function orphanTask(
     if (!run.isSelected(configResourceOf(address), address)) {
       return { diagnostics: [], effects: valueOfStaying(object, stored, block, declared) };
     }
+    if (state.resource.mode !== "managed") return { diagnostics: [], effects: [dropData(object)] };
     const management = { kind: "recorded", key: state.instances.get(key)?.providerKey, deposedKey } as const;
     const managed = instanceBlock(block, address, run, management, diags);
     if (managed === undefined) return { diagnostics: diags.items, effects: [] };
