@@ -81,7 +81,7 @@ function checkResourceReference(
   checkStepsInto(reference, config, check, diags);
   if (module.ignoresDeprecations === true) return;
   const schema = resourceSchema(check.schemas, config.provider, config);
-  if (schema !== undefined) reportDeprecatedAttributes(reference, schema.block, check, diags);
+  if (schema !== undefined) reportDeprecatedAttributes(reference, config, schema.block, check, diags);
 }
 
 function checkStepsInto(

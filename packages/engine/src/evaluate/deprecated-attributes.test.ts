@@ -32,3 +32,15 @@ it.each([
   });
   expect(diagnostics.map(({ summary, detail }) => `${summary}: ${detail}`)).toEqual([want]);
 });
+
+it.each([
+  { use: 'output "o" { value = local.r.name }', want: ["Use id."] },
+  { use: 'output "o" { value = local.r }', want: ["Use id."] },
+  { use: 'output "o" { value = local.r.id }', want: [] },
+  { use: 'data "test_region" "s" { for_each = { a = local.r } }', want: [] },
+])("follows a deprecated attribute through a local value in terraform-1.15: $use", async ({ use, want }) => {
+  const files = { "main.tf": `data "test_region" "r" {}\nlocals { r = data.test_region.r }\n${use}` };
+  const context = await contextFor(files, new TestCloud(), dialects["terraform-1.15"]);
+  const { diagnostics } = await validate({ ...context, providers: { get: () => provider } });
+  expect(diagnostics.map(({ detail }) => detail)).toEqual(want);
+});

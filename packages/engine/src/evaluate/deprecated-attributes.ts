@@ -1,8 +1,17 @@
-import { type Dialect, formatReference, hasFeature, type Reference } from "@landform/addrs";
-import { type Diagnostic, type DiagnosticSink, quoted, rangeBetween, type SourceRange } from "@landform/diagnostics";
+import { type Dialect, formatReference, formatResource, hasFeature, type Reference } from "@landform/addrs";
+import type { ResourceConfig } from "@landform/config";
+import { objectValue, unknownValue, type Value } from "@landform/cty";
+import {
+  type Diagnostic,
+  type DiagnosticSink,
+  memoize,
+  quoted,
+  rangeBetween,
+  type SourceRange,
+} from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
 import { warningAt } from "../diagnostics.js";
-import { deprecatedValueUsed } from "./deprecated-value.js";
+import { deprecatedValueUsed, markDeprecated } from "./deprecated-value.js";
 import { derivedFromDeprecated } from "./deprecation.js";
 
 export interface DeprecationContext {
@@ -14,15 +23,55 @@ export interface DeprecationContext {
 /** Warn of the resource type, the blocks and the attributes along `reference` that the provider has deprecated. */
 export function reportDeprecatedAttributes(
   reference: Reference,
+  config: ResourceConfig,
   schema: BlockSchema,
   context: DeprecationContext,
   diags: DiagnosticSink,
 ): void {
   for (const part of deprecatedParts(reference, schema)) {
+    if (part.steps === 1 && usesMarks(config, context.dialect)) continue;
     const warning = warningFor(part, reference, context);
     if (warning !== undefined) diags.add(warning);
   }
 }
+
+/** The unknown `value` of a resource during validation, with marks that follow its deprecated attributes and blocks to their uses. */
+export function markDeprecatedAttributes(
+  value: Value,
+  config: ResourceConfig,
+  schema: BlockSchema,
+  dialect: Dialect,
+): Value {
+  if (!usesMarks(config, dialect) || value.type.kind !== "object") return value;
+  const messages = topLevelMessages(schema);
+  if (messages.size === 0) return value;
+  const attributes = new Map<string, Value>();
+  for (const [name, type] of value.type.attributes) {
+    const message = messages.get(name);
+    const unknown = unknownValue(type);
+    attributes.set(
+      name,
+      message === undefined ? unknown : markDeprecated(unknown, `${formatResource(config)}.${name}`, message),
+    );
+  }
+  return objectValue(attributes);
+}
+
+/** A repeated resource is wholly unknown during validation, so it has no attributes to mark. */
+function usesMarks({ count, forEach, mode }: ResourceConfig, dialect: Dialect): boolean {
+  if (count !== undefined || forEach !== undefined || mode === "list") return false;
+  return dialect.name === "terraform" && hasFeature(dialect, "deprecatedAttributes");
+}
+
+const topLevelMessages = memoize(({ attributes, blockTypes }: BlockSchema): ReadonlyMap<string, string> => {
+  const messages = new Map<string, string>();
+  for (const [name, attribute] of attributes)
+    if (attribute.deprecated === true)
+      messages.set(name, attribute.deprecationMessage ?? defaultMessage("attribute", name));
+  for (const [name, { block }] of blockTypes)
+    if (block.deprecated === true) messages.set(name, block.deprecationMessage ?? defaultMessage("block", name));
+  return messages;
+});
 
 interface DeprecatedPart {
   readonly kind: "resource" | "block" | "attribute" | "nestedAttribute";
@@ -71,8 +120,12 @@ function warningFor(
     const use = { kind: "deprecation", cause, mergeKey: cause, isRemote } as const;
     return derivedFromDeprecated("This value", { use, message: message ?? "" }, whole);
   }
+  return deprecatedValueUsed(cause, message ?? defaultMessage(kind, name), whole);
+}
+
+function defaultMessage(kind: DeprecatedPart["kind"], name: string): string {
   const what = kind === "resource" ? "used as value" : `${kind === "block" ? kind : "attribute"} ${quoted(name)} used`;
-  return deprecatedValueUsed(cause, message ?? `Deprecated resource ${what}. ${advice}`, whole);
+  return `Deprecated resource ${what}. ${advice}`;
 }
 
 const advice = "Refer to the provider documentation for details.";

@@ -12,14 +12,19 @@ const prefix = "deprecated-value:";
 /** `value` as the caller of `module` sees it. */
 export function markIfDeprecated(value: Value, { name, deprecated }: OutputConfig, module: LiveModule): Value {
   if (deprecated === undefined || module.parent?.node.ignoresDeprecations === true) return value;
-  return withMark(value, `${prefix}${formatModule(module.node.path)}.${name} ${deprecated}`);
+  return markDeprecated(value, `${formatModule(module.node.path)}.${name}`, deprecated);
+}
+
+/** `origin` has no spaces. */
+export function markDeprecated(value: Value, origin: string, message: string): Value {
+  return withMark(value, `${prefix}${origin} ${message}`);
 }
 
 export function isDeprecatedValueMark(mark: Mark): boolean {
   return mark.startsWith(prefix);
 }
 
-/** The warning for a mark of `markIfDeprecated`. */
+/** The warning for a mark of `markDeprecated`. */
 export function markedValueUsed(mark: Mark, subject: SourceRange): Diagnostic {
   const gap = mark.indexOf(" ");
   return deprecatedValueUsed(mark.slice(prefix.length, gap), mark.slice(gap + 1), subject);

@@ -70,7 +70,7 @@ export function isRemote(module: LiveModule): boolean {
   return module.parent !== undefined && isRemote(module.parent);
 }
 
-/** `named` for local values and module arguments, through which Terraform lets deprecated parts of a value pass. */
+/** `named` for local values, `for_each` and module arguments, through which Terraform lets deprecated parts of a value pass. */
 export type ValueUse = "final" | "named";
 
 /** `value`, that of `expression`, without marks of what is deprecated: each is reported instead. */

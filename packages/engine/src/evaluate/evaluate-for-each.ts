@@ -14,7 +14,7 @@ export function evaluateForEach(
   context: RepetitionContext,
   diags: DiagnosticSink,
 ): Repetition | undefined {
-  const value = evaluateValue(expression, context.scope, diags);
+  const value = evaluateValue(expression, context.scope, diags, "named");
   if (value === undefined) return undefined;
   if (isRefused(value, expression, context, diags)) return undefined;
   const plain = withoutMarks(value).value;

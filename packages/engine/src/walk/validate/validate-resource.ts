@@ -6,6 +6,8 @@ import { evaluate } from "@landform/hcl";
 import type { DiagnosticsResponse } from "@landform/provider-protocol";
 import { markSensitive } from "@landform/schema";
 import { checkDependsOn } from "../../evaluate/check-depends-on.js";
+import { markDeprecatedAttributes } from "../../evaluate/deprecated-attributes.js";
+import { reportDeprecated } from "../../evaluate/deprecation.js";
 import { evaluateRepetition } from "../../evaluate/evaluate-repetition.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import type { ModuleScope, Place } from "../../evaluate/module-scope.js";
@@ -48,7 +50,7 @@ async function validateIn(module: LiveModule, vertex: ResourceVertex, run: Run):
   const data = instanceData(repetition, undefined);
   const scope = run.scopes.in(module, data, place);
   if (block !== undefined) await validateArguments(vertex, block, scope, run, diags);
-  const ofAny = block === undefined || config.mode === "list" ? dynamicUnknown : valueOfAny(block);
+  const ofAny = block === undefined || config.mode === "list" ? dynamicUnknown : valueOfAny(block, vertex);
   const value = isEphemeral(vertex) ? withMark(ofAny, "ephemeral") : ofAny;
   checkPreventDestroy(vertex, run.context.dialect, diags);
   if (config.preconditions.length + config.postconditions.length + config.provisioners.length > 0) {
@@ -108,8 +110,10 @@ async function validateArguments(
 }
 
 /** What references to the resource see. Terraform 1.11 takes nothing for granted, not even the type. */
-function valueOfAny({ dialect, schema, type }: ResourceBlock): Value {
-  return hasFeature(dialect, "typedValidation") ? markSensitive(unknownValue(type), schema.block) : dynamicUnknown;
+function valueOfAny({ dialect, schema, type }: ResourceBlock, { config, module }: ResourceVertex): Value {
+  if (!hasFeature(dialect, "typedValidation")) return dynamicUnknown;
+  const value = markSensitive(unknownValue(type), schema.block);
+  return module.ignoresDeprecations === true ? value : markDeprecatedAttributes(value, config, schema.block, dialect);
 }
 
 function askProvider(
@@ -142,7 +146,8 @@ function validateConditions(
   ] as const) {
     for (const { condition, errorMessage } of rules) {
       for (const expression of [condition, errorMessage]) {
-        evaluate(expression, where.checks?.expressions([expression], diags) ?? where, diags);
+        const value = evaluate(expression, where.checks?.expressions([expression], diags) ?? where, diags);
+        reportDeprecated(value, expression, diags);
       }
     }
   }
