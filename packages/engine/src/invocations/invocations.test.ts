@@ -231,3 +231,23 @@ describe("errors before anything is applied", () => {
     await expect(run(config, { request: { mode: "refresh-only", invoke } })).rejects.toThrow(want);
   });
 });
+
+describe("an action that needs a deferred resource", () => {
+  const request = { allowDeferral: true };
+  const config = (body: string) =>
+    object("s") +
+    object("late", "", "count = length(test_object.s.id)") +
+    action("a", "text = test_object.late[0].id") +
+    object("r", trigger("after_create", ["a"]), body);
+
+  it("is rejected before anything changes", async () => {
+    await expect(run(config(""), { request })).rejects.toThrow("Action depends on a deferred resource");
+  });
+
+  it("is deferred with its triggering resource", async () => {
+    expect(await run(config("depends_on = [test_object.late]"), { request })).toMatchObject({
+      log: "create s",
+      problems: "",
+    });
+  });
+});

@@ -9,6 +9,7 @@ import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostic
 import type { Plan } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
 import { declareChecks } from "../checks/declare-checks.js";
+import { checkInvocations } from "../deferral/check-invocations.js";
 import { deferDeletions } from "../deferral/defer-deletions.js";
 import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
@@ -175,6 +176,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   );
   found.addAll(await run.openObjects.close());
   deferDeletions(run);
+  checkInvocations(graph, run, found);
   expectUnevaluated(graph, run);
   // A wrong move statement may be what made everything else wrong.
   const moveProblems = validateMoves(moves.statements, run.modules);
