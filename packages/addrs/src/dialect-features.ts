@@ -50,6 +50,8 @@ export const featureReleases = {
   stateFlagWarning: { terraform: "1.15" },
   /** Messages about backends were reworded for the experimental `state_store` block. */
   stateStoreWording: { terraform: "1.15" },
+  /** `test -verbose` omits empty output changes, and the state after a failed apply. */
+  terseVerboseTests: { terraform: "1.15" },
   testCleanupIgnoresPreventDestroy: { terraform: "1.14" },
   /** `variable` blocks in test files; file-level `variables` may refer to each other and to runs. */
   testFileVariables: { terraform: "1.13" },

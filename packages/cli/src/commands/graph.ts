@@ -36,8 +36,8 @@ export const graph: Command = {
     const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, graph.usage, parsed.error);
     if (parsed.args.length > 0) return tooManyArguments(context, graph.usage);
-    const { plan, type, "draw-cycles": withCycles } = parsed.flags;
-    return drawTo(context, { planFile: plan, type, withCycles });
+    const { plan, type, "draw-cycles": withCycles, verbose } = parsed.flags;
+    return drawTo(context, { planFile: plan, type, withCycles, verbose });
   },
 };
 
@@ -45,9 +45,10 @@ interface DrawOptions {
   readonly planFile: string;
   readonly type: string;
   readonly withCycles: boolean;
+  readonly verbose: boolean;
 }
 
-async function drawTo(context: CommandContext, { planFile, type, withCycles }: DrawOptions): Promise<number> {
+async function drawTo(context: CommandContext, { planFile, type, withCycles, verbose }: DrawOptions): Promise<number> {
   const subject = planFile === "" ? await subjectHere(context) : await subjectOfPlan(context, planFile);
   if (subject === undefined) return 1;
   const wanted = type === "" ? defaultType(context, subject) : type;
@@ -61,7 +62,7 @@ async function drawTo(context: CommandContext, { planFile, type, withCycles }: D
   const request = { operation, state, withCycles, ...(isPlanned && { plan }) };
   const { value, diagnostics } = await drawProject(project, request);
   if (report(context, diagnostics, { sources: project.lookup }) || value === undefined) return 1;
-  const dot = wanted === resourcesOnly ? resourceDot(resourceGraph(value)) : operationDot(value);
+  const dot = wanted === resourcesOnly ? resourceDot(resourceGraph(value)) : operationDot(value, verbose);
   context.terminal.out(context.dialect.name === "tofu" ? `${dot}\n` : dot);
   return 0;
 }

@@ -4,12 +4,13 @@ import { findCycles, type Graph } from "@landform/dag";
 import type { DrawnVertex } from "landform";
 
 /** The graph of an operation in Graphviz's language, as the reference tools lay it out; circles are drawn over it. */
-export function operationDot(graph: Graph<DrawnVertex>): string {
+export function operationDot(graph: Graph<DrawnVertex>, verbose: boolean): string {
   const id = ({ name }: DrawnVertex) => JSON.stringify(`[root] ${name}`);
   const byName = [...graph.vertices].sort((a, b) => compareStrings(a.name, b.name));
-  const lines = byName.flatMap((vertex) =>
-    vertex.outline === undefined ? [] : [`${id(vertex)} ${attributes({ ...vertex.outline })}`],
-  );
+  const lines = byName.flatMap((vertex) => {
+    const outline = vertex.outline ?? (verbose ? vertex.verboseOutline : undefined);
+    return outline === undefined ? [] : [`${id(vertex)} ${attributes({ ...outline })}`];
+  });
   const edges = new Map<string, string>();
   graph.dependencies.forEach((dependencies, index) => {
     const vertex = graph.vertices[index];

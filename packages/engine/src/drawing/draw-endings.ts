@@ -51,7 +51,8 @@ function closeProviders(sketch: Sketch, vertices: readonly Vertex[], ephemerals:
   for (const vertex of vertices) {
     const provider = vertex.kind === "provider" ? sketch.parts.get(vertex)?.first : undefined;
     if (provider === undefined) continue;
-    const closing = sketch.add({ name: `${provider.name} (close)` });
+    const name = `${provider.name} (close)`;
+    const closing = sketch.add({ name, verboseOutline: { label: name, shape: "diamond" } });
     sketch.connect(closing, provider);
     for (const user of users.get(provider) ?? []) sketch.connect(closing, user);
     for (const user of invoking) {

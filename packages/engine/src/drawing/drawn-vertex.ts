@@ -5,6 +5,8 @@ export interface DrawnVertex {
   readonly name: string;
   /** Of what stands for an object, a provider or a value from outside; the others are there for their edges. */
   readonly outline?: Outline;
+  /** The outline of a vertex that has one only in verbose drawings. */
+  readonly verboseOutline?: Outline;
   /** Which block it is about, for objects. */
   readonly resource?: ConfigResource;
   /** Connects others and is not shown. */

@@ -89,7 +89,11 @@ async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void)
   // Checks tell again, when all is known, what is wrong.
   const ofPlan = planned.diagnostics.filter(({ extra }) => extra?.kind !== "check" || extra.objectKind !== "check");
   const all = [...ofPlan, ...settleFailures(run.expectFailures, diagnostics)];
-  return { state, result: { ...conclude(prepared, all, watched.assertions()), plan: planned.value, state } };
+  const showsState = !hasErrors(all) || !hasFeature(context.dialect, "terseVerboseTests");
+  return {
+    state,
+    result: { ...conclude(prepared, all, watched.assertions()), plan: planned.value, ...(showsState && { state }) },
+  };
 }
 
 /** Destroy what is left of runs; `input.run` is the last that changed the state. */

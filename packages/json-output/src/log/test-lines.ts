@@ -1,4 +1,4 @@
-import type { Dialect, Provider } from "@landform/addrs";
+import { type Dialect, hasFeature, type Provider } from "@landform/addrs";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { PlanDocument, StateDocument, StateValues } from "../plan-document.js";
@@ -78,7 +78,9 @@ export function testPlanDocumentLine(place: TestPlace, plan: PlanDocument, shown
   const payload = isTerraform(shown)
     ? {
         plan_format_version: format_version,
-        output_changes: output_changes ?? {},
+        ...((output_changes !== undefined || !hasFeature(shown.dialect, "terseVerboseTests")) && {
+          output_changes: output_changes ?? {},
+        }),
         ...(resource_changes !== undefined && { resource_changes }),
         ...(resource_drift !== undefined && { resource_drift }),
         ...(relevant_attributes !== undefined && { relevant_attributes }),

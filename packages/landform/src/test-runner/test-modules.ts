@@ -42,7 +42,8 @@ export async function installTestModules(
       return diags.items;
     }),
   );
-  return problems.flat();
+  // Problems inside test files are left to `validate` and `test`.
+  return [...loaded.diagnostics.filter(({ subject }) => subject === undefined), ...problems.flat()];
 }
 
 /** The modules that runs are about, and what they call. Local ones need not be installed. */
