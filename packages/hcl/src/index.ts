@@ -1,4 +1,4 @@
-export { blockContextAt } from "./analyze/block-context.js";
+export { sourceLookup } from "./analyze/source-lookup.js";
 export {
   asStaticCall,
   asStaticList,

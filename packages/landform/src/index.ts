@@ -1,5 +1,6 @@
 export { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 export { type DrawnVertex, type DrawRequest, resourceGraph } from "@landform/engine";
+export { sourceLookup } from "@landform/hcl";
 export type { EmbeddedProvider } from "@landform/installer";
 export type { ActionInvocation, FoundResource, InvocationEvent, ListResults, ListSearch } from "@landform/plan";
 export {
@@ -23,7 +24,7 @@ export type { AskVariable } from "./inputs/variable-questions.js";
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { type OpenedPlan, openPlanFile, writeProjectPlan } from "./plan/plan-files.js";
-export { openProject, type Project, sourceLookup } from "./project.js";
+export { openProject, type Project } from "./project.js";
 export type { ProjectOptions } from "./project-options.js";
 export {
   legacyProviderProblems,

@@ -8,16 +8,9 @@ import {
   nodeConfigFiles,
   resolveInstalledModules,
 } from "@landform/config";
-import {
-  type Diagnostic,
-  type Log,
-  type SourceLookup,
-  SourceText,
-  silentLog,
-  type WithDiagnostics,
-} from "@landform/diagnostics";
+import { type Diagnostic, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import type { ProviderSource } from "@landform/engine";
-import { blockContextAt } from "@landform/hcl";
+import { sourceLookup } from "@landform/hcl";
 import {
   type CliConfig,
   type DataDirectory,
@@ -167,22 +160,4 @@ function selectedPackages(
 ): SelectedPackages {
   const hasher = new PackageHasher(path.join(userCacheDirectory(env), "package-hashes"));
   return { dataDirectory, platform: platformOf(process), hasher, dialect };
-}
-
-/** Source text for diagnostic snippets. A file is indexed and parsed when a diagnostic first refers to it. */
-export function sourceLookup(sources: ReadonlyMap<string, Uint8Array>): SourceLookup {
-  const texts = new Map<string, SourceText>();
-  return {
-    source(filename) {
-      const source = sources.get(filename);
-      if (source === undefined) return undefined;
-      const known = texts.get(filename) ?? new SourceText(source);
-      texts.set(filename, known);
-      return known;
-    },
-    blockContext: (filename, byte) => {
-      const source = sources.get(filename);
-      return source === undefined ? undefined : blockContextAt(source, filename, byte);
-    },
-  };
 }

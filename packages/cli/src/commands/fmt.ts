@@ -1,8 +1,8 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { hasFeature } from "@landform/addrs";
-import { type Diagnostic, fileProblem, hasErrors, SourceText } from "@landform/diagnostics";
-import { blockContextAt, formatConfig, formatSource } from "@landform/hcl";
+import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
+import { formatConfig, formatSource, sourceLookup } from "@landform/hcl";
 import { replaceFile } from "@landform/installer";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
@@ -46,7 +46,7 @@ export const fmt: Command = {
     const job = new FormatJob(context, parsed.flags);
     if (targets.length === 1 && targets[0] === "-") await job.formatInput();
     else for (const target of targets) await job.formatTarget(target || ".");
-    if (report(context, job.problems, { sources: job })) return errorCode;
+    if (report(context, job.problems, { sources: job.sources })) return errorCode;
     return parsed.flags.check && job.unformatted > 0 ? unformattedCode : 0;
   },
 };
@@ -61,19 +61,11 @@ class FormatJob {
   readonly #context: CommandContext;
   readonly #flags: Flags;
   readonly #texts = new Map<string, string>();
+  readonly sources = sourceLookup(this.#texts);
 
   constructor(context: CommandContext, flags: Flags) {
     this.#context = context;
     this.#flags = flags;
-  }
-
-  source(filename: string): SourceText | undefined {
-    const text = this.#texts.get(filename);
-    return text === undefined ? undefined : new SourceText(text);
-  }
-
-  blockContext(filename: string, byte: number): string | undefined {
-    return blockContextAt(this.#texts.get(filename) ?? "", filename, byte);
   }
 
   async formatInput(): Promise<void> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { blockContextAt } from "./block-context.js";
+import { blockContexts } from "./block-context.js";
 
-describe("blockContextAt", () => {
+describe("blockContexts", () => {
   const native = 'locals {\n  a = 1\n}\nresource "x" "y" {\n  b = 2\n  nested {\n    c = 3\n  }\n}\nd = 4\n';
   const json = '{"output": {"a": {"value": "x"}}, "locals": [{"b": 1}]}';
   it.each([
@@ -16,6 +16,6 @@ describe("blockContextAt", () => {
     { text: json, filename: "main.tf.json", at: '"b"', want: "locals[0]" },
     { text: json, filename: "main.tf.json", at: '"output"', want: undefined },
   ])("$filename at $at: $want", ({ text, filename, at, want }) => {
-    expect(blockContextAt(text, filename, text.indexOf(at))).toBe(want);
+    expect(blockContexts(text, filename)(text.indexOf(at))).toBe(want);
   });
 });

@@ -1,22 +1,27 @@
 import { quoted } from "@landform/diagnostics";
 import { parseJson } from "../json/parse-json.js";
 import { parseConfig } from "../parse/parse.js";
+import type { NativeBody } from "../syntax/body.js";
 import type { JsonNode } from "../syntax/expression.js";
 
 /**
  * What messages name as the place of a byte offset of a file: the header of the top-level block around it, such as
  * `resource "a" "b"`; in JSON syntax the properties down to it: `resource.a.b`. `undefined` outside of all blocks and
- * at the very start of one.
+ * at the very start of one. The file is parsed once, for any number of offsets.
  */
-export function blockContextAt(source: string | Uint8Array, filename: string, byte: number): string | undefined {
-  const before = byte - 1;
-  return filename.endsWith(".json")
-    ? stepsTo(parseJson(source, filename).value.node, before).join("").replace(/^\./, "") || undefined
-    : headerAround(source, filename, before);
+export function blockContexts(source: string | Uint8Array, filename: string): (byte: number) => string | undefined {
+  if (filename.endsWith(".json")) {
+    const { node } = parseJson(source, filename).value;
+    return (byte) =>
+      stepsTo(node, byte - 1)
+        .join("")
+        .replace(/^\./, "") || undefined;
+  }
+  const body = parseConfig(source, filename).value;
+  return (byte) => headerAround(body, byte - 1);
 }
 
-function headerAround(source: string | Uint8Array, filename: string, byte: number): string | undefined {
-  const { blocks } = parseConfig(source, filename).value;
+function headerAround({ blocks }: NativeBody, byte: number): string | undefined {
   const around = blocks.find(
     ({ headerRange, closeBraceRange }) => headerRange.start.byte <= byte && byte < closeBraceRange.end.byte,
   );

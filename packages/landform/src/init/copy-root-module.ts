@@ -11,6 +11,7 @@ import {
   type SourceRange,
   type WithDiagnostics,
 } from "@landform/diagnostics";
+import { sourceLookup } from "@landform/hcl";
 import {
   type CliConfig,
   copyPackage,
@@ -20,7 +21,7 @@ import {
   type ModuleRecord,
 } from "@landform/installer";
 import { functionTable } from "@landform/lang";
-import { functionAccess, sourceLookup } from "../project.js";
+import { functionAccess } from "../project.js";
 import { openModuleInstaller } from "./open-module-installer.js";
 
 export interface CopyRequest {

@@ -11,9 +11,10 @@ import {
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { type TestEvent, type TestSuiteResult, test } from "@landform/engine";
 import type { Scope } from "@landform/hcl";
+import { sourceLookup } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import { collectInputs, type VariableOption } from "../inputs/collect-inputs.js";
-import { functionAccess, type Project, sourceLookup } from "../project.js";
+import { functionAccess, type Project } from "../project.js";
 import { validationProblems } from "../providers/check-providers.js";
 import { operationContext, type RunOptions } from "../run-operation.js";
 import { loadTestModules } from "./test-modules.js";
