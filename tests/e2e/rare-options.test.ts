@@ -1,14 +1,18 @@
-import { writeFileSync } from "node:fs";
-import { beforeEach, expect, it } from "vitest";
-import { useOwnFolders } from "../own-folder.js";
-import { runInProcess } from "../run-tofu.js";
+import { expect, it } from "vitest";
+import { sandbox } from "./sandbox.js";
 
-useOwnFolders();
-beforeEach(() => {
-  writeFileSync("main.tf", 'resource "terraform_data" "a" {}\noutput "o" { value = tonumber(terraform_data.a.id) }');
+const main = 'resource "terraform_data" "a" {}\noutput "o" { value = tonumber(terraform_data.a.id) }';
+
+async function output(dialectAndCommand: string, files: Readonly<Record<string, string>> = {}): Promise<string> {
+  const { stdout } = await sandbox({ "main.tf": main, ...files }).run(`-dialect=${dialectAndCommand}`.split(" "));
+  return stdout;
+}
+
+it("requires the provider and version of a provider block that required_providers omits", async () => {
+  expect(await output("tofu providers", { "main.tf": 'provider "a" { version = "1.0.0" }' })).toContain(
+    "hashicorp/a] 1.0.0",
+  );
 });
-
-const output = async (command: string) => (await runInProcess(command.split(" "), {})).stdout;
 
 it.each([
   { command: "tofu get", option: "-test-directory=missing", text: "Test directory does not exist" },
@@ -23,7 +27,7 @@ it.each([
   { run: "command = plan\nplan_options { target = [terraform_data.none] }", field: '"output_changes"' },
   { run: "command = apply", field: '"test_state"' },
 ])("test -verbose of terraform-1.15 omits $field if it is empty or the apply failed", async ({ run, field }) => {
-  writeFileSync("a.tftest.hcl", `run "a" {\n${run}\n}`);
-  expect(await output("terraform test -json -verbose")).toContain(field);
-  expect(await output("terraform-1.15 test -json -verbose")).not.toContain(field);
+  const files = { "a.tftest.hcl": `run "a" {\n${run}\n}` };
+  expect(await output("terraform test -json -verbose", files)).toContain(field);
+  expect(await output("terraform-1.15 test -json -verbose", files)).not.toContain(field);
 });

@@ -1,11 +1,9 @@
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import process from "node:process";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeEach, expect, it } from "vitest";
-import { useOwnFolders } from "../own-folder.js";
-import { runInProcess } from "../run-tofu.js";
+import { sandbox } from "./sandbox.js";
 
 /** The access keys that signed requests to S3. The key of a role is `CALLER-ROLE`. */
 const signers = new Set<string>();
@@ -34,7 +32,6 @@ const address = server.address();
 const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : ""}`;
 afterAll(() => void server.close());
 beforeEach(() => signers.clear());
-useOwnFolders();
 
 const arn = (name: string) => `arn:aws:iam::123456789012:role/${name}`;
 const role = (name: string, source: string) => `[profile ${name}]\nrole_arn = ${arn(name)}\n${source}`;
@@ -51,9 +48,14 @@ const profiles = [
   role("task", "credential_source = EcsContainer"),
   role("web", "web_identity_token_file = token"),
 ];
+const withoutAws = Object.fromEntries(
+  Object.keys(process.env)
+    .filter((name) => name.startsWith("AWS_"))
+    .map((name) => [name, ""]),
+);
 const pod = { AWS_WEB_IDENTITY_TOKEN_FILE: "token", AWS_ROLE_ARN: arn("pod") };
 
-it.each([
+it.each<{ body: string; env: Record<string, string>; want: string[] }>([
   { body: 'profile = "brief"', env: {}, want: ["stored-brief"] },
   { body: 'profile = "second"', env: {}, want: ["stored-first-second"] },
   { body: 'profile = "own"', env: {}, want: ["stored-own"] },
@@ -72,11 +74,7 @@ it.each([
   { body: 'profile = "keys"', env: pod, want: ["stored"] },
   { body: 'access_key = "given"\nsecret_key = "s"', env: pod, want: ["given"] },
 ])("the s3 backend with $body and $env signs as $want", async ({ body, env, want }) => {
-  writeFileSync("profiles", profiles.join("\n"));
-  writeFileSync("token", "a token");
-  writeFileSync(
-    "main.tf",
-    `terraform {
+  const main = `terraform {
       backend "s3" {
         bucket = "states"
         key = "k"
@@ -85,15 +83,17 @@ it.each([
         skip_requesting_account_id = true
         ${body}
       }
-    }`,
-  );
-  const { code, stderr } = await runInProcess(["terraform", "init"], {
-    HOME: process.cwd(),
+    }`;
+  const box = sandbox({ profiles: profiles.join("\n"), token: "a token", "main.tf": main });
+  const variables = {
+    ...withoutAws,
+    HOME: box.directory,
     AWS_CONFIG_FILE: "profiles",
     AWS_ENDPOINT_URL: url,
     AWS_CONTAINER_CREDENTIALS_FULL_URI: `${url}/container`,
     ...env,
-  });
+  };
+  const { code, stderr } = await box.run(["init"], { dialect: "terraform", env: variables });
   expect(stderr).toMatch(want.length === 0 ? /No valid credential|cycle|invalid s3 endpoint/ : /^$/);
   expect({ code, signers: [...signers] }).toEqual({ code: want.length === 0 ? 1 : 0, signers: want });
 });

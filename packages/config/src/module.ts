@@ -67,6 +67,8 @@ export interface Module {
   readonly moved: readonly MovedConfig[];
   readonly removed: readonly RemovedConfig[];
   readonly imports: readonly ImportConfig[];
+  /** By local name: the providers that have a `provider` block, whether or not `required_providers` lists them. */
+  readonly configuredProviders: ReadonlyMap<string, Provider>;
   /** By local name: which provider it stands for, as far as `required_providers` says. */
   readonly providerLocalNames: ReadonlyMap<string, Provider>;
 }

@@ -48,6 +48,9 @@ export function buildModule(
     moved: draft.moved,
     removed: draft.removed,
     imports: draft.imports.map((block) => buildImport(block, providerFor)),
+    configuredProviders: new Map(
+      Array.from(draft.providers.values(), ({ name }) => [name, providerFor({ localName: name })]),
+    ),
     providerLocalNames: mapValues(draft.requiredProviders, (required) => required.source),
   };
 }

@@ -45,7 +45,7 @@ function collectFromModule(module: Module, found: Collector): void {
     requirement.constraints.push(...required.versionConstraints.map(({ constraint }) => constraint));
   }
   for (const config of module.providerConfigs.values()) {
-    const provider = module.providerLocalNames.get(config.name);
+    const provider = module.configuredProviders.get(config.name);
     if (provider === undefined) continue;
     const requirement = requirementFor(found, provider);
     if (config.versionConstraint !== undefined) requirement.constraints.push(config.versionConstraint.constraint);
