@@ -72,6 +72,19 @@ const template = (lines) => ({
     .join(""),
 });
 
+/** What `counted` made, renamed with one `moved` block for each instance. */
+const moved = (count) => ({
+  "main.tf": counted(count)["main.tf"].replace('"a"', '"b"'),
+  "moved.tf": range(count)
+    .map((index) => `moved {\n  from = terraform_data.a[${index}]\n  to   = terraform_data.b[${index}]\n}\n`)
+    .join(""),
+});
+
+const splats = (count) => ({
+  ...counted(count),
+  "users.tf": `resource "terraform_data" "b" {\n  count = ${count}\n  input = element(terraform_data.a[*].id, count.index)\n}\n`,
+});
+
 const plan = ["plan", "-no-color"];
 const validate = ["validate", "-no-color"];
 const apply = ["apply", "-auto-approve", "-no-color"];
@@ -102,6 +115,9 @@ export const workloads = {
   "plan-modules-1000": { files: modules(1000), command: plan, aim: 0.4 },
   "plan-modules-10000": { files: modules(10_000), command: plan, aim: 0.1, large: true },
   "plan-updates-2000": { files: counted(2000, "other"), applied: counted(2000), command: plan, aim: 0.4, large: true },
+  "plan-moved-1000": { files: moved(1000), applied: counted(1000), command: plan, large: true },
+  "plan-splats-1000": { files: splats(1000), command: plan, large: true },
+  "refresh-only-3000": { ...applied(3000), command: [...plan, "-refresh-only"], large: true },
   "apply-1000": { files: counted(1000), command: apply, aim: 0.05 },
   "apply-3000": { files: counted(3000), command: apply, aim: 0.015, large: true },
   "apply-10000": { files: counted(10_000), command: apply, large: true },

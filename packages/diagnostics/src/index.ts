@@ -16,6 +16,7 @@ export type {
 export { engineLimitOf } from "./engine-limit.js";
 export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";
+export { addToGroup, groupBy } from "./group-by.js";
 export { InvariantError, invariant, unreachable } from "./invariant.js";
 export { isRecord } from "./is-record.js";
 export { joinDiagnostics } from "./join-diagnostics.js";

@@ -1,4 +1,5 @@
 import { configResourceOf, formatConfigResource, formatModuleInstance, type ModuleInstance } from "@landform/addrs";
+import { groupBy } from "@landform/diagnostics";
 import type { ResourceState, State } from "@landform/state";
 
 /** The resources of a state by the block that they came from. Made once for each run. */
@@ -8,13 +9,9 @@ export interface StateIndex {
 }
 
 export function indexState(state: State): StateIndex {
-  const byConfigResource = new Map<string, ResourceState[]>();
-  for (const resource of state.resources.values()) {
-    const key = formatConfigResource(configResourceOf(resource));
-    const known = byConfigResource.get(key);
-    if (known === undefined) byConfigResource.set(key, [resource]);
-    else known.push(resource);
-  }
+  const byConfigResource = groupBy(state.resources.values(), (resource) =>
+    formatConfigResource(configResourceOf(resource)),
+  );
   return { byConfigResource };
 }
 

@@ -1,6 +1,6 @@
 import { type Dialect, formatReferenceable, type Reference, type Referenceable } from "@landform/addrs";
 import { compareStrings, type Value } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, groupBy } from "@landform/diagnostics";
 import {
   type Block,
   type Body,
@@ -113,9 +113,7 @@ function withNothingRequired({ attributes, blocks }: BodySchema): BodySchema {
 }
 
 function blocksByType(blocks: readonly Block[]): ReadonlyMap<string, readonly Block[]> {
-  const groups = new Map<string, Block[]>();
-  for (const block of blocks) groups.set(block.type, [...(groups.get(block.type) ?? []), block]);
-  return groups;
+  return groupBy(blocks, (block) => block.type);
 }
 
 function blocksDocument(

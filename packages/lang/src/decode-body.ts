@@ -7,7 +7,7 @@ import {
   type Value,
   withoutOptionalAttributes,
 } from "@landform/cty";
-import { type DiagnosticSink, quoted, rangeBetween } from "@landform/diagnostics";
+import { type DiagnosticSink, groupBy, quoted, rangeBetween } from "@landform/diagnostics";
 import {
   type Attribute,
   type Block,
@@ -63,13 +63,7 @@ const nothing: ReadonlyMap<string, readonly Block[]> = new Map();
 
 function groupByType(blocks: readonly Block[]): ReadonlyMap<string, readonly Block[]> {
   if (blocks.length === 0) return nothing;
-  const groups = new Map<string, Block[]>();
-  for (const block of blocks) {
-    const group = groups.get(block.type);
-    if (group === undefined) groups.set(block.type, [block]);
-    else group.push(block);
-  }
-  return groups;
+  return groupBy(blocks, (block) => block.type);
 }
 
 function decodeAttribute(

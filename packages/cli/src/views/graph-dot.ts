@@ -1,6 +1,7 @@
 import { type ConfigResource, formatConfigResource, formatModule, formatResource } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import { findCycles, type Graph } from "@landform/dag";
+import { groupBy } from "@landform/diagnostics";
 import type { DrawnVertex } from "landform";
 
 /** The graph of an operation in Graphviz's language, as the reference tools lay it out; circles are drawn over it. */
@@ -62,11 +63,7 @@ export function resourceDot(graph: Graph<ConfigResource>): string {
 
 function boxes(resources: readonly ConfigResource[]): string {
   if (resources.length === 0) return nothingToSee;
-  const byModule = new Map<string, ConfigResource[]>();
-  for (const resource of resources) {
-    const module = formatModule(resource.module);
-    byModule.set(module, [...(byModule.get(module) ?? []), resource]);
-  }
+  const byModule = groupBy(resources, (resource) => formatModule(resource.module));
   return Array.from(byModule, ([module, inModule]) => {
     const indent = module === "" ? "  " : "    ";
     const lines = inModule.map((resource) => {

@@ -1,16 +1,12 @@
 import { formatProviderForDisplay, type Provider } from "@landform/addrs";
-import { type DiagnosticSink, formatRange } from "@landform/diagnostics";
+import { type DiagnosticSink, formatRange, groupBy } from "@landform/diagnostics";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ProviderConfig } from "../module.js";
 import { defaultProvider, type ModuleProviders } from "./module-providers.js";
 
 /** Empty `provider` blocks in called modules used to say what `configuration_aliases` and `source` say now. */
 export function warnAboutEmptyBlocks(providers: ModuleProviders, context: DecodeContext, diags: DiagnosticSink): void {
-  const byLocalName = new Map<string, NamedConfig[]>();
-  for (const named of providers.empty) {
-    const localName = named[1].name;
-    byLocalName.set(localName, [...(byLocalName.get(localName) ?? []), named]);
-  }
+  const byLocalName = groupBy(providers.empty, (named) => named[1].name);
   for (const [localName, blocks] of byLocalName) {
     const provider = providers.localNames.get(localName) ?? defaultProvider(localName, context);
     const [first] = blocks

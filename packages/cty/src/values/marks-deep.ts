@@ -1,3 +1,4 @@
+import { addToGroup } from "@landform/diagnostics";
 import { plainKey, stepsInto } from "../paths/path.js";
 import { knownValue } from "./construct.js";
 import { unionMarks, withMarks } from "./marks.js";
@@ -111,9 +112,7 @@ function groupByStep(paths: readonly PathMarks[], depth: number): ReadonlyMap<st
     const step = each.path[depth];
     const key = step && plainKey(step);
     if (key === undefined) continue;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [each]);
-    else group.push(each);
+    addToGroup(groups, key, each);
   }
   return groups;
 }

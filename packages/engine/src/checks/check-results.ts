@@ -6,7 +6,7 @@ import { worstStatus } from "./check-rules.js";
 /** How all conditions of a configuration came out: everything that has some is listed, evaluated or not. */
 export class CheckResults {
   readonly #objects = new Map<string, Map<string, CheckObjectResult>>();
-  readonly #expected = new Map<string, ReadonlySet<string>>();
+  readonly #expected = new Map<string, Set<string>>();
   /** Addresses of what has conditions that were not evaluated yet. */
   readonly #waiting = new Set<string>();
   readonly #kinds = new Map<string, CheckResult["objectKind"]>();
@@ -19,7 +19,9 @@ export class CheckResults {
   /** The block has these objects; none is as good as all in order. */
   expect({ objectKind, configAddress, addresses }: CheckableObjects): void {
     this.declare(objectKind, configAddress);
-    this.#expected.set(configAddress, new Set([...(this.#expected.get(configAddress) ?? []), ...addresses]));
+    const expected = this.#expected.get(configAddress) ?? new Set();
+    for (const address of addresses) expected.add(address);
+    this.#expected.set(configAddress, expected);
   }
 
   /**

@@ -14,7 +14,7 @@ export function missingSelf(
 ): StepProblem | undefined {
   if (key === undefined || dialect.name !== "terraform") return undefined;
   const present = [...(instances ?? [])].flatMap(([other, { current }]) => (current === undefined ? [] : [other]));
-  const last = Math.max(-1, ...present.filter((other) => typeof other === "number"));
+  const last = present.filter((other) => typeof other === "number").reduce((a, b) => Math.max(a, b), -1);
   const collection =
     typeof key === "number" ? tupleValue(Array.from({ length: last + 1 }, () => dynamicUnknown)) : emptyObjectValue;
   const found = indexStep(collection, instanceKeyValue(key), undefined);

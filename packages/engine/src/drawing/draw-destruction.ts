@@ -6,6 +6,7 @@ import {
   moduleOf,
   modulesEqual,
 } from "@landform/addrs";
+import { addToGroup } from "@landform/diagnostics";
 import type { ResourceState, StoredObject } from "@landform/state";
 import { providerForOrphan } from "../providers/provider-for.js";
 import type { DrawingInput } from "./drawing-input.js";
@@ -29,7 +30,7 @@ export function drawDestruction(sketch: Sketch, { state, config, dialect }: Draw
       sketch.connect(vertex, provider);
     }
     const block = formatConfigResource(configResourceOf(resource));
-    byBlock.set(block, [...(byBlock.get(block) ?? []), ...destructions]);
+    for (const destruction of destructions) addToGroup(byBlock, block, destruction);
   }
   for (const dependent of [...byBlock.values()].flat()) {
     for (const dependency of dependent.object.dependencies.flatMap((block) => byBlock.get(block) ?? [])) {

@@ -1,5 +1,6 @@
 import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
 import { reachable } from "@landform/dag";
+import { addToGroup } from "@landform/diagnostics";
 import { isEphemeral, type ResourceVertex, type Vertex } from "../graph/vertex.js";
 import type { DrawnVertex } from "./drawn-vertex.js";
 import type { Sketch } from "./sketch.js";
@@ -72,9 +73,7 @@ function usersOf(sketch: Sketch): ReadonlyMap<DrawnVertex, readonly DrawnVertex[
     if (vertex.resource === undefined) continue;
     for (const dependency of sketch.draft.dependenciesOf(vertex)) {
       if (dependency.outline?.shape !== "diamond") continue;
-      const known = users.get(dependency);
-      if (known === undefined) users.set(dependency, [vertex]);
-      else known.push(vertex);
+      addToGroup(users, dependency, vertex);
     }
   }
   return users;

@@ -1,4 +1,5 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
+import { addToGroup } from "@landform/diagnostics";
 import type { State } from "@landform/state";
 import type { ApplyVertex, Vertex } from "../graph/vertex.js";
 import { objectBefore } from "../ordering/object-before.js";
@@ -14,7 +15,7 @@ export function drawNeedlessEdges(sketch: Sketch, vertices: readonly Vertex[], p
     if (vertex.kind !== "apply") continue;
     const { address } = vertex.change;
     const block = formatConfigResource(configResourceOf(address));
-    byBlock.set(block, [...(byBlock.get(block) ?? []), vertex]);
+    addToGroup(byBlock, block, vertex);
   }
   const connect = (vertex: Vertex | undefined, waitsFor: Vertex | undefined): void => {
     sketch.connect(vertex && sketch.parts.get(vertex)?.first, waitsFor && sketch.parts.get(waitsFor)?.last);

@@ -9,6 +9,7 @@ import {
   type Resource,
 } from "@landform/addrs";
 import type { Path } from "@landform/cty";
+import { addToGroup } from "@landform/diagnostics";
 import { isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { differingPaths, overlap } from "./differing-paths.js";
 
@@ -21,8 +22,8 @@ export class PlannedChanges {
   constructor({ changes, drift }: Plan) {
     for (const change of changes) {
       if (change.change.action === "no-op" || change.deposedKey !== undefined) continue;
-      append(this.#byResource, formatAbsResource(absResourceOf(change.address)), change);
-      append(this.#byBlock, formatConfigResource(configResourceOf(change.address)), change);
+      addToGroup(this.#byResource, formatAbsResource(absResourceOf(change.address)), change);
+      addToGroup(this.#byBlock, formatConfigResource(configResourceOf(change.address)), change);
     }
     this.#drift = new Map(drift.map((change) => [formatAbsResourceInstance(change.address), change]));
   }
@@ -48,10 +49,4 @@ function changesAt({ change }: ResourceInstanceChange, path: Path): boolean {
   const { action, before, after } = change;
   if (path.length === 0 || (action !== "update" && !isReplace(action))) return true;
   return differingPaths(before, after).some((different) => overlap(different, path));
-}
-
-function append<T>(map: Map<string, T[]>, key: string, item: T): void {
-  const known = map.get(key);
-  if (known === undefined) map.set(key, [item]);
-  else known.push(item);
 }

@@ -9,6 +9,7 @@ import {
   modulesEqual,
   targetContains,
 } from "@landform/addrs";
+import { addToGroup } from "@landform/diagnostics";
 import type { ResourceState } from "@landform/state";
 import type { StateIndex } from "../state-index.js";
 import type { Selection } from "./selection.js";
@@ -102,9 +103,7 @@ function dependentsIn({ byConfigResource }: StateIndex): (resource: ResourceStat
   const dependents = new Map<string, ResourceState[]>();
   for (const resource of [...byConfigResource.values()].flat()) {
     for (const name of dependencyNames(resource)) {
-      const known = dependents.get(name);
-      if (known === undefined) dependents.set(name, [resource]);
-      else known.push(resource);
+      addToGroup(dependents, name, resource);
     }
   }
   return (resource) => {

@@ -1,5 +1,6 @@
 import { type ActionAddress, formatAction, formatResource, type Reference } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import { addToGroup } from "@landform/diagnostics";
 import { callerOf } from "../config-tree.js";
 import type { ActionBlockVertex, ConfigVertex } from "./vertex.js";
 
@@ -79,8 +80,6 @@ export class VertexIndex {
       names = new Map();
       this.#byName.set(module, names);
     }
-    const known = names.get(name);
-    if (known === undefined) names.set(name, [vertex]);
-    else known.push(vertex);
+    addToGroup(names, name, vertex);
   }
 }

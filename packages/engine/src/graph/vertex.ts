@@ -221,8 +221,3 @@ function objectName({ change, deposedKey }: DestroyVertex): string {
   const address = formatAbsResourceInstance(change.address);
   return deposedKey === undefined ? address : `${address} (deposed ${deposedKey})`;
 }
-
-/** A resource's address relative to its module: `data.aws_ami.web`. */
-export function localName(vertex: ResourceVertex): string {
-  return vertex.localName;
-}

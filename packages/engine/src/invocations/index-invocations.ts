@@ -1,4 +1,5 @@
 import { type ConfigResource, configResourceOf, formatConfigResource } from "@landform/addrs";
+import { addToGroup } from "@landform/diagnostics";
 import type { ActionInvocation, InvocationTrigger } from "@landform/plan";
 import type { DirectInvocationVertex, TriggerVertex } from "../graph/vertex.js";
 import { timingOf } from "./trigger-events.js";
@@ -12,9 +13,7 @@ export function indexInvocations(invocations: readonly ActionInvocation[]): Invo
   for (const invocation of invocations) {
     const { trigger } = invocation;
     const key = trigger && keyOf(configResourceOf(trigger.resource), timingOf(trigger.event), trigger);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [invocation]);
-    else group.push(invocation);
+    addToGroup(groups, key, invocation);
   }
   return (vertex) =>
     groups.get(vertex.kind === "trigger" ? keyOf(vertex.resource.address, vertex.stage, vertex) : undefined) ?? [];

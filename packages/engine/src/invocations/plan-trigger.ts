@@ -7,7 +7,7 @@ import { orUndefined } from "../evaluate/evaluate-value.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { hasInstance, type InstanceData, instanceData } from "../evaluate/repetition.js";
 import { settled } from "../evaluate/settled.js";
-import { localName, type TriggerVertex } from "../graph/vertex.js";
+import type { TriggerVertex } from "../graph/vertex.js";
 import { combineFindings, type Effect, type Findings } from "../walk/findings.js";
 import type { PlanRun } from "../walk/plan/plan-run.js";
 import { withoutEphemeral } from "./action-config.js";
@@ -36,7 +36,7 @@ interface Firing {
 }
 
 function firingsIn(module: LiveModule, vertex: TriggerVertex, run: PlanRun, diags: DiagnosticSink): readonly Firing[] {
-  const repetition = module.resource(localName(vertex.resource))?.repetition;
+  const repetition = module.resource(vertex.resource.localName)?.repetition;
   const changes = run.results.changesOf({ module: module.address, resource: vertex.resource.address.resource });
   return [...changes.values()].flatMap(({ address: resource, change }) => {
     if (repetition === undefined || !hasInstance(repetition, resource.key)) return [];

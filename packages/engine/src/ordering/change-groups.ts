@@ -6,6 +6,7 @@ import {
   moduleOf,
   modulesEqual,
 } from "@landform/addrs";
+import { addToGroup } from "@landform/diagnostics";
 import type { State } from "@landform/state";
 import type { ApplyVertex, DestroyVertex, Vertex } from "../graph/vertex.js";
 import { isDestroyedLate } from "./object-before.js";
@@ -31,8 +32,8 @@ export class ChangeGroups {
       if (stage === undefined || (vertex.kind !== "apply" && vertex.kind !== "destroy")) continue;
       const { address } = vertex.change;
       const name = groupName(stage, formatConfigResource(configResourceOf(address)));
-      append(this.#byResource, name, vertex);
-      append(this.#byModuleInstance, nameInModule(name, address), vertex);
+      addToGroup(this.#byResource, name, vertex);
+      addToGroup(this.#byModuleInstance, nameInModule(name, address), vertex);
     }
   }
 
@@ -64,10 +65,4 @@ function groupName(stage: Stage, resource: string): string {
 
 function nameInModule(name: string, address: AbsResourceInstance): string {
   return `${name} in ${formatModuleInstance(address.module)}`;
-}
-
-function append<T>(map: Map<string, T[]>, key: string, item: T): void {
-  const known = map.get(key);
-  if (known === undefined) map.set(key, [item]);
-  else known.push(item);
 }

@@ -5,6 +5,7 @@ import {
   formatProvider,
   type InstanceKey,
 } from "@landform/addrs";
+import { addToGroup } from "@landform/diagnostics";
 import type { Provider, ProviderSchemas } from "@landform/provider-protocol";
 import type { ProviderSource } from "../operation.js";
 
@@ -63,9 +64,7 @@ export class ProviderInstances {
   putBack(): void {
     for (const { address, provider } of this.#configured.values()) {
       const key = formatProvider(address.provider);
-      const idle = this.#idle.get(key);
-      if (idle === undefined) this.#idle.set(key, [Promise.resolve(provider)]);
-      else idle.push(Promise.resolve(provider));
+      addToGroup(this.#idle, key, Promise.resolve(provider));
     }
     this.#configured.clear();
   }

@@ -9,7 +9,7 @@ import type { LazyValue } from "../evaluate/live-resource.js";
 import { instanceData, instanceKeys } from "../evaluate/repetition.js";
 import { generateBody } from "../generated-config/generate-config.js";
 import { noFacts } from "../graph/resource-facts.js";
-import { localName, type ResourceVertex } from "../graph/vertex.js";
+import type { ResourceVertex } from "../graph/vertex.js";
 import type { ConfiguredInstance, ResourceBlock } from "../resource/resource-block.js";
 import { combineFindings, type Findings } from "../walk/findings.js";
 import { resourceBlockFor } from "../walk/resource-block-for.js";
@@ -33,7 +33,7 @@ export async function runList(vertex: ResourceVertex, run: Run, options: ListOpt
     address: { resource },
   } = vertex;
   const module = run.modules.root;
-  const repetition = module.resource(localName(vertex))?.repetition;
+  const repetition = module.resource(vertex.localName)?.repetition;
   const block = resourceBlockFor(resource, vertex.provider, run, noFacts, diags);
   const managed = resourceBlockFor({ ...resource, mode: "managed" }, vertex.provider, run, noFacts, diags);
   if (repetition === undefined || block === undefined || managed === undefined)
@@ -49,7 +49,7 @@ export async function runList(vertex: ResourceVertex, run: Run, options: ListOpt
       const value = await listInstance(instance, options, found);
       return {
         diagnostics: found.items,
-        effects: value ? [{ kind: "instanceValue", module, resource: localName(vertex), key, value }] : [],
+        effects: value ? [{ kind: "instanceValue", module, resource: vertex.localName, key, value }] : [],
       };
     },
   );

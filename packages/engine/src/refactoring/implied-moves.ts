@@ -25,7 +25,7 @@ export function impliedMoves(
     const module = dialect.name === "tofu" ? impliedModule(config, resource) : undefined;
     for (const key of resource.instances.keys()) {
       const from: AbsResourceInstance = { module: resource.module, resource: resource.resource, key };
-      const to = { ...from, module: module ?? from.module, key: impliedKey(config, resource, key) };
+      const to = { module: module ?? from.module, resource: from.resource, key: impliedKey(config, resource, key) };
       const isSame = to.module === from.module && to.key === from.key;
       if (!isSame && !isMentioned(from) && !isMentioned(to)) moves.push({ from, to });
     }

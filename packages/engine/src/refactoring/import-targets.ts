@@ -6,7 +6,7 @@ import {
   formatResource,
 } from "@landform/addrs";
 import type { ImportConfig, ModuleNode } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, groupBy } from "@landform/diagnostics";
 import { moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 
@@ -20,14 +20,7 @@ export function importsByTarget(config: ModuleNode): ReadonlyMap<string, readonl
 }
 
 function groupByTarget(config: ModuleNode): ReadonlyMap<string, readonly ImportConfig[]> {
-  const byTarget = new Map<string, ImportConfig[]>();
-  for (const block of config.module.imports) {
-    const name = formatConfigResource(block.target);
-    const group = byTarget.get(name);
-    if (group === undefined) byTarget.set(name, [block]);
-    else group.push(block);
-  }
-  return byTarget;
+  return groupBy(config.module.imports, (block) => formatConfigResource(block.target));
 }
 
 const summary = "Configuration for import target does not exist";

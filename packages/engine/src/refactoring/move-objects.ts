@@ -1,7 +1,6 @@
 import {
   type AbsResource,
   type AbsResourceInstance,
-  absResourceOf,
   type Dialect,
   formatAbsResource,
   formatAbsResourceInstance,
@@ -9,12 +8,13 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
-import { type State, WorkingState } from "@landform/state";
+import { type ResourceState, type State, WorkingState } from "@landform/state";
 import { warningAt } from "../diagnostics.js";
 import { impliedMoves } from "./implied-moves.js";
-import { mayBeSame, mayBeWithin, patternOf, patternOfResource } from "./move-pattern.js";
+import { type MovePattern, patternOf, patternOfInstance, patternOfResource } from "./move-pattern.js";
 import { destinationOf, explicitMoves, type MoveStatement } from "./move-statement.js";
-import { orderMoves } from "./order-moves.js";
+import { indexStatements, orderMoves } from "./order-moves.js";
+import { PatternIndex } from "./pattern-index.js";
 
 /** A state in which objects stand where the present configuration has them. */
 export interface Moves {
@@ -32,15 +32,9 @@ export interface Moves {
 export function moveObjects(config: ModuleNode, state: State, dialect: Dialect): Moves {
   const statements = explicitMoves(config);
   const mover = new Mover(state);
-  for (const statement of orderMoves(statements) ?? []) mover.applyResourceChange(statement);
-  const patterns = statements.flatMap((statement) => [
-    patternOf(statement, statement.from),
-    patternOf(statement, statement.to),
-  ]);
-  const isMentioned = (address: AbsResource) => {
-    const own = patternOfResource(address);
-    return patterns.some((pattern) => mayBeSame(own, pattern) || mayBeWithin(own, pattern));
-  };
+  for (const statement of orderMoves(statements) ?? []) mover.apply(statement);
+  const mentions = indexStatements(statements);
+  const isMentioned = (address: AbsResource) => mentions.overlapping(patternOfResource(address)).length > 0;
   for (const { from, to } of impliedMoves(config, mover.state(), dialect, isMentioned)) mover.move(from, to);
   return mover.moves(statements);
 }
@@ -52,6 +46,8 @@ class Mover {
   /** By the address where it is now, as text. */
   readonly #moved = new Map<string, { readonly from: AbsResourceInstance; readonly to: AbsResourceInstance }>();
   readonly #blocked = new Map<string, string>();
+  /** Every address that an instance has had; made for the first statement. */
+  #addresses: PatternIndex<AbsResourceInstance> | undefined;
 
   constructor(state: State) {
     this.#start = state;
@@ -62,16 +58,10 @@ class Mover {
     return this.#moved.size === 0 ? this.#start : this.#working.snapshot();
   }
 
-  applyResourceChange(statement: MoveStatement): void {
-    const moves = [...this.#working.resources()].flatMap((resource) =>
-      Array.from(
-        resource.instances.keys(),
-        (key): AbsResourceInstance => ({ ...absResourceOf({ ...resource, key }), key }),
-      ),
-    );
+  apply(statement: MoveStatement): void {
     const wholeOf = wholes[statement.scope];
-    const present = wholeOf && new Set(moves.map(wholeOf));
-    for (const from of moves) {
+    const present = wholeOf && new Set(this.#instancesAt(patternOf(statement, statement.to)).map(wholeOf));
+    for (const from of this.#instancesAt(patternOf(statement, statement.from))) {
       const to = destinationOf(statement, from);
       if (to === undefined) continue;
       // A whole module or resource moves only where there is none yet.
@@ -80,12 +70,22 @@ class Mover {
     }
   }
 
+  #instancesAt(pattern: MovePattern): readonly AbsResourceInstance[] {
+    this.#addresses ??= indexInstances(this.#working.resources());
+    const present = this.#addresses
+      .overlapping(pattern)
+      .filter((address) => this.#working.getResource(address)?.instances.has(address.key));
+    // An address that was left and taken again is in the index twice.
+    return [...new Map(present.map((address) => [formatAbsResourceInstance(address), address])).values()];
+  }
+
   move(from: AbsResourceInstance, to: AbsResourceInstance): void {
     const name = formatAbsResourceInstance(from);
     if (!this.#working.moveInstance(from, to)) {
       this.#blocked.set(name, formatAbsResourceInstance(to));
       return;
     }
+    this.#addresses?.add(patternOfInstance(to), to);
     const earlier = this.#moved.get(name);
     this.#moved.delete(name);
     this.#moved.set(formatAbsResourceInstance(to), { from: earlier?.from ?? from, to });
@@ -102,6 +102,17 @@ class Mover {
       blocked: Array.from(this.#blocked, ([actual, wanted]) => ({ actual, wanted })),
     };
   }
+}
+
+function indexInstances(resources: Iterable<ResourceState>): PatternIndex<AbsResourceInstance> {
+  const index = new PatternIndex<AbsResourceInstance>();
+  for (const { module, resource, instances } of resources) {
+    for (const key of instances.keys()) {
+      const address = { module, resource, key };
+      index.add(patternOfInstance(address), address);
+    }
+  }
+  return index;
 }
 
 /** What moves as one thing. */

@@ -1,4 +1,11 @@
-import { type AbsResource, formatResource, type InstanceKey, type MoveEndpoint } from "@landform/addrs";
+import {
+  type AbsResource,
+  type AbsResourceInstance,
+  formatResource,
+  type InstanceKey,
+  type ModuleInstance,
+  type MoveEndpoint,
+} from "@landform/addrs";
 import type { MoveStatement } from "./move-statement.js";
 
 /** A step of the addresses that an end of a statement can mean; `anyKey` when it means all instances. */
@@ -25,8 +32,15 @@ export function patternOf({ module, scope }: MoveStatement, endpoint: MoveEndpoi
 
 /** All instances of the resource that `address` belongs to. */
 export function patternOfResource({ module, resource }: AbsResource): MovePattern {
-  const modules = module.map(({ name, key }) => ({ name: `module.${name}`, key, anyKey: false }));
-  return [...modules, { name: formatResource(resource), key: undefined, anyKey: true }];
+  return [...moduleSteps(module), { name: formatResource(resource), key: undefined, anyKey: true }];
+}
+
+export function patternOfInstance({ module, resource, key }: AbsResourceInstance): MovePattern {
+  return [...moduleSteps(module), { name: formatResource(resource), key, anyKey: false }];
+}
+
+function moduleSteps(module: ModuleInstance): MovePattern {
+  return module.map(({ name, key }) => ({ name: `module.${name}`, key, anyKey: false }));
 }
 
 /** Can both mean the same object? */

@@ -3,26 +3,28 @@ import { compareStrings } from "@landform/cty";
 import { findCycles, type Graph, GraphDraft } from "@landform/dag";
 import type { Diagnostic } from "@landform/diagnostics";
 import { errorAt } from "../diagnostics.js";
-import { mayBeSame, mayBeWithin, patternOf } from "./move-pattern.js";
+import { type MovePattern, mayBeSame, mayBeWithin, patternOf } from "./move-pattern.js";
 import type { MoveStatement } from "./move-statement.js";
+import { PatternIndex } from "./pattern-index.js";
 import { startOf } from "./statement-position.js";
 
 /**
- * The statements in an order in which each comes after those whose results it moves on. There are few in any
- * configuration, so each is compared with each. `undefined` when some go round in a circle.
+ * The statements in an order in which each comes after those whose results it moves on. `undefined`
+ * when some go round in a circle.
  */
 export function orderMoves(statements: readonly MoveStatement[]): readonly MoveStatement[] | undefined {
   const graph = moveGraph(statements);
   if (findCycles(graph).length > 0) return undefined;
   const ordered = new Set<number>();
-  const visit = (index: number): void => {
-    if (ordered.has(index)) return;
-    for (const dependency of graph.dependencies[index] ?? []) visit(dependency);
+  // Depth first, with a stack of its own: a chain of moves may be long.
+  const open = [...graph.vertices.keys()].reverse();
+  for (let index = open.at(-1); index !== undefined; index = open.at(-1)) {
+    const earlier = graph.dependencies[index]?.filter((other) => !ordered.has(other)) ?? [];
+    for (const other of earlier.sort((a, b) => b - a)) open.push(other);
+    if (earlier.length > 0) continue;
     ordered.add(index);
-  };
-  graph.vertices.forEach((_, index) => {
-    visit(index);
-  });
+    open.pop();
+  }
   return [...ordered].flatMap((index) => graph.vertices[index] ?? []);
 }
 
@@ -37,11 +39,24 @@ export function cyclicMoves(statements: readonly MoveStatement[]): readonly Diag
   });
 }
 
+/** Each statement under both of its ends. */
+export function indexStatements(statements: readonly MoveStatement[]): PatternIndex<MoveStatement> {
+  const index = new PatternIndex<MoveStatement>();
+  for (const statement of statements) for (const pattern of endsOf(statement)) index.add(pattern, statement);
+  return index;
+}
+
+function endsOf(statement: MoveStatement): readonly MovePattern[] {
+  return [patternOf(statement, statement.from), patternOf(statement, statement.to)];
+}
+
 function moveGraph(statements: readonly MoveStatement[]): Graph<MoveStatement> {
   const draft = new GraphDraft<MoveStatement>();
   for (const statement of statements) draft.add(statement);
+  const index = indexStatements(statements);
   for (const vertex of statements) {
-    for (const waitsFor of statements) if (dependsOn(vertex, waitsFor)) draft.connect({ vertex, waitsFor });
+    const related = endsOf(vertex).flatMap((pattern) => index.overlapping(pattern));
+    for (const waitsFor of related) if (dependsOn(vertex, waitsFor)) draft.connect({ vertex, waitsFor });
   }
   return draft.finish();
 }

@@ -5,10 +5,9 @@ import {
   formatConfigResource,
   formatModule,
   type RemoveEndpoint,
-  resourcesEqual,
 } from "@landform/addrs";
 import type { ModuleNode, ProvisionerConfig } from "@landform/config";
-import type { Diagnostic, SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, memoize, type SourceRange } from "@landform/diagnostics";
 import type { Block } from "@landform/hcl";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { moduleAt, modulesIn } from "../config-tree.js";
@@ -43,17 +42,20 @@ function absolute(path: readonly string[], from: RemoveEndpoint): RemoveEndpoint
   return { kind: "resource", address: { module: [...path, ...module], resource } };
 }
 
-/** The block that speaks of a resource. */
+/** The first block that speaks of a resource. */
 export function removalOf(blocks: readonly RemovedBlock[], address: ConfigResource): RemovedBlock | undefined {
-  return blocks.find(({ from }) => {
-    const module = from.kind === "module" ? from.module : from.address.module;
-    const isInside = module.every((name, index) => address.module[index] === name);
-    if (from.kind === "module") return isInside;
-    return (
-      isInside && module.length === address.module.length && resourcesEqual(from.address.resource, address.resource)
-    );
-  });
+  const positions = positionsByAddress(blocks);
+  const modules = address.module.map((_, index) => formatModule(address.module.slice(0, index + 1)));
+  const names = [...modules, formatConfigResource(address)];
+  return blocks[Math.min(...names.map((name) => positions.get(name) ?? blocks.length))];
 }
+
+const positionsByAddress = memoize((blocks: readonly RemovedBlock[]): ReadonlyMap<string, number> => {
+  const names = blocks.map(({ from }) =>
+    from.kind === "module" ? formatModule(from.module) : formatConfigResource(from.address),
+  );
+  return new Map(names.map((name, position) => [name, position] as const).reverse());
+});
 
 /** Report blocks about what is still declared. */
 export function stillDeclared(

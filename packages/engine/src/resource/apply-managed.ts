@@ -51,7 +51,7 @@ export async function applyManaged(
   const { object, failed } = await change(instance, task, prior.object, final, effects, diags);
   // Without a new object, one that was to stay until then is what there is.
   const before = task.deposedKey === undefined ? undefined : planned.change.before;
-  const there = object?.value ?? before ?? task.missing();
+  const there = object?.value ?? before ?? (instance.config.postconditions.length > 0 ? task.missing() : undefined);
   if (there === undefined) return { effects };
   // What is there after a failure is checked too, but nothing may be made from it.
   const findings = await checked(instance, there, effects, diags);

@@ -31,7 +31,7 @@ export interface PlanOptions {
 export interface InstanceHistory {
   readonly stored: StoredObject | undefined;
   /** What a postcondition finds in place of an object that is not there. */
-  readonly missing?: StepProblem | undefined;
+  readonly missing?: () => StepProblem | undefined;
   /** The very same as the instance's address where it did not move. */
   readonly previousAddress: AbsResourceInstance;
   /** Of the object in the state. */
@@ -96,7 +96,7 @@ async function observe(
   const effects = [...effectsOf(instance, history, present, undefined, options, diags)];
   await conditionsHold(instance, "precondition", undefined, options.conditionSeverity, effects, diags);
   const isMissing = present.current === undefined && options.expectsMissing !== true;
-  const self = isMissing ? (history.missing ?? value) : value;
+  const self = isMissing && instance.config.postconditions.length > 0 ? (history.missing?.() ?? value) : value;
   await conditionsHold(instance, "postcondition", self, options.conditionSeverity, effects, diags);
   return isMissing ? { effects } : { value, effects };
 }

@@ -1,7 +1,7 @@
 import { formatConfigResource } from "@landform/addrs";
 import { dynamic } from "@landform/cty";
 import { impliedType } from "@landform/schema";
-import { type ConfigVertex, localName, type ResourceVertex } from "../graph/vertex.js";
+import type { ConfigVertex, ResourceVertex } from "../graph/vertex.js";
 import { resourceSchema } from "../providers/schemas.js";
 import type { StateIndex } from "../state-index.js";
 import { evaluateLocal } from "./evaluate-local.js";
@@ -47,7 +47,7 @@ function presentValues(vertex: ResourceVertex, run: Run, state: StateIndex): Fin
   const schema = resourceSchema(run.schemas, provider.provider, config);
   const effects = run.modules
     .instancesOf(vertex.module)
-    .map((module): Effect => ({ kind: "resourceExpanded", module, resource: localName(vertex), ...nothingKnown }));
+    .map((module): Effect => ({ kind: "resourceExpanded", module, resource: vertex.localName, ...nothingKnown }));
   if (schema === undefined) return { diagnostics: [], effects };
   const typed = { schema, type: impliedType(schema.block) };
   return { diagnostics: [], effects: [...effects, ...storedValues(vertex, states, typed, run.modules)] };

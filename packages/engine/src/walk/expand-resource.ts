@@ -7,7 +7,7 @@ import { evaluateRepetition } from "../evaluate/evaluate-repetition.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { instanceKeys, type Repetition } from "../evaluate/repetition.js";
 import type { RepetitionContext } from "../evaluate/repetition-context.js";
-import { type ExpansionVertex, localName, type ResourceVertex } from "../graph/vertex.js";
+import type { ExpansionVertex, ResourceVertex } from "../graph/vertex.js";
 import { resourceSchema } from "../providers/schemas.js";
 import type { CheckableObjects, Effect, Findings } from "./findings.js";
 import type { Run } from "./run.js";
@@ -25,7 +25,7 @@ export function expandResource({ resource }: ExpansionVertex, run: Run, allowUnk
     const { count, forEach, lifecycle } = config;
     const repetition = evaluateRepetition({ count, forEach, enabled: lifecycle.enabled }, context, diags);
     if (repetition === undefined) continue;
-    effects.push({ kind: "resourceExpanded", module, resource: localName(resource), repetition, type });
+    effects.push({ kind: "resourceExpanded", module, resource: resource.localName, repetition, type });
   }
   return { diagnostics: diags.items, effects };
 }

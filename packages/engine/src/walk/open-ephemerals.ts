@@ -6,7 +6,7 @@ import { openEphemeral } from "../ephemeral/open-ephemeral.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { instanceData, instanceKeys, noInstanceData } from "../evaluate/repetition.js";
 import { noFacts } from "../graph/resource-facts.js";
-import { localName, type ResourceVertex } from "../graph/vertex.js";
+import type { ResourceVertex } from "../graph/vertex.js";
 import { combineFindings, type Findings, nothingFound } from "./findings.js";
 import { instanceBlock } from "./instance-block.js";
 import { resourceBlockFor } from "./resource-block-for.js";
@@ -27,7 +27,7 @@ export async function openEphemerals(vertex: ResourceVertex, run: Run, options: 
   const diags = new DiagnosticList();
   const block = resourceBlockFor(vertex.address.resource, vertex.provider, run, noFacts, diags);
   if (block === undefined) return { diagnostics: diags.items, effects: [] };
-  const resource = localName(vertex);
+  const resource = vertex.localName;
   const open = async (module: LiveModule, key: string | number | undefined): Promise<Findings> => {
     const found = new DiagnosticList();
     const repetition = module.resource(resource)?.repetition;

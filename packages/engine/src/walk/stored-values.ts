@@ -10,7 +10,7 @@ import {
 import type { LiveModules } from "../evaluate/live-modules.js";
 import type { LazyValue } from "../evaluate/live-resource.js";
 import { type Repetition, repetitionOver, single } from "../evaluate/repetition.js";
-import { localName, type ResourceVertex } from "../graph/vertex.js";
+import type { ResourceVertex } from "../graph/vertex.js";
 import type { Effect } from "./findings.js";
 
 export interface TypedSchemas extends ObjectSchemas {
@@ -25,7 +25,7 @@ export function storedValues(
   schemas: TypedSchemas,
   modules: LiveModules,
 ): readonly Effect[] {
-  const resource = localName(vertex);
+  const resource = vertex.localName;
   return states.flatMap((state): Effect[] => {
     const module = modules.at(state.module);
     if (module === undefined) return [];

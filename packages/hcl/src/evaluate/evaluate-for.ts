@@ -14,7 +14,7 @@ import {
   type Value,
   withMarks,
 } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { addToGroup, quoted } from "@landform/diagnostics";
 import type { Expression, ForExpression } from "../syntax/expression.js";
 import { conversionMessage } from "./conversion-message.js";
 import { type Elements, elementsOfCollection, isIterableType } from "./elements.js";
@@ -108,9 +108,7 @@ function toObject(loop: Loop, elements: Elements, keyExpression: Expression): Va
     if (key === undefined) continue;
     const result = evaluateNode(loop.expression.value, scope, loop.diags);
     if (loop.expression.grouping) {
-      const group = groups.get(key);
-      if (group === undefined) groups.set(key, [result]);
-      else group.push(result);
+      addToGroup(groups, key, result);
     } else if (results.has(key)) {
       const detail = `Two different items produced the key ${quoted(key)} in this 'for' expression. If duplicates are expected, use the ellipsis (...) after the value expression to enable grouping by key.`;
       report(loop, "Duplicate object key", detail, keyExpression, scope);

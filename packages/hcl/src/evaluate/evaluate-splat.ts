@@ -17,6 +17,7 @@ import {
 } from "@landform/cty";
 import { rangeBetween, type SourceRange } from "@landform/diagnostics";
 import type { Expression, SplatEach, SplatExpression, SplatStep } from "../syntax/expression.js";
+import { span } from "../syntax/span.js";
 import { elementsOfCollection } from "./elements.js";
 import { evaluateNode } from "./evaluate.js";
 import { orReported, takeLiteral } from "./evaluate-reference.js";
@@ -41,9 +42,27 @@ export function evaluateSplat(expression: SplatExpression, scope: Scope | undefi
   const errorsBefore = diags.errorCount;
   const source = evaluateNode(expression.source, scope, diags);
   if (diags.errorCount > errorsBefore) return dynamicUnknown;
+  const known = largeSplats.get(source)?.get(expression);
+  if (known !== undefined) return known;
   const sourceRange = expression.source.range;
   const element: Expression = { kind: "literal", value: dynamicUnknown, range: sourceRange };
-  return splat({ each, markerRange, sourceRange, owner: expression, element }, source, scope, diags);
+  const result = splat({ each, markerRange, sourceRange, owner: expression, element }, source, scope, diags);
+  if (diags.errorCount === errorsBefore) remember(expression, source, result);
+  return result;
+}
+
+/**
+ * Results by source value. Every instance of a block with `element(a.b[*].id, count.index)` takes the same splat of the
+ * same value, which would make the block's cost quadratic.
+ */
+const largeSplats = new WeakMap<Value, WeakMap<SplatExpression, Value>>();
+const largeLength = 32;
+
+function remember(expression: SplatExpression, source: Value, result: Value): void {
+  if (source.kind !== "known" || !Array.isArray(source.raw) || source.raw.length < largeLength) return;
+  // Other steps have expressions, whose values depend on the scope.
+  if (expression.each.steps.some((step) => step.kind !== "literal")) return;
+  largeSplats.set(source, (largeSplats.get(source) ?? new WeakMap()).set(expression, result));
 }
 
 /** What is neither list, set nor tuple counts as a tuple of one, and null as one of none. */
@@ -139,7 +158,7 @@ function takeEach(node: Splat, element: Value, scope: Scope | undefined, diags: 
   let range = node.markerRange;
   for (const step of node.each.steps) {
     value = takeSplatStep(node, range, value, step, scope, diags);
-    range = rangeBetween(range, rangeOfStep(step));
+    range = span(range, rangeOfStep(step));
   }
   return value;
 }

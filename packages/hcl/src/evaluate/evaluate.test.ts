@@ -285,3 +285,18 @@ describe("size", () => {
     expect(value.kind === "known" && value.raw instanceof Map && value.raw.size).toBe(50_000);
   });
 });
+
+describe("a splat of the same long list, taken again", () => {
+  const rows = tupleValue(Array.from({ length: 40 }, () => objectValue({ a: text("x"), b: text("y") })));
+
+  it.each([
+    { source: '[for k in ["a", "b"] : (rows[*].a)[0]]', want: ["x", "x"] },
+    { source: '[for k in ["a", "b"] : (rows[*][k])[0]]', want: ["x", "y"] },
+    { source: "[(rows[*].a)[0], (rows[*].b)[0]]", want: ["x", "y"] },
+  ])("$source", ({ source, want }) => {
+    const { value } = parseExpression(source, "main.tf");
+    expect(evaluate(value, { variables: new Map([["rows", rows]]) }, new DiagnosticList())).toEqual(
+      tupleValue(want.map(text)),
+    );
+  });
+});

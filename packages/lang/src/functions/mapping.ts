@@ -39,7 +39,7 @@ import {
   type Value,
   withMarks,
 } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { addToGroup, quoted } from "@landform/diagnostics";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { redacted } from "./redact.js";
@@ -247,9 +247,7 @@ export function transposeFunction(dialect: Dialect): CtyFunction {
         for (const [position, element] of asList(list).entries()) {
           if (!isKnown(element)) return nullInside(dialect, "string", [key, position]);
           const name = asString(element);
-          const names = keysOf.get(name);
-          if (names === undefined) keysOf.set(name, [stringValue(key)]);
-          else names.push(stringValue(key));
+          addToGroup(keysOf, name, stringValue(key));
         }
       }
       const lists = [...keysOf].map(([name, names]): [string, Value] => [name, listValue(string, names)]);

@@ -3,7 +3,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { missingSelf } from "../../checks/missing-self.js";
 import { instanceData } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
-import { type ApplyVertex, localName } from "../../graph/vertex.js";
+import type { ApplyVertex } from "../../graph/vertex.js";
 import { applyData } from "../../resource/apply-data.js";
 import { applyManaged, operationOf } from "../../resource/apply-managed.js";
 import type { ConfiguredInstance } from "../../resource/resource-block.js";
@@ -20,7 +20,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
   const facts = run.facts.get(resource) ?? noFacts;
   const block = resourceBlockFor(address.resource, change.provider, run, facts, diags);
   const module = run.modules.at(address.module);
-  const live = module?.resource(localName(resource));
+  const live = module?.resource(resource.localName);
   if (block === undefined || module === undefined || live === undefined)
     return { ...nothingFound, diagnostics: diags.items };
   const data = instanceData(live.repetition, address.key);
@@ -59,7 +59,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
   const value: Effect[] =
     found.value === undefined
       ? []
-      : [{ kind: "instanceValue", module, resource: localName(resource), key: address.key, value: found.value }];
+      : [{ kind: "instanceValue", module, resource: resource.localName, key: address.key, value: found.value }];
   const answered = { kind: "answered", operation: operationOf(instance, change.change.action) } as const;
   const ended = resource.config.mode === "managed" ? [answered] : [];
   return { diagnostics: diags.items, effects: [...found.effects, ...value, ...ended] };

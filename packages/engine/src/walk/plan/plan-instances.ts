@@ -3,9 +3,6 @@ import {
   formatAbsResourceInstance,
   type InstanceKey,
   type ModuleInstance,
-  moduleInstancesEqual,
-  moduleOf,
-  modulesEqual,
 } from "@landform/addrs";
 import { dynamicUnknown, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
@@ -17,7 +14,7 @@ import { formatUnexpanded, isUnexpanded } from "../../deferral/unexpanded.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { instanceData, instanceKeys, type Repetition } from "../../evaluate/repetition.js";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
-import { localName, type ResourceVertex } from "../../graph/vertex.js";
+import type { ResourceVertex } from "../../graph/vertex.js";
 import type { ResolvedImport } from "../../refactoring/resolve-imports.js";
 import type { ForcedReplacement } from "../../resource/plan-change.js";
 import { planData } from "../../resource/plan-data.js";
@@ -27,7 +24,6 @@ import type { ConfiguredInstance, ResourceBlock } from "../../resource/resource-
 import { type Effect, type Findings, nothingFound } from "../findings.js";
 import { instanceBlock } from "../instance-block.js";
 import { storedValue } from "../stored-values.js";
-import type { PlanResults } from "./plan-results.js";
 import type { PlanRun } from "./plan-run.js";
 
 /** What planning the instances of one block takes. */
@@ -45,7 +41,7 @@ export interface BlockPlanning {
 export function planInstances(planning: BlockPlanning): readonly (() => Promise<Findings>)[] {
   const { vertex, run, stateIn } = planning;
   return run.modules.instancesOf(vertex.module).flatMap((module) => {
-    const repetition = module.resource(localName(vertex))?.repetition;
+    const repetition = module.resource(vertex.localName)?.repetition;
     if (repetition === undefined) return [];
     const state = stateIn(module.address);
     return instanceKeys(repetition).map((key) => () => planInstance(planning, { module, repetition, key, state }));
@@ -85,7 +81,7 @@ async function planInstance(planning: BlockPlanning, place: Place): Promise<Find
     diags,
   );
   const seen: readonly Effect[] =
-    value === undefined ? [] : [{ kind: "instanceValue", module, resource: localName(vertex), key, value }];
+    value === undefined ? [] : [{ kind: "instanceValue", module, resource: vertex.localName, key, value }];
   const told =
     reason !== undefined && effects.some(isChange)
       ? deferEffects(instance, effects, reason, formatUnexpanded(module, address))
@@ -96,7 +92,7 @@ async function planInstance(planning: BlockPlanning, place: Place): Promise<Find
 function reasonToDefer({ facts, run }: BlockPlanning, { module, repetition }: Place): DeferredReason | undefined {
   if (run.unexpanded !== "any") return undefined;
   if (repetition.kind === "unknown" || isUnexpanded(module)) return "instance_count_unknown";
-  return hasDeferred(module.address, facts.dependencies, run.results) ? "deferred_prereq" : undefined;
+  return run.results.hasDeferred(module.address, facts.dependencies) ? "deferred_prereq" : undefined;
 }
 
 /** An instance that does not change has nothing to wait for. */
@@ -114,7 +110,7 @@ function leftAlone({ vertex, block }: BlockPlanning, { module, key, state }: Pla
   const stored = state?.instances.get(key);
   if (stored === undefined) return nothingFound;
   const value = storedValue(stored, block);
-  return { diagnostics: [], effects: [{ kind: "instanceValue", module, resource: localName(vertex), key, value }] };
+  return { diagnostics: [], effects: [{ kind: "instanceValue", module, resource: vertex.localName, key, value }] };
 }
 
 function planByMode(
@@ -125,7 +121,7 @@ function planByMode(
 ): Promise<InstanceFindings> {
   const { address, config, name } = instance;
   if (config.mode === "data") {
-    const dependenciesPending = isDeferred || hasPending(address.module, facts.readsAfter, run.results);
+    const dependenciesPending = isDeferred || run.results.hasPending(address.module, facts.readsAfter);
     return planData(
       instance,
       { dependenciesPending, previousAddress: run.previousAddress(address) },
@@ -138,7 +134,7 @@ function planByMode(
   for (const diagnostic of found.items) diags.add(diagnostic);
   const history = {
     stored: state?.instances.get(address.key)?.current,
-    ...(run.options.refreshOnly && { missing: missingSelf(address.key, state?.instances, run.context.dialect) }),
+    missing: () => missingSelf(address.key, state?.instances, run.context.dialect),
     previousAddress: run.previousAddress(address),
     ...(state === undefined ? {} : { recordedProvider: state.provider.provider }),
     forced,
@@ -147,28 +143,6 @@ function planByMode(
     isPlaceholder: run.placeholders.has(config),
   };
   return planManaged(instance, history, run.options, diags);
-}
-
-/** Is one of the resources going to change? In other instances of the same module that does not matter. */
-export function hasPending(module: ModuleInstance, resources: readonly string[], results: PlanResults): boolean {
-  return isAmong(module, resources, (resource) => results.pendingIn(resource));
-}
-
-/** As `hasPending`, for changes that are left to a later plan. */
-export function hasDeferred(module: ModuleInstance, resources: readonly string[], results: PlanResults): boolean {
-  return isAmong(module, resources, (resource) => results.deferredIn(resource));
-}
-
-function isAmong(
-  module: ModuleInstance,
-  resources: readonly string[],
-  modulesOf: (resource: string) => readonly ModuleInstance[],
-): boolean {
-  return resources.some((resource) =>
-    modulesOf(resource).some(
-      (other) => !modulesEqual(moduleOf(other), moduleOf(module)) || moduleInstancesEqual(other, module),
-    ),
-  );
 }
 
 function forcedReplacement(

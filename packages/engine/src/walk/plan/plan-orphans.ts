@@ -8,7 +8,7 @@ import { mayBeCalled } from "../../deferral/unexpanded.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import { hasInstance } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
-import { localName, type OrphanVertex, type ResourceVertex } from "../../graph/vertex.js";
+import type { OrphanVertex, ResourceVertex } from "../../graph/vertex.js";
 import { removalOf } from "../../refactoring/removed-blocks.js";
 import { planOrphan } from "../../resource/plan-orphan.js";
 import { preventsDestroy } from "../../resource/prevent-destroy.js";
@@ -49,7 +49,7 @@ export function orphanTasks(
 ): (() => Promise<Findings>)[] {
   return states.flatMap((state) => {
     const module = run.modules.at(state.module);
-    const repetition = module?.resource(localName(vertex))?.repetition;
+    const repetition = module?.resource(vertex.localName)?.repetition;
     // After an error in `count` nobody knows what is to be kept.
     if (module !== undefined && repetition === undefined) return [];
     // Nor while it is not known yet.

@@ -8,7 +8,7 @@ import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { hasInstance } from "../../evaluate/repetition.js";
 import { settled } from "../../evaluate/settled.js";
 import { noFacts } from "../../graph/resource-facts.js";
-import { isEphemeral, localName, type ResourceVertex } from "../../graph/vertex.js";
+import { isEphemeral, type ResourceVertex } from "../../graph/vertex.js";
 import { undeclaredImport } from "../../refactoring/import-targets.js";
 import { type ResolvedImport, resolveImports } from "../../refactoring/resolve-imports.js";
 import { statesByModule } from "../../state-index.js";
@@ -17,7 +17,7 @@ import { combineFindings, type Findings, nothingFound } from "../findings.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import { unknownResourceType } from "../unknown-resource-type.js";
-import { type BlockPlanning, hasDeferred, hasPending, planInstances } from "./plan-instances.js";
+import { type BlockPlanning, planInstances } from "./plan-instances.js";
 import { orphanTasks } from "./plan-orphans.js";
 import type { PlanRun } from "./plan-run.js";
 import { unmatchedReplacements } from "./unmatched-replacements.js";
@@ -28,7 +28,7 @@ import { unmatchedReplacements } from "./unmatched-replacements.js";
  */
 export async function planResource(vertex: ResourceVertex, run: PlanRun): Promise<Findings> {
   const expanded = run.modules.instancesOf(vertex.module).flatMap((module) => {
-    const repetition = module.resource(localName(vertex))?.repetition;
+    const repetition = module.resource(vertex.localName)?.repetition;
     return repetition === undefined ? [] : [{ module, repetition }];
   });
   const checkable = { diagnostics: [], effects: checkableInstances(vertex, expanded) };
@@ -43,11 +43,11 @@ async function planBlock(vertex: ResourceVertex, run: PlanRun): Promise<Findings
   const facts = run.facts.get(vertex) ?? noFacts;
   if (isEphemeral(vertex)) {
     const { conditionSeverity } = run.options;
-    const isPending = (module: ModuleInstance) => hasPending(module, facts.readsAfter, run.results);
+    const isPending = (module: ModuleInstance) => run.results.hasPending(module, facts.readsAfter);
     return openEphemerals(vertex, run, {
       conditionSeverity,
       isPending,
-      mustWait: ({ module }) => hasDeferred(module, facts.dependencies, run.results),
+      mustWait: ({ module }) => run.results.hasDeferred(module, facts.dependencies),
       isSelected: (address) => run.isSelected(vertex.address, address),
     });
   }
@@ -79,7 +79,7 @@ function undeclaredImports(
   run: PlanRun,
 ): readonly Diagnostic[] {
   return [...imports.values()].flatMap(({ address }) => {
-    const repetition = run.modules.at(address.module)?.resource(localName(vertex))?.repetition;
+    const repetition = run.modules.at(address.module)?.resource(vertex.localName)?.repetition;
     if (repetition !== undefined && hasInstance(repetition, address.key)) return [];
     return [undeclaredImport(formatAbsResourceInstance(address))];
   });

@@ -1,10 +1,8 @@
 import {
   type AbsResource,
   absResourceOf,
-  configResourceOf,
   formatAbsResource,
   formatAbsResourceInstance,
-  formatConfigResource,
   type InstanceKey,
   type ModuleInstance,
 } from "@landform/addrs";
@@ -15,6 +13,7 @@ import { CheckResults } from "../../checks/check-results.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import type { ObjectChange } from "../../journal.js";
 import type { UndestroyableObject } from "../findings.js";
+import { ResourcePlaces } from "./resource-places.js";
 
 export interface ModuleOutput {
   readonly module: LiveModule;
@@ -37,8 +36,8 @@ export class PlanResults {
   /** As it is now. */
   readonly refreshed: WorkingState;
   readonly #byResource = new Map<string, Map<InstanceKey, ResourceInstanceChange>>();
-  readonly #pending = new Map<string, ModuleInstance[]>();
-  readonly #deferred = new Map<string, ModuleInstance[]>();
+  readonly #pending = new ResourcePlaces();
+  readonly #deferred = new ResourcePlaces();
 
   constructor(state: State, previousRun = state, checks = new CheckResults()) {
     this.checks = checks;
@@ -55,15 +54,12 @@ export class PlanResults {
     if (change.deposedKey !== undefined) return;
     const resource = absResourceOf(change.address);
     upsert(this.#byResource, formatAbsResource(resource), () => new Map()).set(change.address.key, change);
-    if (change.change.action === "no-op") return;
-    const modules = upsert(this.#pending, formatConfigResource(configResourceOf(resource)), () => []);
-    if (modules.at(-1) !== resource.module) modules.push(resource.module);
+    if (change.change.action !== "no-op") this.#pending.add(resource);
   }
 
   addDeferred(deferred: DeferredChange): void {
     this.deferred.push(deferred);
-    const { address } = deferred.change;
-    upsert(this.#deferred, formatConfigResource(configResourceOf(address)), () => []).push(address.module);
+    this.#deferred.add(deferred.change.address);
   }
 
   /** Defer changes that were planned already. */
@@ -93,14 +89,14 @@ export class PlanResults {
     return this.#byResource.get(formatAbsResource(resource)) ?? noChanges;
   }
 
-  /** In which module instances a resource (by `formatConfigResource`) is going to change. */
-  pendingIn(configResource: string): readonly ModuleInstance[] {
-    return this.#pending.get(configResource) ?? [];
+  /** Is one of the resources (by `formatConfigResource`) going to change? Other instances of `module` do not count. */
+  hasPending(module: ModuleInstance, resources: readonly string[]): boolean {
+    return this.#pending.hasAny(resources, module);
   }
 
-  /** In which module instances changes of a resource (by `formatConfigResource`) are left to a later plan. */
-  deferredIn(configResource: string): readonly ModuleInstance[] {
-    return this.#deferred.get(configResource) ?? [];
+  /** As `hasPending`, for changes that are left to a later plan. */
+  hasDeferred(module: ModuleInstance, resources: readonly string[]): boolean {
+    return this.#deferred.hasAny(resources, module);
   }
 
   /** The same results, with the states of an earlier walk before this one. Nobody asks for its drift. */

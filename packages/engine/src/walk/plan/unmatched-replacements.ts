@@ -2,14 +2,14 @@ import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import { warningAt } from "../../diagnostics.js";
 import { instanceKeys } from "../../evaluate/repetition.js";
-import { localName, type ResourceVertex } from "../../graph/vertex.js";
+import type { ResourceVertex } from "../../graph/vertex.js";
 import type { PlanRun } from "./plan-run.js";
 
 /** Warn of `-replace` options that name a block whose instances have keys. */
 export function unmatchedReplacements(vertex: ResourceVertex, run: PlanRun): readonly Diagnostic[] {
   if (run.forceReplace.size === 0) return [];
   return run.modules.instancesOf(vertex.module).flatMap((module) => {
-    const repetition = module.resource(localName(vertex))?.repetition;
+    const repetition = module.resource(vertex.localName)?.repetition;
     const address = { module: module.address, resource: vertex.address.resource, key: undefined };
     const requested = formatAbsResourceInstance(address);
     if (repetition === undefined || !run.forceReplace.has(requested)) return [];

@@ -13,7 +13,7 @@ import type { LiveModule } from "../../evaluate/live-module.js";
 import type { ModuleScope, Place } from "../../evaluate/module-scope.js";
 import { instanceData } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
-import { isEphemeral, localName, type ResourceVertex } from "../../graph/vertex.js";
+import { isEphemeral, type ResourceVertex } from "../../graph/vertex.js";
 import { validateList } from "../../query/list-arguments.js";
 import { importsByTarget } from "../../refactoring/import-targets.js";
 import { validateImports } from "../../refactoring/validate-imports.js";
@@ -38,7 +38,7 @@ export function validateResource(vertex: ResourceVertex, run: Run): Promise<Find
 async function validateIn(module: LiveModule, vertex: ResourceVertex, run: Run): Promise<Findings> {
   const diags = new DiagnosticList();
   const { config, address } = vertex;
-  const resource = localName(vertex);
+  const resource = vertex.localName;
   const repetition = module.resource(resource)?.repetition;
   if (repetition === undefined) return { diagnostics: [], effects: [] };
   const place: Place | undefined = config.checkName === undefined ? undefined : { checkName: config.checkName };

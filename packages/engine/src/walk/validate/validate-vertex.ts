@@ -7,14 +7,13 @@ import { errorAt } from "../../diagnostics.js";
 import { checkDependsOn } from "../../evaluate/check-depends-on.js";
 import { type Repetition, repeatedBy, single } from "../../evaluate/repetition.js";
 import { referencesOf } from "../../graph/references-of.js";
-import {
-  type ConfigVertex,
-  type ExpansionVertex,
-  type LocalVertex,
-  localName,
-  type ModuleCallVertex,
-  type OutputVertex,
-  type VariableVertex,
+import type {
+  ConfigVertex,
+  ExpansionVertex,
+  LocalVertex,
+  ModuleCallVertex,
+  OutputVertex,
+  VariableVertex,
 } from "../../graph/vertex.js";
 import { validateAction } from "../../invocations/action-config.js";
 import { resourceSchema } from "../../providers/schemas.js";
@@ -131,6 +130,6 @@ function validateExpansion({ module: node, resource }: ExpansionVertex, run: Run
   const repetition: Repetition = by === undefined ? single : { kind: "unknown", by };
   const effects = run.modules
     .instancesOf(node)
-    .map((module): Effect => ({ kind: "resourceExpanded", module, resource: localName(resource), repetition, type }));
+    .map((module): Effect => ({ kind: "resourceExpanded", module, resource: resource.localName, repetition, type }));
   return { diagnostics: [], effects };
 }
