@@ -15,7 +15,7 @@ describe("the dialect terraform-1.15", () => {
     expect(await play(scenario, (argv) => runInProcess(["terraform-1.15", ...argv], {}))).toEqual(scenario.want);
   });
 
-  it("warns of references to deprecated attributes, unlike 1.11", async () => {
+  it("warns of references to deprecated attributes in other words than 1.11", async () => {
     const schema = { old: attr.string({ computed: true, deprecated: "Use another." }) };
     const thing = defineDataSource({ type: "demo_thing", schema, read: async () => ({ old: "" }) });
     const provider = defineProvider({ name: "demo", version: "1.0.0", dataSources: [thing] });
@@ -23,7 +23,7 @@ describe("the dialect terraform-1.15", () => {
     const warnings = (dialect: string) =>
       play({ files, commands: ["init", "validate -json"] }, (argv) => runInProcess([dialect, ...argv], {}, [provider]));
     expect(await warnings("terraform-1.15")).toEqual(["main.tf:2: Deprecated value used (data.demo_thing.a.old)"]);
-    expect(await warnings("terraform")).toEqual([]);
+    expect(await warnings("terraform")).toEqual(["main.tf:2: Deprecated attribute"]);
   });
 
   it.each([
