@@ -17,7 +17,8 @@ export function checkInvocations(
 ): void {
   if (results.deferred.length === 0) return;
   const deferred = graph.vertices.filter(
-    (vertex) => vertex.kind === "resource" && results.deferredIn(formatConfigResource(vertex.address)).length > 0,
+    (vertex) =>
+      vertex.kind === "resource" && results.hasDeferred(modules.root.address, [formatConfigResource(vertex.address)]),
   );
   const unknown = results.invocations.filter(({ config }) => !isWhollyKnown(config));
   for (const vertex of reachable(graph, deferred, "dependents")) {
