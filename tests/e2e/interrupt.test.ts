@@ -90,3 +90,10 @@ describe("interrupts", () => {
     expect(refused?.stderr).toMatch(/Operation: OperationTypeApply\n\s+Who: +\S+@\S+/);
   });
 });
+
+it("prints no warning of Node when many provisioners wait for an interrupt", async () => {
+  const box = sandbox({
+    "main.tf": 'resource terraform_data a {\ncount = 10\nprovisioner local-exec { command = "sleep 0.5" }\n}\n',
+  });
+  expect(await box.run(["apply", "-auto-approve"])).toMatchObject({ code: 0, stderr: "" });
+});

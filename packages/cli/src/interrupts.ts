@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { setMaxListeners } from "node:events";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { CommandContext } from "./command.js";
@@ -32,6 +33,8 @@ export function watchInterrupts(context: CommandContext): Interrupts {
     if (showsText(context)) write(`\n${text}\n`);
   };
   const graceful = new AbortController();
+  // Every running provisioner listens; Node would print a warning about a leak above ten.
+  setMaxListeners(0, graceful.signal);
   const forced = new AbortController();
   const onSignal = (): void => {
     if (!graceful.signal.aborted) {
