@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { haveTerraform } from "../e2e/sandbox.js";
-import { type Step, traceOf } from "./compare-runs.js";
+import { type Step, type Trace, traceOf } from "./compare-runs.js";
 
 const fixtures = inject("fixtures");
 
@@ -93,6 +93,10 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
   ...table("opening", (breaks) => once(ephemeral, breaks), ["", "ephemeral-null", "ephemeral-other-value"]),
   ...table("calling", (breaks) => once(call, breaks), ["function-error", "function-wrong-type", "fail-CallFunction"]),
   ...table("importing", (breaks) => once(importing, breaks), ["", "import-none"]),
+  "importing several objects over a managed one": [
+    { configuration: thing + thing.replace('"a"', '"a-1"'), command: "import raw_thing.a-1 other" },
+    { command: "import raw_thing.a one", breaks: "import-two" },
+  ],
   "counting repeated warnings": [
     { configuration: thing, command: "plan", breaks: "warning-ValidateResourceConfig" },
     { command: apply, breaks: "warning-ValidateResourceConfig" },
@@ -125,6 +129,23 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
     it("importing an object of another type is refused", async () => {
       const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));
       expect(text).toContain("Error: Provider produced invalid object");
+    });
+
+    it("importing several objects with an import block is refused", async () => {
+      const { text } = await traceOf("landform", providers, once(importing, "import-two"));
+      expect(text).toContain("Error: Multiple import states not supported");
+    });
+
+    it("importing several objects stores them all", async () => {
+      const steps = [{ configuration: thing, command: "import raw_thing.a one", breaks: "import-two" }];
+      const [ours, theirs] = await Promise.all([
+        traceOf("landform", providers, steps),
+        traceOf("terraform", providers, steps),
+      ]);
+      expect(ours.state).toMatchObject({ resources: [{ name: "a" }, { name: "a-1" }] });
+      // Terraform reads the objects in parallel.
+      const unordered = (trace: Trace) => ({ ...trace, text: trace.text.split("\n").sort() });
+      expect(unordered(ours)).toEqual(unordered(theirs));
     });
 
     it.each(Object.entries(cases))("%s", async (_, steps) => {

@@ -167,6 +167,8 @@ export type ResourceEvent =
       /** Empty where the object is named by its `identity`. */
       readonly id: string;
       readonly identity?: Value;
+      /** With `importFound`: how many objects the provider returned. */
+      readonly count?: number;
     }
   /** Not managed any more, though it is still there. */
   | { readonly kind: "forgotten"; readonly address: AbsResourceInstance };

@@ -15,7 +15,7 @@ export function showImport(context: CommandContext): (event: EngineEvent) => voi
       out(`${style.bold(text)}\n`);
     } else if (event.kind === "importFound") {
       out(`${style.bold(style.green(`${formatAbsResourceInstance(event.address)}: Import prepared!`))}\n`);
-      out(`${style.green(`  Prepared ${event.address.resource.type} for import`)}\n`);
+      out(`${style.green(`  Prepared ${event.address.resource.type} for import`)}\n`.repeat(event.count ?? 1));
     } else progress(event);
   };
 }

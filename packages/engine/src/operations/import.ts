@@ -26,6 +26,7 @@ export interface ImportRequest {
 
 /**
  * Take one object that exists already into the state, at once and without a plan. After an error the state is the same.
+ * If the provider returns several objects, the others are stored as `NAME-1`, `NAME-2` and so on.
  * The configuration is not validated first: people import into an empty block and fill it in from the state.
  */
 export function importObject(
@@ -35,7 +36,8 @@ export function importObject(
   const { state, address, id } = request;
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
-    if (isManaged(state, address)) diags.add(alreadyManaged(address, context));
+    const checkVacant = (at: AbsResourceInstance) => (isManaged(state, at) ? [alreadyManaged(at, context)] : []);
+    diags.addAll(checkVacant(address));
     const schemas = await loadSchemas(context, state, providers, diags);
     if (diags.hasErrors) return { state, diagnostics: diags.items };
     const { config, dialect } = context;
@@ -58,7 +60,7 @@ export function importObject(
       ...started,
       options: { ...started.options, expectsMissing: true },
       needsKnownProviders: true,
-      requestedImports: [{ address, id }],
+      requestedImports: [{ address, id, checkAdditional: checkVacant }],
     };
     await walk(
       graph,

@@ -10,7 +10,7 @@ import {
   withoutMarks,
   withoutMarksDeep,
 } from "@landform/cty";
-import { type DiagnosticSink, formatRange, quoted } from "@landform/diagnostics";
+import { type Diagnostic, type DiagnosticSink, formatRange, quoted } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
 import { identityType } from "@landform/state";
 import { moduleAt } from "../config-tree.js";
@@ -27,6 +27,8 @@ export interface ResolvedImport {
   readonly address: AbsResourceInstance;
   readonly id?: string;
   readonly identity?: Value;
+  /** Lets the provider return several objects. Gives the errors, if any, of storing an additional one at `address`. */
+  readonly checkAdditional?: (address: AbsResourceInstance) => readonly Diagnostic[];
 }
 
 /** Evaluate `import` blocks, in the root module. By `formatAbsResourceInstance`. */

@@ -1,6 +1,7 @@
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, formatAbsResourceInstance } from "@landform/addrs";
 import { conforms } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
+import type { ImportedObject } from "@landform/provider-protocol";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
 import { offerDeferral } from "../deferral/deferral-sink.js";
@@ -13,17 +14,46 @@ import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { refreshObject } from "./refresh.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 
-/** Take an object that exists already under management: find it, then read it. `undefined` after an error or a deferral. */
-export async function importObject(
+export interface ImportedInstance {
+  readonly instance: ResourceInstance;
+  readonly object: DecodedObject;
+}
+
+/**
+ * Find existing objects, then read them. The first is for `instance`; there are others only if the request allows them.
+ * Empty after an error or a deferral.
+ */
+export async function importObjects(
   instance: ResourceInstance,
-  { id, identity }: ResolvedImport,
+  request: ResolvedImport,
   diags: DiagnosticSink,
-): Promise<DecodedObject | undefined> {
+): Promise<readonly ImportedInstance[]> {
+  const { id = "", identity, checkAdditional } = request;
+  const found: ImportedInstance[] = [];
+  for (const [index, imported] of (await askProvider(instance, request, diags)).entries()) {
+    const object = checkedObject(instance, request, imported, diags);
+    if (object === undefined) return [];
+    found.push({ instance: index === 0 ? instance : numbered(instance, index), object });
+  }
+  if (found.length === 0) return [];
+  const { block, address } = instance;
+  block.emit({ kind: "importFound", address, id, ...(identity && { identity }), count: found.length });
+  const conflicts = found.slice(1).flatMap((other) => checkAdditional?.(other.instance.address) ?? []);
+  for (const conflict of conflicts) diags.add(conflict);
+  return conflicts.length > 0 ? [] : readAll(found, diags);
+}
+
+async function askProvider(
+  instance: ResourceInstance,
+  request: ResolvedImport,
+  diags: DiagnosticSink,
+): Promise<readonly ImportedObject[]> {
+  const { id, identity } = request;
   const { block, address } = instance;
   block.emit({ kind: "importPrepare", address, id: id ?? "", ...(identity && { identity }) });
   if (identity !== undefined && block.identity === undefined) {
     diags.add(errorAt(undefined, `unknown identity type ${quoted(block.typeName)}`, ""));
-    return undefined;
+    return [];
   }
   const response = await block.provider.provider.importResourceState({
     typeName: block.typeName,
@@ -32,15 +62,21 @@ export async function importObject(
     ...offerDeferral(block.deferrals),
   });
   reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
-  if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return undefined;
-  const [imported, ...others] = response.imported;
-  const means = identity === undefined ? `ID ${id}` : `Identity ${formatIdentity(identity)}`;
-  const problem = problemWith(means, imported?.state.kind === "null", response.imported.length, block.dialect);
-  if (imported === undefined || others.length > 0 || problem !== undefined) {
-    if (problem !== undefined) diags.add(problem);
-    return undefined;
-  }
-  const intro = `While attempting to import with ${means}, the provider ${providerName(block)}`;
+  if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return [];
+  const problem = problemWith(request, response.imported, block.dialect);
+  if (problem === undefined) return response.imported;
+  diags.add(problem);
+  return [];
+}
+
+function checkedObject(
+  instance: ResourceInstance,
+  request: ResolvedImport,
+  imported: ImportedObject,
+  diags: DiagnosticSink,
+): DecodedObject | undefined {
+  const { block } = instance;
+  const intro = `While attempting to import with ${describeRequest(request)}, the provider ${providerName(block)}`;
   if (!conforms(imported.state.type, block.type)) {
     const detail = `${intro} returned a ${imported.typeName} object that does not fit the schema of ${block.typeName}.\n\n${providerBug}`;
     diags.add(errorAt(undefined, "Provider produced invalid object", detail));
@@ -48,12 +84,11 @@ export async function importObject(
   }
   if (!keepsToItself(instance, imported.state, toldWriteOnly, { intro }, diags)) return undefined;
   const foundIdentity = knownIdentity(instance, imported.identity, diags);
-  if (identity !== undefined && foundIdentity === undefined && block.dialect.name === "terraform") {
+  if (request.identity !== undefined && foundIdentity === undefined && block.dialect.name === "terraform") {
     diags.add(errorAt(undefined, `import of ${instance.name} didn't return an identity`, ""));
     return undefined;
   }
-  block.emit({ kind: "importFound", address, id: id ?? "", ...(identity && { identity }) });
-  const found: DecodedObject = {
+  return {
     status: "ready",
     value: markSensitive(imported.state, block.schema.block),
     private: imported.private,
@@ -61,23 +96,44 @@ export async function importObject(
     createBeforeDestroy: false,
     ...(foundIdentity && { identity: foundIdentity }),
   };
-  const read = await refreshObject(instance, found, diags);
-  if (read !== undefined && read.object === undefined) diags.add(missingObject(instance));
-  return read?.object;
+}
+
+async function readAll(
+  found: readonly ImportedInstance[],
+  diags: DiagnosticSink,
+): Promise<readonly ImportedInstance[]> {
+  const current: ImportedInstance[] = [];
+  for (const { instance, object } of found) {
+    const read = await refreshObject(instance, object, diags);
+    if (read?.object !== undefined) current.push({ instance, object: read.object });
+    else if (read !== undefined) diags.add(missingObject(instance));
+  }
+  return current.length === found.length ? current : [];
+}
+
+/** The instance with the same key in the resource `NAME-index`. */
+function numbered({ block, address: first }: ResourceInstance, index: number): ResourceInstance {
+  const address = { ...first, resource: { ...first.resource, name: `${first.resource.name}-${index}` } };
+  return { block, address, name: formatAbsResourceInstance(address) };
+}
+
+function describeRequest({ id, identity }: ResolvedImport): string {
+  return identity === undefined ? `ID ${id}` : `Identity ${formatIdentity(identity)}`;
 }
 
 const toldWriteOnly = "Import returned a non-null value for a write-only attribute";
 
-function problemWith(means: string, isNull: boolean, count: number, { name }: Dialect) {
-  if (count === 0) {
+function problemWith(request: ResolvedImport, imported: readonly ImportedObject[], { name }: Dialect) {
+  const means = describeRequest(request);
+  if (imported.length === 0) {
     const detail = `While attempting to import with ${means}, the providerreturned no instance states.`;
     return errorAt(undefined, "Import returned no resources", detail);
   }
-  if (count > 1) {
+  if (imported.length > 1 && request.checkAdditional === undefined) {
     const detail = `While attempting to import with ${means}, the provider returned multiple resource instance states. This is not currently supported.`;
     return errorAt(undefined, "Multiple import states not supported", detail);
   }
-  if (!isNull) return undefined;
+  if (imported.every(({ state }) => state.kind !== "null")) return undefined;
   const words = name === "terraform" ? `${means}, the provider` : `${means.replace(/^ID /, "")}, the provider `;
   const detail = `While attempting to import with ${words}returned an instance with no state.`;
   return errorAt(undefined, "Import returned null resource", detail);

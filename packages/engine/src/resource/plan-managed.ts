@@ -9,7 +9,7 @@ import { generateConfig } from "../generated-config/generate-config.js";
 import type { ResolvedImport } from "../refactoring/resolve-imports.js";
 import type { Effect } from "../walk/findings.js";
 import { evaluateConfig, validateConfig } from "./evaluate-config.js";
-import { importObject } from "./import-object.js";
+import { importObjects } from "./import-object.js";
 import { type ForcedReplacement, type PlannedChange, planChange } from "./plan-change.js";
 import { mergeAddresses, type PresentObject, presentEffects, presentObject } from "./present-object.js";
 import { preventsDestroy } from "./prevent-destroy.js";
@@ -69,31 +69,39 @@ export async function planManaged(
     : planPresent(instance, history, present, options, diags);
 }
 
+interface FoundObject extends Partial<PresentObject> {
+  /** Store the other objects that the `import` command received with this one. */
+  readonly additional?: readonly Effect[];
+}
+
 async function findObject(
   instance: ConfiguredInstance,
   history: InstanceHistory,
   options: PlanOptions,
   diags: DiagnosticSink,
-): Promise<Partial<PresentObject> | undefined> {
+): Promise<FoundObject | undefined> {
   const { stored, importing } = history;
   if (stored !== undefined) return presentObject(instance, { ...history, stored }, options, diags);
   if (importing === undefined) return {};
   const { block, address, name } = instance;
-  const imported = await importObject({ block, address, name }, importing, diags);
+  const [imported, ...others] = await importObjects({ block, address, name }, importing, diags);
   if (block.deferrals?.reason !== undefined) return {};
-  return imported && { recorded: imported, current: imported };
+  const additional = others.flatMap(({ instance: other, object }) =>
+    presentEffects(other, { recorded: object, current: object }, other.address, undefined, diags),
+  );
+  return imported && { recorded: imported.object, current: imported.object, additional };
 }
 
 /** Take the object as it is for what the instance is. Others see nothing of an instance that has none. */
 async function observe(
   instance: ConfiguredInstance,
   history: InstanceHistory,
-  present: Partial<PresentObject>,
+  present: FoundObject,
   options: PlanOptions,
   diags: DiagnosticSink,
 ): Promise<InstanceFindings> {
   const value = present.current?.value ?? unknownValue(instance.block.type);
-  const effects = [...effectsOf(instance, history, present, undefined, options, diags)];
+  const effects = [...effectsOf(instance, history, present, undefined, options, diags), ...(present.additional ?? [])];
   await conditionsHold(instance, "precondition", undefined, options.conditionSeverity, effects, diags);
   const isMissing = present.current === undefined && options.expectsMissing !== true;
   const self = isMissing && instance.config.postconditions.length > 0 ? (history.missing?.() ?? value) : value;
