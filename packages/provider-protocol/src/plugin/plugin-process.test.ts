@@ -1,4 +1,6 @@
+import { execFileSync } from "node:child_process";
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { invariant, type LogEntry } from "@landform/diagnostics";
@@ -66,6 +68,18 @@ describe.skipIf(process.platform === "win32")("PluginProcess", () => {
     const before = pipes();
     await startedBy(program("forks", "#!/bin/sh\nsleep 10 &\necho '1|6|unix|/tmp/x|grpc|'\n"));
     await expect.poll(pipes, { timeout: 5_000 }).toBeLessThanOrEqual(before);
+  });
+
+  it("kills a plugin behind wrapper scripts that do not exec", { timeout: 20_000 }, async () => {
+    const fifo = path.join(directory, "fifo");
+    execFileSync("mkfifo", [fifo]);
+    const plugin = program(
+      "wrapped",
+      `#!/bin/sh\nexec 3>"${fifo}"\necho '1|6|unix|/tmp/x|grpc|'\nsleep 10\necho survived >&3\n`,
+    );
+    const inner = program("inner", `#!/bin/sh\n"${plugin}"\nexit\n`);
+    const outer = program("outer", `#!/bin/sh\n"${inner}"\nexit\n`);
+    expect(await Promise.all([startedBy(outer), readFile(fifo, "utf8")])).toEqual(["started", ""]);
   });
 
   it("a plugin that hangs", async () => {

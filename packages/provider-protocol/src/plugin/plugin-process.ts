@@ -9,7 +9,7 @@ import { type Handshake, type HandshakeError, parseHandshake, unrecognized } fro
 import { logHostEvent, type PluginLog } from "./plugin-log.js";
 import { StderrLog } from "./stderr-log.js";
 import { within } from "./timeout.js";
-import { guardProcess } from "./watchdog.js";
+import { guardProcess, type Watchdog } from "./watchdog.js";
 
 const startTimeoutMs = 60_000;
 const exitTimeoutMs = 2_000;
@@ -32,12 +32,14 @@ export class PluginProcess {
   readonly #firstLine: Promise<string | undefined>;
   readonly #exited: Promise<void>;
   readonly #drained: Promise<void>;
+  readonly #watchdog: Watchdog | undefined;
   #hasExited = false;
   #hasReportedCrash = false;
 
   private constructor(executable: string, child: ChildProcess, log: PluginLog | undefined) {
     this.#executable = executable;
     this.#child = child;
+    this.#watchdog = child.pid === undefined ? undefined : guardProcess(child.pid);
     this.#stderr = new StderrLog(`provider.${basename(executable)}`, log);
     child.stderr?.setEncoding("utf8").on("data", (chunk: string) => this.#stderr.add(chunk));
     this.#firstLine = firstLineOf(child);
@@ -45,6 +47,7 @@ export class PluginProcess {
       child.once("exit", resolve).once("error", resolve);
     }).then(() => {
       this.#hasExited = true;
+      this.#watchdog?.release();
       // A process that the plugin started may keep the pipes open, which must not keep ours alive.
       for (const pipe of [child.stdout, child.stderr]) if (pipe instanceof Socket) pipe.unref();
     });
@@ -65,13 +68,8 @@ export class PluginProcess {
     if (format !== undefined && isForeign(format)) return notRunnable(executable, "exec format error");
     const child = spawnChild(executable, env);
     if (!isChild(child)) return notRunnable(executable, errnoMessage(child));
-    const started = new PluginProcess(executable, child, log);
-    if (child.pid !== undefined) {
-      logLifetime(child, child.pid, log);
-      const release = guardProcess(child.pid);
-      void started.#exited.then(release);
-    }
-    return started;
+    if (child.pid !== undefined) logLifetime(child, child.pid, log);
+    return new PluginProcess(executable, child, log);
   }
 
   /** Wait until the plugin says where it listens. It is killed where it does not, or not in a way we know. */
@@ -102,7 +100,9 @@ export class PluginProcess {
   }
 
   async kill(): Promise<void> {
-    if (!this.#hasExited) this.#child.kill("SIGKILL");
+    if (this.#hasExited) return;
+    if (this.#watchdog !== undefined) await within(exitTimeoutMs, this.#watchdog.trigger());
+    this.#child.kill("SIGKILL");
     await within(exitTimeoutMs, this.#exited);
   }
 

@@ -1,20 +1,46 @@
 import { spawn } from "node:child_process";
 
+export interface Watchdog {
+  /** Call when the process has exited, because its id may be reused. */
+  release(): void;
+  /** Kill the process and its descendants now. Does nothing where there is no POSIX shell. */
+  trigger(): Promise<void>;
+}
+
 /**
- * End process `pid` when ours ends without having called the function that this gives, whatever the reason: plugins
- * serve on for ever when nobody asks them to stop. A shell waits for the end of a pipe that only we hold.
+ * Kill process `pid` and its descendants when our process ends, whatever the reason: a plugin runs until it is asked
+ * to stop, and may be the child of a wrapper script. A shell waits for the end of a pipe that only we hold.
  */
-export function guardProcess(pid: number): () => void {
-  if (process.platform === "win32") return () => {};
-  const guard = spawn("/bin/sh", ["-c", 'IFS= read -r released || kill -KILL "$0"', String(pid)], {
+export function guardProcess(pid: number): Watchdog {
+  if (process.platform === "win32") return { release() {}, async trigger() {} };
+  const guard = spawn("/bin/sh", ["-c", script, String(pid)], {
     env: {},
     stdio: ["pipe", "ignore", "ignore"],
     // Out of our process group: what the terminal sends to all of it must not end the guard first.
     detached: true,
   });
   // Without a shell there is no guard, which is no reason to fail.
-  guard.on("error", () => {});
+  const ended = new Promise((resolve) => guard.on("error", resolve).once("exit", resolve));
   guard.stdin.on("error", () => {});
   guard.unref();
-  return () => guard.stdin.end("released\n");
+  return {
+    release: () => void guard.stdin.end("released\n"),
+    async trigger() {
+      guard.ref();
+      guard.stdin.end();
+      await ended;
+    },
+  };
 }
+
+/**
+ * Each process is stopped first so that it starts no more children. Killing a process group would be simpler, but Node
+ * creates one only with a new session, in which credential helpers could not prompt on the terminal.
+ */
+const script = `
+kill_tree() {
+  kill -STOP "$1" || return
+  for child in $(cat /proc/"$1"/task/*/children || pgrep -P "$1"); do kill_tree "$child"; done
+  kill -KILL "$1"
+}
+IFS= read -r released || kill_tree "$0"`;
