@@ -10,6 +10,7 @@ import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
+import { type Completions, completeExpression } from "../completion/complete-expression.js";
 import { closingSession, loadProject, openState, readInputs } from "../session.js";
 import { formatType } from "../views/format-type.js";
 import { formatValue } from "../views/format-value.js";
@@ -125,7 +126,7 @@ function evaluateAll(context: CommandContext, project: Project, inspection: Insp
   const evaluateOne = async (text: string) =>
     text === "help" ? helpText : evaluateAndReport(context, project, inspection, text);
   return context.terminal.interactive
-    ? runRepl(context, completeNames(project, inspection.scope), evaluateOne)
+    ? runRepl(context, completerFor(project, inspection.scope), evaluateOne)
     : evaluateInput(context, evaluateOne);
 }
 
@@ -161,7 +162,7 @@ function isUnfinished(text: string): boolean {
   return needsMore;
 }
 
-type Completer = (line: string) => [completions: string[], word: string];
+type Completer = (line: string) => Completions;
 
 async function runRepl(context: CommandContext, completer: Completer, evaluateOne: EvaluateOne): Promise<number> {
   const reader = createInterface({ input: process.stdin, output: process.stdout, completer });
@@ -245,8 +246,7 @@ function isType(content: unknown): content is Type {
   return typeof content === "object" && content !== null && "kind" in content;
 }
 
-/** Names of the root module and of functions for the Tab key. */
-function completeNames({ root: { module } }: Project, scope: Scope): Completer {
+function completerFor({ root: { module } }: Project, scope: Scope): Completer {
   const names = [
     ...[...module.variables.keys()].map((name) => `var.${name}`),
     ...[...module.locals.keys()].map((name) => `local.${name}`),
@@ -254,16 +254,6 @@ function completeNames({ root: { module } }: Project, scope: Scope): Completer {
     ...module.managedResources.keys(),
     ...module.dataResources.keys(),
     ...["path.cwd", "path.module", "path.root", "terraform.workspace"],
-    ...functionNames(scope).map((name) => `${name}(`),
   ];
-  return (line) => {
-    const word = line.match(/[\p{ID_Continue}.-]*$/u)?.[0] ?? "";
-    return [names.filter((name) => name.startsWith(word)), word];
-  };
-}
-
-/** Without those of namespaces, which are the same again. */
-function functionNames({ functions, parent }: Scope): readonly string[] {
-  const own = [...(functions?.names() ?? [])].filter((name) => !name.includes("::"));
-  return parent === undefined ? own : [...own, ...functionNames(parent)];
+  return (line) => completeExpression(line, names, scope);
 }
