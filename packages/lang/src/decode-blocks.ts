@@ -42,7 +42,10 @@ export function decodeBlocks(
   }
 }
 
-/** The value of an attribute that is written as blocks. */
+/**
+ * The value of an attribute that is written as blocks. An unknown `for_each` makes all of it unknown. Terraform assumes
+ * one element, and fails during apply when the number differs.
+ */
 export function decodeBlocksAsAttribute(
   attribute: AmbiguousAttribute,
   blocks: readonly Block[],

@@ -2,6 +2,7 @@ import {
   bool,
   containsMark,
   dynamic,
+  getAttribute,
   intValue,
   listOf,
   listValue,
@@ -219,5 +220,13 @@ describe("attributes of the old SDK that are written as blocks", () => {
     const value = decodeBody(parseConfig(source, "main.tf").value, old, scope, diags);
     expect(diags.items).toEqual([]);
     expect(valueToJson(value, impliedType(old))).toBe('{"rule":[{"cidr":null,"port":1},{"cidr":"t","port":null}]}');
+  });
+
+  it("does not assume a number of elements for an unknown for_each", () => {
+    const source = "rule { port = 1 }\ndynamic rule {\n  for_each = later\n  content { port = rule.value }\n}";
+    const diags = new DiagnosticList();
+    const value = decodeBody(parseConfig(source, "main.tf").value, old, scope, diags);
+    expect(diags.items).toEqual([]);
+    expect(getAttribute(value, "rule").kind).toBe("unknown");
   });
 });
