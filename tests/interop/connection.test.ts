@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -96,10 +96,16 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
     if (child.exitCode === null && child.signalCode === null) await once(child, "exit");
   });
 
-  it.skipIf(process.platform !== "linux")("end the provider when our process is killed", async () => {
+  it.skipIf(process.platform !== "linux").each([
+    { title: "provider", isWrapped: false },
+    { title: "provider behind a wrapper script", isWrapped: true },
+  ])("end the $title when our process is killed", async ({ isWrapped }) => {
+    const wrapper = path.join(directory, "wrapper");
+    writeFileSync(wrapper, `#!/bin/sh\n"${executable}"\nexit\n`, { mode: 0o755 });
     const script = path.join(directory, "host.cjs");
     await build({
       bundle: true,
+      conditions: ["landform-source"],
       platform: "node",
       format: "cjs",
       outfile: script,
@@ -108,14 +114,17 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
         resolveDir: path.dirname(new URL(import.meta.url).pathname),
         contents: `
           import { createPluginProvider } from "../../packages/provider-protocol/src/index.js";
-          void createPluginProvider({ executable: ${JSON.stringify(executable)}, name: "p" })().then((provider) => provider.schemas())
+          void createPluginProvider({ executable: ${JSON.stringify(isWrapped ? wrapper : executable)}, name: "p" })().then((provider) => provider.schemas())
             .then((schemas) => process.stdout.write(schemas.resourceTypes.size + "\\n"));
           setInterval(() => {}, 1000);`,
       },
     });
     const host = spawn(process.execPath, [script], { env, stdio: ["ignore", "pipe", "inherit"] });
     await once(host.stdout, "data");
-    const [provider] = childrenOf(host.pid).filter((pid) => commandOf(pid).startsWith(executable));
+    const children = childrenOf(host.pid);
+    const provider = (isWrapped ? children.flatMap(childrenOf) : children).find((pid) =>
+      commandOf(pid).startsWith(executable),
+    );
     invariant(provider !== undefined, "the provider runs");
     host.kill("SIGKILL");
     await once(host, "exit");
@@ -159,7 +168,7 @@ async function createProxy(socket: string): Promise<{ readonly server: Server; r
 }
 
 function childrenOf(pid: number | undefined): readonly number[] {
-  return readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ").map(Number);
+  return readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g)?.map(Number) ?? [];
 }
 
 function commandOf(pid: number): string {
