@@ -94,7 +94,10 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
   ...table("calling", (breaks) => once(call, breaks), ["function-error", "function-wrong-type", "fail-CallFunction"]),
   ...table("importing", (breaks) => once(importing, breaks), ["", "import-none"]),
   "importing several objects over a managed one": [
-    { configuration: thing + thing.replace('"a"', '"a-1"'), command: "import raw_thing.a-1 other" },
+    {
+      configuration: 'resource "raw_thing" "a-1" {}\nresource "raw_thing" "a" { depends_on = [raw_thing.a-1] }\n',
+      command: "import raw_thing.a-1 other",
+    },
     { command: "import raw_thing.a one", breaks: "import-two" },
   ],
   "counting repeated warnings": [
