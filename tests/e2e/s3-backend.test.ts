@@ -145,6 +145,7 @@ ${resource}`,
       const { code, stdout, stderr } = await run(here, ["init"], { env: { TF_LOG: "trace", AWS_MAX_ATTEMPTS: "1" } });
       expect({ want, code, stderr }).toEqual({ want, code: 1, stderr: expect.stringContaining(want) });
       expect(`${stdout}${stderr}`).not.toContain(secret);
+      expect(() => here.read(".terraform/terraform.tfstate")).toThrow("ENOENT");
     }
   });
 });

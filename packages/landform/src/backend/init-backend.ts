@@ -92,6 +92,9 @@ async function configure({ given, hash }: Configured, project: Project, options:
   const to = await named(given, project, project.root.module.backend);
   if (isProblem(from)) return from;
   if (isProblem(to)) return to;
+  // Recording a misspelled bucket would make its correction a change of backend.
+  const listed = to.backend.hasWorkspaces ? (await to.backend.workspaces()).diagnostics : [];
+  if (hasErrors(listed)) return listed;
   const migrated = await migrate(from, to, project, options);
   if (hasErrors(migrated.diagnostics)) return migrated.diagnostics;
   if (!migrated.isDeclined) {
