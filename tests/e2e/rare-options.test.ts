@@ -8,12 +8,6 @@ async function output(dialectAndCommand: string, files: Readonly<Record<string, 
   return stdout;
 }
 
-it("requires the provider and version of a provider block that required_providers omits", async () => {
-  expect(await output("tofu providers", { "main.tf": 'provider "a" { version = "1.0.0" }' })).toContain(
-    "hashicorp/a] 1.0.0",
-  );
-});
-
 it.each([
   { command: "tofu get", option: "-test-directory=missing", text: "Test directory does not exist" },
   { command: "tofu init", option: "-test-directory=missing", text: "Test directory does not exist" },

@@ -126,6 +126,7 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   const providers = {
     upgrade: values.upgrade,
     backend: values.backend,
+    testDirectory: values["test-directory"],
     lockFileMode: values.lockfile,
     pluginDirectories: values["plugin-dir"],
   };

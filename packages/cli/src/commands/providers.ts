@@ -4,7 +4,7 @@ import type { ModuleNode } from "@landform/config";
 import { hasErrors } from "@landform/diagnostics";
 import { constraintText, moduleRequirements, type ProviderRequirement, stateRequirements } from "@landform/installer";
 import type { State } from "@landform/state";
-import { loadTests, openProject, packageProblems, StateSession } from "landform";
+import { loadTests, openProject, type ProjectTests, packageProblems, StateSession, testFileKey } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
@@ -46,21 +46,35 @@ async function showProviders(context: CommandContext, testDirectory: string): Pr
   if (report(context, await packageProblems(project), sources)) return 1;
   const session = await StateSession.open(project, {});
   if (report(context, session.diagnostics, sources) || session.value === undefined) return 1;
-  context.terminal.out(`${configurationText(project.root)}${stateText(session.value.manager.state)}`);
+  context.terminal.out(`${configurationText(project.root, tests.value)}${stateText(session.value.manager.state)}`);
   report(context, found, sources);
   return 0;
 }
 
-function configurationText(root: ModuleNode): string {
-  return `\nProviders required by configuration:\n.\n${treeText(requirementLines(root))}\n`;
+function configurationText(root: ModuleNode, tests: ProjectTests): string {
+  return `\nProviders required by configuration:\n.\n${treeText(requirementLines(root, testLines(tests)))}\n`;
 }
 
-function requirementLines(node: ModuleNode): readonly TreeLine[] {
+function testLines({ files, modules }: ProjectTests): readonly TreeLine[] {
+  return Array.from(files, ([name, { runs }]) => ({
+    label: testFileKey(name),
+    below: runs.flatMap((run) => {
+      const module = modules.get(run);
+      return module === undefined ? [] : [{ label: `run.${run.name}`, below: requirementLines(module) }];
+    }),
+  }));
+}
+
+function requirementLines(node: ModuleNode, tests: readonly TreeLine[] = []): readonly TreeLine[] {
   const own = [...moduleRequirements(node.module).values()].map((requirement) => ({
     label: providerLabel(requirement),
   }));
   const children = [...node.children].sort(([a], [b]) => (a < b ? -1 : 1));
-  return [...own, ...children.map(([name, child]) => ({ label: `module.${name}`, below: requirementLines(child) }))];
+  return [
+    ...own,
+    ...tests,
+    ...children.map(([name, child]) => ({ label: `module.${name}`, below: requirementLines(child) })),
+  ];
 }
 
 function providerLabel(requirement: ProviderRequirement): string {

@@ -17,6 +17,7 @@ import type { InitView } from "../views/init-view.js";
 import { report } from "../views/report.js";
 
 export interface InitProviderFlags {
+  readonly testDirectory: string;
   readonly upgrade: boolean;
   /** Is the backend set up? Otherwise its state counts only where it can be read. */
   readonly backend: boolean;
@@ -30,7 +31,7 @@ export async function initProjectProviders(
   context: CommandContext,
   project: Project,
   view: InitView,
-  { upgrade, backend, lockFileMode, pluginDirectories }: InitProviderFlags,
+  { upgrade, backend, lockFileMode, pluginDirectories, testDirectory }: InitProviderFlags,
 ): Promise<boolean> {
   const { env, originalDirectory } = context;
   // With -backend=false the state is read only if that works as things are.
@@ -45,6 +46,7 @@ export async function initProjectProviders(
     initProviders(project, {
       ...(found && { state: found.state }),
       upgrade,
+      testDirectory,
       env,
       launchDirectory: originalDirectory,
       ...(pluginDirectories.length > 0 && { pluginDirectories: pluginDirectories.filter((one) => one !== "") }),

@@ -36,7 +36,8 @@ export async function loadSchemas(
   return new Schemas(loaded);
 }
 
-function usedProviders(
+/** The providers of a module tree and a state, by `formatProvider`. */
+export function usedProviders(
   { config, dialect }: { readonly config: ModuleNode; readonly dialect: Dialect },
   state: State,
 ): ReadonlyMap<string, Provider> {

@@ -61,7 +61,7 @@ function prepare(input: RunInput, diags: DiagnosticList): PreparedRun | undefine
   const declared = config.module.variables;
   const variables = testVariables({ file, run, given, declared, outputs, functions, dialect }, diags);
   if (diags.hasErrors) return undefined;
-  const tested = testConfig(config, { file, run, scope: variables.scope, dialect }, diags);
+  const tested = testConfig(config, { file, run, scope: variables.scope, dialect, state: input.state }, diags);
   if (diags.hasErrors) return undefined;
   return { ...input, variables, context: { ...context, config: tested.config, test: tested.setting } };
 }

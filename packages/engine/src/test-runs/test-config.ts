@@ -21,9 +21,11 @@ import {
 import { dynamicNull, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { Scope } from "@landform/hcl";
+import type { State } from "@landform/state";
 import { errorAt, warningAt } from "../diagnostics.js";
 import { Mocks } from "../mocks/mocks.js";
 import type { TestSetting } from "../operation.js";
+import { usedProviders } from "../providers/load-schemas.js";
 import { providerNamed } from "../providers/provider-for.js";
 import { checkOverrides, idleOverrides } from "./check-overrides.js";
 
@@ -39,12 +41,13 @@ interface TestConfigInput {
   /** For the provider configurations of the file. */
   readonly scope: Scope;
   readonly dialect: Dialect;
+  readonly state: State;
 }
 
 /** The module under test with the providers of the test file, without what is overridden. */
 export function testConfig(
   root: ModuleNode,
-  { file, run, scope, dialect }: TestConfigInput,
+  { file, run, scope, dialect, state }: TestConfigInput,
   diags: DiagnosticSink,
 ): TestConfig {
   const providers = testProviders(file, run, diags);
@@ -59,9 +62,14 @@ export function testConfig(
   const resources = merged(run.overrides.resources, file.overrides.resources, targetName, repeats);
   if (dialect.name === "tofu") checkOverrides(root, modules, resources, diags);
   else for (const warning of idleOverrides([root], run.overrides)) diags.add(warning);
+  // The file may also configure providers for the modules of other runs. Those would not resolve in this module.
+  const used = new Set(Array.from(usedProviders({ config: root, dialect }, state).values(), ({ type }) => type));
+  const configs = [...providers.configs].filter(([, { name }]) =>
+    used.has(providerNamed(root.module, name, dialect).type),
+  );
   const module: Module = {
     ...root.module,
-    providerConfigs: new Map([...root.module.providerConfigs, ...providers.configs]),
+    providerConfigs: new Map([...root.module.providerConfigs, ...configs]),
   };
   const mocks = new Map<string, MockProvider>();
   for (const [{ localName, alias }, mock] of providers.mocks) {

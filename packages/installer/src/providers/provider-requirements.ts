@@ -12,10 +12,15 @@ export interface ProviderRequirement {
 /** By `HOST/NAMESPACE/TYPE`, in that order. */
 export type ProviderRequirements = ReadonlyMap<string, ProviderRequirement>;
 
-/** What the configuration and the objects in state need together. */
-export function providerRequirements(config: ModuleNode | undefined, state?: State): ProviderRequirements {
+/** What the configuration, the objects in state and the modules of test runs need together. */
+export function providerRequirements(
+  config: ModuleNode | undefined,
+  state?: State,
+  testModules: readonly ModuleNode[] = [],
+): ProviderRequirements {
   const found = new Map<string, { provider: Provider; constraints: string[] }>();
   if (config !== undefined) collectFromTree(config, found);
+  for (const module of testModules) collectFromTree(module, found);
   for (const { provider } of state?.resources.values() ?? []) requirementFor(found, provider.provider);
   return sorted(found);
 }

@@ -19,10 +19,13 @@ import {
 } from "@landform/installer";
 import type { State } from "@landform/state";
 import type { Project } from "../project.js";
+import { testModuleRoots } from "../test-runner/test-modules.js";
+import { defaultTestDirectory } from "../test-runner/test-project.js";
 import { devOverrideInitWarnings } from "./dev-override-warning.js";
 
 export interface InitProvidersOptions {
   readonly state?: State;
+  readonly testDirectory?: string;
   readonly upgrade?: boolean;
   /** `-plugin-dir`: look in these directories and nowhere else. */
   readonly pluginDirectories?: readonly string[];
@@ -47,7 +50,7 @@ export interface InitializedProviders {
 }
 
 /**
- * Find every provider that the configuration and the state need, and install those that are programs. A package that is
+ * Find every provider that the configuration, its tests and the state need, and install those that are programs. A package that is
  * found wins over the embedded provider of the same name, and so does what the lock file selects; an embedded provider
  * leaves no trace in the lock file.
  */
@@ -60,7 +63,8 @@ export async function initProviders(project: Project, options: InitProvidersOpti
     project.log.debug?.(`provider ${formatProvider(event.provider)}: ${event.kind}`);
     options.onEvent?.(event);
   };
-  for (const requirement of providerRequirements(project.root, options.state).values()) {
+  const testModules = await testModuleRoots(project, options.testDirectory ?? defaultTestDirectory);
+  for (const requirement of providerRequirements(project.root, options.state, testModules).values()) {
     const { provider } = requirement;
     const own = embeddedProviderFor(provider, project.ownProviders);
     if (isBuiltInProvider(provider)) {

@@ -6,6 +6,7 @@ import {
   loadConfig,
   loadTestFiles,
   type ModuleCall,
+  type ModuleNode,
   nodeConfigFiles,
   type ResolveModule,
   resolveInstalledModules,
@@ -77,6 +78,14 @@ export async function loadTestModules(
   return { value: found, diagnostics: diags.items };
 }
 
+/** The modules of a project's test runs, as far as they can be loaded. */
+export async function testModuleRoots(project: Project, testDirectory: string): Promise<readonly ModuleNode[]> {
+  const { dialect, directory } = project;
+  const loaded = await loadTestFiles(directory, { dialect, files: nodeConfigFiles, testDirectory });
+  const modules = await loadTestModules(loaded.value.files, project);
+  return Array.from(modules.value.values(), ({ root }) => root);
+}
+
 interface TestModule {
   /** In the record of installed modules: `test.tests.main.setup` for the run `setup` of `tests/main.tftest.hcl`. */
   readonly key: string;
@@ -84,10 +93,15 @@ interface TestModule {
   readonly module: TestRunModule;
 }
 
+/** `test.tests.main` for `tests/main.tftest.hcl`. */
+export function testFileKey(name: string): string {
+  return `test.${name.replace(/\.(?:tftest|tofutest)\.(?:hcl|json)$/, "").replaceAll("/", ".")}`;
+}
+
 function testModules(files: ReadonlyMap<string, TestFile>): readonly TestModule[] {
   return [...files].flatMap(([name, { runs }]) => {
-    const file = name.replace(/\.(?:tftest|tofutest)\.(?:hcl|json)$/, "").replaceAll("/", ".");
-    return runs.flatMap((run) => (run.module ? [{ key: `test.${file}.${run.name}`, run, module: run.module }] : []));
+    const file = testFileKey(name);
+    return runs.flatMap((run) => (run.module ? [{ key: `${file}.${run.name}`, run, module: run.module }] : []));
   });
 }
 
