@@ -132,7 +132,7 @@ function diffUnknownBlocks(
     return [{ diff: diffUnknown(view, options, (gone) => diffBlock({ ...gone, unknown }, nested.block, options)) }];
   }
   const gone = { ...view, after: undefined, unknown: false, replacePaths: [] };
-  const isNew = view.before === undefined;
+  const isNew = view.before === undefined || view.before === null;
   const unknown = nodeOf(view, isNew ? "create" : "update", { kind: "unknown" });
   return [{ diff: unknown }, ...(isNew ? [] : diffNestedBlocks(gone, nested, options))];
 }

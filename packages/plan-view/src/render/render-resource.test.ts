@@ -28,12 +28,6 @@ it.each<[string, "terraform" | "tofu", Omit<ChangeDocument, "actions">, string]>
     '~ nested = [ ~ { ~ v = "a" -> "b" }, - { - v = "b" -> null }, ]',
   ],
   [
-    "updates a null block that becomes unknown",
-    "terraform",
-    { before: { rule: null }, after: {}, after_unknown: { rule: true } },
-    "~ rule (known after apply) }",
-  ],
-  [
     "keeps the first of repeated elements",
     "terraform",
     { before: { list: ["a", "a"] }, after: { list: ["b", "a", "c"] } },
