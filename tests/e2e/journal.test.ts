@@ -47,6 +47,17 @@ describe("a run that is killed", () => {
     expect(journals(box)).toEqual([]);
   });
 
+  it("loses nothing to a later run with -lock=false", async () => {
+    const box = sandbox({ "main.tf": kills });
+    await box.run(["apply", "-auto-approve"]);
+    expect((await box.run(["plan", "-lock=false"])).stdout).toContain("The state may be incomplete");
+    expect((await box.run(["state", "list"])).stderr).toContain("The state may be incomplete");
+    expect(journals(box)).toEqual(["default.jsonl"]);
+    box.write({ "main.tf": kills.replace("kill -9 $PPID", "true") });
+    const { stdout } = await box.run(["apply", "-auto-approve", "-lock=false", "-no-color"]);
+    expect(stdout).toContain("Resources: 1 added, 0 changed, 1 destroyed.");
+  });
+
   it("tells of objects that may have been created, until they are there", async () => {
     const sleeper = `resource "time_sleep" "s" {\n  create_duration = "60s"\n}\n`;
     const box = sandbox({ "main.tf": sleeper });

@@ -22,7 +22,9 @@ export async function readStateOnly(context: CommandContext, statePath?: string)
     project,
     statePath === undefined ? {} : { local: { statePath } },
   );
-  const failed = report({ ...context, printsDocument: true }, diagnostics, { sources: project.lookup });
+  const failed = report({ ...context, printsDocument: true }, [...diagnostics, ...(value?.journalWarnings ?? [])], {
+    sources: project.lookup,
+  });
   if (failed || value === undefined) return undefined;
   return value.manager;
 }

@@ -121,8 +121,13 @@ export async function openState(
   const name = operation.replace("OperationType", "");
   if (name !== operation) context.log.info?.(`backend/local: starting ${name} operation`);
   const { value, diagnostics } = await StateSession.open(project, stateOptions(context, flags, operation, signal));
-  return report(context, diagnostics, { sources: project.lookup }) ? undefined : value;
+  return report(context, [...diagnostics, ...(value?.journalWarnings ?? [])], { sources: project.lookup })
+    ? undefined
+    : value;
 }
+
+/** People run these with -lock=false beside a running apply. Terraform names the lock of a console "Invalid". */
+const readOnlyOperations: ReadonlySet<string> = new Set(["OperationTypePlan", "OperationTypeInvalid"]);
 
 function stateOptions(
   context: CommandContext,
@@ -138,6 +143,7 @@ function stateOptions(
       ...(flags.backupSuffix !== undefined && { backupSuffix: flags.backupSuffix }),
     },
     ...(flags.lock && { lock: { operation, timeoutMs: flags["lock-timeout"] } }),
+    writesUnlocked: !flags.lock && !readOnlyOperations.has(operation),
     ...(signal && { signal }),
     onSlowLock: () => showLockWait(context),
   };

@@ -46,6 +46,13 @@ export async function recoverJournal(
     : [];
 }
 
+/** About a journal that was not recovered, because the run that writes it may still be under way. */
+export function unreadJournal(severity: Diagnostic["severity"]): Diagnostic {
+  const detail =
+    "An apply in this directory is still running or was interrupted, so its last changes may not be in the state yet. The next operation that locks the state, such as a plan, adds them.";
+  return { severity, summary: "The state may be incomplete", detail };
+}
+
 async function keepOpen(
   file: string,
   open: readonly OpenOperation[],

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Dialect } from "@landform/addrs";
 import { LocalBackend, type LocalBackendOptions, newLockInfo, saveErroredState } from "@landform/backends";
@@ -17,13 +18,18 @@ import type { Encryption } from "../encryption/encryption.js";
 import type { JournalCipher } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
 import { JournalFile } from "./journal-file.js";
-import { recoverJournal } from "./recover-journal.js";
+import { recoverJournal, unreadJournal } from "./recover-journal.js";
 
 export interface StateOptions {
   /** `-state`, `-state-out`, `-backup`. */
   readonly local?: Pick<LocalBackendOptions, "statePath" | "stateOutPath" | "backupPath" | "backupSuffix">;
   /** Omit to open the state without locking it. */
   readonly lock?: { readonly operation: string; readonly timeoutMs: number };
+  /**
+   * The state is going to be changed without a lock: the caller vouches that no other run is under way. The journal of a
+   * killed run is then recovered, as it is with a lock.
+   */
+  readonly writesUnlocked?: boolean;
   readonly signal?: AbortSignal;
   /** Called when locking or unlocking is slow enough to tell the user. */
   readonly onSlowLock?: () => void;
@@ -72,6 +78,7 @@ export class StateSession {
   #journalCipher: JournalCipher | undefined;
   #journal: JournalFile | undefined;
   #hasRecovered = false;
+  #hasUnreadJournal = false;
   #lockId: string | undefined;
   #writing: Promise<readonly Diagnostic[]> | undefined;
   #saving: Promise<SavedState> | undefined;
@@ -114,10 +121,17 @@ export class StateSession {
     const lockProblems = await session.#lock(options);
     if (hasErrors(lockProblems)) return { value: undefined, diagnostics: lockProblems };
     const readProblems = await session.manager.refresh();
-    const recovered = hasErrors(readProblems) || options.lock === undefined ? [] : await session.#recover();
+    const isExclusive = options.lock !== undefined || options.writesUnlocked === true;
+    session.#hasUnreadJournal = !isExclusive && existsSync(session.#journalFile);
+    const recovered = hasErrors(readProblems) || !isExclusive ? [] : await session.#recover();
     const problems = [...encryption.diagnostics, ...lockProblems, ...readProblems, ...recovered];
     if (!hasErrors(problems)) return { value: session, diagnostics: problems };
     return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
+  }
+
+  /** A warning if the snapshot may lack changes that are in a journal, which a session that only reads leaves alone. */
+  get journalWarnings(): readonly Diagnostic[] {
+    return this.#hasUnreadJournal ? [unreadJournal("warning")] : [];
   }
 
   async #recover(): Promise<readonly Diagnostic[]> {
@@ -142,6 +156,7 @@ export class StateSession {
 
   /** Obtain the encryption keys before any change is made, so that a key failure cannot prevent saving it. */
   async prepareToSave(): Promise<readonly Diagnostic[]> {
+    if (this.#hasUnreadJournal) return [unreadJournal("error")];
     const problems = await this.#encryption.prepare();
     if (hasErrors(problems)) return problems;
     const cipher = await this.#encryption.journal?.newCipher();
