@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -144,7 +145,9 @@ async function interrupted(box: Sandbox, program: "terraform" | "landform", one:
       });
       const isThere = () => printed.includes(one.at) || record(box).includes(one.at);
       const interrupting = interrupt(isThere, one.interrupts, () => child.kill("SIGINT"));
-      interrupting.then(() => {
+      // A provider that answered before the second interrupt is handled would leave nothing open.
+      const exiting = one.interrupts > 1 ? once(child, "exit") : undefined;
+      Promise.all([interrupting, exiting]).then(() => {
         box.write({ "world/go": "" });
         child.stdin?.end();
       }, expect.fail);
