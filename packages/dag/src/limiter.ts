@@ -25,6 +25,8 @@ export class Limiter {
     items: readonly T[],
     task: (item: T, index: number) => Promise<R>,
   ): Promise<R[]> {
+    const only = items.length === 1 ? items[0] : undefined;
+    if (only !== undefined) return [await this.run(() => task(only, 0))];
     const results: R[] = new Array(items.length);
     let next = 0;
     const worker = async (): Promise<void> => {

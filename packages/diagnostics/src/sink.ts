@@ -18,11 +18,17 @@ export class DiagnosticList implements DiagnosticSink {
 
   add(diagnostic: Diagnostic): void {
     this.#items.push(diagnostic);
-    if (diagnostic.severity === "error") this.#hasErrors = true;
+    if (isError(diagnostic)) this.#hasErrors = true;
   }
 
   addAll(diagnostics: Iterable<Diagnostic>): void {
     for (const diagnostic of diagnostics) this.add(diagnostic);
+  }
+
+  /** Pass everything on to `sink`. */
+  addTo(sink: DiagnosticSink): void {
+    // Nearly all lists are empty, and code that is not optimized yet allocates an iterator even for those.
+    if (this.#items.length > 0) for (const diagnostic of this.#items) sink.add(diagnostic);
   }
 
   get items(): readonly Diagnostic[] {
@@ -34,7 +40,10 @@ export class DiagnosticList implements DiagnosticSink {
   }
 }
 
-export function hasErrors(diagnostics: Iterable<Diagnostic>): boolean {
-  for (const diagnostic of diagnostics) if (diagnostic.severity === "error") return true;
-  return false;
+export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
+  return diagnostics.some(isError);
+}
+
+function isError({ severity }: Diagnostic): boolean {
+  return severity === "error";
 }

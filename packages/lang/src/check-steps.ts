@@ -15,8 +15,9 @@ import { attributeType, type BlockSchema, type NestedBlockSchema } from "@landfo
  * reported does not mean that all can be taken.
  */
 export function checkSteps(steps: readonly TraversalStep[], schema: BlockSchema, diags: DiagnosticSink): void {
-  const [step, ...rest] = steps;
+  const step = steps[0];
   if (step === undefined) return;
+  const rest = steps.slice(1);
   const { range } = step;
   if (step.kind === "index") {
     report("Invalid index operation", `Only attribute access is allowed here${dotHint(step.key)}`, range, diags);
@@ -28,7 +29,7 @@ export function checkSteps(steps: readonly TraversalStep[], schema: BlockSchema,
   }
   const attribute = schema.attributes.get(step.name);
   if (attribute !== undefined) {
-    checkValueSteps(rest, unknownValue(attributeType(attribute)), diags);
+    if (rest.length > 0) checkValueSteps(rest, unknownValue(attributeType(attribute)), diags);
     return;
   }
   const nested = schema.blockTypes.get(step.name);

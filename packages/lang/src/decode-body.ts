@@ -41,12 +41,12 @@ export function decodeObject(body: Body, schema: BlockSchema, scope: Scope | und
   const blocks = groupByType(content.blocks);
   const shape = shapeOf(schema);
   const values = new Map<string, Value>();
-  for (const [name, type] of shape.conversionType.attributes) {
+  shape.conversionType.attributes.forEach((type, name) => {
     const nested = schema.attributes.has(name) ? undefined : schema.blockTypes.get(name);
     const found = blocks.get(name) ?? noBlocks;
     if (nested !== undefined) {
       values.set(name, decodeBlocks(name, found, nested, content.missingItemRange, scope, diags));
-      continue;
+      return;
     }
     const ambiguousAttribute = found.length > 0 ? ambiguous.get(name) : undefined;
     const value =
@@ -54,7 +54,7 @@ export function decodeObject(body: Body, schema: BlockSchema, scope: Scope | und
         ? decodeAttribute(content.attributes.get(name), type, scope, diags)
         : decodeBlocksAsAttribute(ambiguousAttribute, found, scope, diags);
     values.set(name, value);
-  }
+  });
   return objectOfShape(shape, values);
 }
 

@@ -1,4 +1,4 @@
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, memoize } from "@landform/diagnostics";
 import { type Block, type Body, type BodySchema, type Expression, partialContentOf, traversalOf } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { ambiguousAttributesOf } from "./attributes-as-blocks.js";
@@ -35,22 +35,17 @@ export function* expressionsInBody(
 }
 
 const noIterators: ReadonlySet<string> = new Set();
-const searchSchemas = new WeakMap<BlockSchema, BodySchema>();
 
 /** Like `bodySchemaOf`, but nothing is required, and attributes may be written as blocks and blocks as `dynamic`. */
-function searchSchemaOf(schema: BlockSchema): BodySchema {
-  const known = searchSchemas.get(schema);
-  if (known !== undefined) return known;
+const searchSchemaOf = memoize((schema: BlockSchema): BodySchema => {
   const given = bodySchemaOf(schema);
   const asBlocks = [...ambiguousAttributesOf(schema).keys()].map((type) => ({ type, labels: [] }));
   const dynamic = schema.attributes.has("dynamic") ? [] : [{ type: "dynamic", labels: ["type"] }];
-  const searchSchema = {
+  return {
     attributes: given.attributes.map(({ name }) => ({ name })),
     blocks: [...given.blocks, ...asBlocks, ...dynamic],
   };
-  searchSchemas.set(schema, searchSchema);
-  return searchSchema;
-}
+});
 
 function schemaOfBlock(type: string, schema: BlockSchema): BlockSchema | undefined {
   return schema.blockTypes.get(type)?.block ?? ambiguousAttributesOf(schema).get(type)?.element;

@@ -222,7 +222,7 @@ function evaluateText(
   if (hasErrors(diagnostics)) return undefined;
   const problems = new DiagnosticList();
   checkReferences(expression, problems);
-  for (const diagnostic of problems.items) diags.add(diagnostic);
+  problems.addTo(diags);
   if (problems.hasErrors) return undefined;
   const value = evaluate(expression, scope, diags);
   if (!containsMark(value, "type")) return formatValue(value);

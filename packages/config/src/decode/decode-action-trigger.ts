@@ -75,7 +75,7 @@ function decodeActions(
   const actions = elements.flatMap((element) =>
     found.hasErrors ? [] : (decodeTriggeredAction(element, context, found) ?? []),
   );
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return actions;
 }
 

@@ -71,7 +71,7 @@ export function decodeSoundCheckRule(
 ): CheckRule | undefined {
   const problems = new DiagnosticList();
   const rule = decodeCheckRule(block, kind, context, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return hasErrors(problems.items) ? undefined : rule;
 }
 

@@ -61,6 +61,6 @@ function decodeSoundData(
 ): ResourceBlock | undefined {
   const problems = new DiagnosticList();
   const resource = decodeNestedData(block, check, context, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return problems.hasErrors ? undefined : resource;
 }

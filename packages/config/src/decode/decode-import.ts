@@ -68,7 +68,7 @@ export function decodeImport(block: Block, context: DecodeContext, diags: Diagno
   );
   const toAttribute = content.attributes.get("to");
   const target = toAttribute && decodeTo(toAttribute, context, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (toAttribute !== undefined && target === undefined && isTofu(context)) return undefined;
   // Terraform does not look further after a mistake, unless it is that there is no reference to the target.
   if (problems.hasErrors && toAttribute !== undefined && isReference(toAttribute, context) && !isTofu(context))

@@ -32,7 +32,7 @@ export function decodeMoved(block: Block, context: DecodeContext, diags: Diagnos
       subject: block.headerRange,
     });
   }
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (problems.hasErrors || from === undefined || to === undefined) return undefined;
   return {
     from,

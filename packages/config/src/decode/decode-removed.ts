@@ -35,7 +35,7 @@ export function decodeRemoved(block: Block, context: DecodeContext, diags: Diagn
     provisioners.push(provisioner);
   }
   if (isTofu(context) && !problems.hasErrors) warnAboutDestroy(destroy, provisioners, block, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (from === undefined) return undefined;
   return {
     from,

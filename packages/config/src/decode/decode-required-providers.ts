@@ -39,7 +39,7 @@ export function decodeRequiredProviders(
 ): RequiredProvidersBlock | undefined {
   const problems = new DiagnosticList();
   const attributes = justAttributes(block.body, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (problems.hasErrors) return undefined;
   const providers = new Map<string, RequiredProvider>();
   for (const attribute of attributes.values()) {
@@ -118,7 +118,7 @@ function decodeObjectEntry(
       break;
     }
   }
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (problems.hasErrors) return undefined;
   const provider = source?.provider ?? impliedSource(attribute, context, diags);
   if (provider === undefined) return undefined;
@@ -137,7 +137,7 @@ function keyName(key: Expression, diags: DiagnosticSink): string | undefined {
   if (keyword !== undefined) return keyword;
   const problems = new DiagnosticList();
   const value = evaluate(key, undefined, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (problems.hasErrors) return undefined;
   if (value.kind === "known" && value.type.kind === "string") return asString(value);
   diags.add({

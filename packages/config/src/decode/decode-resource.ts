@@ -109,8 +109,7 @@ function checkNames(block: Block, address: BlockAddress, context: DecodeContext,
 }
 
 function addressOf(block: Block, mode: BlockMode): BlockAddress {
-  const [type = "", name = ""] = block.labels;
-  return { mode, type, name };
+  return { mode, type: block.labels[0] ?? "", name: block.labels[1] ?? "" };
 }
 
 function commonArguments(content: BodyContent, context: DecodeContext, diags: DiagnosticSink) {

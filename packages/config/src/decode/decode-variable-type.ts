@@ -28,7 +28,7 @@ export function decodeVariableType(
   if (keyword === "map") return { constraint: mapOf(dynamic), parsing: "expression" };
   const problems = new DiagnosticList();
   const { type, defaults } = parseTypeConstraint(expression, problems, { dialect: languageOf(context.dialect) });
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (problems.hasErrors) return { constraint: dynamic, parsing: "expression" };
   const parsing = type.kind === "string" || type.kind === "number" || type.kind === "bool" ? "literal" : "expression";
   return { constraint: type, parsing, ...(defaults && { typeDefaults: defaults }) };

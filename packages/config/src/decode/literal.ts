@@ -32,7 +32,7 @@ function decodeConstant(
 ): Value | undefined {
   const problems = new DiagnosticList();
   const value = evaluate(expression, undefined, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   // OpenTofu leaves it at the first problem; Terraform goes on with the unknown that stands for the result.
   if (problems.hasErrors && isTofu(context)) return undefined;
   return constantOf(value, type, expression, context, diags);

@@ -59,7 +59,7 @@ export function expressionInJson(
   const problems = new DiagnosticList();
   const parsed = parseExpression(json.value, json.range.filename, json.range.start);
   problems.addAll(parsed.diagnostics);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return problems.hasErrors ? undefined : parsed.value;
 }
 

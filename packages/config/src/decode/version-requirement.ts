@@ -8,7 +8,7 @@ import type { VersionRequirement } from "../module.js";
 export function decodeVersionRequirement(attribute: Attribute, diags: DiagnosticSink): VersionRequirement | undefined {
   const problems = new DiagnosticList();
   const value = evaluate(attribute.expression, undefined, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return problems.hasErrors ? undefined : versionRequirementOf(value, attribute, diags);
 }
 

@@ -50,7 +50,7 @@ export function decodeEncryption(
   const problems = new DiagnosticList();
   const config = decode(body, range, context, problems);
   if (!problems.hasErrors) checkNames(config, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return problems.hasErrors ? undefined : config;
 }
 

@@ -136,7 +136,7 @@ export class ConstEvaluator implements CallEvaluator {
   #evaluate(expression: Expression, diags: DiagnosticSink): Value | undefined {
     const problems = new DiagnosticList();
     const value = evaluate(expression, this.#scope, problems);
-    for (const problem of problems.items) diags.add(problem);
+    problems.addTo(diags);
     return problems.hasErrors ? undefined : value;
   }
 

@@ -178,7 +178,7 @@ export class StaticEvaluator implements CallEvaluator {
     const references = referencesIn(expression, problems, { dialect, ...(names && { except: names }) });
     for (const reference of references) checkAvailable(reference, frame, problems);
     const value = problems.hasErrors ? undefined : evaluate(expression, this.#scope(frame), problems);
-    for (const problem of problems.items) diags.add(problem);
+    problems.addTo(diags);
     return problems.hasErrors ? undefined : value;
   }
 
@@ -280,7 +280,7 @@ export class StaticEvaluator implements CallEvaluator {
 
   /** Pass on what went wrong with `name`, and say for what it was needed. */
   #explain(name: string, frame: Frame, problems: DiagnosticList, diags: DiagnosticSink): void {
-    for (const problem of problems.items) diags.add(problem);
+    problems.addTo(diags);
     if (!problems.hasErrors || (problems.items.length > longestChain && frame.outer !== undefined)) return;
     const detail = `${frame.subject} depends on ${this.inModule(name)} which is not available`;
     diags.add({ severity: "error", summary: "Unable to compute static value", detail, subject: frame.range });

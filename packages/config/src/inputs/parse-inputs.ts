@@ -45,7 +45,7 @@ export function missingInput(variable: VariableConfig): Diagnostic {
 export function parseInput(raw: RawInput, variable: VariableConfig, diags: DiagnosticSink): InputValue | undefined {
   const problems = new DiagnosticList();
   const value = readInput(raw, variable, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (problems.hasErrors) return undefined;
   return raw.kind === "text"
     ? { value, source: raw.source }

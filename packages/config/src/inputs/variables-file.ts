@@ -20,7 +20,7 @@ export function parseVariablesFile(
       values.set(name, { kind: "expression", expression, source: "file" });
     }
   }
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return values;
 }
 

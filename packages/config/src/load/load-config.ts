@@ -211,7 +211,7 @@ class TreeLoader {
     );
     const children = new Map<string, ModuleNode>();
     for (const { name, node, problems } of loaded) {
-      for (const problem of problems.items) diags.add(problem);
+      problems.addTo(diags);
       if (node !== undefined) children.set(name, node);
     }
     return children;

@@ -44,7 +44,7 @@ export function decodeMockProvider(
 ): MockProvider | undefined {
   const problems = new DiagnosticList();
   const provider = decode(block, context, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return problems.hasErrors ? undefined : provider;
 }
 

@@ -77,7 +77,7 @@ function decodeSound<T>(
     if (!types.includes(block.type)) continue;
     const problems = new DiagnosticList();
     const result = decode(block, problems);
-    for (const problem of problems.items) diags.add(problem);
+    problems.addTo(diags);
     if (result !== undefined && !problems.hasErrors) decoded.push(result);
   }
   return decoded;
@@ -150,7 +150,7 @@ export function decodeValues(
   if (attribute === undefined) return new Map();
   const problems = new DiagnosticList();
   const value = evaluate(attribute.expression, context.mockScope, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   if (problems.hasErrors) return new Map();
   if (value.kind === "known" && value.type.kind === "object") return asMap(value);
   const detail = `The attribute \`${attribute.name}\` must be an object.`;

@@ -94,7 +94,7 @@ function decodeRuns(blocks: readonly Block[], context: DecodeContext, diags: Dia
     const before = first.get(run.name);
     if (before === undefined) first.set(run.name, block);
     else if (!isTofu(context)) problems.add(duplicateRun(run, block, before));
-    for (const problem of problems.items) diags.add(problem);
+    problems.addTo(diags);
     if (!problems.hasErrors) runs.push(run);
   }
   return runs;

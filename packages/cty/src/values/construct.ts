@@ -84,7 +84,10 @@ function innerBits(raw: Raw): number {
   let bits = 0;
   // By index: an iterator allocates for each element until the loop is optimized.
   if (Array.isArray(raw)) for (let index = 0; index < raw.length; index++) bits |= bitsOf(raw[index]);
-  else if (raw instanceof Map) for (const element of raw.values()) bits |= bitsOf(element);
+  else if (raw instanceof Map)
+    raw.forEach((element) => {
+      bits |= bitsOf(element);
+    });
   return bits;
 }
 

@@ -59,7 +59,7 @@ export function checkCondition(
   const message = errorMessage(rule, { ...context, scope }, found);
   const isPutOff = rule.kind === "assert" && context.isValidation === true;
   const result = isPutOff ? dynamicUnknown : evaluatePart(rule.condition, scope, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   if (found.hasErrors) return { status: "error" };
   if (result.kind === "unknown") {
     if (rule.kind === "assert" && !isPutOff) diags.add(knownLater(rule, context, words));
@@ -110,7 +110,7 @@ export function errorMessage(
 ): string {
   const found = new DiagnosticList();
   const value = evaluatePart(rule.errorMessage, context.scope, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   if (found.hasErrors) return "";
   const converted = convert(value, string);
   const unsuitable = (why: string): string => {

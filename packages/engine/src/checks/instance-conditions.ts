@@ -32,7 +32,7 @@ export async function conditionsHold(
   const check = await settled(block.functions, (sink) => checkRules(rules, object, context, sink), found);
   const awaitsObject = kind === "precondition" && config.postconditions.length > 0;
   effects.push({ kind: "check", check: { ...check, ...(awaitsObject && { awaitsObject }) } });
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return !found.hasErrors;
 }
 

@@ -20,7 +20,7 @@ export function evaluateValidationMessage(
   const literal =
     problems.hasErrors && errorMessage.kind === "json" ? evaluate(errorMessage, undefined, problems) : undefined;
   if (literal?.type.kind !== "string") {
-    for (const problem of problems.items) diags.add(problem);
+    problems.addTo(diags);
     return value;
   }
   const summary = "Validation error message expression is invalid";

@@ -45,7 +45,7 @@ export function checkValidations(
     if (dialect.name === "tofu" && found.hasErrors) break;
     results.push(validate(rule, variable, scope, dialect, found));
   }
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return {
     objectKind: "var",
     configAddress: variable.configAddress,
@@ -81,10 +81,10 @@ function validate(
 ): ConditionResult {
   const found = new DiagnosticList();
   const result = evaluatePart(rule.condition, scope, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   const message = new DiagnosticList();
   const messageValue = evaluateValidationMessage(rule, scope, dialect, message);
-  for (const diagnostic of message.items) diags.add(diagnostic);
+  message.addTo(diags);
   if (found.hasErrors) return { status: "error" };
   if (result.kind === "unknown") return { status: "unknown" };
   const invalid = (detail: string): ConditionResult => {

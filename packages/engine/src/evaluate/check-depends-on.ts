@@ -20,5 +20,5 @@ export function checkDependsOn(references: readonly Reference[], { checks }: Mod
     }
     if (!found.hasErrors) checks.references([reference], found);
   }
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
 }

@@ -26,7 +26,7 @@ export function checksFirst(scope: Scope, check: ReferenceCheck): ChecksFirst {
   const areDeclared = (found: readonly Reference[], diags: DiagnosticSink): boolean => {
     const problems = new DiagnosticList();
     checkReferences(found, check, problems);
-    for (const diagnostic of problems.items) diags.add(diagnostic);
+    problems.addTo(diags);
     if (problems.hasErrors) return false;
     for (const reference of found) {
       const name = nameIn(reference);
@@ -60,7 +60,7 @@ export function checksFirst(scope: Scope, check: ReferenceCheck): ChecksFirst {
       problems.addAll(found.diagnostics);
       areDeclared(found.references, problems);
       if (!problems.hasErrors) {
-        for (const problem of problems.items) diags.add(problem);
+        problems.addTo(diags);
         return scope;
       }
       const inPart = (part: BodyPart): DiagnosticList => {
@@ -79,7 +79,7 @@ export function checksFirst(scope: Scope, check: ReferenceCheck): ChecksFirst {
       const expanded = expandDynamicBlocks(body, silent(scope));
       const reached = new DiagnosticList();
       references(referencesInBody(expanded, schema, reached, options), reached);
-      for (const problem of reached.items) diags.add(problem);
+      reached.addTo(diags);
       return reached.hasErrors ? undefined : scope;
     },
   };

@@ -2,6 +2,7 @@ import { formatProvider, formatResource, type Reference, type Resource } from "@
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import { type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { checkSteps } from "@landform/lang";
+import type { BlockSchema } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
 import { resourceSchema, type Schemas } from "../providers/schemas.js";
 import { checkListSteps } from "../query/check-list-steps.js";
@@ -53,12 +54,14 @@ function checkSelf(reference: Reference, check: ReferenceCheck, diags: Diagnosti
     return;
   }
   const config = resourceConfig(module.module, self);
-  if (config?.mode === "managed" && resourceSchema(schemas, config.provider, config) === undefined) {
+  if (config === undefined) return;
+  const schema = resourceSchema(schemas, config.provider, config)?.block;
+  if (config.mode === "managed" && schema === undefined) {
     const detail = `A managed resource type ${quoted(self.type)} is not supported by provider ${quoted(formatProvider(config.provider))}.`;
     diags.add(errorAt(reference.range, "Invalid resource type", detail));
     return;
   }
-  if (config !== undefined) checkStepsInto(reference, config, check, diags);
+  if (schema !== undefined) checkStepsInto(reference, config, schema, check, diags);
 }
 
 function checkResourceReference(
@@ -78,27 +81,27 @@ function checkResourceReference(
     diags.add(errorAt(reference.range, "Reference to scoped resource", detail));
   }
   checkKey(reference, config, diags);
-  checkStepsInto(reference, config, check, diags);
-  if (module.ignoresDeprecations === true) return;
-  const schema = resourceSchema(check.schemas, config.provider, config);
-  if (schema !== undefined) reportDeprecatedAttributes(reference, config, schema.block, check, diags);
+  const schema = resourceSchema(check.schemas, config.provider, config)?.block;
+  if (schema === undefined) return;
+  checkStepsInto(reference, config, schema, check, diags);
+  if (module.ignoresDeprecations !== true) reportDeprecatedAttributes(reference, config, schema, check, diags);
 }
 
 function checkStepsInto(
   { remaining, range }: Reference,
   config: ResourceConfig,
+  schema: BlockSchema,
   { schemas, dialect }: ReferenceCheck,
   diags: DiagnosticSink,
 ): void {
-  const schema = resourceSchema(schemas, config.provider, config);
   const step = remaining[0];
-  if (step?.kind !== "attribute" || schema === undefined) return;
-  if (config?.mode === "list") {
+  if (step?.kind !== "attribute") return;
+  if (config.mode === "list") {
     checkListSteps(remaining, schemas.get(config.provider), config.type, diags);
     return;
   }
   if (step.name !== "count") {
-    checkSteps(remaining, schema.block, diags);
+    checkSteps(remaining, schema, diags);
     return;
   }
   const detail = `The special "count" attribute is no longer supported after ${dialect.productName} v0.12. Instead, use length(${formatResource(config)}) to count resource instances.`;

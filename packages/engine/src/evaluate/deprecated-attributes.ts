@@ -87,8 +87,8 @@ function deprecatedParts({ range, remaining }: Reference, schema: BlockSchema): 
   if (schema.deprecated === true)
     parts.push({ kind: "resource", name: "", steps: 0, range, message: schema.deprecationMessage });
   let container: Container | undefined = schema;
-  for (const [index, step] of remaining.entries()) {
-    if (step.kind !== "attribute") continue;
+  remaining.forEach((step, index) => {
+    if (step.kind !== "attribute") return;
     const block: BlockSchema | undefined = container?.blockTypes?.get(step.name)?.block;
     const part = block ?? container?.attributes.get(step.name);
     if (part?.deprecated === true) {
@@ -97,7 +97,7 @@ function deprecatedParts({ range, remaining }: Reference, schema: BlockSchema): 
       parts.push({ kind, name: step.name, steps: index + 1, range: step.range, message: part.deprecationMessage });
     }
     container = block ?? container?.attributes.get(step.name)?.nestedType;
-  }
+  });
   return parts;
 }
 

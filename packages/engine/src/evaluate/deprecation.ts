@@ -1,6 +1,7 @@
 import { formatModuleInstance, formatModuleSource } from "@landform/addrs";
 import type { OutputConfig } from "@landform/config";
 import {
+  containsMarked,
   deepMarksOf,
   formatPath,
   indexStep,
@@ -114,7 +115,7 @@ function nearestRange(body: Body, path: Path): SourceRange {
 }
 
 function takeDeprecations(value: Value, use: ValueUse, report: (mark: Mark, path: Path) => void): Value {
-  if (!hasDeprecations(deepMarksOf(value))) return value;
+  if (!containsMarked(value) || !hasDeprecations(deepMarksOf(value))) return value;
   const { value: plain, paths } = withoutMarksDeepWithPaths(value);
   const others = paths.map(({ path, marks }) => {
     const kept = new Set<Mark>();

@@ -56,6 +56,6 @@ export function evaluateBody(
 export function orUndefined<T>(diags: DiagnosticSink, work: (found: DiagnosticList) => T): T | undefined {
   const found = new DiagnosticList();
   const result = work(found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return found.hasErrors ? undefined : result;
 }

@@ -1,4 +1,4 @@
-import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 
 /** What `work` evaluates to when all provider functions that it calls have answered; diagnostics are those of that. */
@@ -7,14 +7,13 @@ export function settled<T>(
   work: (diags: DiagnosticSink) => T,
   diags: DiagnosticSink,
 ): T | Promise<T> {
-  let found: readonly Diagnostic[] = [];
+  let found: DiagnosticList | undefined;
   const result = functions.settle(() => {
-    const list = new DiagnosticList();
-    found = list.items;
-    return work(list);
+    found = new DiagnosticList();
+    return work(found);
   });
   const conclude = (value: T): T => {
-    for (const diagnostic of found) diags.add(diagnostic);
+    found?.addTo(diags);
     return value;
   };
   return result instanceof Promise ? result.then(conclude) : conclude(result);

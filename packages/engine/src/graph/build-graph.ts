@@ -55,7 +55,7 @@ export function takeSteps<V, Input>(
     const found = new DiagnosticList();
     step(draft, input, found);
     log.trace?.(`Completed graph transform ${name}: ${sizeText(draft)}`);
-    for (const diagnostic of found.items) diags.add(diagnostic);
+    found.addTo(diags);
     if (found.hasErrors) return undefined;
   }
   return draft.finish();

@@ -65,11 +65,11 @@ function findReferences(vertex: ConfigVertex, input: Input): readonly VertexRefe
       const { body, forEach } = vertex.config;
       return [{ module, references: [...inExpressions([forEach], input), ...inBody(body, schema, input)] }];
     }
-    case "expansion":
-      return [
-        { module, references: inResource(vertex.resource, input) },
-        { module: input.config, references: inImports(vertex.resource, input) },
-      ];
+    case "expansion": {
+      const own = { module, references: inResource(vertex.resource, input) };
+      if (input.config.module.imports.length === 0) return [own];
+      return [own, { module: input.config, references: inImports(vertex.resource, input) }];
+    }
     case "check":
       return [{ module, references: [...inRules(vertex.config.asserts, input), ...ownData(vertex.config)] }];
     case "actionBlock": {
@@ -102,24 +102,26 @@ function isVariable(subject: Referenceable, name: string): boolean {
 function inResource(vertex: ResourceVertex, input: Input): readonly Reference[] {
   const { config } = vertex;
   const schema = resourceSchema(input.schemas, vertex.provider.provider, config);
-  return [
-    ...inExpressions(
-      [config.count, config.forEach, config.providerRef?.key, config.list?.limit, config.list?.includeResource],
-      input,
-    ),
-    ...inBody(config.body, schema?.block, input),
-    ...config.dependsOn,
-    ...inRules(config.preconditions, input),
-    ...inRules(config.postconditions, input),
-    ...inLifecycle(config, input),
-    ...inProvisioners(config, input),
+  const meta = [
+    config.count,
+    config.forEach,
+    config.providerRef?.key,
+    config.list?.limit,
+    config.list?.includeResource,
   ];
+  return inExpressions(meta, input).concat(
+    inBody(config.body, schema?.block, input),
+    config.dependsOn,
+    inRules(config.preconditions, input),
+    inRules(config.postconditions, input),
+    inLifecycle(config, input),
+    inProvisioners(config, input),
+  );
 }
 
 /** What the `import` blocks for a resource refer to, in the root module. */
 function inImports({ address }: ResourceVertex, input: Input): readonly Reference[] {
   const { config } = input;
-  if (config.module.imports.length === 0) return [];
   const imports = importsByTarget(config).get(formatConfigResource(address)) ?? [];
   return imports.flatMap(({ to, id, identity, forEach }) => [
     ...inExpressions([id, identity, forEach], input),
@@ -136,6 +138,7 @@ function inKeys(address: Expression, input: Input): readonly Reference[] {
 function inLifecycle({ lifecycle }: ResourceConfig, input: Input): readonly Reference[] {
   const { preventDestroy, enabled, replaceTriggeredBy } = lifecycle;
   const prevent = typeof preventDestroy === "boolean" ? undefined : preventDestroy;
+  if ((prevent ?? enabled ?? replaceTriggeredBy[0]) === undefined) return none;
   return inExpressions([prevent, enabled, ...replaceTriggeredBy], input);
 }
 
@@ -153,6 +156,7 @@ function inProvisioners(config: ResourceConfig, input: Input): readonly Referenc
 }
 
 function inRules(rules: readonly CheckRule[], input: Input): readonly Reference[] {
+  if (rules.length === 0) return none;
   return inExpressions(
     rules.flatMap((rule) => [rule.condition, rule.errorMessage]),
     input,
@@ -160,9 +164,9 @@ function inRules(rules: readonly CheckRule[], input: Input): readonly Reference[
 }
 
 function inExpressions(expressions: readonly (Expression | undefined)[], input: Input): readonly Reference[] {
-  return expressions.flatMap((expression) =>
-    expression === undefined ? [] : referencesIn(expression, reportedLater, { dialect: input.dialect }),
-  );
+  const given = expressions.filter((expression) => expression !== undefined);
+  if (given.length === 0) return none;
+  return given.flatMap((expression) => referencesIn(expression, reportedLater, { dialect: input.dialect }));
 }
 
 function inBody(body: Body, schema: BlockSchema | undefined, { dialect }: Input): readonly Reference[] {

@@ -4,7 +4,7 @@ import { type Graph, reachable } from "@landform/dag";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { readDependencies } from "./read-dependencies.js";
 import { isOfResource } from "./transforms/keep-selected.js";
-import type { ConfigVertex, OrphanVertex, ResourceVertex } from "./vertex.js";
+import type { ConfigVertex, ExpansionVertex, OrphanVertex, ResourceVertex } from "./vertex.js";
 import { VertexIndex } from "./vertex-index.js";
 
 /** What follows for a resource block from its place in the graph. */
@@ -34,8 +34,12 @@ export function resourceFacts(
     vertex.kind === "resource" || (vertex.kind === "orphan" && countsOrphans && isInCalledModule(vertex));
   const dependencies = resourceDependencies(graph, counts);
   const createFirst = reachable(graph, graph.vertices.filter(createsBeforeDestroy), "dependencies");
-  const index = new VertexIndex(graph.vertices, input.config);
+  let index: VertexIndex | undefined;
   const dependenciesOf = (vertex: ConfigVertex) => dependencies.get(vertex) ?? noDependencies;
+  const readsAfter = (vertex: ExpansionVertex) => {
+    index ??= new VertexIndex(graph.vertices, input.config);
+    return readDependencies(vertex, input, index, dependenciesOf);
+  };
   const facts = new Map<ResourceVertex, ResourceFacts>();
   for (const vertex of graph.vertices) {
     if (vertex.kind !== "expansion") continue;
@@ -44,12 +48,7 @@ export function resourceFacts(
     facts.set(resource, {
       dependencies: sorted,
       createBeforeDestroy: createFirst.has(resource),
-      readsAfter:
-        resource.config.mode === "managed"
-          ? []
-          : hasConditions(resource)
-            ? sorted
-            : readDependencies(vertex, input, index, dependenciesOf),
+      readsAfter: resource.config.mode === "managed" ? [] : hasConditions(resource) ? sorted : readsAfter(vertex),
     });
   }
   return facts;

@@ -20,7 +20,7 @@ export async function loadSchemas(
   const loaded = new Map<string, ProviderSchemas>();
   const missing = new DiagnosticList();
   checkDependencies(context, missing);
-  for (const diagnostic of missing.items) diags.add(diagnostic);
+  missing.addTo(diags);
   if (missing.hasErrors) return new Schemas(loaded);
   const used = [...usedProviders(context, state)].sort(([a], [b]) => (a < b ? -1 : 1));
   const problems = await Promise.all(

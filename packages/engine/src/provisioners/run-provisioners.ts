@@ -36,7 +36,7 @@ export async function runProvisioners(
     const evaluated = await settled(functions, (sink) => evaluate(provisioner, connection, selfScope, sink), found);
     if (evaluated !== undefined) await runOne(instance, provisioner, evaluated, found);
     const goesOn = provisioner.onFailure === "continue" && evaluated !== undefined;
-    if (!(found.hasErrors && goesOn)) for (const diagnostic of found.items) diags.add(diagnostic);
+    if (!(found.hasErrors && goesOn)) found.addTo(diags);
     if (found.hasErrors && !goesOn) return false;
   }
   return true;

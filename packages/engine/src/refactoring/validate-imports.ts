@@ -26,7 +26,7 @@ export function validateImports(
     for (const data of importRepetitions(block, run, found, true)) {
       if (!(found.hasErrors && stopsAtErrors)) validateImport(block, data, config, run, found);
     }
-    for (const diagnostic of found.items) diags.add(diagnostic);
+    found.addTo(diags);
     if (found.hasErrors && stopsAtErrors) return;
   }
 }
@@ -40,7 +40,7 @@ export function validateUndeclaredImports(run: Run, diags: DiagnosticSink): void
     if (problem !== undefined && !found.hasErrors) found.add(problem);
     if (!found.hasErrors && block.id !== undefined && data !== undefined) importId(block.id, data, run, found, true);
     if (!found.hasErrors && data !== undefined) importIdentity(block, data, run, found, true);
-    for (const diagnostic of found.items) diags.add(diagnostic);
+    found.addTo(diags);
   }
 }
 

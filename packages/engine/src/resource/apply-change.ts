@@ -54,7 +54,7 @@ export async function applyResourceChange(
   reportFromProvider(response.diagnostics, context, found);
   const identity = knownIdentity(instance, response.newIdentity, found);
   const value = acceptedValue(instance, change.action, change.after, response, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return {
     value: value && withConfigMarks(value, paths, block.schema.block),
     private: response.private,

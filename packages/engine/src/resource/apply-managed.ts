@@ -148,7 +148,7 @@ async function change(
   });
   const object = objectAfter(outcome, making.action, prior, block);
   if (object !== undefined && object !== prior) keep(instance, task, object, effects, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return { object, failed: found.hasErrors };
 }
 

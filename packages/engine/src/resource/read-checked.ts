@@ -27,7 +27,7 @@ export async function readChecked(
   const value = await readData(instance, config, found);
   const isDeferred = instance.block.deferrals?.reason !== undefined;
   if (checkName === undefined || isDeferred) {
-    for (const diagnostic of found.items) diags.add(diagnostic);
+    found.addTo(diags);
     return isDeferred ? { value: instead(), isRead: false } : value && { value, isRead: true };
   }
   const check = checkAround(instance, checkName);

@@ -98,7 +98,7 @@ function checkAssertion(
   const found = new DiagnosticList();
   const message = errorMessage(rule, { scope, dialect }, found);
   const result = evaluate(rule.condition, scope, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   if (found.hasErrors) return "error";
   const refuse = (summary: string, detail: string): TestStatus => {
     diags.add(valueError(rule.condition, scope, summary, detail));

@@ -27,7 +27,7 @@ export function isAvailable(expression: Expression, where: VariablePlace, diags:
     const problem = unavailable(reference, where);
     if (problem !== undefined) problems.add(errorAt(reference.range, problem.summary, problem.detail));
   }
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return !problems.hasErrors;
 }
 

@@ -77,7 +77,7 @@ async function configureOne(
   const started = run.providers.take(vertex.address.provider);
   const provider = config === undefined || started === undefined ? undefined : await started;
   if (config === undefined || provider === undefined) {
-    for (const problem of found.items) diags.add(problem);
+    found.addTo(diags);
     return undefined;
   }
   const validated = await run.limiter.run(() => provider.validateProviderConfig({ config }));

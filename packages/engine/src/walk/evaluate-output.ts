@@ -102,7 +102,7 @@ function preconditionsHold(
   const words = "Module output value precondition";
   const check = checkRules(config.preconditions, { objectKind: "output", configAddress }, context, found, words);
   effects.push({ kind: "check", check });
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return !found.hasErrors;
 }
 

@@ -1,5 +1,5 @@
 import { type Graph, walkGraph } from "@landform/dag";
-import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import { LiveResource } from "../evaluate/live-resource.js";
 import type { Vertex } from "../graph/vertex.js";
 import type { Effect, Findings } from "./findings.js";
@@ -25,9 +25,10 @@ const verticesPerOperation = 4;
 /** Walk a graph in dependency order, skipping the dependents of a vertex with errors. */
 export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, diags: DiagnosticSink): Promise<void> {
   const log = openWalkLog(walking.name, graph, walking.run.context);
+  const report = (diagnostic: Diagnostic) => diags.add(diagnostic);
   const conclude = (vertex: V, { diagnostics, effects }: Findings) => {
-    for (const diagnostic of diagnostics) diags.add(diagnostic);
-    for (const effect of effects) walking.record(effect);
+    diagnostics.forEach(report);
+    effects.forEach(walking.record);
     log?.end(vertex, diagnostics);
     return hasErrors(diagnostics) ? "failed" : "done";
   };

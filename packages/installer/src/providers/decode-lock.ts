@@ -114,7 +114,7 @@ function decodeHash(expression: Expression, diags: DiagnosticSink): string | und
 function textOf(expression: Expression, diags: DiagnosticSink): string | undefined {
   const found = new DiagnosticList();
   const value = convert(evaluate(expression, undefined, found), string);
-  for (const problem of found.items) diags.add(problem);
+  found.addTo(diags);
   if (found.hasErrors) return undefined;
   if (!isConversionError(value) && value.kind === "known") return asString(value);
   const reason = isConversionError(value) ? conversionErrorMessage(value) : "null value is not allowed";

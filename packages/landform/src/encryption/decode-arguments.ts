@@ -36,7 +36,7 @@ export async function decodeArguments(
 ): Promise<Arguments | undefined> {
   const problems = new DiagnosticList();
   const given = await decodeBody(body, schema, scope, problems);
-  for (const problem of problems.items) diags.add(problem);
+  problems.addTo(diags);
   return problems.hasErrors ? undefined : given;
 }
 

@@ -131,7 +131,7 @@ function planByMode(
   }
   const found = new DiagnosticList();
   const forced = isDeferred ? undefined : forcedReplacement(instance, module, run, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   const history = {
     stored: state?.instances.get(address.key)?.current,
     missing: () => missingSelf(address.key, state?.instances, run.context.dialect),

@@ -54,15 +54,8 @@ async function planBlock(vertex: ResourceVertex, run: PlanRun): Promise<Findings
   const diags = new DiagnosticList();
   const block = resourceBlockFor(vertex.address.resource, vertex.provider, run, facts, diags);
   const name = formatConfigResource(vertex.address);
-  const blocks = run.imports.get(name) ?? [];
-  const requested = run.requestedImports
-    .filter(({ address }) => formatConfigResource(configResourceOf(address)) === name)
-    .map((one): [string, ResolvedImport] => [formatAbsResourceInstance(one.address), one]);
-  const imports = new Map([
-    ...(await settled(run.providerFunctions, (found) => resolveImports(blocks, run, found), diags)),
-    ...requested,
-  ]);
-  diags.addAll(undeclaredImports(imports, vertex, run));
+  const hasImports = run.imports.has(name) || run.requestedImports.length > 0;
+  const imports = hasImports ? await importsInto(vertex, run, diags) : noImports;
   if (block === undefined || diags.hasErrors) return { diagnostics: diags.items, effects: [] };
   diags.addAll(unmatchedReplacements(vertex, run));
   const states = run.state.byConfigResource.get(name) ?? [];
@@ -83,4 +76,25 @@ function undeclaredImports(
     if (repetition !== undefined && hasInstance(repetition, address.key)) return [];
     return [undeclaredImport(formatAbsResourceInstance(address))];
   });
+}
+
+const noImports: BlockPlanning["imports"] = new Map();
+
+/** From `import` blocks and from the `import` command. */
+async function importsInto(
+  vertex: ResourceVertex,
+  run: PlanRun,
+  diags: DiagnosticList,
+): Promise<BlockPlanning["imports"]> {
+  const name = formatConfigResource(vertex.address);
+  const blocks = run.imports.get(name) ?? [];
+  const requested = run.requestedImports
+    .filter(({ address }) => formatConfigResource(configResourceOf(address)) === name)
+    .map((one): [string, ResolvedImport] => [formatAbsResourceInstance(one.address), one]);
+  const imports = new Map([
+    ...(await settled(run.providerFunctions, (found) => resolveImports(blocks, run, found), diags)),
+    ...requested,
+  ]);
+  diags.addAll(undeclaredImports(imports, vertex, run));
+  return imports;
 }

@@ -46,7 +46,7 @@ function decode(body: Body, schema: BlockSchema, scope: ModuleScope, diags: Diag
   const found = new DiagnosticList();
   const inner = scope.checks === undefined ? scope : scope.checks.body(body, schema, found);
   const value = inner === undefined ? unknownValue(impliedType(schema)) : decodeBody(body, schema, inner, found);
-  for (const diagnostic of found.items) diags.add(diagnostic);
+  found.addTo(diags);
   return withoutMarksDeep(reportDeprecatedArguments(value, body, undefined, diags)).value;
 }
 
