@@ -1,5 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { createRandom } from "../../conformance/differential/random.js";
 import { ourTerraform, realTerraform } from "../programs.js";
 import { contradictions, orderOfCalls } from "./call-order.js";
@@ -31,7 +32,9 @@ export async function compareStack(seed: number, playground: string, stage: stri
     const found =
       isExplained(expected, edit) || isSecretFoundLate(expected, actual)
         ? []
-        : allDifferences(expected, actual, known).filter((difference) => !isTargeted || !unchecked.test(difference));
+        : allDifferences(withUnsavedDrift(expected, known), actual, known).filter(
+            (difference) => !isTargeted || !unchecked.test(difference),
+          );
     if (found.length > 0) return [`step ${step}: ${description.join(", ")} ${options.join(" ")}`, ...found];
     for (const done of [before, ours]) rmSync(done, { recursive: true });
     before = theirs;
@@ -91,6 +94,23 @@ function plansDeposedDespiteError(expected: Performance, actual: Performance): b
   const count = ({ planDocument }: Performance) =>
     changesIn(planDocument).filter(({ deposed }) => deposed !== undefined).length;
   return expected.plan.code === 1 && count(expected) > count(actual);
+}
+
+/**
+ * When the only change, a deletion, fails, Terraform leaves the state as it was before the plan's refresh (seed 90). We
+ * save the refreshed objects, so those from Terraform's own plan are what is expected.
+ */
+function withUnsavedDrift(expected: Performance, known: string): Performance {
+  const { apply, state, planDocument } = expected;
+  if (apply?.code !== 1 || known === "" || !isDeepStrictEqual(state, JSON.parse(known))) return expected;
+  const drift = isObject(planDocument) && Array.isArray(planDocument.resource_drift) ? planDocument.resource_drift : [];
+  const changes = drift
+    .filter(isObject)
+    .map(({ change }) => change)
+    .filter(isObject);
+  const refreshed = (key: string, value: unknown): unknown =>
+    key === "attributes" ? (changes.find(({ before }) => isDeepStrictEqual(before, value))?.after ?? value) : value;
+  return { ...expected, state: JSON.parse(known, refreshed) };
 }
 
 function diagnosticsOnly({ plan, ...rest }: Performance): Performance {
