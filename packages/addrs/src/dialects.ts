@@ -8,9 +8,10 @@ const terraform = { name: "terraform", productName: "Terraform", registryHost: "
  * The releases that landform can stand in for, by the name that `-dialect` takes. Providers and `required_version` see
  * `version`, and states and plans name it; `hasFeature` tells what each one has.
  */
-export const dialects: Readonly<Record<Dialect["name"] | "terraform-1.15", Dialect>> = {
+export const dialects: Readonly<Record<Dialect["name"] | "terraform-1.15" | "terraform-1.16", Dialect>> = {
   terraform: { ...terraform, version: "1.11.4" },
   "terraform-1.15": { ...terraform, version: "1.15.5" },
+  "terraform-1.16": { ...terraform, version: "1.16.0" },
   tofu: { name: "tofu", productName: "OpenTofu", version: "1.12.6", registryHost: "registry.opentofu.org" },
 };
 

@@ -22,7 +22,10 @@ export function chooseDialect(evidence: DialectEvidence): Dialect | { readonly u
 
 function dialectOfFiles(texts: readonly string[]): Dialect {
   const product = texts.map(productOf).find((dialect) => dialect !== undefined) ?? dialects.tofu;
-  return product === dialects.terraform && texts.some(isFromNewerRelease) ? dialects["terraform-1.15"] : product;
+  if (product !== dialects.terraform) return product;
+  const minor = Math.max(...texts.map(terraformMinorOf));
+  if (minor >= 16) return dialects["terraform-1.16"];
+  return minor >= 12 ? dialects["terraform-1.15"] : product;
 }
 
 function productOf(text: string): Dialect | undefined {
@@ -31,10 +34,10 @@ function productOf(text: string): Dialect | undefined {
   return byRegistry ?? (text.includes('"identity_schema_version"') ? dialects.terraform : undefined);
 }
 
-/** Whether a state, or the record of a backend, was written by Terraform 1.12 or later. */
-function isFromNewerRelease(text: string): boolean {
+/** The minor version of the Terraform that wrote a state or the record of a backend; 0 for any other text. */
+function terraformMinorOf(text: string): number {
   const minor = /"terraform_version":\s*"1\.(\d+)\./.exec(text)?.[1];
-  return Number(minor) >= 12 && productOf(text) !== dialects.tofu;
+  return productOf(text) === dialects.tofu ? 0 : Number(minor ?? 0);
 }
 
 function dialectNamed(name: string): Dialect | undefined {
