@@ -9,6 +9,8 @@ export interface WalkOptions<V> {
   readonly atOnce?: number;
   /** Called for a vertex that is not visited, because of a failure before it or the end of the walk. */
   readonly onSkip?: (vertex: V) => void;
+  /** Called with the index of each vertex once it is done, has failed or is skipped. */
+  readonly onSettled?: (index: number) => void;
   /** When aborted no vertex is visited any more; the visits under way are awaited. */
   readonly signal?: AbortSignal;
 }
@@ -37,6 +39,7 @@ export function walkGraph<V>(graph: Graph<V>, options: WalkOptions<V>): Promise<
 
     const settle = (index: number, outcome: keyof WalkReport): void => {
       report[outcome]++;
+      options.onSettled?.(index);
       for (const dependent of graph.dependents[index] ?? []) {
         if (outcome !== "done") blocked[dependent] = 1;
         const left = (waitingFor[dependent] ?? 0) - 1;

@@ -50,6 +50,8 @@ export interface Provider {
   stop(): Promise<void>;
   /** Release everything; no call may follow. */
   close(): Promise<void>;
+  /** `close` ends a process that other instances use too, so it has to wait for the end of the operation. */
+  readonly sharesProcess?: boolean;
 }
 
 export interface ProviderSchemas {

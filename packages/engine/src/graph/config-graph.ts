@@ -10,7 +10,7 @@ import { addResources } from "./transforms/add-resources.js";
 import { addTriggers } from "./transforms/add-triggers.js";
 import { checkPassedProviders } from "./transforms/check-passed-providers.js";
 import { connectModules } from "./transforms/connect-modules.js";
-import { connectProviderFunctions } from "./transforms/connect-provider-functions.js";
+import { breakFunctionCycles, connectProviderFunctions } from "./transforms/connect-provider-functions.js";
 import { connectReferences } from "./transforms/connect-references.js";
 import { keepSelected } from "./transforms/keep-selected.js";
 import { reportInvalidReferences } from "./transforms/report-invalid-references.js";
@@ -30,6 +30,7 @@ export const mirrorSteps: Readonly<Record<string, GraphTransform<ConfigVertex, C
   connectProviderFunctions,
   connectReferences,
   connectModules,
+  breakFunctionCycles,
 };
 
 export const wholeGraph: GraphRecipe<ConfigVertex, ConfigGraphInput> = {

@@ -92,6 +92,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     graph,
     {
       name: plan.mode === "destroy" ? "walkDestroy" : "walkApply",
+      releasesProviders: request.inspect === undefined,
       run,
       execute: (vertex) => (isChange(vertex) ? act(vertex, run, request) : applyVertex(vertex, run)),
       record: run.record,

@@ -66,6 +66,7 @@ export function importObject(
       graph,
       {
         name: "walkImport",
+        releasesProviders: true,
         run,
         execute: (vertex) => planVertex(vertex, run, state.outputs),
         record: (effect) => recordPlanEffect(effect, run),

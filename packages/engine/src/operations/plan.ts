@@ -168,6 +168,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
     graph,
     {
       name: "walkPlan",
+      releasesProviders: request.mode !== "destroy" && request.inspect === undefined,
       run,
       execute: (vertex) => planVertex(vertex, run, request.priorState.outputs),
       record: (effect) => recordPlanEffect(effect, run),
@@ -232,6 +233,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
     graph,
     {
       name: "walkPlanDestroy",
+      releasesProviders: true,
       run,
       execute: (vertex) => planDestroyVertex(vertex, run),
       record: (effect) => recordPlanEffect(effect, run),

@@ -89,7 +89,11 @@ async function walkLists(
     vertex.kind === "resource" && vertex.config.mode === "list"
       ? runList(vertex, run, { ...request, onListDone })
       : planVertex(vertex, run, request.state.outputs);
-  await walk(graph, { name: "walkPlan", run, execute, record: (effect) => recordPlanEffect(effect, run) }, diags);
+  await walk(
+    graph,
+    { name: "walkPlan", releasesProviders: true, run, execute, record: (effect) => recordPlanEffect(effect, run) },
+    diags,
+  );
   diags.addAll(await run.openObjects.close());
   return results;
 }

@@ -1,9 +1,4 @@
-import {
-  formatAbsProviderConfig,
-  formatProvider,
-  type LocalProviderConfig,
-  type Provider as ProviderAddress,
-} from "@landform/addrs";
+import { formatAbsProviderConfig, formatProvider } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import {
   type CtyFunction,
@@ -19,7 +14,8 @@ import {
 import { quoted } from "@landform/diagnostics";
 import type { FunctionTable, MissingFunction } from "@landform/hcl";
 import type { CallFunctionResponse, FunctionSignature, FunctionsResponse } from "@landform/provider-protocol";
-import { findProvider, type ProviderLookup } from "./provider-for.js";
+import { type CalledFunction, functionConfig } from "./function-config.js";
+import type { ProviderLookup } from "./provider-for.js";
 import type { ConfiguredProvider, ProviderInstances } from "./provider-instances.js";
 import type { Schemas } from "./schemas.js";
 
@@ -78,12 +74,12 @@ export class ProviderFunctions {
     const called = parseName(name, module);
     if (called === undefined) return undefined;
     const signature = this.#input.schemas.get(called.provider)?.functions.get(called.name);
-    if (signature !== undefined) return this.#callable(called, signature);
+    const address = functionConfig(called, module, this.#input);
+    const configured = address && this.#input.providers.retain(address);
+    if (signature !== undefined) return this.#callable(called, signature, configured);
     if (this.#input.dialect.name !== "tofu") return undefined;
     // A provider may have more functions once it is configured.
     if (this.#input.isValidation) return anyFunction;
-    const address = findProvider(this.#input, module, called, called.provider);
-    const configured = address && this.#input.providers.configured(address);
     return configured && this.#findConfigured(called, configured);
   }
 
@@ -149,11 +145,6 @@ export class ProviderFunctions {
 /** A provider is promised not to get values with anything unknown in them, unless it says that it can deal with them. */
 function hidesUnknowns(args: readonly Value[], { parameters, variadic }: FunctionSignature): boolean {
   return args.some((arg, index) => !isWhollyKnown(arg) && (parameters[index] ?? variadic)?.allowUnknown !== true);
-}
-
-interface CalledFunction extends LocalProviderConfig {
-  readonly provider: ProviderAddress;
-  readonly name: string;
 }
 
 /** `provider::NAME::FUNCTION` or `provider::NAME::ALIAS::FUNCTION`, where the module declares the provider. */

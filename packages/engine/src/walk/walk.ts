@@ -4,6 +4,7 @@ import { LiveResource } from "../evaluate/live-resource.js";
 import type { Vertex } from "../graph/vertex.js";
 import type { Effect, Findings } from "./findings.js";
 import { openWalkLog } from "./log-walk.js";
+import { releaseProviders } from "./release-providers.js";
 import type { Run } from "./run.js";
 
 export interface Walk<V extends Vertex> {
@@ -14,6 +15,8 @@ export interface Walk<V extends Vertex> {
   readonly run: Run;
   /** Record one effect of an executed vertex. */
   readonly record: (effect: Effect) => void;
+  /** Nothing needs the providers after this walk, so each is closed after its last use. */
+  readonly releasesProviders?: boolean;
 }
 
 /**
@@ -41,6 +44,7 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
       return conclude(vertex, findings);
     },
     ...(log && { onSkip: log.skip }),
+    ...(walking.releasesProviders === true && { onSettled: releaseProviders(graph, walking.run) }),
     atOnce: verticesPerOperation * context.parallelism,
     ...(context.signal === undefined ? {} : { signal: context.signal }),
   });

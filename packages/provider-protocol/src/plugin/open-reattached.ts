@@ -30,10 +30,11 @@ export async function openReattached({ name, reattach, log }: ReattachOptions): 
     stored: Promise.resolve(undefined),
     crashReport: async () => undefined,
   });
-  return createProviderClient(session, async () => {
+  const provider = createProviderClient(session, async () => {
     if (reattach.isTest) channel.close();
     else await endProcess(reattach.pid, await endConnection(channel));
   });
+  return { ...provider, sharesProcess: !reattach.isTest };
 }
 
 const exitTimeoutMs = 2_000;

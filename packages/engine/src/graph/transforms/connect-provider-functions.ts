@@ -1,17 +1,17 @@
-import { type AbsProviderConfig, formatAbsProviderConfig, type Reference } from "@landform/addrs";
-import type { ModuleNode } from "@landform/config";
+import { type AbsProviderConfig, formatAbsProviderConfig } from "@landform/addrs";
 import type { GraphDraft } from "@landform/dag";
-import { type DiagnosticSink, quoted } from "@landform/diagnostics";
-import { errorAt } from "../../diagnostics.js";
-import { findProvider } from "../../providers/provider-for.js";
+import type { DiagnosticSink } from "@landform/diagnostics";
+import { isInSchema } from "../../providers/function-config.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
-import { referencesOf } from "../references-of.js";
+import { functionCallsOf } from "../function-calls.js";
 import type { ConfigVertex, ProviderVertex } from "../vertex.js";
 import { providerVertex } from "./add-providers.js";
 
+type Input = Pick<ConfigGraphInput, "config" | "schemas" | "dialect">;
+
 /**
- * OpenTofu: a provider's configuration can add functions, so a call of one that is not in the schema waits for that
- * configuration. Calls to providers that the module does not require are reported. Needs `addProviders`.
+ * OpenTofu: make the callers of provider functions wait for the configuration that answers them. Calls to providers
+ * that the module does not require are reported. Needs `addProviders`.
  */
 export function connectProviderFunctions(draft: GraphDraft<ConfigVertex>, input: Input, diags: DiagnosticSink): void {
   if (input.dialect.name !== "tofu") return;
@@ -32,31 +32,33 @@ export function connectProviderFunctions(draft: GraphDraft<ConfigVertex>, input:
     return added;
   };
   for (const vertex of vertices) {
-    for (const { module, references } of referencesOf(vertex, input)) {
-      for (const reference of references) {
-        const address = neededConfig(reference, module, input, diags);
-        if (address !== undefined) draft.connect({ vertex, waitsFor: vertexFor(address) });
-      }
+    for (const { config } of functionCallsOf(vertex, input, diags)) {
+      if (config !== undefined) draft.connect({ vertex, waitsFor: vertexFor(config) });
     }
   }
 }
 
-type Input = Pick<ConfigGraphInput, "config" | "schemas" | "dialect">;
-
-function neededConfig(
-  { subject, range }: Reference,
-  module: ModuleNode,
-  input: Input,
-  diags: DiagnosticSink,
-): AbsProviderConfig | undefined {
-  if (subject.kind !== "providerFunction") return undefined;
-  const provider = module.module.requiredProviders.get(subject.localName)?.source;
-  if (provider === undefined) {
-    const detail = `Provider ${quoted(subject.localName)} does not exist within the required_providers of this module`;
-    diags.add(errorAt(range, "Unknown function provider", detail));
-    return undefined;
+/**
+ * Let a provider's own arguments use the functions in its schema, as Terraform does: those calls go to the provider
+ * before it is configured. OpenTofu reports a cycle. Needs all edges.
+ */
+export function breakFunctionCycles(draft: GraphDraft<ConfigVertex>, input: Input): void {
+  if (input.dialect.name !== "tofu") return;
+  for (const provider of draft.vertices()) {
+    if (provider.kind !== "provider") continue;
+    const upstream = new Set<ConfigVertex>([provider]);
+    for (const vertex of upstream) {
+      if (draft.dependenciesOf(vertex).has(provider) && onlyCallsSchemaFunctions(vertex, provider, input))
+        draft.disconnect(vertex, (waitsFor) => waitsFor === provider);
+      for (const dependency of draft.dependenciesOf(vertex)) upstream.add(dependency);
+    }
   }
-  return input.schemas.get(provider)?.functions.has(subject.name)
-    ? undefined
-    : findProvider(input, module, subject, provider);
+}
+
+function onlyCallsSchemaFunctions(vertex: ConfigVertex, { address }: ProviderVertex, input: Input): boolean {
+  const key = formatAbsProviderConfig(address);
+  const calls = functionCallsOf(vertex, input).filter(
+    ({ config }) => config && formatAbsProviderConfig(config) === key,
+  );
+  return calls.length > 0 && calls.every((call) => isInSchema(call, input.schemas));
 }
