@@ -75,5 +75,12 @@ export function hasFeature(dialect: Pick<Dialect, "name" | "version">, feature: 
 
 /** Every release of both products that we speak is a 1.x. */
 function minorOf(version: string): number {
-  return Number.parseInt(version.slice("1.".length), 10);
+  let minor = minors.get(version);
+  if (minor === undefined) {
+    minor = Number.parseInt(version.slice("1.".length), 10);
+    minors.set(version, minor);
+  }
+  return minor;
 }
+
+const minors = new Map<string, number>();

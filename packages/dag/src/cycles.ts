@@ -1,10 +1,11 @@
-import type { Graph } from "./graph.js";
+import { type Graph, topologicalOrder } from "./graph.js";
 
 /**
  * The groups of vertices that wait for each other in a circle; none in a graph that can be walked. Members stand in
  * graph order. Tarjan's strongly connected components, with a stack of its own: a chain may be 10,000 vertices deep.
  */
 export function findCycles<V>(graph: Graph<V>): readonly (readonly V[])[] {
+  if (topologicalOrder(graph).length === graph.vertices.length) return [];
   return stronglyConnected(graph.dependencies).map((component) =>
     component.sort((a, b) => a - b).flatMap((index) => graph.vertices.slice(index, index + 1)),
   );

@@ -15,19 +15,36 @@ export function reachable<V>(
   edges: "dependencies" | "dependents",
 ): ReadonlySet<V> {
   const wanted = new Set(start);
-  const seen = new Set<number>();
+  if (wanted.size === 0) return wanted;
+  const seen = new Uint8Array(graph.vertices.length);
   const open: number[] = [];
   graph.vertices.forEach((vertex, index) => {
     if (!wanted.has(vertex)) return;
-    seen.add(index);
+    seen[index] = 1;
     open.push(index);
   });
   for (let index = open.pop(); index !== undefined; index = open.pop()) {
     for (const next of graph[edges][index] ?? []) {
-      if (seen.has(next)) continue;
-      seen.add(next);
+      if (seen[next] === 1) continue;
+      seen[next] = 1;
       open.push(next);
     }
   }
-  return new Set(graph.vertices.filter((_, index) => seen.has(index)));
+  return new Set(graph.vertices.filter((_, index) => seen[index] === 1));
+}
+
+/** Vertex numbers, each after all its dependencies. Vertices in a cycle, and their dependents, are left out. */
+export function topologicalOrder(graph: Graph<unknown>): readonly number[] {
+  const order: number[] = [];
+  const waitingFor = graph.dependencies.map(({ length }, index) => {
+    if (length === 0) order.push(index);
+    return length;
+  });
+  const release = (dependent: number): void => {
+    const left = (waitingFor[dependent] ?? 0) - 1;
+    waitingFor[dependent] = left;
+    if (left === 0) order.push(dependent);
+  };
+  for (const index of order) graph.dependents[index]?.forEach(release);
+  return order;
 }

@@ -28,7 +28,8 @@ function planSummary(plan: Plan, schemas: SchemaCatalog): PlanDocument {
     action_invocations: plan.invocations.map((each) => invocationDocument(each, schemas)),
     resource_drift: documents(plan.drift),
     output_changes: Object.fromEntries(plan.outputChanges.map((change) => [change.name, outputChangeDocument(change)])),
-    relevant_attributes: plan.relevantAttributes.map(({ resource, path }) => ({
+    // The text uses them only to select the drift that it shows.
+    relevant_attributes: (plan.drift.length === 0 ? [] : plan.relevantAttributes).map(({ resource, path }) => ({
       resource,
       attribute: pathSteps(path),
     })),

@@ -109,14 +109,22 @@ function inResource(vertex: ResourceVertex, input: Input): readonly Reference[] 
     config.list?.limit,
     config.list?.includeResource,
   ];
-  return inExpressions(meta, input).concat(
+  const groups = [
+    inExpressions(meta, input),
     inBody(config.body, schema?.block, input),
     config.dependsOn,
     inRules(config.preconditions, input),
     inRules(config.postconditions, input),
     inLifecycle(config, input),
     inProvisioners(config, input),
-  );
+  ];
+  return groups.reduce(joined);
+}
+
+/** Most blocks have references in one place only, and that list is shared instead of copied. */
+function joined(first: readonly Reference[], second: readonly Reference[]): readonly Reference[] {
+  if (second.length === 0) return first;
+  return first.length === 0 ? second : first.concat(second);
 }
 
 /** What the `import` blocks for a resource refer to, in the root module. */

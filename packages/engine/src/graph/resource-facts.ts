@@ -1,6 +1,6 @@
 import { formatConfigResource } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
-import { type Graph, reachable } from "@landform/dag";
+import { type Graph, reachable, topologicalOrder } from "@landform/dag";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { readDependencies } from "./read-dependencies.js";
 import { isOfResource } from "./transforms/keep-selected.js";
@@ -44,7 +44,7 @@ export function resourceFacts(
   for (const vertex of graph.vertices) {
     if (vertex.kind !== "expansion") continue;
     const { resource } = vertex;
-    const sorted = [...dependenciesOf(resource)].sort(compareStrings);
+    const sorted = dependenciesOf(resource);
     facts.set(resource, {
       dependencies: sorted,
       createBeforeDestroy: createFirst.has(resource),
@@ -67,58 +67,42 @@ function hasConditions({ config }: ResourceVertex): boolean {
   return config.preconditions.length + config.postconditions.length > 0;
 }
 
-const noDependencies: ReadonlySet<string> = new Set();
+const noDependencies: readonly string[] = [];
 
 /**
- * For each vertex the resources it depends on. Sets are shared where a vertex adds nothing of its own, and none are
- * made for vertices that no resource depends on (an output may depend on everything).
+ * For each vertex the sorted addresses of the resources it depends on. Lists are shared where a vertex adds nothing of
+ * its own, and none are made for vertices that no resource depends on (an output may depend on everything).
  */
 function resourceDependencies(
   graph: Graph<ConfigVertex>,
   counts: (vertex: ConfigVertex) => boolean,
-): ReadonlyMap<ConfigVertex, ReadonlySet<string>> {
+): ReadonlyMap<ConfigVertex, readonly string[]> {
   const resources = graph.vertices.filter((vertex) => vertex.kind === "resource");
   const needed = reachable(graph, resources, "dependencies");
-  const sets = new Map<ConfigVertex, ReadonlySet<string>>();
-  for (const index of dependenciesFirst(graph)) {
+  const found = new Map<ConfigVertex, readonly string[]>();
+  const passedOn = graph.vertices.map(() => noDependencies);
+  for (const index of topologicalOrder(graph)) {
     const vertex = graph.vertices[index];
-    if (vertex !== undefined && needed.has(vertex)) sets.set(vertex, dependenciesThrough(graph, index, sets, counts));
+    if (vertex === undefined || !needed.has(vertex)) continue;
+    const addresses = sortedUnion(graph.dependencies[index]?.map((other) => passedOn[other] ?? noDependencies) ?? []);
+    found.set(vertex, addresses);
+    const addsItself = isOfResource(vertex) && counts(vertex) && graph.dependents[index]?.length !== 0;
+    passedOn[index] = addsItself ? withAddress(addresses, formatConfigResource(vertex.address)) : addresses;
   }
-  return sets;
+  return found;
 }
 
-function dependenciesThrough(
-  graph: Graph<ConfigVertex>,
-  index: number,
-  sets: ReadonlyMap<ConfigVertex, ReadonlySet<string>>,
-  counts: (vertex: ConfigVertex) => boolean,
-): ReadonlySet<string> {
-  const direct: string[] = [];
-  const indirect = new Set<ReadonlySet<string>>();
-  for (const dependency of graph.dependencies[index] ?? []) {
-    const vertex = graph.vertices[dependency];
-    if (vertex === undefined) continue;
-    if (isOfResource(vertex) && counts(vertex)) direct.push(formatConfigResource(vertex.address));
-    const set = sets.get(vertex);
-    if (set !== undefined && set.size > 0) indirect.add(set);
-  }
-  const [only = noDependencies, ...others] = indirect;
-  if (direct.length === 0 && others.length === 0) return only;
-  const union = new Set(direct);
-  for (const set of indirect) for (const address of set) union.add(address);
-  return union;
+function sortedUnion(lists: readonly (readonly string[])[]): readonly string[] {
+  const filled = lists.filter((list) => list.length > 0);
+  if (filled.length <= 1) return filled[0] ?? noDependencies;
+  const distinct = new Set(filled);
+  if (distinct.size === 1) return filled[0] ?? noDependencies;
+  const union = new Set<string>();
+  for (const list of distinct) for (const address of list) union.add(address);
+  return [...union].sort(compareStrings);
 }
 
-/** Vertex numbers in an order in which each comes after all it depends on. */
-function dependenciesFirst(graph: Graph<ConfigVertex>): readonly number[] {
-  const left = graph.dependencies.map((dependencies) => dependencies.length);
-  const order = graph.vertices.flatMap((_, index) => (left[index] === 0 ? [index] : []));
-  for (const index of order) {
-    for (const dependent of graph.dependents[index] ?? []) {
-      const remaining = (left[dependent] ?? 0) - 1;
-      left[dependent] = remaining;
-      if (remaining === 0) order.push(dependent);
-    }
-  }
-  return order;
+function withAddress(sorted: readonly string[], address: string): readonly string[] {
+  const before = sorted.findLastIndex((other) => compareStrings(other, address) <= 0);
+  return sorted[before] === address ? sorted : sorted.toSpliced(before + 1, 0, address);
 }

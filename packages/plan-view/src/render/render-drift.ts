@@ -1,4 +1,4 @@
-import { wrapParagraphs } from "@landform/diagnostics";
+import { groupBy, memoize, wrapParagraphs } from "@landform/diagnostics";
 import type { PlanDocument, RelevantAttributeDocument, ResourceChangeDocument } from "@landform/json-output";
 import type { DiffNode } from "../diff/diff-node.js";
 import type { RenderContext } from "./layout.js";
@@ -85,8 +85,12 @@ function isRelevant(change: ResourceChangeDocument, plan: PlanDocument): boolean
   return relevantIn(change, plan).some((attribute) => differsAt(change, attribute));
 }
 
-function relevantIn({ address }: ResourceChangeDocument, { relevant_attributes = [] }: PlanDocument): readonly Path[] {
-  return relevant_attributes.filter(({ resource }) => resource === address).map(({ attribute }) => attribute);
+const relevantByResource = memoize(({ relevant_attributes = [] }: PlanDocument) =>
+  groupBy(relevant_attributes, ({ resource }) => resource),
+);
+
+function relevantIn({ address }: ResourceChangeDocument, plan: PlanDocument): readonly Path[] {
+  return (relevantByResource(plan).get(address) ?? []).map(({ attribute }) => attribute);
 }
 
 type Path = RelevantAttributeDocument["attribute"];

@@ -22,6 +22,9 @@ export function assemblePlan(parts: PlanParts): Plan {
   const { variables, ephemeralVariables } = givenVariables(context, request);
   const changes = [...results.changes].sort(byAddress);
   const outputChanges = changesOfOutputs(context, request, results);
+  const { config } = context;
+  const { moduleOutputs } = results;
+  let relevant: Plan["relevantAttributes"] | undefined;
   results.refreshed.setCheckResults(undefined);
   return {
     mode: request.mode,
@@ -41,7 +44,11 @@ export function assemblePlan(parts: PlanParts): Plan {
     excludes: request.excludes,
     forceReplace: request.forceReplace,
     ...(request.invoke !== undefined && { invoke: request.invoke }),
-    relevantAttributes: relevantAttributes(context.config, schemas, { ...results, changes, outputChanges }),
+    // Following every reference is costly, and a plan without drift that is only shown as text never asks.
+    get relevantAttributes() {
+      relevant ??= relevantAttributes(config, schemas, { changes, outputChanges, moduleOutputs });
+      return relevant;
+    },
     previousRunState: results.previousRun.snapshot(),
     priorState: results.refreshed.snapshot(),
     backend: request.backend,

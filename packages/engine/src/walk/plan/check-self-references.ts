@@ -16,17 +16,19 @@ import type { Run } from "../run.js";
  * `for_each` find that there are no instances yet.
  */
 export function checkSelfReferences(expansion: ExpansionVertex, run: Run): Findings | undefined {
-  const { config, provider, address } = expansion.resource;
-  const name = formatResource(address.resource);
+  const { config, provider, localName } = expansion.resource;
   const isOwn = ({ subject }: Reference) =>
-    (subject.kind === "resource" || subject.kind === "resourceInstance") && formatResource(subject.resource) === name;
+    (subject.kind === "resource" || subject.kind === "resourceInstance") &&
+    subject.resource.name === config.name &&
+    formatResource(subject.resource) === localName;
   const groups = referencesOf(expansion, {
     config: run.context.config,
     schemas: run.schemas,
     dialect: run.context.dialect,
   });
+  if (!groups.some(({ references }) => references.some(isOwn))) return undefined;
   const schema = resourceSchema(run.schemas, provider.provider, config);
-  if (schema === undefined || !groups.some(({ references }) => references.some(isOwn))) return undefined;
+  if (schema === undefined) return undefined;
   const options = { dialect: run.context.dialect };
   const isStrict = run.context.dialect.name === "terraform";
   const repetition = isStrict ? [config.count, config.forEach].filter((each) => each !== undefined) : [];
