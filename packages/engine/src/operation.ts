@@ -9,7 +9,7 @@ import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protoc
 import type { State } from "@landform/state";
 import type { ApplyJournal } from "./journal.js";
 import type { Mocks } from "./mocks/mocks.js";
-import type { ProvisionerSource } from "./provisioners/provisioner.js";
+import type { ProvisionerSource } from "./provisioners/provisioner-instances.js";
 
 /** The inputs shared by all operations. Nothing is process-wide, so operations can run concurrently. */
 export interface OperationContext {

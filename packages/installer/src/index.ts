@@ -2,6 +2,7 @@ export { type CliConfig, type CliConfigProblems, type DevOverride, emptyCliConfi
 export { impliedMirrors, userCacheDirectory } from "./cli-config/cli-config-locations.js";
 export { type LoadedCliConfig, loadCliConfig } from "./cli-config/load-cli-config.js";
 export { type DataDirectory, dataDirectoryOf } from "./data-directory.js";
+export { findPlugin, userPluginDirectories } from "./find-plugin.js";
 export { copyPackage } from "./modules/copy-package.js";
 export type { ModuleEvent } from "./modules/module-events.js";
 export { ModuleInstaller, type ModuleInstallerOptions } from "./modules/module-installer.js";
@@ -35,7 +36,7 @@ export { type LockEvent, type LockRequest, lockProviders } from "./providers/loc
 export { type MirrorEvent, type MirrorRequest, mirrorProviders } from "./providers/mirror-providers.js";
 export { PackageHasher } from "./providers/package-hasher.js";
 export { type Platform, platformOf, platformProblem } from "./providers/platform.js";
-export { writePluginPath } from "./providers/plugin-path.js";
+export { readPluginPath, writePluginPath } from "./providers/plugin-path.js";
 export { withPredecessorLocks } from "./providers/predecessor-locks.js";
 export { type ExecutableSearch, findExecutable } from "./providers/provider-executable.js";
 export type { ProviderLock } from "./providers/provider-lock.js";

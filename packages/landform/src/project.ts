@@ -29,6 +29,7 @@ import {
 import { functionTable } from "@landform/lang";
 import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
 import type { PlanBackend } from "@landform/plan";
+import type { PluginLog } from "@landform/provider-protocol";
 import { type FindEncryption, findEncryption } from "./encryption/find-encryption.js";
 import { earlyInputs } from "./inputs/early-inputs.js";
 import type { ProjectOptions } from "./project-options.js";
@@ -65,6 +66,7 @@ export interface Project extends LoadedConfig {
   readonly askForInputs: AskForInputs;
   /** Of all operations on this project. */
   readonly log: Log;
+  readonly pluginLog: PluginLog | undefined;
   /** For rendering the diagnostics of every operation on this project. */
   readonly lookup: SourceLookup;
 }
@@ -137,6 +139,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     encryption,
     askForInputs,
     log,
+    pluginLog: options.pluginLog,
     lookup: sourceLookup(new Map([...loaded.value.sources, ...inputs.sources])),
   };
   return { value, diagnostics };

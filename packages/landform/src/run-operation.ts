@@ -26,7 +26,7 @@ import { backendInPlan } from "./backend/open-backend.js";
 import { withEventLog } from "./log-events.js";
 import { functionAccess, type Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
-import { builtinProvisioners } from "./provisioners/index.js";
+import { provisionersOf } from "./provisioners/index.js";
 import type { StateSession } from "./state/state-session.js";
 
 export interface RunOptions {
@@ -204,7 +204,7 @@ export function operationContext(project: Project, options: RunOptions): Operati
     directories: { cwd: options.originalDirectory ?? path.resolve(project.directory), root: project.directory },
     functionAccess,
     log: project.log,
-    provisioners: builtinProvisioners(project.directory),
+    provisioners: provisionersOf(project),
     parallelism: options.parallelism ?? 10,
     ...(onEvent && { onEvent }),
     ...(options.signal && { signal: options.signal }),

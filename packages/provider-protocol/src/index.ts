@@ -52,3 +52,10 @@ export type {
   UpgradeStateRequest,
   UpgradeStateResponse,
 } from "./provider.js";
+export {
+  createPluginProvisioner,
+  type Provisioner,
+  type ProvisionerFactory,
+  type ProvisionerPlugin,
+  type ProvisionRequest,
+} from "./provisioner/provisioner.js";

@@ -7,7 +7,7 @@ import type { BlockSchema } from "@landform/schema";
 import { callerOf } from "../config-tree.js";
 import { bodyReferences } from "../evaluate/body-references.js";
 import { resourceSchema } from "../providers/schemas.js";
-import { connectionSchema, provisionerSchema } from "../provisioners/schemas.js";
+import { connectionSchema } from "../provisioners/schemas.js";
 import { importsByTarget } from "../refactoring/import-targets.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import type { ConfigVertex, ResourceVertex } from "./vertex.js";
@@ -156,7 +156,7 @@ function inProvisioners(config: ResourceConfig, input: Input): readonly Referenc
   if (provisioners.length === 0) return [];
   const connections = [config.connection, ...provisioners.map(({ connection }) => connection)];
   return [
-    ...provisioners.flatMap(({ type, body }) => inBody(body, provisionerSchema(type), input)),
+    ...provisioners.flatMap(({ type, body }) => inBody(body, input.schemas.provisioner(type), input)),
     ...connections.flatMap((connection) =>
       connection === undefined ? [] : inBody(connection.body, connectionSchema, input),
     ),

@@ -5,12 +5,13 @@ import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 import type { OperationContext } from "../operation.js";
-import { provisionerSchema } from "../provisioners/schemas.js";
+import type { ProvisionerInstances } from "../provisioners/provisioner-instances.js";
 import { providerNamed } from "./provider-for.js";
 
 /** Report the providers and provisioners that a configuration asks for, in use or not, and that are not there. */
 export function checkDependencies(
   { config, dialect, providers }: Pick<OperationContext, "config" | "dialect" | "providers">,
+  provisioners: ProvisionerInstances,
   diags: DiagnosticSink,
 ): void {
   const required = [...requiredProviders(config, dialect)].sort(([a], [b]) => compareStrings(a, b));
@@ -18,7 +19,7 @@ export function checkDependencies(
     if (providers.get(provider) === undefined) diags.add(missingProvider(provider, dialect));
   }
   for (const type of [...provisionersIn(config)].sort(compareStrings)) {
-    if (provisionerSchema(type) === undefined) diags.add(missingProvisioner(type, dialect));
+    if (!provisioners.isInstalled(type)) diags.add(missingProvisioner(type, dialect));
   }
 }
 
@@ -40,7 +41,7 @@ function* providersOf(module: Module, dialect: Dialect): Iterable<Provider> {
 }
 
 /** One for each use. */
-function* provisionersIn(config: ModuleNode): Iterable<string> {
+export function* provisionersIn(config: ModuleNode): Iterable<string> {
   for (const { module } of modulesIn(config)) {
     for (const { provisioners } of module.managedResources.values()) {
       for (const { type } of provisioners) yield type;

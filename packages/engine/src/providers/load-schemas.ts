@@ -5,7 +5,7 @@ import { joinSchemaProblems, type ProviderDiagnostic, type ProviderSchemas } fro
 import type { State } from "@landform/state";
 import { modulesIn } from "../config-tree.js";
 import type { OperationContext } from "../operation.js";
-import { checkDependencies, missingProvider } from "./check-dependencies.js";
+import { checkDependencies, missingProvider, provisionersIn } from "./check-dependencies.js";
 import { providerNamed } from "./provider-for.js";
 import type { ProviderInstances } from "./provider-instances.js";
 import { Schemas } from "./schemas.js";
@@ -19,7 +19,9 @@ export async function loadSchemas(
 ): Promise<Schemas> {
   const loaded = new Map<string, ProviderSchemas>();
   const missing = new DiagnosticList();
-  checkDependencies(context, missing);
+  const { provisioners } = providers;
+  const unusable = await Promise.all(Array.from(usedProvisioners(context.config), (type) => provisioners.load(type)));
+  checkDependencies(context, provisioners, missing);
   missing.addTo(diags);
   if (missing.hasErrors) return new Schemas(loaded);
   const used = [...usedProviders(context, state)].sort(([a], [b]) => (a < b ? -1 : 1));
@@ -32,8 +34,8 @@ export async function loadSchemas(
       return schemas.diagnostics;
     }),
   );
-  for (const diagnostic of joinSchemaProblems(problems.flat())) diags.add(diagnostic);
-  return new Schemas(loaded);
+  for (const diagnostic of joinSchemaProblems([...problems, ...unusable].flat())) diags.add(diagnostic);
+  return new Schemas(loaded, provisioners);
 }
 
 /** The providers of a module tree and a state, by `formatProvider`. */
@@ -52,4 +54,13 @@ export function usedProviders(
   }
   for (const resource of state.resources.values()) add(resource.provider.provider);
   return used;
+}
+
+/** Includes those of `removed` blocks, which need only be installed if there is something to destroy. */
+function usedProvisioners(config: ModuleNode): ReadonlySet<string> {
+  const types = new Set(provisionersIn(config));
+  for (const { module } of modulesIn(config)) {
+    for (const { type } of module.removed.flatMap(({ provisioners }) => provisioners)) types.add(type);
+  }
+  return types;
 }

@@ -8,6 +8,7 @@ import {
 import { addToGroup, invariant } from "@landform/diagnostics";
 import type { Provider, ProviderSchemas } from "@landform/provider-protocol";
 import type { ProviderSource } from "../operation.js";
+import { ProvisionerInstances, type ProvisionerSource } from "../provisioners/provisioner-instances.js";
 
 /** A running provider that knows its configuration. */
 export interface ConfiguredProvider {
@@ -22,6 +23,8 @@ export interface ConfiguredProvider {
 
 /** The providers that run for one operation. One that was started for its schemas serves the first configuration too. */
 export class ProviderInstances {
+  /** Provisioner plugins are closed together with the providers. */
+  readonly provisioners: ProvisionerInstances;
   readonly #source: ProviderSource;
   readonly #idle = new Map<string, Promise<Provider>[]>();
   readonly #running: Promise<Provider>[] = [];
@@ -33,7 +36,8 @@ export class ProviderInstances {
   readonly #released = new Set<string>();
   readonly #closing = new Map<Provider, Promise<void>>();
 
-  constructor(source: ProviderSource) {
+  constructor(source: ProviderSource, provisioners?: ProvisionerSource) {
+    this.provisioners = new ProvisionerInstances(provisioners);
     this.#source = source;
   }
 
@@ -109,6 +113,7 @@ export class ProviderInstances {
 
   /** Close everything, and wait for the instances that were released earlier. */
   async close(): Promise<void> {
+    await this.provisioners.close();
     await this.#each((provider) => this.#closeOnce(provider));
   }
 

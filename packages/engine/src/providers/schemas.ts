@@ -1,19 +1,26 @@
 import { formatProvider, type Provider } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import type { ProviderSchemas, SchemaMap } from "@landform/provider-protocol";
-import type { Schema } from "@landform/schema";
+import type { BlockSchema, Schema } from "@landform/schema";
+import type { ProvisionerInstances } from "../provisioners/provisioner-instances.js";
 
-/** The schemas of all providers that a run has to do with. */
+/** The schemas of all providers and provisioners that a run has to do with. */
 export class Schemas {
   readonly #schemas: ReadonlyMap<string, ProviderSchemas>;
+  readonly #provisioners: ProvisionerInstances | undefined;
 
   /** By `formatProvider`. */
-  constructor(schemas: ReadonlyMap<string, ProviderSchemas>) {
+  constructor(schemas: ReadonlyMap<string, ProviderSchemas>, provisioners?: ProvisionerInstances) {
     this.#schemas = schemas;
+    this.#provisioners = provisioners;
   }
 
   get(provider: Provider): ProviderSchemas | undefined {
     return this.#schemas.get(formatProvider(provider));
+  }
+
+  provisioner(type: string): BlockSchema | undefined {
+    return this.#provisioners?.schema(type);
   }
 }
 

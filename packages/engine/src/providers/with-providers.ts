@@ -6,7 +6,7 @@ export async function withProviders<T>(
   context: OperationContext,
   work: (providers: ProviderInstances) => Promise<T>,
 ): Promise<T> {
-  const providers = new ProviderInstances(context.providers);
+  const providers = new ProviderInstances(context.providers, context.provisioners);
   const stop = (): void => void providers.stop();
   context.signal?.addEventListener("abort", stop);
   try {

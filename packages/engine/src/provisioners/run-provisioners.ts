@@ -3,7 +3,7 @@ import { containsMark, nullValue, type Value, withoutMarksDeep } from "@landform
 import { DiagnosticList, type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import type { Block, Scope } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
-import { impliedType } from "@landform/schema";
+import { type BlockSchema, impliedType } from "@landform/schema";
 import { withSelf } from "../checks/instance-conditions.js";
 import { errorAt } from "../diagnostics.js";
 import { reportDeprecatedArguments } from "../evaluate/deprecation.js";
@@ -12,7 +12,7 @@ import { settled } from "../evaluate/settled.js";
 import { reportFromProvider } from "../resource/provider-diagnostics.js";
 import type { ResourceInstance } from "../resource/resource-block.js";
 import { connectionBody } from "./connection-body.js";
-import { connectionSchema, provisionerSchema } from "./schemas.js";
+import { connectionSchema } from "./schemas.js";
 
 /** What is to be run for an object, in order. */
 export interface Provisioning {
@@ -31,9 +31,18 @@ export async function runProvisioners(
 ): Promise<boolean> {
   const selfScope = withSelf(scope, self);
   for (const provisioner of provisioners) {
+    const schema = instance.block.provisioners.schema(provisioner.type);
+    if (schema === undefined) {
+      diags.add(errorAt(undefined, `unavailable provisioner "${provisioner.type}"`, ""));
+      return false;
+    }
     const found = new DiagnosticList();
     const { functions } = instance.block;
-    const evaluated = await settled(functions, (sink) => evaluate(provisioner, connection, selfScope, sink), found);
+    const evaluated = await settled(
+      functions,
+      (sink) => evaluate(provisioner, schema, connection, selfScope, sink),
+      found,
+    );
     if (evaluated !== undefined) await runOne(instance, provisioner, evaluated, found);
     const goesOn = provisioner.onFailure === "continue" && evaluated !== undefined;
     if (!(found.hasErrors && goesOn)) found.addTo(diags);
@@ -48,20 +57,20 @@ interface Evaluated {
 }
 
 function evaluate(
-  { type, body, connection }: ProvisionerConfig,
+  { body, connection }: ProvisionerConfig,
+  schema: BlockSchema,
   base: Block | undefined,
   scope: Scope,
   diags: DiagnosticSink,
 ): Evaluated | undefined {
   return orUndefined(diags, (found) => {
-    const schema = provisionerSchema(type);
-    const config = schema && reportDeprecatedArguments(decodeBody(body, schema, scope, found), body, undefined, found);
+    const config = reportDeprecatedArguments(decodeBody(body, schema, scope, found), body, undefined, found);
     const how = connectionBody(base, connection);
     const through =
       how === undefined
         ? noConnection
         : reportDeprecatedArguments(decodeBody(how, connectionSchema, scope, found), how, undefined, found);
-    return config && { config, connection: through };
+    return { config, connection: through };
   });
 }
 
@@ -74,7 +83,7 @@ async function runOne(
   diags: DiagnosticSink,
 ): Promise<void> {
   const about = { address, provisioner: type };
-  const provisioner = block.provisioners?.get(type);
+  const provisioner = block.provisioners.get(type);
   if (provisioner === undefined) {
     diags.add(errorAt(range, "Failed to instantiate provisioner", `There is no provisioner "${type}".`));
     return;

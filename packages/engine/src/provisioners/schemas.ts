@@ -1,8 +1,8 @@
 import { bool, listOf, mapOf, number, string, type Type } from "@landform/cty";
 import type { AttributeSchema, BlockSchema } from "@landform/schema";
 
-/** The arguments of a provisioner; none when there is no such provisioner. */
-export function provisionerSchema(type: string): BlockSchema | undefined {
+/** The arguments of a built-in provisioner; none when there is no such provisioner. */
+export function builtinProvisionerSchema(type: string): BlockSchema | undefined {
   return provisioners.get(type);
 }
 

@@ -9,7 +9,7 @@ import type { ModuleScope } from "../evaluate/module-scope.js";
 import type { EngineEvent } from "../operation.js";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { ConfiguredProvider } from "../providers/provider-instances.js";
-import type { ProvisionerSource } from "../provisioners/provisioner.js";
+import type { ProvisionerInstances } from "../provisioners/provisioner-instances.js";
 
 /** What all instances of one resource block share. */
 export interface ResourceBlock {
@@ -28,7 +28,7 @@ export interface ResourceBlock {
   readonly limiter: Limiter;
   readonly functions: ProviderFunctions;
   readonly emit: (event: EngineEvent) => void;
-  readonly provisioners: ProvisionerSource | undefined;
+  readonly provisioners: ProvisionerInstances;
   /** Set for each instance in a plan that allows deferral. Without it, `deferred` in a response is ignored. */
   readonly deferrals?: DeferralSink;
   /** Aborted: stop what takes long. */

@@ -3,11 +3,11 @@ import { type ConfigFiles, loadConfig, type ModuleNode } from "@landform/config"
 import { asString, emptyObjectValue, getAttribute } from "@landform/cty";
 import { type Diagnostic, formatRange, hasErrors } from "@landform/diagnostics";
 import { functionTable } from "@landform/lang";
+import type { Provisioner } from "@landform/provider-protocol";
 import { emptyState, type State, type StoredObject } from "@landform/state";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { apply } from "../operations/apply.js";
 import { plan } from "../operations/plan.js";
-import type { Provisioner } from "../provisioners/provisioner.js";
 import { formatPlan, formatValue } from "./format-plan.js";
 import { TestCloud, testProvider } from "./test-provider.js";
 

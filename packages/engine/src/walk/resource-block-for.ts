@@ -37,7 +37,7 @@ export function resourceBlockFor(
     limiter: run.limiter,
     functions: run.providerFunctions,
     emit: (event) => run.context.onEvent?.(event),
-    provisioners: run.context.provisioners,
+    provisioners: run.providers.provisioners,
     signal: run.context.signal,
   };
 }

@@ -1,4 +1,4 @@
-import { rm } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
 import type { DataDirectory } from "../data-directory.js";
 import { writeFileAtomically } from "../write-file.js";
@@ -20,5 +20,15 @@ export async function writePluginPath(
         detail: "",
       },
     ];
+  }
+}
+
+/** The recorded directories; none if the record is missing or unreadable. */
+export async function readPluginPath({ pluginPath }: DataDirectory): Promise<readonly string[]> {
+  try {
+    const recorded: unknown = JSON.parse(await readFile(pluginPath, "utf8"));
+    return Array.isArray(recorded) ? recorded.filter((entry) => typeof entry === "string") : [];
+  } catch {
+    return [];
   }
 }

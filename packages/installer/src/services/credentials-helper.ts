@@ -1,13 +1,9 @@
 import { spawn } from "node:child_process";
-import { readdir } from "node:fs/promises";
-import path from "node:path";
-import process from "node:process";
 import { buffer } from "node:stream/consumers";
 import type { Dialect } from "@landform/addrs";
 import { messageOf } from "@landform/diagnostics";
 import type { CliConfig } from "../cli-config/cli-config.js";
-import { cliConfigLocations } from "../cli-config/cli-config-locations.js";
-import { platformOf } from "../providers/platform.js";
+import { findPlugin, userPluginDirectories } from "../find-plugin.js";
 
 /** A program of the user that keeps tokens: `terraform-credentials-NAME`, asked with `get`, `store` and `forget`. */
 export interface CredentialsHelper {
@@ -27,22 +23,10 @@ export async function findCredentialsHelper(
   env: Readonly<Record<string, string | undefined>>,
   dialect: Dialect,
 ): Promise<CredentialsHelper | undefined> {
-  const { TF_CLI_CONFIG_FILE: _, TERRAFORM_CONFIG: __, ...rest } = env;
-  const { directory } = cliConfigLocations(rest, dialect);
-  if (credentialsHelper === undefined || directory === undefined) return undefined;
+  if (credentialsHelper === undefined) return undefined;
   const { name, args } = credentialsHelper;
-  const plugins = path.join(directory, "plugins");
-  for (const place of [plugins, path.join(plugins, platformOf(process))]) {
-    const names = (await readdir(place).catch(() => [])).filter((file) => isProgramOf(name, file)).sort();
-    const newest = names.at(-1);
-    if (newest !== undefined) return { name, program: path.join(place, newest), args };
-  }
-  return undefined;
-}
-
-function isProgramOf(name: string, file: string): boolean {
-  const program = `terraform-credentials-${name}`;
-  return file === program || file === `${program}.exe` || file.startsWith(`${program}_v`);
+  const program = await findPlugin("credentials", name, userPluginDirectories(env, dialect));
+  return program === undefined ? undefined : { name, program, args };
 }
 
 /** The token for a host; undefined where the helper has none. */

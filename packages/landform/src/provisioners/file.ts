@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { located } from "@landform/backends";
 import type { Value } from "@landform/cty";
 import { messageOf } from "@landform/diagnostics";
-import type { Provisioner, ProvisionRequest } from "@landform/engine";
+import type { Provisioner, ProvisionRequest } from "@landform/provider-protocol";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
 import type { RemoteMachine } from "../ssh/remote-machine.js";
 import { textArgument } from "./arguments.js";

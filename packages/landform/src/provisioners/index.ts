@@ -1,13 +1,16 @@
 import type { ProvisionerSource } from "@landform/engine";
+import type { Project } from "../project.js";
 import { createFile } from "./file.js";
+import { findProvisionerPlugin } from "./find-provisioner-plugin.js";
 import { createLocalExec } from "./local-exec.js";
 import { remoteExec } from "./remote-exec.js";
 
-/** The provisioners that are built in. Commands run in `directory`, and relative paths start there. */
-export function builtinProvisioners(directory: string): ProvisionerSource {
-  return new Map([
-    ["file", createFile(directory)],
-    ["local-exec", createLocalExec(directory)],
+/** The built-in provisioners, whose relative paths start in the project's directory, and the installed plugins. */
+export function provisionersOf(project: Project): ProvisionerSource {
+  const builtins = new Map([
+    ["file", createFile(project.directory)],
+    ["local-exec", createLocalExec(project.directory)],
     ["remote-exec", remoteExec],
   ]);
+  return { get: (type) => builtins.get(type), findPlugin: (type) => findProvisionerPlugin(type, project) };
 }

@@ -3,7 +3,7 @@ import process from "node:process";
 import { located } from "@landform/backends";
 import type { Value } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
-import type { Provisioner, ProvisionRequest } from "@landform/engine";
+import type { Provisioner, ProvisionRequest } from "@landform/provider-protocol";
 import { flagArgument, textArgument, textsArgument, textsByName } from "./arguments.js";
 import { describeSignal } from "./describe-signal.js";
 import { findProgram } from "./find-program.js";

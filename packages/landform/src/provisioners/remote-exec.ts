@@ -2,7 +2,7 @@ import { randomInt } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { Value } from "@landform/cty";
 import { messageOf } from "@landform/diagnostics";
-import type { Provisioner } from "@landform/engine";
+import type { Provisioner } from "@landform/provider-protocol";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
 import type { ConnectionSettings } from "../ssh/connection-settings.js";
 import type { RemoteMachine } from "../ssh/remote-machine.js";

@@ -10,9 +10,13 @@ export function problem(summary: string, detail = ""): ProviderDiagnostic {
 const schemasFailed = "Failed to load plugin schemas";
 const whileLoading = "Error while loading schemas for plugin components: ";
 
-/** Why it is not known what the provider `name` has. `reason` ends in a full stop. */
-export function schemaProblem(name: string, reason: string): ProviderDiagnostic {
-  const detail = `${whileLoading}Failed to obtain provider schema: Could not load the schema for provider ${name}: ${reason}.`;
+/** Why it is not known what the plugin `name` has. `reason` ends in a full stop. */
+export function schemaProblem(
+  name: string,
+  reason: string,
+  kind: "provider" | "provisioner" = "provider",
+): ProviderDiagnostic {
+  const detail = `${whileLoading}Failed to obtain ${kind} schema: Could not load the schema for ${kind} ${name}: ${reason}.`;
   return problem(schemasFailed, detail);
 }
 
@@ -48,4 +52,12 @@ export function rpcFailure(
 export function unreadableReply(error: unknown): ProviderDiagnostic {
   const reason = messageOf(error);
   return problem("Plugin error", `The plugin's answer is no message of the plugin protocol: ${reason}`);
+}
+
+/** The errors among `diagnostics` as one message. */
+export function errorText(diagnostics: readonly ProviderDiagnostic[]): string {
+  return diagnostics
+    .filter(({ severity }) => severity === "error")
+    .map(({ summary, detail }) => (detail === "" ? summary : `${summary}: ${detail}`))
+    .join("; ");
 }

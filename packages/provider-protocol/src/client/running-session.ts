@@ -1,17 +1,16 @@
-import type { Type, Value } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
 import type { FunctionsResponse, ProviderDiagnostic, ProviderSchemas } from "../provider.js";
 import type { RpcChannel, RpcResult } from "../rpc/rpc-channel.js";
 import { createSchemaDecoder } from "../wire/decode-schema.js";
 import { decodeDiagnostics } from "../wire/diagnostics.js";
-import { type DynamicValue, encodeValue } from "../wire/dynamic-value.js";
 import type { Message } from "../wire/message.js";
 import { decodeProviderSchemas, decodeResponses, noSchemas, type SchemaResponses } from "../wire/provider-schemas.js";
 import { functionsResponse } from "../wire/schema-messages.js";
 import { empty } from "../wire/shared-messages.js";
+import { decoded, encodedRequest } from "./call-encoding.js";
 import type { Protocol, RpcName } from "./protocol.js";
 import type { EncodeValue, ProviderSession, WithDiagnosticsField } from "./provider-session.js";
-import { problem, rpcFailure, schemaProblem, unreadableReply } from "./rpc-failure.js";
+import { errorText, rpcFailure, schemaProblem, unreadableReply } from "./rpc-failure.js";
 import type { SchemaStore } from "./schema-store.js";
 
 /** What a running provider is to those who ask it. */
@@ -146,10 +145,7 @@ export class RunningSession implements ProviderSession {
 
   #withoutSchemas(problems: readonly ProviderDiagnostic[]): ProviderSchemas {
     const { name } = this.#options;
-    const words = problems
-      .filter(({ severity }) => severity === "error")
-      .map(({ summary, detail }) => (detail === "" ? summary : `${summary}: ${detail}`));
-    const reason = `failed to retrieve schema from provider "${name}": ${words.join("; ")}.`;
+    const reason = `failed to retrieve schema from provider "${name}": ${errorText(problems)}.`;
     return noSchemas([schemaProblem(name, reason)]);
   }
 
@@ -163,31 +159,3 @@ export class RunningSession implements ProviderSession {
 }
 
 const noBytes = empty.encode({});
-const noValue: DynamicValue = { msgpack: noBytes, json: noBytes };
-
-function encodedRequest<Q>(
-  request: Message<Q>,
-  values: (encode: EncodeValue) => Partial<Q>,
-  diags: ProviderDiagnostic[],
-): Uint8Array | undefined {
-  const problems: ProviderDiagnostic[] = [];
-  const bytes = request.encode(values((value, type) => encoded(value, type, problems)));
-  diags.push(...problems);
-  return problems.length > 0 ? undefined : bytes;
-}
-
-function encoded(value: Value, type: Type, problems: ProviderDiagnostic[]): DynamicValue {
-  const wire = encodeValue(value, type);
-  if (!("kind" in wire)) return wire;
-  problems.push(problem(wire.message));
-  return noValue;
-}
-
-function decoded<A>(type: Message<A>, bytes: Uint8Array, diags: ProviderDiagnostic[]): A | undefined {
-  try {
-    return type.decode(bytes);
-  } catch (error) {
-    diags.push(unreadableReply(error));
-    return undefined;
-  }
-}

@@ -9,32 +9,40 @@ import { errorAt, warningAt } from "../../diagnostics.js";
 import { reportDeprecatedArguments } from "../../evaluate/deprecation.js";
 import type { ModuleScope } from "../../evaluate/module-scope.js";
 import { connectionBody } from "../../provisioners/connection-body.js";
-import { connectionSchema, provisionerSchema } from "../../provisioners/schemas.js";
+import { connectionSchema } from "../../provisioners/schemas.js";
+import { reportFromProvider } from "../../resource/provider-diagnostics.js";
+import type { Run } from "../run.js";
 
 /** Look at the provisioners of a resource, up to the first with an error. `scope` has `self`. */
-export function validateProvisioners(
+export async function validateProvisioners(
   { provisioners, connection }: Pick<ResourceConfig, "provisioners" | "connection">,
   scope: ModuleScope,
-  dialect: Dialect,
+  run: Run,
   diags: DiagnosticList,
-): void {
+): Promise<void> {
   for (const provisioner of provisioners) {
-    validateProvisioner(provisioner, connection, scope, dialect, diags);
+    await validateProvisioner(provisioner, connection, scope, run, diags);
     if (diags.hasErrors) return;
   }
 }
 
-function validateProvisioner(
+async function validateProvisioner(
   { type, body, connection }: ProvisionerConfig,
   shared: Block | undefined,
   scope: ModuleScope,
-  dialect: Dialect,
+  { context: { dialect }, providers: { provisioners } }: Run,
   diags: DiagnosticList,
-): void {
-  const schema = provisionerSchema(type);
+): Promise<void> {
+  const schema = provisioners.schema(type);
   if (schema === undefined) return;
-  const [summary, detail = ""] = problemWith(type, decode(body, schema, scope, diags), dialect) ?? [];
-  if (summary !== undefined) diags.add(errorAt(undefined, summary, detail));
+  const config = decode(body, schema, scope, diags);
+  const plugin = provisioners.plugin(type);
+  if (plugin === undefined) {
+    const [summary, detail = ""] = problemWith(type, config, dialect) ?? [];
+    if (summary !== undefined) diags.add(errorAt(undefined, summary, detail));
+  } else if (!diags.hasErrors) {
+    reportFromProvider(await plugin.validate(config), {}, diags);
+  }
   const how = connectionBody(shared, connection);
   if (how === undefined) return;
   const through = decode(how, connectionSchema, scope, diags);

@@ -56,7 +56,7 @@ async function validateIn(module: LiveModule, vertex: ResourceVertex, run: Run):
   if (config.preconditions.length + config.postconditions.length + config.provisioners.length > 0) {
     const selfScope = run.scopes.in(module, data, { ...place, self: { resource: address.resource, value } });
     validateConditions(vertex, scope, selfScope, diags);
-    validateProvisioners(config, selfScope, run.context.dialect, diags);
+    if (config.provisioners.length > 0) await validateProvisioners(config, selfScope, run, diags);
   }
   if (run.context.config.module.imports.length > 0) {
     const imports = importsByTarget(run.context.config).get(formatConfigResource(address)) ?? [];

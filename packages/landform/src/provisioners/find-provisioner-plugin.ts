@@ -1,0 +1,31 @@
+import path from "node:path";
+import process from "node:process";
+import { findPlugin, readPluginPath, userPluginDirectories } from "@landform/installer";
+import { createPluginProvisioner, type ProvisionerFactory } from "@landform/provider-protocol";
+import type { Project } from "../project.js";
+
+/** The plugin `terraform-provisioner-NAME`, from the directories that Terraform searches. */
+export async function findProvisionerPlugin(name: string, project: Project): Promise<ProvisionerFactory | undefined> {
+  const directories = (await searchPath(project)).map((directory) => path.resolve(project.directory, directory));
+  const executable = await findPlugin("provisioner", name, directories);
+  if (executable === undefined) return undefined;
+  return createPluginProvisioner({ executable, name, ...(project.pluginLog && { log: project.pluginLog }) });
+}
+
+/** The directories of `init -plugin-dir` replace all others. */
+async function searchPath({
+  dataDirectory,
+  packages: { platform },
+  env,
+  dialect,
+}: Project): Promise<readonly string[]> {
+  const forced = await readPluginPath(dataDirectory);
+  if (forced.length > 0) return forced;
+  return [
+    ".",
+    path.dirname(process.argv[1] ?? process.execPath),
+    path.join("terraform.d", "plugins", platform),
+    path.join(dataDirectory.path, "plugins", platform),
+    ...userPluginDirectories(env, dialect),
+  ];
+}

@@ -1,0 +1,68 @@
+import { rm } from "node:fs/promises";
+import type { RpcChannel } from "../rpc/rpc-channel.js";
+import { createSelfSigned, type SelfSigned } from "./certificate.js";
+import { endConnection, listenToOutput } from "./connection.js";
+import { type Handshake, pluginEnvironment } from "./handshake.js";
+import { withLogSettings } from "./log-environment.js";
+import { logHostEvent } from "./plugin-log.js";
+import type { PluginOptions } from "./plugin-options.js";
+import { PluginProcess, type StartFailure } from "./plugin-process.js";
+
+/** A plugin process, provider or provisioner, and the connection to it. */
+export interface RunningPlugin {
+  readonly kind: "running";
+  readonly protocolVersion: 5 | 6;
+  readonly channel: RpcChannel;
+  /** After a failed call: the trace of the plugin's panic, unless the log takes it. Returned once. */
+  readonly crashReport: () => Promise<string | undefined>;
+  readonly close: () => Promise<void>;
+}
+
+/** Start a plugin binary and connect to it. The process is spawned before this function first yields. */
+export async function launchPlugin(options: PluginOptions): Promise<RunningPlugin | StartFailure> {
+  const { executable, name, log, env = process.env } = options;
+  const own = (env.TF_DISABLE_PLUGIN_TLS ?? "") === "" ? createSelfSigned(new Date()) : undefined;
+  const child = PluginProcess.start(executable, pluginEnvironment(withLogSettings(env, log), own?.certificate), log);
+  if (!(child instanceof PluginProcess)) return child;
+  const [handshake, { createGrpcChannel }] = await Promise.all([child.handshake(), loadChannels(own)]);
+  if (isFailure(handshake)) return handshake;
+  const channel = createGrpcChannel(handshake.address, tlsOf(handshake, own));
+  logHostEvent(log, "debug", "using plugin", { version: handshake.protocolVersion });
+  listenToOutput(channel, name, log);
+  return {
+    kind: "running",
+    protocolVersion: handshake.protocolVersion,
+    channel,
+    async crashReport() {
+      const report = await child.crashReport();
+      if (report === undefined || log?.crashed === undefined) return report;
+      log.crashed(report);
+      return undefined;
+    },
+    async close() {
+      await child.end(await endConnection(channel));
+      await removeSocket(handshake);
+    },
+  };
+}
+
+/** With what Node takes for TLS, which it would load when the first connection is made. */
+async function loadChannels(own: SelfSigned | undefined) {
+  const channels = await import("../rpc/grpc-channel.js");
+  if (own !== undefined) channels.prepareTls(own);
+  return channels;
+}
+
+function isFailure(result: Handshake | StartFailure): result is StartFailure {
+  return "kind" in result;
+}
+
+function tlsOf({ serverCertificate }: Handshake, own: SelfSigned | undefined) {
+  if (own === undefined || serverCertificate === undefined) return undefined;
+  return { serverCertificate, clientCertificate: own.certificate, clientKey: own.key };
+}
+
+/** A plugin that was killed leaves its socket behind. */
+async function removeSocket({ address: { network, address } }: Handshake): Promise<void> {
+  if (network === "unix") await rm(address, { force: true }).catch(() => {});
+}
