@@ -106,6 +106,33 @@ Downloading ${registry}/a/b/c 1.10.0 for registry_inside...
   });
 });
 
+describe("a saved plan with module sources that are not in normal form", () => {
+  it.for([
+    ["landform", "landform"],
+    ["landform", "terraform"],
+    ["terraform", "landform"],
+  ] as const)("is made by %s, then shown and applied by %s", async ([planner, applier], { skip }) => {
+    skip(planner !== applier && !haveTerraform, "needs terraform");
+    const host = await moduleHost();
+    const box = sandbox({
+      ...local,
+      "main.tf":
+        everySource(host).replace("//in*", "//inner") + call("slash", "./local/") + call("detour", "./local/../local"),
+      "outputs.tf": 'output "o" { value = module.registry.version }',
+    });
+    const env = { TF_CLI_CONFIG_FILE: host.cliConfig };
+    const run = async (tool: typeof planner, ...args: string[]) => {
+      const result = await box.run(args, tool === "landform" ? { env, dialect: "terraform" } : { env, program: tool });
+      expect(result).toMatchObject({ code: 0, stderr: "" });
+      return result.stdout;
+    };
+    await run(planner, "init");
+    await run(planner, "plan", "-out=p");
+    expect(JSON.parse(await run(applier, "show", "-json", "p")).output_changes.o.after).toBe(2);
+    expect(await run(applier, "apply", "-no-color", "p")).toContain("o = 2");
+  });
+});
+
 describe.skipIf(!haveTerraform)("with the real terraform", () => {
   it.each([
     { title: "every source", config: everySource },

@@ -1,5 +1,6 @@
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
+import { formatModuleSource } from "@landform/addrs";
 import { type ConfigFiles, type ModuleNode, resolveInstalledModules } from "@landform/config";
 import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
@@ -208,7 +209,7 @@ function snapshotOf({ root, sources }: Project): ConfigSnapshot {
     const { directory } = node.module;
     modules.set(node.path.join("."), {
       directory,
-      ...(node.call && { source: node.call.source }),
+      ...(node.call?.sourceAddress && { source: formatModuleSource(node.call.sourceAddress) }),
       ...(node.version !== undefined && { version: node.version }),
       files: filesByDirectory.get(directory) ?? new Map(),
     });

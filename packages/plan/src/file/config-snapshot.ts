@@ -6,7 +6,7 @@ export type ConfigSnapshot = ReadonlyMap<string, ModuleSnapshot>;
 
 export interface ModuleSnapshot {
   readonly directory: string;
-  /** The address as the call gives it, and the version that was chosen; not for the root. */
+  /** The normalized address, as in `modules.json`, and the version that was chosen; not for the root. */
   readonly source?: string;
   readonly version?: string;
   /** By name within `directory`. */
