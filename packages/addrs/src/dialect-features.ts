@@ -12,6 +12,7 @@ export const featureReleases = {
   assertionDiffs: { terraform: "1.12" },
   backendValidation: { terraform: "1.15" },
   backendVariables: { tofu: "1.8" },
+  computedBlocks: { terraform: "1.16" },
   consistentFileFunctions: { terraform: "1.13" },
   consoleScope: { terraform: "1.16" },
   /** Only `const` variables may decide a module's source or version. */
@@ -41,6 +42,8 @@ export const featureReleases = {
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
   outputTypes: { terraform: "1.15" },
   parallelTests: { terraform: "1.12" },
+  /** The private data of a plan is returned to the provider when the change is planned again during apply. */
+  plannedPrivate: { terraform: "1.16" },
   providerForEach: { tofu: "1.9" },
   queries: { terraform: "1.14" },
   resourceIdentity: { terraform: "1.12", tofu: "1.12" },

@@ -1,13 +1,14 @@
 import { type Dialect, formatProvider, hasFeature, isBuiltInProvider, type Provider } from "@landform/addrs";
 import { type JsonType, type Parameter, typeToJson } from "@landform/cty";
 import type { FunctionSignature, ProviderSchemas, SchemaMap } from "@landform/provider-protocol";
-import type {
-  AttributeSchema,
-  BlockSchema,
-  IdentitySchema,
-  NestedAttributeType,
-  NestedBlockSchema,
-  Schema,
+import {
+  type AttributeSchema,
+  type BlockSchema,
+  type IdentitySchema,
+  type NestedAttributeType,
+  type NestedBlockSchema,
+  type Schema,
+  withoutComputedBlocks,
 } from "@landform/schema";
 import { sortedByName } from "./expressions-document.js";
 
@@ -40,6 +41,7 @@ export interface BlockDocument {
   readonly description?: string;
   readonly description_kind: "plain" | "markdown";
   readonly deprecated?: boolean;
+  readonly computed?: boolean;
 }
 
 export interface BlockTypeDocument {
@@ -119,9 +121,11 @@ function providerDocument(
   dialect: Pick<Dialect, "name" | "version">,
 ): ProviderSchemaDocument {
   const { version, block } = schemas.provider;
-  const resources = schemaDocuments(schemas.resourceTypes, schemaDocument);
-  const dataSources = schemaDocuments(schemas.dataSources, schemaDocument);
-  const ephemeral = schemaDocuments(schemas.ephemeralResourceTypes, schemaDocument);
+  const typeDocument = (schema: Schema) =>
+    schemaDocument(hasFeature(dialect, "computedBlocks") ? schema : withoutComputedBlocks(schema));
+  const resources = schemaDocuments(schemas.resourceTypes, typeDocument);
+  const dataSources = schemaDocuments(schemas.dataSources, typeDocument);
+  const ephemeral = schemaDocuments(schemas.ephemeralResourceTypes, typeDocument);
   const actions = hasFeature(dialect, "actions")
     ? schemaDocuments(schemas.actions, (action) => ({ block: blockDocument(action.block) }))
     : undefined;
@@ -167,6 +171,7 @@ function blockDocument({ attributes, blockTypes, ...block }: BlockSchema): Block
     ...(block.description && { description: block.description }),
     description_kind: block.descriptionKind ?? "plain",
     ...(block.deprecated === true && { deprecated: true }),
+    ...(block.computed === true && { computed: true }),
   };
 }
 

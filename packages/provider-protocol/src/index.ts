@@ -43,6 +43,7 @@ export type {
   ReadResourceRequest,
   ReadResourceResponse,
   RenewEphemeralResponse,
+  ResourceCapabilities,
   SchemaMap,
   ServerCapabilities,
   StoredIdentity,
@@ -51,6 +52,7 @@ export type {
   UpgradeIdentityResponse,
   UpgradeStateRequest,
   UpgradeStateResponse,
+  ValidateResourceRequest,
 } from "./provider.js";
 export {
   createPluginProvisioner,

@@ -14,7 +14,7 @@ export interface Provider {
   /** Once before any call that is not about schemas, validation, state upgrade or functions. */
   configure(request: ConfigureRequest): Promise<DiagnosticsResponse>;
 
-  validateResourceConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
+  validateResourceConfig(request: ValidateResourceRequest): Promise<DiagnosticsResponse>;
   upgradeResourceState(request: UpgradeStateRequest): Promise<UpgradeStateResponse>;
   readResource(request: ReadResourceRequest): Promise<ReadResourceResponse>;
   planResourceChange(request: PlanResourceRequest): Promise<PlanResourceResponse>;
@@ -111,6 +111,17 @@ export interface TypedConfigRequest {
   readonly config: Value;
 }
 
+/** What an engine supports of protocol 6.11. */
+export interface ResourceCapabilities {
+  /** The engine honours `computed` in block schemas. */
+  readonly computedBlocksAllowed?: boolean;
+  /** The engine sends `plannedPrivate` when it plans a change again during apply. */
+  readonly storePlannedPrivate?: boolean;
+}
+export interface ValidateResourceRequest extends TypedConfigRequest {
+  readonly capabilities?: ResourceCapabilities | undefined;
+}
+
 /** Why a provider cannot answer until a later plan. Names as in plan JSON. */
 export type ProviderDeferredReason =
   | "unknown"
@@ -167,6 +178,9 @@ export interface PlanResourceRequest extends DeferrableRequest {
   readonly proposedNewState: Value;
   readonly config: Value;
   readonly priorPrivate: Uint8Array;
+  /** What the provider returned with the plan that is being applied. */
+  readonly plannedPrivate?: Uint8Array | undefined;
+  readonly capabilities?: ResourceCapabilities | undefined;
   readonly priorIdentity?: Value;
   readonly providerMeta?: Value;
 }

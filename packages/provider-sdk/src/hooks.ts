@@ -33,6 +33,11 @@ export interface PlanContext<S extends SchemaDefinition, Client> extends StoredC
    * The plan derived from the schema, configuration and prior state. Return a modified copy, or nothing to accept it.
    */
   readonly planned: DraftOf<S>;
+  /**
+   * When a change is planned again during apply, what this hook left in `private` the first time; empty before that.
+   * Undefined if the engine does not keep it, so a value that cannot be reproduced has to stay unknown.
+   */
+  readonly plannedPrivate: Pick<PrivateData, "get"> | undefined;
   /** Mark the change at `place` as requiring replacement. */
   readonly requireReplace: (place: Place) => void;
 }

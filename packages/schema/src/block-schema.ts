@@ -12,6 +12,8 @@ export interface BlockSchema {
   readonly attributes: ReadonlyMap<string, AttributeSchema>;
   /** In name order. */
   readonly blockTypes: ReadonlyMap<string, NestedBlockSchema>;
+  /** Of a nested block: the provider decides the blocks of this type if the configuration has none (protocol 6.11). */
+  readonly computed?: boolean;
   readonly description?: string;
   readonly descriptionKind?: DescriptionKind;
   readonly deprecated?: boolean;

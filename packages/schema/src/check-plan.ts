@@ -2,6 +2,7 @@ import { intValue, nullValue, type Path, rawEquals, type Type, type Value } from
 import { quoted } from "@landform/diagnostics";
 import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSchema } from "./block-schema.js";
 import { type ObjectSchema, shapeOf } from "./block-shape.js";
+import { isLeftToProvider } from "./computed-blocks.js";
 import { formatGoSyntax } from "./go-syntax.js";
 import { entriesOf, entryAt, itemAt, itemsOf, keyedElements, memberOf, sizeOf } from "./members.js";
 import { attributePath, indexPath, type PathProblem } from "./problem.js";
@@ -165,7 +166,7 @@ const unknownBlocks =
 
 function checkBlocks(nested: NestedBlockSchema, values: Triple, path: Path, problems: PathProblem[]): void {
   const { config, planned } = values;
-  if (rawEquals(planned, config)) return;
+  if (rawEquals(planned, config) || isLeftToProvider(nested, config)) return;
   if (config.kind === "unknown") {
     problems.push({ path, message: `planned value ${formatGoSyntax(planned)} for unknown dynamic block` });
     return;

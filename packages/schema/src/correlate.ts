@@ -1,6 +1,7 @@
 import type { Value } from "@landform/cty";
 import type { AttributeSchema, NestedBlockSchema } from "./block-schema.js";
 import { type Member, type ObjectSchema, shapeOf } from "./block-shape.js";
+import { isLeftToProvider } from "./computed-blocks.js";
 import { itemsOf, keyedElements, memberOf } from "./members.js";
 import { sameValue } from "./same-value.js";
 
@@ -20,6 +21,7 @@ export function couldComeFrom(schema: ObjectSchema, prior: Value, config: Value)
 }
 
 function mayDiffer(member: Member, prior: Value, config: Value): boolean {
+  if (member.kind === "block" && isLeftToProvider(member.schema, config)) return true;
   if (config.type.kind === "set") return false;
   if (member.kind === "block") return elementsCouldComeFrom(member.schema.nesting, member.schema.block, prior, config);
   const { nestedType, computed } = member.schema;
@@ -51,18 +53,26 @@ function elementsByKey(value: Value): ReadonlyMap<string | number, Value> {
  * Has a nested attribute's value a part that can only have come from configuration: a non-null attribute that is
  * not computed? Then a null in config means that it was taken away.
  */
-export function hasConfiguredPart(attribute: AttributeSchema, value: Value): boolean {
-  const { nestedType } = attribute;
-  if (nestedType === undefined || value.kind !== "known") return false;
-  const objects = nestedType.nesting === "single" ? [value] : [...keyedElements(value)].map(([, element]) => element);
+export function hasConfiguredPart({ nestedType }: AttributeSchema, value: Value): boolean {
+  return nestedType !== undefined && hasConfiguredMember(nestedType.nesting, nestedType, value);
+}
+
+/** As `hasConfiguredPart`, for the objects of a nested attribute or a block type. */
+export function hasConfiguredMember(
+  nesting: NestedBlockSchema["nesting"],
+  schema: ObjectSchema,
+  value: Value,
+): boolean {
+  const isOne = nesting === "single" || nesting === "group";
+  const objects = isOne ? [value] : Array.from(keyedElements(value), ([, element]) => element);
   return objects.some(
     (object) =>
       object.kind === "known" &&
-      shapeOf(nestedType).members.some((member) => {
-        if (member.kind === "block") return false;
-        const part = memberOf(object, member.name, member.type);
-        if (part.kind === "null") return false;
-        return member.schema.computed !== true || hasConfiguredPart(member.schema, part);
-      }),
+      shapeOf(schema).members.some((member) => isConfigured(member, memberOf(object, member.name, member.type))),
   );
+}
+
+function isConfigured({ kind, schema }: Member, value: Value): boolean {
+  if (kind === "block") return hasConfiguredMember(schema.nesting, schema.block, value);
+  return value.kind !== "null" && (schema.computed !== true || hasConfiguredPart(schema, value));
 }

@@ -21,6 +21,7 @@ export {
 export { assertObjectCompatible } from "./check-compatible.js";
 export { assertPlanValid } from "./check-plan.js";
 export { coerceValue } from "./coerce-value.js";
+export { isLeftToProvider, withoutComputedBlocks } from "./computed-blocks.js";
 export { configFromState } from "./config-from-state.js";
 export { emptyBlocks, emptyValue } from "./empty-value.js";
 export { formatGoSyntax, goSyntaxOfPath } from "./go-syntax.js";

@@ -11,7 +11,8 @@ import {
 } from "@landform/cty";
 import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSchema } from "./block-schema.js";
 import { type ObjectSchema, objectOfShape, shapeOf } from "./block-shape.js";
-import { couldComeFrom, hasConfiguredPart } from "./correlate.js";
+import { isLeftToProvider } from "./computed-blocks.js";
+import { couldComeFrom, hasConfiguredMember, hasConfiguredPart } from "./correlate.js";
 import { emptyValue } from "./empty-value.js";
 import { entriesOf, entryAt, itemAt, itemsOf, memberOf, sizeOf } from "./members.js";
 
@@ -66,6 +67,8 @@ function mergeAttribute(attribute: AttributeSchema, prior: Value, config: Value)
 function mergeBlocks(nested: NestedBlockSchema, prior: Value, config: Value): Value {
   // A block type as a whole is unknown where a `dynamic` block does not know its elements yet.
   if (config.kind === "unknown") return config;
+  if (isLeftToProvider(nested, config))
+    return prior.kind === "null" || hasConfiguredMember(nested.nesting, nested.block, prior) ? config : prior;
   switch (nested.nesting) {
     case "single":
       return config.kind === "null" ? config : proposedNew(nested.block, prior, config);

@@ -105,7 +105,7 @@ async function finalPlan(
     diags.add(errorAt(undefined, "Configuration contains unknown value", detail));
     return undefined;
   }
-  const replanned = await planChange(instance, prior, config, {}, diags);
+  const replanned = await planChange(instance, prior, config, { plannedPrivate: planned.private }, diags);
   if (replanned === undefined) return undefined;
   const plan = asReplacement(replanned, planned.change.action);
   return isAsPlanned(instance, planned, plan, diags) ? { plan, config: withoutMarksDeep(config).value } : undefined;

@@ -36,6 +36,7 @@ export async function validateConfig(
   const response = await block.provider.provider.validateResourceConfig({
     typeName: block.typeName,
     config: withoutMarksDeep(config).value,
+    capabilities: block.capabilities,
   });
   reportFromProvider(response.diagnostics, { body: instance.config.body, address: name }, diags);
   return !hasErrors(response.diagnostics);

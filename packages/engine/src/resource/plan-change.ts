@@ -52,13 +52,13 @@ export async function planChange(
   instance: ConfiguredInstance,
   prior: DecodedObject | undefined,
   config: Value,
-  options: { readonly forced?: ForcedReplacement | undefined },
+  options: { readonly forced?: ForcedReplacement | undefined; readonly plannedPrivate?: Uint8Array },
   diags: DiagnosticSink,
 ): Promise<PlannedChange | undefined> {
   const { block } = instance;
   const isTainted = prior?.status === "tainted";
   const start = isTainted ? undefined : prior;
-  const first = await askForPlan(instance, start, config, diags);
+  const first = await askForPlan(instance, start, config, options.plannedPrivate, diags);
   if (first === undefined) return undefined;
   const paths = requiredReplacePaths(
     instance,
@@ -106,6 +106,7 @@ async function askForPlan(
   instance: ConfiguredInstance,
   prior: DecodedObject | undefined,
   markedConfig: Value,
+  plannedPrivate: Uint8Array | undefined,
   diags: DiagnosticSink,
 ): Promise<Answer | undefined> {
   const { block, config: written, name } = instance;
@@ -122,6 +123,8 @@ async function askForPlan(
     proposedNewState: proposedNew(schema, priorValue, config),
     config,
     priorPrivate: prior?.private ?? nothing,
+    plannedPrivate: block.capabilities.storePlannedPrivate ? plannedPrivate : undefined,
+    capabilities: block.capabilities,
     ...(prior?.identity === undefined ? {} : { priorIdentity: prior.identity }),
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
@@ -236,6 +239,7 @@ async function planReplacement(
     proposedNewState: proposedNew(schema, prior, config),
     config,
     priorPrivate: first.response.plannedPrivate,
+    capabilities: block.capabilities,
     ...(priorIdentity && { priorIdentity }),
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),

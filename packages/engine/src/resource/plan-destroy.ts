@@ -31,6 +31,7 @@ export async function planDestroy(
     proposedNewState: after,
     config: after,
     priorPrivate: object.private,
+    capabilities: block.capabilities,
     ...(object.identity === undefined ? {} : { priorIdentity: object.identity }),
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),

@@ -3,6 +3,7 @@ import type { ModuleNode, ResourceConfig } from "@landform/config";
 import type { ObjectType } from "@landform/cty";
 import type { Limiter } from "@landform/dag";
 import { quoted } from "@landform/diagnostics";
+import type { ResourceCapabilities } from "@landform/provider-protocol";
 import type { IdentitySchema, Schema } from "@landform/schema";
 import type { DeferralSink } from "../deferral/deferral-sink.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
@@ -19,6 +20,7 @@ export interface ResourceBlock {
   readonly type: ObjectType;
   readonly identity: IdentitySchema | undefined;
   readonly provider: ConfiguredProvider;
+  readonly capabilities: Required<ResourceCapabilities>;
   readonly dialect: Dialect;
   /** The whole configuration. */
   readonly root: ModuleNode;

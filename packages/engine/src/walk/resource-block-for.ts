@@ -1,6 +1,6 @@
-import { type AbsProviderConfig, hasFeature, type Resource } from "@landform/addrs";
-import type { DiagnosticSink } from "@landform/diagnostics";
-import { impliedType } from "@landform/schema";
+import { type AbsProviderConfig, type Dialect, hasFeature, type Resource } from "@landform/addrs";
+import { type DiagnosticSink, memoize } from "@landform/diagnostics";
+import { impliedType, withoutComputedBlocks } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
 import type { ResourceFacts } from "../graph/resource-facts.js";
 import { schemasByMode } from "../providers/schemas.js";
@@ -24,12 +24,14 @@ export function resourceBlockFor(
     return undefined;
   }
   const hasIdentity = resource.mode === "managed" && hasFeature(run.context.dialect, "resourceIdentity");
+  const capabilities = capabilitiesOf(run.context.dialect);
   return {
     typeName: resource.type,
-    schema,
+    schema: capabilities.computedBlocksAllowed ? schema : withoutComputedBlocks(schema),
     type: impliedType(schema.block),
     identity: hasIdentity ? provider.schemas.identities.get(resource.type) : undefined,
     provider,
+    capabilities,
     dialect: run.context.dialect,
     root: run.context.config,
     dependencies: facts.dependencies,
@@ -41,3 +43,8 @@ export function resourceBlockFor(
     signal: run.context.signal,
   };
 }
+
+const capabilitiesOf = memoize((dialect: Dialect): ResourceBlock["capabilities"] => ({
+  computedBlocksAllowed: hasFeature(dialect, "computedBlocks"),
+  storePlannedPrivate: hasFeature(dialect, "plannedPrivate"),
+}));

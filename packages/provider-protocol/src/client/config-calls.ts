@@ -1,6 +1,6 @@
 import { dynamicNull } from "@landform/cty";
 import { impliedType } from "@landform/schema";
-import type { DiagnosticsResponse, Provider, ProviderDiagnostic, TypedConfigRequest } from "../provider.js";
+import type { DiagnosticsResponse, Provider, ProviderDiagnostic, ValidateResourceRequest } from "../provider.js";
 import {
   capableConfigRequest,
   configRequest,
@@ -12,7 +12,7 @@ import {
   typedConfigRequest,
   validateProviderResponse,
 } from "../wire/shared-messages.js";
-import { capabilitiesFor, clientCapabilities } from "./capabilities.js";
+import { capabilitiesFor } from "./capabilities.js";
 import { decodedDeferral } from "./deferral.js";
 import { encodedMeta, objectTypes } from "./object-type.js";
 import type { RpcName } from "./protocol.js";
@@ -94,7 +94,7 @@ async function validate(
   session: ProviderSession,
   kind: "resourceTypes" | "dataSources" | "ephemeralResourceTypes",
   name: RpcName,
-  { typeName, config }: TypedConfigRequest,
+  { typeName, config, capabilities }: ValidateResourceRequest,
 ): Promise<DiagnosticsResponse> {
   const diags: ProviderDiagnostic[] = [];
   const types = await objectTypes(session, kind, typeName, diags);
@@ -104,7 +104,7 @@ async function validate(
   await session.exchange(
     name,
     kind === "resourceTypes" ? capableConfigRequest : typedConfigRequest,
-    (encode) => ({ typeName, config: encode(config, object), clientCapabilities }),
+    (encode) => ({ typeName, config: encode(config, object), clientCapabilities: capabilitiesFor({ capabilities }) }),
     diagnosticsResponse,
     diags,
   );

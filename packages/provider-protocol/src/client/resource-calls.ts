@@ -75,6 +75,7 @@ function planResourceChange(session: ProviderSession, request: PlanResourceReque
       proposedNewState: encode(request.proposedNewState, types.object),
       config: encode(request.config, types.object),
       priorPrivate,
+      ...(request.plannedPrivate && { plannedPrivate: request.plannedPrivate }),
       providerMeta: encodedMeta(request.providerMeta, types, encode),
       clientCapabilities: capabilitiesFor(request),
       priorIdentity: encodedIdentity(request.priorIdentity, types, encode),

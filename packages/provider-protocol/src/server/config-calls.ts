@@ -48,10 +48,17 @@ export function configCalls(served: ServedProvider, protocol: Protocol): ServedC
         }),
       ),
     ),
-    ValidateResourceConfig: answering(capableConfigRequest, diagnosticsResponse, ({ typeName, config }) =>
-      onlyDiagnostics(
-        provider.validateResourceConfig({ typeName, config: valueFrom(config, objectTypeOf(resourceTypes, typeName)) }),
-      ),
+    ValidateResourceConfig: answering(
+      capableConfigRequest,
+      diagnosticsResponse,
+      ({ typeName, config, clientCapabilities }) =>
+        onlyDiagnostics(
+          provider.validateResourceConfig({
+            typeName,
+            config: valueFrom(config, objectTypeOf(resourceTypes, typeName)),
+            capabilities: clientCapabilities,
+          }),
+        ),
     ),
     ValidateDataResourceConfig: answering(typedConfigRequest, diagnosticsResponse, ({ typeName, config }) =>
       onlyDiagnostics(

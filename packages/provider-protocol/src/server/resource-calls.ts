@@ -43,6 +43,8 @@ export function resourceCalls(served: ServedProvider): ServedCalls {
         proposedNewState: read(request.proposedNewState),
         config: read(request.config),
         priorPrivate: request.priorPrivate,
+        plannedPrivate: request.plannedPrivate,
+        capabilities: request.clientCapabilities,
         ...(priorIdentity !== undefined && { priorIdentity }),
         ...decodeDeferralAllowed(request),
         ...metaOf(request.providerMeta, served),

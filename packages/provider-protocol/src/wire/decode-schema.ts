@@ -40,6 +40,7 @@ export function createSchemaDecoder(numbers: AttributeFieldNumbers): SchemaDecod
     return {
       attributes: decodeAttributes(block.attributes),
       blockTypes: inNameOrder(block.blockTypes.map((nested) => [nested.typeName, decodeNestedBlock(nested)])),
+      ...(block.computed ? { computed: true } : {}),
       ...decodeDescription(block),
       ...(block.deprecated ? { deprecated: true } : {}),
       ...decodeDeprecation(block),

@@ -36,6 +36,7 @@ export function createSchemaEncoder(numbers: AttributeFieldNumbers): SchemaEncod
     return blockMessage.encode({
       attributes: [...block.attributes].map(encodeAttribute),
       blockTypes: [...block.blockTypes].map(encodeNestedBlock),
+      computed: block.computed === true,
       ...encodeDescription(block),
       deprecated: block.deprecated === true,
       deprecationMessage: block.deprecationMessage ?? "",

@@ -35,6 +35,7 @@ export const planResourceRequest = message({
   providerMeta: nested(6, dynamicValue),
   clientCapabilities: nested(7, clientCapabilities),
   priorIdentity: nested(8, identityData),
+  plannedPrivate: bytes(9),
 });
 export const planResourceResponse = message({
   plannedState: nested(1, dynamicValue),

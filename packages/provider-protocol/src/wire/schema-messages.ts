@@ -39,6 +39,7 @@ export function schemaMessages(numbers: AttributeFieldNumbers) {
       descriptionKind: integer(5),
       deprecated: bool(6),
       deprecationMessage: text(7),
+      computed: bool(8),
     }),
     objectMessage: message({ attributes: repeated(1, attribute), nesting: integer(3) }),
   };

@@ -7,7 +7,12 @@ import { stringMap } from "./string-map.js";
 // Numbers of fields are the same in both versions of the protocol, except in the schema of an attribute.
 
 export const empty = message({});
-export const clientCapabilities = message({ deferralAllowed: bool(1), writeOnlyAttributesAllowed: bool(2) });
+export const clientCapabilities = message({
+  deferralAllowed: bool(1),
+  writeOnlyAttributesAllowed: bool(2),
+  storePlannedPrivate: bool(3),
+  computedBlocksAllowed: bool(4),
+});
 export const deferred = message({ reason: integer(1) });
 export const rawState = message({ json: bytes(1), flatmap: stringMap(2) });
 export const identityData = message({ identityData: nested(1, dynamicValue) });

@@ -35,6 +35,7 @@ import type {
   UpgradeIdentityResponse,
   UpgradeStateRequest,
   UpgradeStateResponse,
+  ValidateResourceRequest,
 } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
 import { type Deferral, Report } from "../report.js";
@@ -90,7 +91,7 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     return { diagnostics: report.diagnostics };
   }
 
-  validateResourceConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse> {
+  validateResourceConfig(request: ValidateResourceRequest): Promise<DiagnosticsResponse> {
     return this.#resource(request).validate(request);
   }
 

@@ -17,9 +17,10 @@ import {
   type Value,
 } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
-import { objectOfShape } from "@landform/schema";
+import { isLeftToProvider, nestedBlockType, objectOfShape } from "@landform/schema";
 import { type Place, pathTo } from "../place.js";
 import type { Attribute } from "../schema/attribute.js";
+import type { Block } from "../schema/block.js";
 import { attributeOf } from "../schema/model.js";
 import { placeholderOf } from "../schema/value-type.js";
 import type { Nesting, PassMembers, PlanMember, PlanShape } from "./plan-shape.js";
@@ -40,6 +41,8 @@ export interface DraftPlan {
 interface Pass {
   readonly members: PassMembers;
   readonly apply: (attribute: Attribute, stage: Stage, place: Place) => Value;
+  /** For a computed block type that the configuration omits. Without this, it stays as it is. */
+  readonly computeBlocks?: (block: Block, stage: Stage) => Value;
 }
 
 /**
@@ -116,6 +119,8 @@ const unknowns: Pass = {
     const isComputed = schema.computed === true && defaultValue === undefined && config.kind === "null";
     return isComputed ? placeholderOf(valueType) : planned;
   },
+  computeBlocks: ({ schema, useStateForUnknown }, { prior }) =>
+    useStateForUnknown === true && prior.kind !== "null" ? prior : unknownValue(nestedBlockType(schema)),
 };
 
 function keepPrior({ useStateForUnknown }: Attribute, { prior, config, planned }: Stage): Value {
@@ -144,7 +149,9 @@ function runPass(shape: PlanShape, stage: Stage, parent: Place | undefined, pass
   return changed === undefined ? planned : objectOfShape(shape.shape, changed);
 }
 
-function planMember({ attribute, nested }: PlanMember, stage: Stage, place: Place, pass: Pass): Value {
+function planMember({ attribute, block, nested }: PlanMember, stage: Stage, place: Place, pass: Pass): Value {
+  if (block !== undefined && isLeftToProvider(block.schema, stage.config))
+    return pass.computeBlocks?.(block, stage) ?? stage.planned;
   const planned = attribute === undefined ? stage.planned : pass.apply(attribute, stage, place);
   if (nested === undefined || planned.kind !== "known") return planned;
   return planElements(nested.nesting, nested.shape, { ...stage, planned }, place, pass);

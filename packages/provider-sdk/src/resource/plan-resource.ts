@@ -59,6 +59,10 @@ async function planByHook<S extends SchemaDefinition, Client>(
       planned: view,
       requireReplace: (place) => requiresReplace.push(pathOf(place)),
       private: store,
+      plannedPrivate:
+        request.capabilities?.storePlannedPrivate === true
+          ? new PrivateStore(request.plannedPrivate ?? new Uint8Array())
+          : undefined,
       error: report.error,
       warning: report.warning,
       ...call,

@@ -20,8 +20,8 @@ export type PassMembers = "defaulted" | "computed" | "modified" | "writeOnly" | 
 export interface PlanMember {
   readonly name: string;
   readonly absent: Value;
-  /** Undefined for blocks, which have nothing of their own to plan. */
   readonly attribute?: Attribute;
+  readonly block?: Block;
   readonly nested?: { readonly nesting: Nesting; readonly shape: PlanShape };
 }
 
@@ -39,7 +39,10 @@ export function planShapeOf(definition: SchemaDefinition, schema: ObjectSchema):
     defaulted: members.filter(
       ({ attribute, nested }) => attribute?.defaultValue !== undefined || has(nested, "defaulted"),
     ),
-    computed: members.filter(({ attribute, nested }) => isComputed(attribute) || has(nested, "computed")),
+    computed: members.filter(
+      ({ attribute, block, nested }) =>
+        isComputed(attribute) || block?.schema.block.computed === true || has(nested, "computed"),
+    ),
     modified: members.filter(({ attribute, nested }) => isModified(attribute) || has(nested, "modified")),
     writeOnly: members.filter(
       ({ attribute, nested }) => attribute?.schema.writeOnly === true || has(nested, "writeOnly"),
@@ -54,7 +57,7 @@ function planMember(name: string, member: Attribute | Block): PlanMember {
   const absent = nullValue(member.valueType.type);
   if (member.kind === "block") {
     const { nesting, block } = member.schema;
-    return { name, absent, nested: { nesting, shape: planShapeOf(member.members, block) } };
+    return { name, absent, block: member, nested: { nesting, shape: planShapeOf(member.members, block) } };
   }
   const { nested, schema } = member;
   if (nested === undefined || schema.nestedType === undefined) return { name, absent, attribute: member };

@@ -12,11 +12,11 @@ import type {
   PlanResourceResponse,
   ReadResourceRequest,
   ReadResourceResponse,
-  TypedConfigRequest,
   UpgradeIdentityRequest,
   UpgradeIdentityResponse,
   UpgradeStateRequest,
   UpgradeStateResponse,
+  ValidateResourceRequest,
 } from "@landform/provider-protocol";
 import type { IdentitySchema, Schema } from "@landform/schema";
 import type { Call } from "../call.js";
@@ -44,7 +44,7 @@ export interface Resource<in Client = undefined> {
   readonly plansDeletes: boolean;
   readonly generatesConfig: boolean;
   readonly generateConfig: (request: GenerateConfigRequest) => Promise<GenerateConfigResponse>;
-  readonly validate: (request: TypedConfigRequest) => Promise<DiagnosticsResponse>;
+  readonly validate: (request: ValidateResourceRequest) => Promise<DiagnosticsResponse>;
   readonly upgrade: (request: UpgradeStateRequest) => Promise<UpgradeStateResponse>;
   readonly upgradeIdentity: (request: UpgradeIdentityRequest) => Promise<UpgradeIdentityResponse>;
   readonly move: (request: MoveStateRequest) => Promise<MoveStateResponse>;
@@ -75,7 +75,8 @@ export function defineResource<
     plansDeletes: definition.planDelete !== undefined,
     generatesConfig: definition.generateConfig !== undefined,
     generateConfig: (request) => generateConfig(model, definition, request),
-    validate: (request) => validateConfig(model, definition, request.config),
+    validate: ({ config, capabilities }) =>
+      validateConfig(model, definition, config, capabilities?.computedBlocksAllowed === true),
     upgrade: (request) => upgradeState(model, definition, request),
     upgradeIdentity: ({ stored }) => upgradeIdentity(model, identity, stored),
     move: (request) => moveState(model, definition, request),

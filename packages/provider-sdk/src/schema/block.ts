@@ -2,6 +2,7 @@ import type { BlockSchema, NestedBlockSchema } from "@landform/schema";
 import { type ErasedValidator, eraseValidators, type Validators } from "../validation/validator.js";
 import { type Attribute, attributeSchemas } from "./attribute.js";
 import { membersListType, membersMapType, membersSetType, membersType } from "./nested.js";
+import type { Unknown } from "./unknown.js";
 import type { Part, ValueType } from "./value-type.js";
 import type { ConfigOf, PlannedOf, SchemaDefinition, StateOf } from "./view.js";
 
@@ -15,6 +16,7 @@ export interface Block<Whole = unknown, Planned = unknown, Config = unknown> {
   readonly validators: readonly ErasedValidator[];
   /** The block configures operations, not the object, so changing it never forces replacement. */
   readonly stateOnly?: true;
+  readonly useStateForUnknown?: true;
 }
 
 export interface BlockOptions<C = never> {
@@ -30,13 +32,22 @@ export interface BlocksOptions<C = never> extends BlockOptions<C> {
   readonly maxItems?: number;
 }
 
+export interface ComputedOptions<Computed extends boolean> {
+  /** The provider decides the blocks if the configuration has none. Needs an engine with protocol 6.11. */
+  readonly computed?: Computed;
+  /** Plan the prior blocks instead of an unknown on update. */
+  readonly useStateForUnknown?: boolean;
+}
+
+type UnknownIf<Computed extends boolean> = Computed extends true ? Unknown : never;
+
 /** Builders for nested blocks: `rule { … }` in the body of a resource. */
 export const block = {
   /** At most one; null when there is none. */
-  single: <S extends SchemaDefinition>(
+  single: <S extends SchemaDefinition, Computed extends boolean = false>(
     members: S,
-    options: BlockOptions<ConfigOf<S> | null> & { readonly required?: boolean } = {},
-  ): Block<StateOf<S> | null, PlannedOf<S> | null, ConfigOf<S> | null> => {
+    options: BlockOptions<ConfigOf<S> | null> & { readonly required?: boolean } & ComputedOptions<Computed> = {},
+  ): Block<StateOf<S> | null, PlannedOf<S> | null | UnknownIf<Computed>, ConfigOf<S> | null> => {
     const items = options.required === true ? 1 : 0;
     return createBlock("single", membersType(members), members, { ...options, minItems: items, maxItems: items });
   },
@@ -45,23 +56,23 @@ export const block = {
     members: S,
     options: BlockOptions<ConfigOf<S>> = {},
   ): Block<StateOf<S>, PlannedOf<S>, ConfigOf<S>> => createBlock("group", membersType(members), members, options),
-  list: <S extends SchemaDefinition>(
+  list: <S extends SchemaDefinition, Computed extends boolean = false>(
     members: S,
-    options: BlocksOptions<readonly Part<ConfigOf<S>>[]> = {},
-  ): Block<readonly StateOf<S>[], readonly PlannedOf<S>[], readonly Part<ConfigOf<S>>[]> =>
+    options: BlocksOptions<readonly Part<ConfigOf<S>>[]> & ComputedOptions<Computed> = {},
+  ): Block<readonly StateOf<S>[], readonly PlannedOf<S>[] | UnknownIf<Computed>, readonly Part<ConfigOf<S>>[]> =>
     createBlock("list", membersListType(members), members, options),
-  set: <S extends SchemaDefinition>(
+  set: <S extends SchemaDefinition, Computed extends boolean = false>(
     members: S,
-    options: BlocksOptions<readonly Part<ConfigOf<S>>[]> = {},
-  ): Block<readonly StateOf<S>[], readonly PlannedOf<S>[], readonly Part<ConfigOf<S>>[]> =>
+    options: BlocksOptions<readonly Part<ConfigOf<S>>[]> & ComputedOptions<Computed> = {},
+  ): Block<readonly StateOf<S>[], readonly PlannedOf<S>[] | UnknownIf<Computed>, readonly Part<ConfigOf<S>>[]> =>
     createBlock("set", membersSetType(members), members, options),
   /** Keyed by the one label of each block. */
-  map: <S extends SchemaDefinition>(
+  map: <S extends SchemaDefinition, Computed extends boolean = false>(
     members: S,
-    options: BlockOptions<Readonly<Record<string, Part<ConfigOf<S>>>>> = {},
+    options: BlockOptions<Readonly<Record<string, Part<ConfigOf<S>>>>> & ComputedOptions<Computed> = {},
   ): Block<
     Readonly<Record<string, StateOf<S>>>,
-    Readonly<Record<string, PlannedOf<S>>>,
+    Readonly<Record<string, PlannedOf<S>>> | UnknownIf<Computed>,
     Readonly<Record<string, Part<ConfigOf<S>>>>
   > => createBlock("map", membersMapType(members), members, options),
 } as const;
@@ -70,15 +81,17 @@ function createBlock<W, P, C>(
   nesting: NestedBlockSchema["nesting"],
   valueType: ValueType<W, P, C>,
   members: SchemaDefinition,
-  options: BlocksOptions<C>,
+  options: BlocksOptions<C> & ComputedOptions<boolean>,
 ): Block<W, P, C> {
-  const { minItems = 0, maxItems = 0, description, deprecated } = options;
+  const { minItems = 0, maxItems = 0, description, deprecated, computed, useStateForUnknown } = options;
+  const block = { ...blockSchema(members, { description, deprecated }), ...(computed === true && { computed }) };
   return {
     kind: "block",
     valueType,
-    schema: { nesting, block: blockSchema(members, { description, deprecated }), minItems, maxItems },
+    schema: { nesting, block, minItems, maxItems },
     members,
     ...(deprecated !== undefined && { deprecated }),
+    ...(useStateForUnknown === true && { useStateForUnknown }),
     validators: eraseValidators(valueType, options.validate),
   };
 }

@@ -19,10 +19,12 @@ export interface PlannedChange {
   readonly warnings: readonly string[];
 }
 
+const capabilities = { computedBlocksAllowed: true, storePlannedPrivate: true };
+
 /** Validate and plan, as an engine does: a replacement is planned again as a creation. */
 export async function planChange(provider: Provider, change: Change): Promise<PlannedChange> {
   const { type, block, config, object } = change;
-  const validated = await provider.validateResourceConfig({ typeName: type, config });
+  const validated = await provider.validateResourceConfig({ typeName: type, config, capabilities });
   const warnings = failOnErrors(validated.diagnostics);
   const absent = nullValue(impliedType(block));
   const prior = object?.value ?? absent;
@@ -50,6 +52,7 @@ async function planOnce(
     config,
     proposedNewState: proposedNew(block, prior, config),
     priorPrivate,
+    capabilities,
   });
   failOnErrors(response.diagnostics);
   failOnProblems("Provider produced invalid plan", assertPlanValid(block, prior, config, response.plannedState));

@@ -1,5 +1,6 @@
 import { elementsOf, type Path, type Value } from "@landform/cty";
 import type { DiagnosticsResponse } from "@landform/provider-protocol";
+import { isLeftToProvider } from "@landform/schema";
 import type { ValidateHook } from "../hooks.js";
 import { type Place, pathTo } from "../place.js";
 import { describePath, Report } from "../report.js";
@@ -17,10 +18,11 @@ export async function validateConfig<S extends SchemaDefinition>(
   model: Model<S>,
   definition: { readonly validate?: ValidateHook<S>; readonly deprecated?: string },
   config: Value,
+  computedBlocksAllowed = true,
 ): Promise<DiagnosticsResponse> {
   const report = new Report();
   if (definition.deprecated !== undefined) report.warning("Deprecated", definition.deprecated);
-  validateMembers(model.definition, config, undefined, { config, report });
+  validateMembers(model.definition, config, undefined, { config, report, computedBlocksAllowed });
   const { validate } = definition;
   // A hook can rely on what the schema says.
   if (validate !== undefined && !report.hasErrors)
@@ -33,6 +35,7 @@ export async function validateConfig<S extends SchemaDefinition>(
 interface Validation {
   readonly config: Value;
   readonly report: Report;
+  readonly computedBlocksAllowed: boolean;
 }
 
 function validateMembers(
@@ -107,6 +110,10 @@ function runValidators(member: Attribute | Block, value: Value, place: Place, { 
 }
 
 function validateBlocks(block: Block, value: Value, place: Place, validation: Validation): void {
+  if (!validation.computedBlocksAllowed && isLeftToProvider(block.schema, value)) {
+    const detail = `The provider can choose the ${describePath(pathTo(place))} block only with an engine that supports computed blocks, such as Terraform 1.16. Add the block to the configuration, or use such an engine.`;
+    validation.report.add("error", "Computed Blocks Not Supported", detail, pathTo(place));
+  }
   runValidators(block, value, place, validation);
   validateElements(block.schema.nesting, block.members, value, place, validation);
   if (block.deprecated !== undefined && hasElements(value))

@@ -122,7 +122,7 @@ function askProvider(
   config: Value,
 ): Promise<DiagnosticsResponse> {
   const { provider } = block.provider;
-  const request = { typeName: block.typeName, config };
+  const request = { typeName: block.typeName, config, capabilities: block.capabilities };
   switch (mode) {
     case "managed":
       return provider.validateResourceConfig(request);
