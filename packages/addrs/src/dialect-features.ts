@@ -25,6 +25,8 @@ export const featureReleases = {
   declaredSensitivity: { terraform: "1.15", tofu: "1.6" },
   deprecatedAttributes: { terraform: "1.15", tofu: "1.12" },
   deprecation: { terraform: "1.15", tofu: "1.10" },
+  /** `lifecycle { destroy = false }` is recorded in the state, so it outlives the resource block. */
+  destroyFlagInState: { tofu: "1.12" },
   destroyTriggers: { terraform: "1.16" },
   enabledArgument: { tofu: "1.11" },
   encryption: { tofu: "1.7" },

@@ -95,6 +95,8 @@ export function actionWords(action: Action): readonly ActionWord[] {
       return ["delete", "create"];
     case "create-then-delete":
       return ["create", "delete"];
+    case "create-then-forget":
+      return ["create", "forget"];
     case "forget-then-create":
       return ["forget", "create"];
     default:

@@ -31,6 +31,6 @@ export type {
   RelevantAttribute,
   ResourceInstanceChange,
 } from "./plan.js";
-export { isReplace } from "./plan.js";
+export { isForgettingReplace, isReplace } from "./plan.js";
 export { isApplyable, isComplete } from "./plan-status.js";
 export type { FoundResource, ListResults, ListSearch } from "./query-results.js";

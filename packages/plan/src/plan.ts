@@ -53,6 +53,7 @@ export type Action =
   | "delete-then-create"
   | "create-then-delete"
   | "forget"
+  | "create-then-forget"
   | "forget-then-create";
 
 /** Names as in plan JSON. */
@@ -137,5 +138,10 @@ export interface RelevantAttribute {
 
 /** Whether the action is either order of destroy and create. */
 export function isReplace(action: Action): boolean {
-  return action === "delete-then-create" || action === "create-then-delete" || action === "forget-then-create";
+  return action === "delete-then-create" || action === "create-then-delete" || isForgettingReplace(action);
+}
+
+/** Is it a replacement that leaves the old object in place, unmanaged? */
+export function isForgettingReplace(action: Action): boolean {
+  return action === "forget-then-create" || action === "create-then-forget";
 }

@@ -57,6 +57,7 @@ const actionWords: Readonly<Record<Action, string>> = {
   "delete-then-create": "must be replaced",
   "create-then-delete": "must be replaced",
   forget: "will no longer be managed, but not destroyed",
+  "create-then-forget": "must be replaced",
   "forget-then-create": "must be replaced",
 };
 

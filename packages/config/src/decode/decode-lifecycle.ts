@@ -31,9 +31,14 @@ const schemaWithTriggers: BodySchema = {
   ...terraformSchema,
   blocks: [...conditions, { type: "action_trigger", labels: [] }],
 };
+const schemaWithDestroy: BodySchema = {
+  ...schemaWithTriggers,
+  attributes: [...terraformSchema.attributes, { name: "destroy" }],
+};
 
 function lifecycleSchema(context: DecodeContext): BodySchema {
   if (isTofu(context)) return tofuSchema;
+  if (hasFeature(context.dialect, "lifecycleDestroy")) return schemaWithDestroy;
   return hasFeature(context.dialect, "actions") ? schemaWithTriggers : terraformSchema;
 }
 

@@ -101,6 +101,7 @@ function causesOf(explaining: Explaining, plan: Plan, statements: Statements): r
       return [whyWithoutPlace(explaining, plan, statements)];
     case "delete-then-create":
     case "create-then-delete":
+    case "create-then-forget":
     case "forget-then-create":
       return whyReplaced(explaining);
   }

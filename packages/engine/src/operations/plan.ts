@@ -243,6 +243,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   diags.addAll(await run.openObjects.close());
   keepNeeded(run, index, diags);
   deferDeletions(run);
+  if (dialect.name === "terraform") diags.addAll(forgottenObjects(run.results.changes));
   return refreshed === undefined ? run.results : run.results.startingFrom(refreshed);
 }
 

@@ -91,7 +91,9 @@ function declared(
 
 /** Terraform's warning of all that it is going to forget. */
 export function forgottenObjects(changes: readonly ResourceInstanceChange[]): readonly Diagnostic[] {
-  const forgotten = changes.filter(({ change }) => change.action === "forget");
+  const forgotten = changes.filter(
+    ({ change }) => change.action === "forget" || change.action === "create-then-forget",
+  );
   if (forgotten.length === 0) return [];
   const names = forgotten.map(({ address }) => ` - ${formatAbsResourceInstance(address)}`).sort();
   const detail = `If you apply this plan, Terraform will discard its tracking information for the following objects, but it will not delete them:\n${names.join("\n")}\n\nAfter applying this plan, Terraform will no longer manage these objects. You will need to import them into Terraform to manage them again.`;

@@ -131,5 +131,6 @@ export const actionWords: Readonly<Partial<Record<Action, string>>> = {
   "delete-then-create": "DeleteThenCreate",
   "create-then-delete": "CreateThenDelete",
   forget: "Forget",
+  "create-then-forget": "CreateThenForget",
   "forget-then-create": "ForgetThenCreate",
 };

@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/addrs";
 import { isWhollyKnown, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { isStepProblem, type StepProblem } from "@landform/hcl";
@@ -212,7 +213,7 @@ function keep(
   if (deposedKey !== undefined && stored !== undefined) {
     effects.push({ kind: "object", ...place, deposedKey, object: stored });
   }
-  const skipDestroy = config.lifecycle.destroy === false;
+  const skipDestroy = config.lifecycle.destroy === false && hasFeature(block.dialect, "destroyFlagInState");
   const kept = storedForm(instance, { ...object, ...(skipDestroy ? { skipDestroy } : {}) }, diags);
   if (kept !== undefined) effects.push({ kind: "object", object: kept, ...place });
 }

@@ -213,7 +213,8 @@ function decideAction(
 }
 
 function replaceAction({ block, config }: ConfiguredInstance): Action {
-  if (config.lifecycle.destroy === false) return "forget-then-create";
+  if (config.lifecycle.destroy === false)
+    return block.dialect.name === "tofu" ? "forget-then-create" : "create-then-forget";
   return block.createBeforeDestroy ? "create-then-delete" : "delete-then-create";
 }
 

@@ -1,4 +1,5 @@
 import type { AbsResourceInstance, Provider } from "@landform/addrs";
+import { hasFeature } from "@landform/addrs";
 import { unknownValue, type Value } from "@landform/cty";
 import type { DiagnosticSink, Severity } from "@landform/diagnostics";
 import type { StepProblem } from "@landform/hcl";
@@ -198,7 +199,7 @@ function effectsOf(
         : dependenciesUntilChanged(current, refresh && stored !== undefined, block),
     // One that is being imported gets it when its change is carried out.
     createBeforeDestroy: stored === undefined ? current.createBeforeDestroy : block.createBeforeDestroy,
-    skipDestroy: config.lifecycle.destroy === false,
+    skipDestroy: config.lifecycle.destroy === false && hasFeature(block.dialect, "destroyFlagInState"),
   };
   return presentEffects(instance, { recorded, current: refreshed }, previousAddress, undefined, diags);
 }

@@ -1,6 +1,6 @@
 import { asBool, bool, convert, isConversionError, withoutMarks } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type Action, isReplace } from "@landform/plan";
+import { type Action, isForgettingReplace, isReplace } from "@landform/plan";
 import { errorAt } from "../diagnostics.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
 import type { ConfiguredInstance } from "./resource-block.js";
@@ -11,7 +11,7 @@ export function preventsDestroy(
   action: Action,
   diags: DiagnosticSink,
 ): boolean {
-  if (action !== "delete" && (!isReplace(action) || action === "forget-then-create")) return false;
+  if (action !== "delete" && (!isReplace(action) || isForgettingReplace(action))) return false;
   const prevented = isPrevented(instance, diags);
   if (prevented !== true) return prevented === undefined;
   const { block, name, config } = instance;

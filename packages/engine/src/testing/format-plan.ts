@@ -11,6 +11,7 @@ const symbols: Readonly<Record<Action, string>> = {
   "delete-then-create": "-/+",
   "create-then-delete": "+/-",
   forget: ".",
+  "create-then-forget": "+/.",
   "forget-then-create": "./+",
 };
 

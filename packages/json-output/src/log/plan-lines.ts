@@ -120,6 +120,7 @@ export function actionWord(action: Action): PlannedAction {
       return "remove";
     case "delete-then-create":
     case "create-then-delete":
+    case "create-then-forget":
       return "replace";
     case "forget-then-create":
       return "noop";

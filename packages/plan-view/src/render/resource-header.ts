@@ -19,13 +19,14 @@ export type ResourceAction =
   | "delete"
   | "delete-create"
   | "create-delete"
+  | "create-forget"
   | "forget"
   | "forget-create";
 
 export function resourceAction(actions: readonly ActionWord[]): ResourceAction {
   const [first = "no-op", second] = actions;
   if (second === undefined) return first;
-  if (first === "create") return "create-delete";
+  if (first === "create") return second === "forget" ? "create-forget" : "create-delete";
   return first === "forget" ? "forget-create" : "delete-create";
 }
 
@@ -42,6 +43,8 @@ export function resourceSymbol(action: ResourceAction, { style, dialect }: Heade
       return `${style.red("-")}/${style.green("+")}`;
     case "create-delete":
       return `${style.green("+")}/${style.red("-")}`;
+    case "create-forget":
+      return ` ${style.green("+")}/${style.red(".")}`;
     case "read":
       return ` ${style.cyan("<=")}`;
     case "forget":
@@ -86,7 +89,7 @@ export function changeComments(change: ResourceChangeDocument, options: HeaderOp
 }
 
 function isForgottenByTerraform(action: ResourceAction, { dialect }: HeaderOptions): boolean {
-  return action === "forget" && dialect === "terraform";
+  return (action === "forget" || action === "create-forget") && dialect === "terraform";
 }
 
 function importNote(importing: NonNullable<ResourceChangeDocument["change"]["importing"]>): string {
@@ -108,6 +111,8 @@ function verdict(change: ResourceChangeDocument, action: ResourceAction, options
     case "create-delete":
     case "forget-create":
       return replaceVerdict(change, options);
+    case "create-forget":
+      return "must be replaced, but the existing object will not be destroyed";
     case "forget":
       return options.dialect === "terraform"
         ? `will no longer be managed by Terraform, but ${style.bold(style.red("will not be destroyed"))}`

@@ -29,6 +29,7 @@ export const actions = codeTable<Action>([
   ["delete-then-create", 6],
   ["create-then-delete", 7],
   ["forget", 8],
+  ["create-then-forget", 9],
   ["forget-then-create", 10],
 ]);
 

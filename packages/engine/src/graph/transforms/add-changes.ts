@@ -87,6 +87,8 @@ function makingOf(
 
 function endingOf(change: ResourceInstanceChange, key: { readonly deposedKey?: string }): ChangeVertex | undefined {
   const { action } = change.change;
+  // Storing the new object forgets the old one.
+  if (action === "create-then-forget") return undefined;
   if (action === "forget" || action === "forget-then-create") return { kind: "forget", change };
   return action === "delete" || isReplace(action) ? { kind: "destroy", change, ...key } : undefined;
 }
