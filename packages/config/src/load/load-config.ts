@@ -293,7 +293,7 @@ function checkChild(node: ModuleNode, context: DecodeContext, diags: DiagnosticS
     });
   }
   const [first] = imports;
-  if (first === undefined) return;
+  if (first === undefined || hasFeature(context.dialect, "importsInModules")) return;
   const detail = `An import block was detected in "${formatModule(node.path)}". Import blocks are only allowed in the root module.`;
   const note = featureNote("importsInModules", "import blocks in called modules", context.dialect);
   diags.add({ severity: "error", summary: "Invalid import configuration", detail, note, subject: first.range });

@@ -1,29 +1,49 @@
-import { forEachProblemsInTofu, type ImportConfig } from "@landform/config";
+import { forEachProblemsInTofu } from "@landform/config";
 import { elementsOf, isWhollyKnown, type Value, withoutMarks } from "@landform/cty";
 import type { DiagnosticExtra, DiagnosticSink } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
 import { valueError } from "../diagnostics.js";
+import type { DeclaredImport } from "../refactoring/import-targets.js";
 import type { Run } from "../walk/run.js";
 import { evaluateValue } from "./evaluate-value.js";
-import { type InstanceData, noInstanceData } from "./repetition.js";
+import type { LiveModule } from "./live-module.js";
+import type { ModuleScope } from "./module-scope.js";
+import type { InstanceData } from "./repetition.js";
 
-/** What `each` stands for in each repetition of an `import` block: of a map, an object, a set or a tuple. */
+/** One repetition of an `import` block in one instance of the module that declares it. */
+export interface ImportRepetition extends InstanceData {
+  readonly module: LiveModule;
+}
+
 export function importRepetitions(
-  { forEach }: Pick<ImportConfig, "forEach">,
+  { forEach, declaredIn }: DeclaredImport,
   run: Run,
   diags: DiagnosticSink,
   allowUnknown = false,
+): readonly ImportRepetition[] {
+  return run.modules.instancesOf(declaredIn).flatMap((module) => {
+    if (forEach === undefined) return [{ module }];
+    return eachOf(forEach, run.scopes.in(module), run, diags, allowUnknown).map((data) => ({ ...data, module }));
+  });
+}
+
+/** What `each` stands for in each repetition of an `import` block: of a map, an object, a set or a tuple. */
+function eachOf(
+  forEach: Expression,
+  scope: ModuleScope,
+  run: Run,
+  diags: DiagnosticSink,
+  allowUnknown: boolean,
 ): readonly InstanceData[] {
-  if (forEach === undefined) return [noInstanceData];
-  const marked = evaluateValue(forEach, run.scopes.in(run.modules.root), diags);
+  const marked = evaluateValue(forEach, scope, diags);
   if (marked === undefined) return [];
-  if (run.context.dialect.name === "terraform") return eachOfCollection(forEach, marked, run, diags, allowUnknown);
+  if (run.context.dialect.name === "terraform") return eachOfCollection(forEach, marked, scope, diags, allowUnknown);
   const problems = forEachProblemsInTofu(marked, {
     allowTuple: true,
     ...(!allowUnknown && { unknown: () => unknownKeys }),
   });
   for (const { detail, extra } of problems) {
-    diags.add(valueError(forEach, run.scopes.in(run.modules.root), "Invalid for_each argument", detail, extra));
+    diags.add(valueError(forEach, scope, "Invalid for_each argument", detail, extra));
   }
   const { value } = withoutMarks(marked);
   if (problems.length > 0 || value.kind !== "known" || (value.type.kind === "set" && !isWhollyKnown(value))) return [];
@@ -37,13 +57,13 @@ const unknownKeys =
 function eachOfCollection(
   forEach: Expression,
   marked: Value,
-  run: Run,
+  scope: ModuleScope,
   diags: DiagnosticSink,
   allowUnknown: boolean,
 ): readonly InstanceData[] {
   const { value, marks } = withoutMarks(marked);
   const refuse = (detail: string, extra?: DiagnosticExtra): readonly InstanceData[] => {
-    diags.add(valueError(forEach, run.scopes.in(run.modules.root), "Invalid for_each argument", detail, extra));
+    diags.add(valueError(forEach, scope, "Invalid for_each argument", detail, extra));
     return [];
   };
   if (allowUnknown && !isWhollyKnown(value)) return [];

@@ -67,8 +67,8 @@ function findReferences(vertex: ConfigVertex, input: Input): readonly VertexRefe
     }
     case "expansion": {
       const own = { module, references: inResource(vertex.resource, input) };
-      if (input.config.module.imports.length === 0) return [own];
-      return [own, { module: input.config, references: inImports(vertex.resource, input) }];
+      if (importsByTarget(input.config).size === 0) return [own];
+      return [own, ...inImports(vertex.resource, input)];
     }
     case "check":
       return [{ module, references: [...inRules(vertex.config.asserts, input), ...ownData(vertex.config)] }];
@@ -127,14 +127,14 @@ function joined(first: readonly Reference[], second: readonly Reference[]): read
   return first.length === 0 ? second : first.concat(second);
 }
 
-/** What the `import` blocks for a resource refer to, in the root module. */
-function inImports({ address }: ResourceVertex, input: Input): readonly Reference[] {
+/** What the `import` blocks for a resource refer to, each in its own module. */
+function inImports({ address }: ResourceVertex, input: Input): readonly VertexReferences[] {
   const { config } = input;
   const imports = importsByTarget(config).get(formatConfigResource(address)) ?? [];
-  return imports.flatMap(({ to, id, identity, forEach }) => [
-    ...inExpressions([id, identity, forEach], input),
-    ...inKeys(to, input),
-  ]);
+  return imports.map(({ declaredIn, to, id, identity, forEach }) => ({
+    module: declaredIn,
+    references: [...inExpressions([id, identity, forEach], input), ...inKeys(to, input)],
+  }));
 }
 
 /** In an address only computed keys are references. */

@@ -53,8 +53,9 @@ export function drawGraph(
 }
 
 /** Only a normal plan imports. */
-function withoutImports(root: ModuleNode): ModuleNode {
-  return { ...root, module: { ...root.module, imports: [] } };
+function withoutImports(node: ModuleNode): ModuleNode {
+  const children = new Map(Array.from(node.children, ([name, child]) => [name, withoutImports(child)]));
+  return { ...node, children, module: { ...node.module, imports: [] } };
 }
 
 function drawn(

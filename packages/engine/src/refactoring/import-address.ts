@@ -8,7 +8,7 @@ import { evaluateValue } from "../evaluate/evaluate-value.js";
 import type { InstanceData } from "../evaluate/repetition.js";
 import type { Run } from "../walk/run.js";
 
-/** Which instance an `import` block is for, in one of its repetitions. */
+/** Which instance an `import` block is for, in one of its repetitions, relative to the module that declares it. */
 export function importAddress(
   { instance, to, forEach }: ImportConfig,
   data: InstanceData,

@@ -7,20 +7,37 @@ import {
 } from "@landform/addrs";
 import type { ImportConfig, ModuleNode } from "@landform/config";
 import { type Diagnostic, groupBy } from "@landform/diagnostics";
-import { moduleAt } from "../config-tree.js";
+import { moduleAt, modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 
-const known = new WeakMap<ModuleNode, ReadonlyMap<string, readonly ImportConfig[]>>();
+/** An `import` block in the module tree. Its `target` is absolute; `to` and `instance` are relative to `declaredIn`. */
+export interface DeclaredImport extends ImportConfig {
+  readonly declaredIn: ModuleNode;
+}
+
+const known = new WeakMap<ModuleNode, ReadonlyMap<string, readonly DeclaredImport[]>>();
 
 /** The `import` blocks of a configuration by the block they are for (`formatConfigResource`). */
-export function importsByTarget(config: ModuleNode): ReadonlyMap<string, readonly ImportConfig[]> {
-  const found = known.get(config) ?? groupByTarget(config);
+export function importsByTarget(config: ModuleNode): ReadonlyMap<string, readonly DeclaredImport[]> {
+  const cached = known.get(config);
+  if (cached !== undefined) return cached;
+  const found = groupByTarget(config);
   known.set(config, found);
   return found;
 }
 
-function groupByTarget(config: ModuleNode): ReadonlyMap<string, readonly ImportConfig[]> {
-  return groupBy(config.module.imports, (block) => formatConfigResource(block.target));
+function groupByTarget(config: ModuleNode): ReadonlyMap<string, readonly DeclaredImport[]> {
+  return groupBy(importsIn(config), (block) => formatConfigResource(block.target));
+}
+
+/** Those of called modules come first: of two blocks for one instance the later counts, and a caller has precedence. */
+function importsIn(config: ModuleNode): readonly DeclaredImport[] {
+  return [...modulesIn(config)].reverse().flatMap((declaredIn) =>
+    declaredIn.module.imports.map((block) => {
+      const target = { ...block.target, module: [...declaredIn.path, ...block.target.module] };
+      return { ...block, target, declaredIn };
+    }),
+  );
 }
 
 const summary = "Configuration for import target does not exist";
@@ -58,13 +75,13 @@ function notGeneratedByTofu({ instance, target, range }: ImportConfig): readonly
 
 /** Report `import` blocks for modules that are not there. Terraform looks at nothing else then. */
 export function missingModules(config: ModuleNode): readonly Diagnostic[] {
-  const lost = config.module.imports.filter(({ target }) => moduleAt(config, target.module) === undefined);
+  const lost = importsIn(config).filter(({ target }) => moduleAt(config, target.module) === undefined);
   return lost.map(missingInModule);
 }
 
 /** The `import` blocks for resources that are not declared. */
-export function undeclaredTargets(config: ModuleNode): readonly ImportConfig[] {
-  return config.module.imports.filter((block) => !isDeclared(block, config));
+export function undeclaredTargets(config: ModuleNode): readonly DeclaredImport[] {
+  return importsIn(config).filter((block) => !isDeclared(block, config));
 }
 
 /** What keeps Terraform from generating configuration for what is imported; it never does inside of modules. */

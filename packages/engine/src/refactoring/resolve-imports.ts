@@ -16,11 +16,11 @@ import { identityType } from "@landform/state";
 import { moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 import { convertArgument, evaluateValue } from "../evaluate/evaluate-value.js";
-import { importRepetitions } from "../evaluate/import-repetitions.js";
-import type { InstanceData } from "../evaluate/repetition.js";
+import { type ImportRepetition, importRepetitions } from "../evaluate/import-repetitions.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import type { Run } from "../walk/run.js";
 import { importAddress } from "./import-address.js";
+import type { DeclaredImport } from "./import-targets.js";
 
 /** An object to be taken under management. Has either `id` or `identity`. */
 export interface ResolvedImport {
@@ -31,9 +31,9 @@ export interface ResolvedImport {
   readonly checkAdditional?: (address: AbsResourceInstance) => readonly Diagnostic[];
 }
 
-/** Evaluate `import` blocks, in the root module. By `formatAbsResourceInstance`. */
+/** Evaluate `import` blocks, each in every instance of its module. By `formatAbsResourceInstance`. */
 export function resolveImports(
-  imports: readonly ImportConfig[],
+  imports: readonly DeclaredImport[],
   run: Run,
   diags: DiagnosticSink,
 ): ReadonlyMap<string, ResolvedImport> {
@@ -57,7 +57,7 @@ function duplicate(name: string, { range }: ImportConfig) {
 
 function resolveImport(
   config: ImportConfig,
-  data: InstanceData,
+  data: ImportRepetition,
   run: Run,
   diags: DiagnosticSink,
 ): ResolvedImport | undefined {
@@ -66,7 +66,7 @@ function resolveImport(
   const identity = importIdentity(config, data, run, diags);
   if (address === undefined || (id === undefined && identity === undefined)) return undefined;
   return {
-    address,
+    address: { ...address, module: [...data.module.address, ...address.module] },
     ...(id === undefined ? {} : { id }),
     ...(identity === undefined ? {} : { identity }),
   };
@@ -75,14 +75,14 @@ function resolveImport(
 /** With `allowUnknown`, one that is not known yet is no mistake. */
 export function importId(
   expression: Expression,
-  data: InstanceData,
+  data: ImportRepetition,
   run: Run,
   diags: DiagnosticSink,
   allowUnknown = false,
 ): string | undefined {
   const value = importValue(expression, "id", data, run, diags, allowUnknown);
   if (value === undefined) return undefined;
-  const converted = convertArgument(value, string, expression, run.scopes.in(run.modules.root), diags);
+  const converted = convertArgument(value, string, expression, run.scopes.in(data.module), diags);
   if (converted === undefined) return undefined;
   const refuse = (detail: string): undefined => {
     diags.add(errorAt(expression.range, "Invalid import id argument", detail));
@@ -96,7 +96,7 @@ export function importId(
 /** The block's `identity`, if it has one, as a value of the resource type's identity schema. `allowUnknown` as for `importId`. */
 export function importIdentity(
   config: ImportConfig,
-  data: InstanceData,
+  data: ImportRepetition,
   run: Run,
   diags: DiagnosticSink,
   allowUnknown = false,
@@ -112,19 +112,19 @@ export function importIdentity(
   if (schema === undefined) return value;
   const optional = [...schema.attributes].flatMap(([name, { requiredForImport }]) => (requiredForImport ? [] : [name]));
   const type = objectOf(identityType(schema).attributes, new Set(optional));
-  return convertArgument(value, type, expression, run.scopes.in(run.modules.root), diags);
+  return convertArgument(value, type, expression, run.scopes.in(data.module), diags);
 }
 
 /** The value of `id` or `identity`: known, and in OpenTofu nobody's secret. */
 function importValue(
   expression: Expression,
   field: "id" | "identity",
-  data: InstanceData,
+  data: ImportRepetition,
   run: Run,
   diags: DiagnosticSink,
   allowUnknown = false,
 ): Value | undefined {
-  const value = evaluateValue(expression, run.scopes.in(run.modules.root, data), diags);
+  const value = evaluateValue(expression, run.scopes.in(data.module, data), diags);
   if (value === undefined) return undefined;
   const { name, productName } = run.context.dialect;
   const noun = name === "terraform" && field === "id" ? "ID" : field;

@@ -3,11 +3,10 @@ import type { ImportConfig, ResourceConfig } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { referencesIn } from "@landform/lang";
 import { errorAt } from "../diagnostics.js";
-import { importRepetitions } from "../evaluate/import-repetitions.js";
-import { type InstanceData, noInstanceData } from "../evaluate/repetition.js";
+import { type ImportRepetition, importRepetitions } from "../evaluate/import-repetitions.js";
 import type { Run } from "../walk/run.js";
 import { importAddress } from "./import-address.js";
-import { generationProblem, undeclaredTargets } from "./import-targets.js";
+import { type DeclaredImport, generationProblem, undeclaredTargets } from "./import-targets.js";
 import { importId, importIdentity } from "./resolve-imports.js";
 
 /**
@@ -15,7 +14,7 @@ import { importId, importIdentity } from "./resolve-imports.js";
  * first error.
  */
 export function validateImports(
-  imports: readonly ImportConfig[],
+  imports: readonly DeclaredImport[],
   config: ResourceConfig,
   run: Run,
   diags: DiagnosticSink,
@@ -35,7 +34,8 @@ export function validateImports(
 export function validateUndeclaredImports(run: Run, diags: DiagnosticSink): void {
   for (const block of undeclaredTargets(run.context.config)) {
     const found = new DiagnosticList();
-    const [data] = block.instance === undefined ? importRepetitions(block, run, found, true) : [noInstanceData];
+    const [data] =
+      block.instance === undefined ? importRepetitions(block, run, found, true) : [{ module: run.modules.root }];
     const problem = generationProblem(block);
     if (problem !== undefined && !found.hasErrors) found.add(problem);
     if (!found.hasErrors && block.id !== undefined && data !== undefined) importId(block.id, data, run, found, true);
@@ -46,7 +46,7 @@ export function validateUndeclaredImports(run: Run, diags: DiagnosticSink): void
 
 function validateImport(
   block: ImportConfig,
-  data: InstanceData,
+  data: ImportRepetition,
   config: ResourceConfig,
   run: Run,
   diags: DiagnosticList,
@@ -59,7 +59,7 @@ function validateImport(
 
 function isAddressFine(
   block: ImportConfig,
-  data: InstanceData,
+  data: ImportRepetition,
   config: ResourceConfig,
   run: Run,
   diags: DiagnosticList,

@@ -1,7 +1,8 @@
 import type { AbsResourceInstance, ConfigResource } from "@landform/addrs";
-import type { ImportConfig, ResourceConfig } from "@landform/config";
+import type { ResourceConfig } from "@landform/config";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
+import type { DeclaredImport } from "../../refactoring/import-targets.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
 import type { ResolvedImport } from "../../refactoring/resolve-imports.js";
 import type { PlanOptions } from "../../resource/plan-managed.js";
@@ -17,7 +18,7 @@ export interface PlanRun extends Run {
   readonly facts: ReadonlyMap<ResourceVertex, ResourceFacts>;
   readonly results: PlanResults;
   /** `import` blocks by `formatConfigResource`. */
-  readonly imports: ReadonlyMap<string, readonly ImportConfig[]>;
+  readonly imports: ReadonlyMap<string, readonly DeclaredImport[]>;
   /** Blocks that are to be written from what is imported. */
   readonly placeholders: ReadonlySet<ResourceConfig>;
   /** Imports that no block asks for. */

@@ -58,10 +58,8 @@ async function validateIn(module: LiveModule, vertex: ResourceVertex, run: Run):
     validateConditions(vertex, scope, selfScope, diags);
     if (config.provisioners.length > 0) await validateProvisioners(config, selfScope, run, diags);
   }
-  if (run.context.config.module.imports.length > 0) {
-    const imports = importsByTarget(run.context.config).get(formatConfigResource(address)) ?? [];
-    validateImports(imports, config, run, diags);
-  }
+  const imports = importsByTarget(run.context.config);
+  if (imports.size > 0) validateImports(imports.get(formatConfigResource(address)) ?? [], config, run, diags);
   const effects: Effect[] = [{ kind: "instanceValue", module, resource, key: undefined, value }];
   return { diagnostics: diags.items, effects };
 }
