@@ -26,9 +26,20 @@ export interface AbsActionInstance {
 }
 
 /** When a resource can trigger actions. */
-export const triggerEvents = ["before_create", "after_create", "before_update", "after_update"] as const;
+export const triggerEvents = [
+  "before_create",
+  "after_create",
+  "before_update",
+  "after_update",
+  "before_destroy",
+  "after_destroy",
+] as const;
 
 export type TriggerEvent = (typeof triggerEvents)[number];
+
+export function isDestroyEvent(event: string): boolean {
+  return event === "before_destroy" || event === "after_destroy";
+}
 
 /** `action.aws_lambda_invoke.warm`, with `[0]` if there is a key. */
 export function formatAction({ type, name }: ActionAddress, key?: InstanceKey): string {

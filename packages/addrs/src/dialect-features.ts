@@ -8,6 +8,8 @@ export type FeatureReleases = Readonly<Partial<Record<Dialect["name"], string>>>
  * the oldest release in which we observed it.
  */
 export const featureReleases = {
+  /** `caller` in the configuration of an action, and `-invoke` with `-target`. */
+  actionCaller: { terraform: "1.16" },
   actions: { terraform: "1.14" },
   assertionDiffs: { terraform: "1.12" },
   backendValidation: { terraform: "1.15" },
@@ -36,6 +38,8 @@ export const featureReleases = {
   identityVersionInState: { terraform: "1.12" },
   ignoreNestedDeprecations: { terraform: "1.15" },
   importsInModules: { terraform: "1.16" },
+  /** Triggered actions are a part of each instance's change, and are ordered with it. */
+  instanceTriggers: { terraform: "1.16" },
   jsonInto: { tofu: "1.12" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },

@@ -3,6 +3,7 @@ export {
   type ActionAddress,
   formatAbsActionInstance,
   formatAction,
+  isDestroyEvent,
   parseAbsActionInstance,
   type TriggerEvent,
   triggerEvents,

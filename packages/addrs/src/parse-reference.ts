@@ -58,6 +58,9 @@ export function parseReference(
   if (root === "action" && options.dialect !== undefined && hasFeature(options.dialect, "actions")) {
     return actionReference(traversal, diags);
   }
+  if (root === "caller" && options.dialect !== undefined && hasFeature(options.dialect, "actionCaller")) {
+    return { subject: { kind: "caller" }, range: traversal.rootRange, remaining: traversal.steps };
+  }
   if (root === "list" && options.dialect !== undefined && hasFeature(options.dialect, "queries")) {
     return prefixedResourceReference(traversal, root, diags);
   }

@@ -32,6 +32,7 @@ export type Referenceable =
   /** `root` is how it was written: OpenTofu also knows it as `tofu`. */
   | { readonly kind: "terraform"; readonly attribute: string; readonly root: "terraform" | "tofu" }
   | { readonly kind: "self" }
+  | { readonly kind: "caller" }
   /** Has no value: only the `actions` of a trigger may refer to one. */
   | { readonly kind: "action"; readonly action: ActionAddress; readonly key: InstanceKey }
   /** `provider::LOCAL_NAME::FUNCTION()`; made from calls, not from traversals. */
@@ -75,7 +76,8 @@ export function formatReferenceable(subject: Referenceable): string {
     case "action":
       return formatAction(subject.action, subject.key);
     case "self":
-      return "self";
+    case "caller":
+      return subject.kind;
     case "providerFunction":
       return ["provider", subject.localName, subject.alias, subject.name]
         .filter((part) => part !== undefined)

@@ -26,6 +26,7 @@ export interface ActionTrigger {
   readonly condition?: Expression;
   /** In the order in which they are invoked. */
   readonly actions: readonly TriggeredAction[];
+  readonly onFailure: "halt" | "taint" | "continue";
 }
 
 /** One element of a trigger's `actions`. */

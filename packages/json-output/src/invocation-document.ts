@@ -11,6 +11,8 @@ export const eventNames = {
   after_create: "AfterCreate",
   before_update: "BeforeUpdate",
   after_update: "AfterUpdate",
+  before_destroy: "BeforeDestroy",
+  after_destroy: "AfterDestroy",
 } as const;
 
 export function invocationDocument(

@@ -15,6 +15,8 @@ export interface ActionInvocation {
   readonly config: Value;
   /** Absent if the invocation was requested directly, with `-invoke`. */
   readonly trigger?: InvocationTrigger;
+  /** What `caller` stands for in a direct invocation, if the action uses it. */
+  readonly caller?: AbsResourceInstance;
 }
 
 /** The change of a resource instance that causes an invocation. */

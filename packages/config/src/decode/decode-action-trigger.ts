@@ -1,4 +1,11 @@
-import { featureNote, type Referenceable, type TriggerEvent, triggerEvents } from "@landform/addrs";
+import {
+  featureNote,
+  hasFeature,
+  isDestroyEvent,
+  type Referenceable,
+  type TriggerEvent,
+  triggerEvents,
+} from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
 import {
   type Attribute,
@@ -13,23 +20,42 @@ import { referencesIn } from "@landform/lang";
 import type { ActionTrigger, TriggeredAction } from "../action.js";
 import type { DecodeContext } from "./decode-context.js";
 import { expressionInJson } from "./quoted-reference.js";
-import { withFeatureNotes } from "./unsupported-features.js";
+import { schemaForDialect, withFeatureNotes } from "./unsupported-features.js";
 
 const schema: BodySchema = {
-  attributes: [{ name: "events", required: true }, { name: "condition" }, { name: "actions", required: true }],
+  attributes: [
+    { name: "events", required: true },
+    { name: "condition" },
+    { name: "actions", required: true },
+    { name: "on_failure" },
+  ],
   blocks: [],
 };
 
 /** Decode an `action_trigger` block. Whether its actions are declared is checked when the graph is built. */
 export function decodeActionTrigger(block: Block, context: DecodeContext, diags: DiagnosticSink): ActionTrigger {
-  const { attributes } = contentOf(block.body, schema, withFeatureNotes("action_trigger", context, diags));
+  const { attributes } = contentOf(
+    block.body,
+    schemaForDialect("action_trigger", schema, context),
+    withFeatureNotes("action_trigger", context, diags),
+  );
   const condition = attributes.get("condition")?.expression;
   const events = decodeEvents(elementsOf(attributes.get("events"), diags), context, diags);
   const elements = elementsOf(attributes.get("actions"), diags);
   const actions = decodeActions(elements, context, diags);
   if (elements.length === 0) diags.add(noneSpecified("action", block.headerRange));
   if (events.length === 0) diags.add(noneSpecified("event", block.headerRange));
-  return { events, actions, ...(condition && { condition }) };
+  const onFailure = decodeOnFailure(attributes.get("on_failure")?.expression, diags);
+  return { events, actions, onFailure, ...(condition && { condition }) };
+}
+
+function decodeOnFailure(expression: Expression | undefined, diags: DiagnosticSink): ActionTrigger["onFailure"] {
+  if (expression === undefined) return "halt";
+  const keyword = keywordOf(expression);
+  if (keyword === "halt" || keyword === "taint" || keyword === "continue") return keyword;
+  const detail = 'The "on_failure" argument requires one of the following keywords: halt, taint or continue.';
+  diags.add({ severity: "error", summary: 'Invalid "on_failure" keyword', detail, subject: expression.range });
+  return "halt";
 }
 
 function elementsOf(attribute: Attribute | undefined, diags: DiagnosticSink): readonly Expression[] {
@@ -41,13 +67,14 @@ function decodeEvents(
   { dialect }: DecodeContext,
   diags: DiagnosticSink,
 ): readonly TriggerEvent[] {
+  const supported = triggerEvents.filter((event) => !isDestroyEvent(event) || hasFeature(dialect, "destroyTriggers"));
   const events: TriggerEvent[] = [];
   for (const element of elements) {
     const keyword = keywordOf(element) ?? "";
-    const event = triggerEvents.find((known) => known === keyword);
+    const event = supported.find((known) => known === keyword);
     if (event === undefined) {
-      const detail = `The "event" argument supports the following values: ${triggerEvents.join(", ")}.`;
-      const note = /^(?:before|after)_destroy$/.test(keyword) && {
+      const detail = `The "event" argument supports the following values: ${supported.join(", ")}.`;
+      const note = isDestroyEvent(keyword) && {
         note: featureNote("destroyTriggers", "this event", dialect),
       };
       diags.add({

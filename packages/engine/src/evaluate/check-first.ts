@@ -92,6 +92,7 @@ const groups: ReadonlySet<string> = new Set([
 ]);
 
 function typeIn({ subject }: Reference): readonly string[] {
+  if (subject.kind === "caller") return ["caller"];
   const isResource = subject.kind === "resource" || subject.kind === "resourceInstance";
   if (isResource && subject.resource.mode === "list") return ["list"];
   return isResource && subject.resource.mode === "managed" ? [subject.resource.type] : [];
@@ -132,6 +133,8 @@ function nameIn({ subject, range }: Reference): ScopeReference | undefined {
     case "each":
     case "path":
       return named(subject.kind, subject.attribute);
+    case "caller":
+      return named("caller", "");
     case "terraform":
       return named(subject.root, subject.attribute);
     default:

@@ -18,8 +18,12 @@ export interface LiveCall {
   readonly instances: ReadonlyMap<InstanceKey, LiveModule>;
 }
 
-/** The evaluated configuration of each instance of an `action` block. */
-export type ActionInstances = ReadonlyMap<InstanceKey, Value>;
+/** One instance of an `action` block. A configuration that uses `caller` is evaluated for each invocation. */
+export type ActionInstance =
+  | { readonly kind: "evaluated"; readonly config: Value }
+  | { readonly kind: "needsCaller"; readonly data: InstanceData };
+
+export type ActionInstances = ReadonlyMap<InstanceKey, ActionInstance>;
 
 /** One instance of a module while a walk goes on: what is known of its names so far. */
 export class LiveModule {

@@ -26,6 +26,8 @@ export interface Scopes {
 export interface Place {
   /** What `self` stands for. */
   readonly self?: { readonly resource: Resource; readonly value: Value };
+  /** What `caller` stands for. */
+  readonly caller?: Value;
   /** The `check` block around it. */
   readonly checkName?: string;
 }
@@ -70,9 +72,12 @@ export function createScopes(
     in(module, data = noInstanceData, place = nowhereSpecial) {
       const parent = scopeOf(module);
       if (data === noInstanceData && place === nowhereSpecial) return parent;
-      const { self } = place;
+      const { self, caller } = place;
       const scope: Scope = {
-        resolve: (reference, diags) => resolveInstanceName(data, self?.value, reference, diags),
+        resolve: (reference, diags) =>
+          caller !== undefined && reference.root === "caller"
+            ? { value: caller, stepsTaken: 0 }
+            : resolveInstanceName(data, self?.value, reference, diags),
         parent,
       };
       return withChecks(scope, module, place);

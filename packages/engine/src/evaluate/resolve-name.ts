@@ -18,7 +18,7 @@ import { resolveInstanceName } from "./resolve-instance-name.js";
 import { resolveModule } from "./resolve-module.js";
 import { attributeName, malformed, referenceRange, unresolved } from "./resolved.js";
 import { resourceConfig } from "./resource-config.js";
-import { actionUnavailable, undeclaredResource } from "./undeclared.js";
+import { actionUnavailable, callerUnavailable, undeclaredResource } from "./undeclared.js";
 
 /** What names stand for besides what the module declares. */
 export interface NameContext {
@@ -57,6 +57,11 @@ export function resolveName(
     case "action":
       if (!hasFeature(context.dialect, "actions")) return resolveResource(context, module, "managed", reference, diags);
       diags.add(actionUnavailable(referenceRange(reference, 2)));
+      return unresolved(reference);
+    case "caller":
+      if (!hasFeature(context.dialect, "actionCaller"))
+        return resolveResource(context, module, "managed", reference, diags);
+      diags.add(callerUnavailable(reference.rootRange));
       return unresolved(reference);
     case "count":
     case "each":

@@ -38,6 +38,12 @@ export function selfUnavailable(range: SourceRange): Diagnostic {
   return errorAt(range, 'Invalid "self" reference', detail);
 }
 
+export function callerUnavailable(range: SourceRange): Diagnostic {
+  const detail =
+    'The "caller" object is not available in this context. This object can be used only in the config block of an action and in the condition of an action_trigger.';
+  return errorAt(range, 'Invalid "caller" reference', detail);
+}
+
 /** Forgetting `data.` before a reference is a common mistake. */
 function otherMode(module: ModuleConfig, resource: Resource): string {
   if (resource.mode === "list") return "";

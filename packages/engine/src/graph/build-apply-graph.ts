@@ -1,6 +1,7 @@
 import type { Graph } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
+import { type InstanceActions, indexInstanceActions } from "../invocations/index-invocations.js";
 import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext } from "../operation.js";
 import type { Schemas } from "../providers/schemas.js";
@@ -19,6 +20,7 @@ export interface BuiltApplyGraph {
   readonly graph: Graph<Vertex>;
   readonly facts: ApplyGraphInput["facts"];
   readonly input: ConfigGraphInput;
+  readonly instanceActions: InstanceActions;
 }
 
 /** The graph that carries out `plan`, with what it was made from. `undefined` after an error, such as a cycle. */
@@ -34,7 +36,7 @@ export function buildApplyGraph(
     state: indexState(plan.priorState),
     schemas,
     dialect,
-    ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, diags), invokesTriggers: true }),
+    ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, dialect, diags), invokesTriggers: true }),
   };
   const whole = buildGraph(wholeGraph, input, diags, log);
   if (whole === undefined) return undefined;
@@ -44,5 +46,5 @@ export function buildApplyGraph(
     : whole;
   const facts = resourceFacts(whole, input, { countsOrphans: false });
   const graph = selected && buildGraph(applyGraph(selected), { plan, facts }, diags, log);
-  return graph && { graph, facts, input };
+  return graph && { graph, facts, input, instanceActions: indexInstanceActions(whole.vertices, plan.invocations) };
 }

@@ -49,7 +49,7 @@ export type ConfigVertex =
 export type InvocationVertex = ActionBlockVertex | TriggerVertex | DirectInvocationVertex;
 
 /** A planned change being carried out. */
-export type ChangeVertex = ApplyVertex | DestroyVertex | ForgetVertex | BarrierVertex;
+export type ChangeVertex = ApplyVertex | DestroyVertex | ForgetVertex | AfterActionsVertex | BarrierVertex;
 
 interface InModule<Kind extends string> {
   readonly kind: Kind;
@@ -110,11 +110,15 @@ export interface ActionBlockVertex extends InModule<"actionBlock"> {
   readonly config: ActionConfig;
   readonly provider: AbsProviderConfig;
   readonly schema: BlockSchema;
+  readonly usesCaller: boolean;
 }
 
 /** One element of the `actions` of an `action_trigger` block, for all instances of the resource. */
 export interface TriggerVertex extends InModule<"trigger">, Pick<InvocationTrigger, "blockIndex" | "listIndex"> {
-  /** Invocations are planned after the resource's changes, and applied before or after them. */
+  /**
+   * Invocations are planned after the resource's changes, and applied before or after them. With `instanceTriggers`
+   * there is only the stage "plan": the vertices of each change carry out its invocations.
+   */
   readonly stage: "plan" | "before" | "after";
   readonly resource: ResourceVertex;
   readonly config: ActionTrigger;
@@ -126,6 +130,8 @@ export interface TriggerVertex extends InModule<"trigger">, Pick<InvocationTrigg
 export interface DirectInvocationVertex extends InModule<"directInvocation"> {
   readonly target: AbsActionInstance;
   readonly action: ActionBlockVertex;
+  /** If the action uses `caller`: the triggers of the selected resources that list it. */
+  readonly callers: readonly Pick<TriggerVertex, "resource" | "element">[];
 }
 
 /** Create, update or read one instance, or check its conditions. Also the create half of a replacement. */
@@ -146,6 +152,11 @@ export interface DestroyVertex {
 /** Remove one object from the state without destroying it. */
 export interface ForgetVertex {
   readonly kind: "forget";
+  readonly change: ResourceInstanceChange;
+}
+/** Invoke the actions that follow the creation or update of one instance. */
+export interface AfterActionsVertex {
+  readonly kind: "afterActions";
   readonly change: ResourceInstanceChange;
 }
 /** A no-op that joins n dependencies to m dependents with n + m edges instead of n * m. */
@@ -196,6 +207,8 @@ export function formatVertex(vertex: Vertex): string {
       return `${objectName(vertex)} (destroy)`;
     case "forget":
       return `${formatAbsResourceInstance(vertex.change.address)} (forget)`;
+    case "afterActions":
+      return `${formatAbsResourceInstance(vertex.change.address)} (actions)`;
     case "barrier":
       return vertex.label;
   }

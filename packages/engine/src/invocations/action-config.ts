@@ -1,19 +1,20 @@
-import { type Dialect, formatAbsActionInstance, type InstanceKey } from "@landform/addrs";
-import { containsMark, hasMark, nullValue, transformValue, type Value, withMark } from "@landform/cty";
+import { type AbsActionInstance, type Dialect, formatAbsActionInstance, type InstanceKey } from "@landform/addrs";
+import { containsMark, dynamicUnknown, hasMark, nullValue, transformValue, type Value, withMark } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Body, mergeBodies } from "@landform/hcl";
 import { type BlockSchema, impliedType } from "@landform/schema";
 import { evaluateRepetition } from "../evaluate/evaluate-repetition.js";
-import { evaluateBody } from "../evaluate/evaluate-value.js";
+import { evaluateBody, orUndefined } from "../evaluate/evaluate-value.js";
+import type { ActionInstance, LiveModule } from "../evaluate/live-module.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
 import { instanceData, instanceKeys, repeatedBy } from "../evaluate/repetition.js";
 import type { RepetitionContext } from "../evaluate/repetition-context.js";
 import { settled } from "../evaluate/settled.js";
-import { type ActionBlockVertex, formatActionBlock } from "../graph/vertex.js";
+import { type ActionBlockVertex, formatActionBlock, type TriggerVertex } from "../graph/vertex.js";
 import { checkEphemeral } from "../resource/check-ephemeral.js";
 import { reportFromProvider } from "../resource/provider-diagnostics.js";
 import { repetitionContext } from "../walk/expand-resource.js";
-import type { Effect, Findings } from "../walk/findings.js";
+import { type Effect, type Findings, nothingFound } from "../walk/findings.js";
 import type { Run } from "../walk/run.js";
 import { requestFor } from "./action-provider.js";
 
@@ -30,23 +31,44 @@ export function expandAction(
     const context = { ...repetitionContext(run, module, nameOf(undefined)), ...options };
     const repetition = evaluateRepetition(action, context, diags);
     if (repetition === undefined || repetition.kind === "unknown") return [];
-    const instances = new Map<InstanceKey, Value>();
+    const instances = new Map<InstanceKey, ActionInstance>();
     for (const key of instanceKeys(repetition)) {
-      const scope = run.scopes.in(module, instanceData(repetition, key));
+      const data = instanceData(repetition, key);
+      if (vertex.usesCaller) {
+        instances.set(key, { kind: "needsCaller", data });
+        continue;
+      }
+      const scope = run.scopes.in(module, data);
       const config =
         action.body === undefined
           ? nullValue(impliedType(vertex.schema))
-          : evaluateConfig(
-              vertex.schema,
-              { body: action.body, address: nameOf(key), dialect: run.context.dialect },
-              scope,
-              diags,
-            );
-      if (config !== undefined) instances.set(key, config);
+          : evaluateConfig(vertex.schema, sourceOf(vertex, nameOf(key), run), scope, diags);
+      if (config !== undefined) instances.set(key, { kind: "evaluated", config });
     }
     return [{ kind: "actionExpanded", module, action, instances }];
   });
   return { diagnostics: diags.items, effects };
+}
+
+/** The configuration for one invocation. Unknown if the instance is not there, `undefined` after errors. */
+export async function invocationConfig(
+  vertex: ActionBlockVertex,
+  address: AbsActionInstance,
+  caller: Value | undefined,
+  run: Run,
+  diags: DiagnosticSink,
+): Promise<Value | undefined> {
+  const module = run.modules.at(address.module);
+  const instance = module?.action(address.action)?.get(address.key);
+  if (module === undefined || instance === undefined) return dynamicUnknown;
+  if (instance.kind === "evaluated") return instance.config;
+  const scope = run.scopes.in(module, instance.data, { caller: caller ?? dynamicUnknown });
+  const source = sourceOf(vertex, formatAbsActionInstance(address), run);
+  return settled(
+    run.providerFunctions,
+    (found) => orUndefined(found, (sink) => evaluateConfig(vertex.schema, source, scope, sink)),
+    diags,
+  );
 }
 
 /** Check an `action` block against its schema and let the provider check it. One instance stands for all. */
@@ -54,14 +76,12 @@ export async function validateAction(vertex: ActionBlockVertex, run: Run): Promi
   const diags = new DiagnosticList();
   const { config: action, schema } = vertex;
   const { dialect } = run.context;
-  const by = repeatedBy(action);
-  const data = instanceData({ kind: "unknown", ...(by && { by }) }, undefined);
-  const source = { body: action.body ?? mergeBodies([]), address: formatActionBlock(vertex), dialect };
+  const source = sourceOf(vertex, formatActionBlock(vertex), run);
   const provider = run.providers.configured(vertex.provider)?.provider;
   for (const module of run.modules.instancesOf(vertex.module)) {
     const evaluate = (found: DiagnosticSink) => {
       evaluateRepetition(action, { scope: run.scopes.in(module), dialect, allowUnknown: true }, found);
-      return evaluateConfig(schema, source, run.scopes.in(module, data), found);
+      return evaluateConfig(schema, source, validationScope(vertex, module, dynamicUnknown, run), found);
     };
     const config = await settled(run.providerFunctions, evaluate, diags);
     if (config === undefined || provider === undefined) continue;
@@ -69,6 +89,29 @@ export async function validateAction(vertex: ActionBlockVertex, run: Run): Promi
     reportFromProvider(response.diagnostics, source, diags);
   }
   return { diagnostics: diags.items, effects: [] };
+}
+
+/** Check an action's use of `caller` against the type of a resource that triggers it. */
+export function validateCaller({ action, resource }: TriggerVertex, run: Run): Findings {
+  if (!action.usesCaller) return nothingFound;
+  const diags = new DiagnosticList();
+  const source = sourceOf(action, formatActionBlock(action), run);
+  for (const module of run.modules.instancesOf(action.module)) {
+    const caller = module.resource(resource.localName)?.instance(undefined) ?? dynamicUnknown;
+    evaluateConfig(action.schema, source, validationScope(action, module, caller, run), diags);
+  }
+  return { diagnostics: diags.items, effects: [] };
+}
+
+function validationScope(
+  { config, usesCaller }: ActionBlockVertex,
+  module: LiveModule,
+  caller: Value,
+  run: Run,
+): ModuleScope {
+  const by = repeatedBy(config);
+  const data = instanceData({ kind: "unknown", ...(by && { by }) }, undefined);
+  return run.scopes.in(module, data, usesCaller ? { caller } : undefined);
 }
 
 /** A configuration as plans keep it: with null in place of ephemeral values. */
@@ -84,6 +127,10 @@ interface ConfigSource {
   readonly body: Body;
   readonly address: string;
   readonly dialect: Dialect;
+}
+
+function sourceOf({ config }: ActionBlockVertex, address: string, { context }: Run): ConfigSource {
+  return { body: config.body ?? mergeBodies([]), address, dialect: context.dialect };
 }
 
 function evaluateConfig(

@@ -19,7 +19,10 @@ export function checkTriggerOrder(
   diags: DiagnosticSink,
 ): void {
   if (!hasFeature(context.dialect, "actions") || !isApplyable(plan)) return;
-  if ([...modulesIn(context.config)].some(hasTriggersBefore)) buildApplyGraph(context, plan, schemas, diags);
+  const mayHaveCycles = hasFeature(context.dialect, "instanceTriggers")
+    ? plan.invocations.length > 0
+    : [...modulesIn(context.config)].some(hasTriggersBefore);
+  if (mayHaveCycles) buildApplyGraph(context, plan, schemas, diags);
 }
 
 function hasTriggersBefore({ module }: ModuleNode): boolean {

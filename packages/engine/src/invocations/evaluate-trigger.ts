@@ -1,5 +1,7 @@
 import {
+  type Dialect,
   formatReference,
+  hasFeature,
   type InstanceKey,
   instanceKeyOf,
   isInstanceKeyError,
@@ -64,6 +66,7 @@ function keyValue(
 export function conditionHolds(
   { condition, events }: ActionTrigger,
   scope: ModuleScope,
+  dialect: Dialect,
   diags: DiagnosticSink,
 ): boolean {
   if (condition === undefined) return true;
@@ -72,7 +75,8 @@ export function conditionHolds(
     return false;
   };
   const isBefore = events.some((event) => timingOf(event) === "before");
-  for (const { root } of traversalsIn(condition)) {
+  const restricted = hasFeature(dialect, "instanceTriggers") ? [] : traversalsIn(condition);
+  for (const { root } of restricted) {
     if (root === "self")
       return refuse("Self reference not allowed", 'The condition expression cannot reference "self".');
     if (!isBefore || (root !== "count" && root !== "each")) continue;

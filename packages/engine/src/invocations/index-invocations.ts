@@ -1,7 +1,13 @@
-import { type ConfigResource, configResourceOf, formatConfigResource } from "@landform/addrs";
+import {
+  type ConfigResource,
+  configResourceOf,
+  formatAbsResourceInstance,
+  formatConfigResource,
+  isDestroyEvent,
+} from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
 import type { ActionInvocation, InvocationTrigger } from "@landform/plan";
-import type { DirectInvocationVertex, TriggerVertex } from "../graph/vertex.js";
+import type { DirectInvocationVertex, TriggerVertex, Vertex } from "../graph/vertex.js";
 import { timingOf } from "./trigger-events.js";
 
 /** The planned invocations that a vertex has to carry out. */
@@ -17,6 +23,42 @@ export function indexInvocations(invocations: readonly ActionInvocation[]): Invo
   }
   return (vertex) =>
     groups.get(vertex.kind === "trigger" ? keyOf(vertex.resource.address, vertex.stage, vertex) : undefined) ?? [];
+}
+
+export interface TriggeredInvocation {
+  readonly planned: ActionInvocation;
+  readonly trigger: TriggerVertex;
+}
+
+/** The invocations around the change of one instance, in order. `before` and `after` are for its creation or update. */
+export type ChangeActions = Readonly<Record<Phase, readonly TriggeredInvocation[]>>;
+type Phase = "before" | "after" | "beforeDestroy" | "afterDestroy";
+
+/** By `formatAbsResourceInstance`. Empty without `instanceTriggers`, where trigger vertices invoke the actions. */
+export type InstanceActions = ReadonlyMap<string, ChangeActions>;
+
+export function indexInstanceActions(
+  vertices: Iterable<Vertex>,
+  invocations: readonly ActionInvocation[],
+): InstanceActions {
+  const index = new Map<string, Record<Phase, TriggeredInvocation[]>>();
+  if (invocations.length === 0) return index;
+  const triggers = new Map<string, TriggerVertex>();
+  for (const vertex of vertices) {
+    if (vertex.kind === "trigger") triggers.set(keyOf(vertex.resource.address, vertex.stage, vertex), vertex);
+  }
+  for (const planned of invocations) {
+    if (planned.trigger === undefined) continue;
+    const { resource, event } = planned.trigger;
+    const trigger = triggers.get(keyOf(configResourceOf(resource), "plan", planned.trigger));
+    if (trigger === undefined) continue;
+    const name = formatAbsResourceInstance(resource);
+    const actions = index.get(name) ?? { before: [], after: [], beforeDestroy: [], afterDestroy: [] };
+    const phase: Phase = isDestroyEvent(event) ? `${timingOf(event)}Destroy` : timingOf(event);
+    actions[phase].push({ planned, trigger });
+    index.set(name, actions);
+  }
+  return index;
 }
 
 function keyOf(

@@ -1,4 +1,4 @@
-import { formatAbsActionInstance } from "@landform/addrs";
+import { formatAbsActionInstance, isDestroyEvent } from "@landform/addrs";
 import { formatPath, isWhollyKnown, pathsEqual, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
 import {
   DiagnosticList,
@@ -13,28 +13,39 @@ import { errorAt } from "../diagnostics.js";
 import type { DirectInvocationVertex, TriggerVertex } from "../graph/vertex.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import type { Findings } from "../walk/findings.js";
-import { withoutEphemeral } from "./action-config.js";
+import { invocationConfig, withoutEphemeral } from "./action-config.js";
 import { actionProvider, reportAsOne, requestFor } from "./action-provider.js";
+import { callerValue } from "./caller-value.js";
 
 type Cause = TriggerVertex | DirectInvocationVertex;
 
 /** Carry out the planned invocations of a vertex, side by side. They leave nothing in the state, even if they fail. */
 export async function invokeActions(vertex: Cause, run: ApplyRun): Promise<Findings> {
   const diags = new DiagnosticList();
-  await run.limiter.map(run.invocationsOf(vertex), (planned) => invoke(planned, vertex, run, diags));
+  await run.limiter.map(run.invocationsOf(vertex), (planned) =>
+    invoke(planned, vertex, planned.caller && callerValue(planned.caller, run), run, diags),
+  );
   return { diagnostics: diags.items, effects: [] };
 }
 
 const summaries = { error: "Error when invoking action", warning: "Warning when invoking action" };
 
-async function invoke(planned: ActionInvocation, cause: Cause, run: ApplyRun, diags: DiagnosticSink): Promise<void> {
+/** Carry out one invocation, unless the run was interrupted. */
+export async function invoke(
+  planned: ActionInvocation,
+  cause: Cause,
+  caller: Value | undefined,
+  run: ApplyRun,
+  diags: DiagnosticSink,
+): Promise<void> {
   const { signal, onEvent } = run.context;
   // It may have waited for its turn until after an interrupt.
   if (signal?.aborted === true) return;
   const { address, trigger } = planned;
   const invocation = { address, ...(trigger && { trigger }) };
   onEvent?.({ kind: "invocationStart", invocation });
-  const config = finalConfig(planned, cause, run, diags);
+  const isDestroy = trigger !== undefined && isDestroyEvent(trigger.event);
+  const config = isDestroy ? planned.config : await finalConfig(planned, cause, caller, run, diags);
   if (config === undefined) return;
   for await (const event of actionProvider(cause.action, run).invokeAction(requestFor(cause.action, config))) {
     if (event.kind === "progress") {
@@ -50,16 +61,22 @@ async function invoke(planned: ActionInvocation, cause: Cause, run: ApplyRun, di
 }
 
 /** The configuration with what is known now. `undefined`, and reported, unless it is wholly known and agrees with the plan. */
-function finalConfig(
+async function finalConfig(
   { address, config: planned }: ActionInvocation,
   cause: Cause,
+  caller: Value | undefined,
   run: ApplyRun,
   diags: DiagnosticSink,
-): Value | undefined {
+): Promise<Value | undefined> {
   const name = formatAbsActionInstance(address);
-  const config = run.modules.at(address.module)?.action(address.action)?.get(address.key);
-  if (config === undefined || !isWhollyKnown(config)) {
-    const detail = `The action ${name} cannot be invoked, because it depends on objects that this plan did not create.`;
+  const config = await invocationConfig(cause.action, address, caller, run, diags);
+  if (config === undefined) return undefined;
+  if (!isWhollyKnown(config)) {
+    const isEarly = cause.action.usesCaller && caller !== undefined && !isWhollyKnown(caller);
+    const missing = isEarly
+      ? "attributes of its caller that are known only after the change"
+      : "objects that this plan did not create";
+    const detail = `The action ${name} cannot be invoked, because it depends on ${missing}.`;
     diags.add(errorAt(rangeOf(cause), "Action configuration unknown during apply", detail));
     return undefined;
   }

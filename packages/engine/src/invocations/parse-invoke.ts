@@ -1,4 +1,4 @@
-import { type AbsActionInstance, parseAbsActionInstance } from "@landform/addrs";
+import { type AbsActionInstance, type Dialect, hasFeature, parseAbsActionInstance } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { errorAt } from "../diagnostics.js";
@@ -6,6 +6,7 @@ import { errorAt } from "../diagnostics.js";
 /** The action that a plan is limited to, if any. Options that cannot go with it are reported. */
 export function parseInvoke(
   { invoke, mode, targets, excludes }: Pick<Plan, "invoke" | "mode" | "targets" | "excludes">,
+  dialect: Dialect,
   diags: DiagnosticSink,
 ): AbsActionInstance | undefined {
   if (invoke === undefined) return undefined;
@@ -13,8 +14,9 @@ export function parseInvoke(
     const detail = `An action can only be invoked in refresh-only mode, not in ${mode} mode.`;
     diags.add(errorAt(undefined, "Incompatible plan options", detail));
   }
-  if (targets.length + excludes.length > 0) {
-    const detail = `The -invoke and ${targets.length > 0 ? "-target" : "-exclude"} arguments must not both be specified.`;
+  const refusesTargets = targets.length > 0 && !hasFeature(dialect, "actionCaller");
+  if (refusesTargets || excludes.length > 0) {
+    const detail = `The -invoke and ${refusesTargets ? "-target" : "-exclude"} arguments must not both be specified.`;
     diags.add(errorAt(undefined, "Invalid arguments", detail));
   }
   return parseAbsActionInstance(invoke, diags);

@@ -1,9 +1,11 @@
 import type { TriggerEvent } from "@landform/addrs";
-import { type Action, isReplace } from "@landform/plan";
+import { type Action, isForgettingReplace, isReplace } from "@landform/plan";
 
-/** The events that a planned change raises. A replacement counts as a creation. */
+/** The events that a planned change raises. Forgetting an object does not count as destroying it. */
 export function eventsOf(change: Action): readonly TriggerEvent[] {
-  if (change === "create" || isReplace(change)) return ["before_create", "after_create"];
+  if (change === "create" || isForgettingReplace(change)) return ["before_create", "after_create"];
+  if (change === "delete") return ["before_destroy", "after_destroy"];
+  if (isReplace(change)) return [...eventsOf("delete"), ...eventsOf("create")];
   return change === "update" ? ["before_update", "after_update"] : [];
 }
 

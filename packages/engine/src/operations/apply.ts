@@ -55,7 +55,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (diags.hasErrors) return;
   const built = buildApplyGraph(context, plan, schemas, diags);
   if (built === undefined || diags.hasErrors) return;
-  const { graph, facts, input } = built;
+  const { graph, facts, input, instanceActions } = built;
   const { config, dialect, state: prior } = input;
   const run: ApplyRun = {
     ...createRun({
@@ -78,6 +78,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     deferred: deferredInstances(plan),
     working,
     invocationsOf: indexInvocations(plan.invocations),
+    instanceActions,
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
     record: (effect) => {

@@ -40,7 +40,7 @@ export function drawGraph(
       operation === "plan" || operation === "plan-destroy" ? context.config : withoutImports(context.config);
     const stored = operation === "apply" && plan === undefined ? emptyState : (plan?.priorState ?? state);
     const invokesTriggers = operation === "apply" && plan?.mode !== "destroy";
-    const invoke = plan && parseInvoke(plan, diags);
+    const invoke = plan && parseInvoke(plan, dialect, diags);
     const input = { config, dialect, schemas, state: indexState(stored), invokesTriggers, invoke };
     const graph = diags.hasErrors ? undefined : drawn(input, request, diags);
     if (graph === undefined) return { value: undefined, diagnostics: diags.items };

@@ -3,6 +3,7 @@ import {
   type AbsResourceInstance,
   type ConfigResource,
   formatAbsResource,
+  hasFeature,
 } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
@@ -34,6 +35,7 @@ import { unconvertedMoves } from "../refactoring/unconverted-moves.js";
 import { validateMoves } from "../refactoring/validate-moves.js";
 import { indexState, type StateIndex } from "../state-index.js";
 import { checkableObjects } from "../walk/evaluate-check.js";
+import { nothingFound } from "../walk/findings.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { assemblePlan } from "../walk/plan/assemble-plan.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
@@ -57,7 +59,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     const schemas = await loadSchemas(planned.context, request.priorState, providers, diags);
     if (!diags.hasErrors) await validateConfig(context, providers, schemas, diags, constants);
     if (!diags.hasErrors && request.mode !== "normal" && request.forceReplace.length > 0) diags.add(unsupportedMode);
-    const invoke = parseInvoke(request, diags);
+    const invoke = parseInvoke(request, context.dialect, diags);
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const moves = moveObjects(context.config, request.priorState, context.dialect);
     const selection = parseSelection(request, diags);
@@ -164,13 +166,16 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   const run = createPlanRun(planning, moves.state, resourceFacts(graph, input, { countsOrphans: true }));
   declareChecks(config, run.results.checks);
   const found = new DiagnosticList();
+  // The changes found while refreshing for a destroy plan are not going to happen.
+  const skipsTriggers = request.mode === "destroy" && hasFeature(dialect, "destroyTriggers");
   await walk(
     graph,
     {
       name: "walkPlan",
       releasesProviders: request.mode !== "destroy" && request.inspect === undefined,
       run,
-      execute: (vertex) => planVertex(vertex, run, request.priorState.outputs),
+      execute: (vertex) =>
+        skipsTriggers && vertex.kind === "trigger" ? nothingFound : planVertex(vertex, run, request.priorState.outputs),
       record: (effect) => recordPlanEffect(effect, run),
     },
     found,

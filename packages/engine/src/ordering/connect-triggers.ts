@@ -1,7 +1,8 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
-import { findCycles, type GraphDraft } from "@landform/dag";
+import type { GraphDraft } from "@landform/dag";
 import type { ApplyGraphInput } from "../graph/apply-graph-input.js";
 import type { TriggerVertex, Vertex } from "../graph/vertex.js";
+import { connectUnlessCyclic } from "./connect-unless-cyclic.js";
 
 /**
  * Run the actions before a resource's changes before its objects are destroyed too, so that `before_create` precedes a
@@ -20,10 +21,5 @@ export function connectTriggers(draft: GraphDraft<Vertex>, { plan }: ApplyGraphI
     const waitsFor = lastTriggers.get(formatConfigResource(configResourceOf(vertex.change.address)));
     return waitsFor === undefined ? [] : [{ vertex, waitsFor }];
   });
-  if (edges.length === 0) return;
-  for (const edge of edges) draft.connect(edge);
-  const inCycles = new Set(findCycles(draft.finish()).flat());
-  for (const { vertex, waitsFor } of edges) {
-    if (inCycles.has(vertex) && inCycles.has(waitsFor)) draft.disconnect(vertex, (other) => other === waitsFor);
-  }
+  connectUnlessCyclic(draft, edges);
 }

@@ -32,6 +32,8 @@ export interface ApplyTask {
   readonly deposedKey?: string;
   /** Writes down at once what must not be forgotten while provisioners run. */
   readonly record: (effect: Effect) => void;
+  /** Called with the final planned value. The change is made only if it returns true. */
+  readonly beforeChange: ((planned: Value) => Promise<boolean>) | undefined;
 }
 
 /** Carry out the planned change of one instance of a managed resource. */
@@ -48,6 +50,7 @@ export async function applyManaged(
   const prior = await priorObject(instance, task, diags);
   const final = prior && (await finalPlan(instance, planned, prior.object, diags));
   if (prior === undefined || final === undefined) return { effects };
+  if (task.beforeChange !== undefined && !(await task.beforeChange(final.plan.change.after))) return { effects };
   if (final.plan.change.action === "no-op") return checked(instance, final.plan.change.after, effects, diags);
   const { object, failed } = await change(instance, task, prior.object, final, effects, diags);
   // Without a new object, one that was to stay until then is what there is.

@@ -81,4 +81,6 @@ export const triggerEvents = codeTable<InvocationTrigger["event"]>([
   ["after_create", 2],
   ["before_update", 3],
   ["after_update", 4],
+  ["before_destroy", 5],
+  ["after_destroy", 6],
 ]);

@@ -1,4 +1,5 @@
 import {
+  type AbsResourceInstance,
   type Dialect,
   formatAbsActionInstance,
   formatAbsProviderConfig,
@@ -16,14 +17,22 @@ import type { StoredInvocation } from "./stored-plan.js";
 import { MessageWriter, readMessage } from "./wire.js";
 
 /** `{ address = 1; provider = 2; DynamicValue config = 4; repeated Path sensitive = 5; oneof { trigger = 6; direct = 7 } }` */
-export function writeInvocation({ address, provider, config, sensitivePaths, trigger }: StoredInvocation): Uint8Array {
+export function writeInvocation({
+  address,
+  provider,
+  config,
+  sensitivePaths,
+  trigger,
+  caller,
+}: StoredInvocation): Uint8Array {
   const message = new MessageWriter()
     .string(1, formatAbsActionInstance(address))
     .string(2, formatAbsProviderConfig(provider))
     .messages(4, config === undefined ? [] : [writeDynamicValue(config)])
     .messages(5, sensitivePaths.map(writePath));
-  if (trigger === undefined) return message.message(7, new Uint8Array()).finish();
-  return message.message(6, writeTrigger(trigger)).finish();
+  if (trigger !== undefined) return message.message(6, writeTrigger(trigger)).finish();
+  const direct = new MessageWriter().string(1, caller === undefined ? "" : formatAbsResourceInstance(caller));
+  return message.message(7, direct.finish()).finish();
 }
 
 /** The reverse of `writeInvocation`. What is wrong with the message goes to `problems`. */
@@ -35,6 +44,7 @@ export function readInvocation(
   let [addressText, providerText] = ["", ""];
   let config: Uint8Array | undefined;
   let trigger: InvocationTrigger | undefined;
+  let caller: AbsResourceInstance | undefined;
   const sensitivePaths: Path[] = [];
   readMessage(bytes, (field, reader) => {
     if (field === 1) addressText = reader.string();
@@ -42,13 +52,26 @@ export function readInvocation(
     else if (field === 4) config = readDynamicValue(reader.bytes());
     else if (field === 5) sensitivePaths.push(readPath(reader.bytes(), problems));
     else if (field === 6) trigger = readTrigger(reader.bytes(), problems);
+    else if (field === 7) caller = readCaller(reader.bytes(), problems);
     else return false;
     return true;
   });
   const address = parseAbsActionInstance(addressText);
   if (address === undefined) problems.add(`invalid action instance address ${quoted(addressText)}`);
   const provider = readProvider(providerText, dialect, problems);
-  return address && provider && { address, provider, config, sensitivePaths, ...(trigger && { trigger }) };
+  return (
+    address &&
+    provider && { address, provider, config, sensitivePaths, ...(trigger && { trigger }), ...(caller && { caller }) }
+  );
+}
+
+function readCaller(bytes: Uint8Array, problems: ProblemSink): AbsResourceInstance | undefined {
+  let text = "";
+  readMessage(bytes, (field, reader) => {
+    if (field === 1) text = reader.string();
+    return field === 1;
+  });
+  return text === "" ? undefined : readAddress(text, "calling resource instance address", problems);
 }
 
 function writeTrigger({ resource, event, blockIndex, listIndex }: InvocationTrigger): Uint8Array {

@@ -17,7 +17,8 @@ import { VertexIndex } from "../vertex-index.js";
 
 /**
  * Add a vertex for each action that a resource's triggers list, chained in the order in which they are written. What
- * refers to the resource does not wait for the actions after it. Needs resources and action blocks.
+ * refers to the resource does not wait for the actions after it. With `instanceTriggers` the vertices only plan, and
+ * `connectInstanceActions` orders the invocations. Needs resources and action blocks.
  */
 export function addTriggers(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput, diags: DiagnosticSink): void {
   if (!hasFeature(input.dialect, "actions") || input.invoke !== undefined) return;
@@ -27,7 +28,9 @@ export function addTriggers(draft: GraphDraft<ConfigVertex>, input: ConfigGraphI
   for (const expansion of expansions) {
     const { resource } = expansion;
     const triggers = triggersOf(resource, index, diags);
-    if (input.invokesTriggers === true) {
+    if (hasFeature(input.dialect, "instanceTriggers")) {
+      for (const trigger of triggers) chain(draft, [resource, trigger]);
+    } else if (input.invokesTriggers === true) {
       chain(draft, [...atStage("before", triggers), expansion]);
       chain(draft, [resource, ...atStage("after", triggers)]);
     } else chain(draft, [resource, ...triggers]);

@@ -1,4 +1,4 @@
-import { formatConfigResource, type Reference } from "@landform/addrs";
+import { formatConfigResource, isDestroyEvent, type Reference } from "@landform/addrs";
 import { type GraphDraft, reachable } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { referencesIn } from "@landform/lang";
@@ -9,8 +9,8 @@ import { isOfResource } from "./keep-selected.js";
 
 /**
  * Drop what destroying does not need: what resources refer to no longer counts, only what their providers refer to, what
- * it takes to open ephemeral resources for those, and what `prevent_destroy` refers to. Not even how many instances a
- * module has matters then: the state knows. Needs all edges.
+ * it takes to open ephemeral resources for those, and what `prevent_destroy` and destroy triggers refer to. Not even how
+ * many instances a module has matters then: the state knows. Needs all edges.
  */
 export function keepForDestroy(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput): void {
   draft.retain(
@@ -25,7 +25,11 @@ export function keepForDestroy(draft: GraphDraft<ConfigVertex>, input: ConfigGra
     const isLiteral = references.length === 0;
     return [...draft.dependenciesOf(object)].filter(({ kind }) => kind !== "moduleCall" || !isLiteral);
   });
-  draft.retain(new Set([...objects, ...reachable(draft.finish(), needed, "dependencies")]));
+  const triggers = [...draft.vertices()].filter(
+    (vertex) =>
+      vertex.kind === "trigger" && vertex.config.events.some(isDestroyEvent) && isToDestroy(vertex.resource, input),
+  );
+  draft.retain(new Set([...objects, ...reachable(draft.finish(), [...needed, ...triggers], "dependencies")]));
 }
 
 function isToDestroy(vertex: ConfigVertex, { state, destroying }: ConfigGraphInput): boolean {

@@ -10,7 +10,9 @@ import type { ConfigVertex } from "../vertex.js";
 export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection, invoke }: ConfigGraphInput): void {
   if (selection === undefined && invoke === undefined) return;
   const graph = draft.finish();
-  const kept = new Set(reachable(withTriggersNeeded(graph), chosen(graph, selection), "dependencies"));
+  const kept = new Set(
+    reachable(withTriggersNeeded(graph), chosen(graph, invoke === undefined ? selection : undefined), "dependencies"),
+  );
   for (const output of graph.vertices) {
     if (output.kind !== "output" || output.module.path.length > 0) continue;
     const needed = reachable(graph, [output], "dependencies");

@@ -4,6 +4,7 @@ import { missingSelf } from "../../checks/missing-self.js";
 import { instanceData } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { ApplyVertex } from "../../graph/vertex.js";
+import { invokeInOrder } from "../../invocations/invoke-instance-actions.js";
 import { applyData } from "../../resource/apply-data.js";
 import { applyManaged, operationOf } from "../../resource/apply-managed.js";
 import type { ConfiguredInstance } from "../../resource/resource-block.js";
@@ -38,6 +39,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
     config: resource.config,
     scope,
   };
+  const actions = run.instanceActions.get(instance.name);
   const found = await run.limiter.run(async () => {
     // It may have waited for its turn until after an interrupt: nothing new begins then.
     if (run.context.signal?.aborted === true) return undefined;
@@ -50,6 +52,8 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
             stored: run.working.getObject(address),
             missing: () => missingSelf(address.key, run.working.getResource(address)?.instances, run.context.dialect),
             record: run.record,
+            beforeChange:
+              actions && (async (value) => (await invokeInOrder(actions.before, value, run, diags)) === "continue"),
             ...deposing(vertex),
           },
           diags,

@@ -5,7 +5,7 @@ import type { WorkingState } from "@landform/state";
 import type { CheckResults } from "../../checks/check-results.js";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
-import type { InvocationLookup } from "../../invocations/index-invocations.js";
+import type { InstanceActions, InvocationLookup } from "../../invocations/index-invocations.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
 import type { StateIndex } from "../../state-index.js";
 import type { Effect } from "../findings.js";
@@ -28,6 +28,7 @@ export interface ApplyRun extends Run {
   /** What is true by now. */
   readonly working: WorkingState;
   readonly invocationsOf: InvocationLookup;
+  readonly instanceActions: InstanceActions;
   readonly checks: CheckResults;
   readonly removed: readonly RemovedBlock[];
   /** Writes down what is so already, before an executor is through. */

@@ -3,6 +3,7 @@ import { unknownAsNull } from "@landform/state";
 import { isEphemeral, type Vertex } from "../../graph/vertex.js";
 import { expandAction } from "../../invocations/action-config.js";
 import { invokeActions } from "../../invocations/invoke-actions.js";
+import { invokeAfterChange } from "../../invocations/invoke-instance-actions.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
@@ -43,6 +44,8 @@ export function applyVertex(vertex: Vertex, run: ApplyRun): Findings | Promise<F
     case "trigger":
     case "directInvocation":
       return invokeActions(vertex, run);
+    case "afterActions":
+      return invokeAfterChange(vertex, run);
     case "check":
       return evaluateCheck(vertex, run, { hasFailed: (config, address) => run.checks.hasFailed(config, address) });
     case "apply":

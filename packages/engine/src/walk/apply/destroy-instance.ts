@@ -2,8 +2,9 @@ import { formatAbsResource, formatAbsResourceInstance } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { DestroyVertex } from "../../graph/vertex.js";
+import { invokeInOrder } from "../../invocations/invoke-instance-actions.js";
 import { destroyObject } from "../../resource/destroy-object.js";
-import { type Findings, nothingFound } from "../findings.js";
+import { type Effect, type Findings, nothingFound } from "../findings.js";
 import { instanceBlock } from "../instance-block.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
@@ -30,11 +31,18 @@ export async function destroyInstance({ change, deposedKey }: DestroyVertex, run
   const provisioning = deposedKey === undefined ? provisioningBeforeDestroying(address, run) : undefined;
   const task = { planned: change, stored, provisioning, ...key };
   const operation = { address, action: "delete", ...key } as const;
+  const actions = change.deposedKey === undefined ? run.instanceActions.get(name) : undefined;
   const effects = await run.limiter.run(async () => {
     if (run.context.signal?.aborted === true) return undefined;
+    if (actions && (await invokeInOrder(actions.beforeDestroy, undefined, run, diags)) !== "continue") return undefined;
     run.record({ kind: "asking", operation });
     return destroyObject(instance, task, diags);
   });
   if (effects === undefined) return { ...nothingFound, diagnostics: diags.items };
-  return { diagnostics: diags.items, effects: [...effects, { kind: "answered", operation }] };
+  const done: readonly Effect[] = [...effects, { kind: "answered", operation }];
+  if (actions === undefined || diags.hasErrors) return { diagnostics: diags.items, effects: done };
+  // The object is gone, even if the run is killed during an action.
+  for (const effect of done) run.record(effect);
+  await run.limiter.run(() => invokeInOrder(actions.afterDestroy, undefined, run, diags));
+  return { ...nothingFound, diagnostics: diags.items };
 }

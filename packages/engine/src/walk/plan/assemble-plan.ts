@@ -1,4 +1,4 @@
-import { compareAbsResourceInstances } from "@landform/addrs";
+import { compareAbsResourceInstances, formatAbsResourceInstance } from "@landform/addrs";
 import { compareStrings, dynamicNull, type Value } from "@landform/cty";
 import { compareInvocations, type OutputChange, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import type { OperationContext, PlanRequest } from "../../operation.js";
@@ -38,7 +38,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     deferred: [...results.deferred].sort((a, b) => compareStrings(a.address, b.address)),
     drift: [...results.drift].sort(byAddress),
     outputChanges,
-    invocations: [...results.invocations].sort(compareInvocations),
+    invocations: [...liveInvocations(results)].sort(compareInvocations),
     checkResults: results.checks.results(),
     targets: request.targets,
     excludes: request.excludes,
@@ -53,6 +53,15 @@ export function assemblePlan(parts: PlanParts): Plan {
     priorState: results.refreshed.snapshot(),
     backend: request.backend,
   };
+}
+
+/** A deletion can be deferred or withdrawn after its invocations were planned. */
+function liveInvocations({ invocations, changes }: PlanResults): Plan["invocations"] {
+  if (invocations.length === 0) return invocations;
+  const changed = new Set(changes.map(({ address }) => formatAbsResourceInstance(address)));
+  return invocations.filter(
+    ({ trigger }) => trigger === undefined || changed.has(formatAbsResourceInstance(trigger.resource)),
+  );
 }
 
 function byAddress(a: ResourceInstanceChange, b: ResourceInstanceChange): number {

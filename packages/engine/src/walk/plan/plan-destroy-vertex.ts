@@ -1,4 +1,6 @@
 import { type ConfigVertex, isEphemeral, type OutputVertex } from "../../graph/vertex.js";
+import { expandAction } from "../../invocations/action-config.js";
+import { planTrigger } from "../../invocations/plan-trigger.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
@@ -30,9 +32,11 @@ export function planDestroyVertex(vertex: ConfigVertex, run: PlanRun): Findings 
       return isEphemeral(vertex) ? openEphemerals(vertex, run, nothingPending) : planToDestroy(vertex, run);
     case "orphan":
       return planToDestroy(vertex, run);
-    case "check":
     case "actionBlock":
+      return expandAction(vertex, run, { allowUnknown: true });
     case "trigger":
+      return planTrigger(vertex, run);
+    case "check":
     case "directInvocation":
     case "moduleEnd":
       return nothingFound;

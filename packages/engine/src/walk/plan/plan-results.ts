@@ -104,6 +104,7 @@ export class PlanResults {
     const combined = new PlanResults(earlier.refreshed.snapshot(), earlier.previousRun.snapshot(), this.checks);
     for (const change of this.changes) combined.addChange(change);
     for (const deferred of this.deferred) combined.addDeferred(deferred);
+    for (const invocation of this.invocations) combined.invocations.push(invocation);
     return combined;
   }
 

@@ -15,7 +15,7 @@ import type {
   OutputVertex,
   VariableVertex,
 } from "../../graph/vertex.js";
-import { validateAction } from "../../invocations/action-config.js";
+import { validateAction, validateCaller } from "../../invocations/action-config.js";
 import { resourceSchema } from "../../providers/schemas.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
@@ -52,6 +52,7 @@ export function validateVertex(vertex: ConfigVertex, run: Run): Findings | Promi
     case "actionBlock":
       return validateAction(vertex, run);
     case "trigger":
+      return validateCaller(vertex, run);
     case "directInvocation":
     case "orphan":
     case "moduleEnd":
