@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
-import type { Dialect } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/addrs";
 import {
+  asMap,
   dynamicNull,
   isUnknown as isUnknownValue,
   objectValue,
@@ -10,44 +11,87 @@ import {
   type Value,
 } from "@landform/cty";
 import type { DiagnosticsResponse, TypedConfigRequest } from "@landform/provider-protocol";
-import { attr, defineResource, isUnknown, type Resource, type Unknown, unknown } from "@landform/provider-sdk";
-
-const definition = (dialect: Dialect) =>
-  defineResource({
-    type: "terraform_data",
-    schema: {
-      id: attr.string({ computed: true, useStateForUnknown: "nonNull", neverNull: true }),
-      input: attr.dynamic({ optional: true }),
-      output: attr.dynamic({ computed: true }),
-      triggers_replace: attr.dynamic({ optional: true }),
-    },
-    plan({ prior, planned, requireReplace }) {
-      const { input } = planned;
-      if (prior === null) return { ...planned, output: plannedOutput(input) };
-      if (!rawEquals(prior.triggers_replace, planned.triggers_replace)) {
-        requireReplace("triggers_replace");
-        return { ...planned, id: unknown, output: plannedOutput(input) };
-      }
-      return { ...planned, output: rawEquals(prior.input, input) ? prior.output : unknownValue(input.type) };
-    },
-    create: ({ planned }) => settle(planned),
-    update: ({ planned }) => settle(planned),
-    import: ({ id }) => ({ id }),
-    moves: [
-      ({ sourceType, sourceProvider, stored, error }) => {
-        const isOfficial = sourceProvider.endsWith("/hashicorp/null");
-        if (dialect.name === "terraform" && !isOfficial)
-          return error(unsupportedSource.summary, unsupportedSource.detail);
-        if (sourceType === "null_resource") return fromNullResource(stored);
-        const words = `unsupported move: ${sourceType} -> terraform_data`;
-        return error(`${words}; only move from null_resource to terraform_data is supported`, "");
-      },
-    ],
-  });
+import {
+  attr,
+  type DraftOf,
+  defineResource,
+  isUnknown,
+  type PlanContext,
+  type Resource,
+  type StateMove,
+  type Unknown,
+  unknown,
+} from "@landform/provider-sdk";
+import { applyStore, planStore, replacingOutputs, storeBlock } from "./data-store.js";
 
 /** `terraform_data`: keeps a value, and passes it on once it is applied. */
 export function defineTerraformData(dialect: Dialect): Resource {
-  return { ...definition(dialect), validate: validateReadOnly };
+  const resource = hasFeature(dialect, "dataStoreBlock") ? withStore(dialect) : withoutStore(dialect);
+  return { ...resource, validate: validateReadOnly };
+}
+
+const schema = {
+  id: attr.string({ computed: true, useStateForUnknown: "nonNull", neverNull: true }),
+  input: attr.dynamic({ optional: true }),
+  output: attr.dynamic({ computed: true }),
+  triggers_replace: attr.dynamic({ optional: true }),
+};
+type Schema = typeof schema;
+
+function withoutStore(dialect: Dialect): Resource {
+  return defineResource({
+    type: "terraform_data",
+    schema,
+    plan: planData,
+    create: ({ planned }) => settle(planned),
+    update: ({ planned }) => settle(planned),
+    import: ({ id }) => ({ id }),
+    moves: [(source) => moveData(source, dialect)],
+  });
+}
+
+function withStore(dialect: Dialect): Resource {
+  return defineResource({
+    type: "terraform_data",
+    schema: { ...schema, store: storeBlock },
+    plan(context) {
+      const { config, prior, requireReplace } = context;
+      if (config.store === null || isUnknown(config.store)) return { ...planData(context), store: config.store };
+      const store = planStore(config.store, prior?.store ?? null);
+      if (prior !== null) for (const name of replacingOutputs(store)) requireReplace(["store", name]);
+      return { ...planData(context), store };
+    },
+    create: ({ planned, config }) => ({ ...settle(planned), store: applyStore(planned.store, config.store, null) }),
+    update: ({ planned, config, prior }) => ({
+      ...settle(planned),
+      store: applyStore(planned.store, config.store, prior.store),
+    }),
+    import: ({ id }) => ({ id }),
+    moves: [
+      (source) => {
+        const moved = moveData(source, dialect);
+        return moved && { ...moved, store: null };
+      },
+    ],
+  });
+}
+
+function planData({ prior, planned, requireReplace }: PlanContext<Schema, unknown>): DraftOf<Schema> {
+  const { input } = planned;
+  if (prior === null) return { ...planned, output: plannedOutput(input) };
+  if (!rawEquals(prior.triggers_replace, planned.triggers_replace)) {
+    requireReplace("triggers_replace");
+    return { ...planned, id: unknown, output: plannedOutput(input) };
+  }
+  return { ...planned, output: rawEquals(prior.input, input) ? prior.output : unknownValue(input.type) };
+}
+
+function moveData({ sourceType, sourceProvider, stored, error }: Parameters<StateMove<Schema>>[0], dialect: Dialect) {
+  const isOfficial = sourceProvider.endsWith("/hashicorp/null");
+  if (dialect.name === "terraform" && !isOfficial) return error(unsupportedSource.summary, unsupportedSource.detail);
+  if (sourceType === "null_resource") return fromNullResource(stored);
+  const words = `unsupported move: ${sourceType} -> terraform_data`;
+  return error(`${words}; only move from null_resource to terraform_data is supported`, "");
 }
 
 const unsupportedSource = {
@@ -89,8 +133,8 @@ function fromNullResource(stored: Readonly<Record<string, unknown>>): Data & { r
 }
 
 async function validateReadOnly({ config }: TypedConfigRequest): Promise<DiagnosticsResponse> {
-  const entries = config.kind === "known" && config.raw instanceof Map ? config.raw : new Map<string, Value>();
-  const set = ["id", "output"].filter((name) => entries.get(name)?.kind !== "null");
+  const store = attributesOf(config).get("store") ?? dynamicNull;
+  const set = [...givenIn(config, ["id", "output"]), ...givenIn(store, ["output", "sensitive_output"])];
   return {
     diagnostics: set.map((name) => ({
       severity: "error",
@@ -99,4 +143,12 @@ async function validateReadOnly({ config }: TypedConfigRequest): Promise<Diagnos
       isPlaceless: true,
     })),
   };
+}
+
+function givenIn(object: Value, names: readonly string[]): readonly string[] {
+  return names.filter((name) => (attributesOf(object).get(name) ?? dynamicNull).kind !== "null");
+}
+
+function attributesOf(object: Value): ReadonlyMap<string, Value> {
+  return object.kind === "known" ? asMap(object) : new Map();
 }
