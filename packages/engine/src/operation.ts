@@ -1,4 +1,4 @@
-import type { AbsResourceInstance, Dialect, ModuleInstance, Provider as ProviderAddress } from "@landform/addrs";
+import type { AbsResourceInstance, Dialect, ModuleInstance, ModuleInstance, Provider as ProviderAddress } from "@landform/addrs";
 import type { InputValue, ModuleNode, ProviderConfig } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, Log } from "@landform/diagnostics";
@@ -44,9 +44,12 @@ export interface TestSetting {
   readonly providerScope: (config: ProviderConfig) => Scope | undefined;
 }
 
-/** Access to the root module's values at the end of an operation, while provider functions can still be called. */
+/** Access to a module's values at the end of an operation, while provider functions can still be called. */
 export interface Inspection {
+  readonly node: ModuleNode;
   readonly scope: Scope;
+  /** The same for another module instance, if it exists. Operations start with the root module. */
+  readonly at: (address: ModuleInstance) => Inspection | undefined;
   /** Report statically invalid references, some of which evaluation would not reach. */
   readonly checkReferences: (expression: Expression, diags: DiagnosticSink) => void;
   /** For a test expression, check only its references to resources and modules. */

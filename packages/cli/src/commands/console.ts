@@ -1,9 +1,10 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
+import { formatModuleInstance, hasFeature, type ModuleInstance, parseModuleInstance } from "@landform/addrs";
 import { asCapsule, containsMark, type Type, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, hasErrors, SourceText } from "@landform/diagnostics";
 import type { InputValues, Inspection } from "@landform/engine";
-import { evaluate, expressionsOnLines, PendingInput, parseExpression, type Scope } from "@landform/hcl";
+import { evaluate, expressionsOnLines, PendingInput, parseExpression } from "@landform/hcl";
 import { typeCapsule } from "@landform/lang";
 import { openConsole, type Project, planProject, type StateSession, selectionProblems } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -14,7 +15,7 @@ import { type Completions, completeExpression } from "../completion/complete-exp
 import { closingSession, loadProject, openState, readInputs } from "../session.js";
 import { formatType } from "../views/format-type.js";
 import { formatValue } from "../views/format-value.js";
-import { report } from "../views/report.js";
+import { report, reportError } from "../views/report.js";
 import { sentence, tell } from "../views/tell.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
 import { withJsonLog } from "../views/with-json-log.js";
@@ -32,6 +33,10 @@ export const console: Command = {
     ],
     options: [
       { flag: "-plan", text: "Create a plan first, and evaluate against the planned values." },
+      {
+        flag: "-scope=MODULE",
+        text: "Evaluate in this module instance, such as module.a[0] (dialect terraform-1.16).",
+      },
       { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
       { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
       ...stateOptions,
@@ -42,7 +47,8 @@ export const console: Command = {
     const context = await withJsonLog(given, []);
     const ordered: OrderedFlag[] = [];
     const isTofu = context.dialect.name === "tofu";
-    const parsed = parseFlags(argv, isTofu ? { ...flags, json: flag.bool() } : flags, (one) => ordered.push(one));
+    const known = hasFeature(context.dialect, "consoleScope") ? { ...flags, scope: flag.string() } : flags;
+    const parsed = parseFlags(argv, isTofu ? { ...known, json: flag.bool() } : known, (one) => ordered.push(one));
     if (parsed.error !== undefined) return usageError(context, console.usage, parsed.error);
     if ("json" in parsed.flags && parsed.flags.json === true) {
       report(context, [jsonNotAllowed]);
@@ -51,6 +57,9 @@ export const console: Command = {
     const variables = variableOptions(ordered);
     if (report(context, variables.diagnostics)) return 1;
     if (parsed.args.length > 0) return tooManyArguments(context, console.usage);
+    const scopeText = "scope" in parsed.flags ? String(parsed.flags.scope) : "";
+    const scope = scopeText === "" ? [] : parseModuleInstance(scopeText);
+    if (scope === undefined) return invalidScope(context, `${scopeText} is not the address of a module instance.`);
     const project = await loadProject({ ...context, variables: variables.options });
     if (project === undefined) return 1;
     const inputs = await readInputs(context, project, { options: variables.options, missing: "leave" });
@@ -61,8 +70,8 @@ export const console: Command = {
     return unlockedByInterrupt(session, () =>
       closingSession(context, session, () =>
         parsed.flags.plan
-          ? withPlannedValues(context, project, session, inputs.values)
-          : withStoredValues(context, project, session, inputs.values),
+          ? withPlannedValues(context, project, session, inputs.values, scope)
+          : withStoredValues(context, project, session, inputs.values, scope),
       ),
     );
   },
@@ -85,11 +94,17 @@ async function unlockedByInterrupt<T>(session: StateSession, work: () => Promise
   }
 }
 
-function withStoredValues(context: CommandContext, project: Project, session: StateSession, variables: InputValues) {
+function withStoredValues(
+  context: CommandContext,
+  project: Project,
+  session: StateSession,
+  variables: InputValues,
+  scope: ModuleInstance,
+) {
   const options = { originalDirectory: context.originalDirectory, variables };
   return openConsole(project, session.manager.state, options, async ({ value: inspection, diagnostics }) => {
     if (report(context, diagnostics, { sources: project.lookup })) report(context, [maybeUnexpected]);
-    return evaluateAll(context, project, inspection);
+    return evaluateAll(context, project, inspection, scope);
   });
 }
 
@@ -99,6 +114,7 @@ async function withPlannedValues(
   project: Project,
   session: StateSession,
   variables: InputValues,
+  scope: ModuleInstance,
 ): Promise<number> {
   let code: number | undefined;
   const { diagnostics } = await planProject(project, session, {
@@ -106,14 +122,16 @@ async function withPlannedValues(
     variables,
     async inspect(inspection, problems) {
       if (report(context, problems, { sources: project.lookup })) report(context, [maybeUnexpected]);
-      code = await evaluateAll(context, project, inspection);
+      code = await evaluateAll(context, project, inspection, scope);
     },
   });
   if (code !== undefined) return code;
   report(context, [...diagnostics, maybeUnexpected], { sources: project.lookup });
   const options = { originalDirectory: context.originalDirectory, variables };
   // What keeps a plan from being made is told already.
-  return openConsole(project, session.manager.state, options, ({ value }) => evaluateAll(context, project, value));
+  return openConsole(project, session.manager.state, options, ({ value }) =>
+    evaluateAll(context, project, value, scope),
+  );
 }
 
 const maybeUnexpected: Diagnostic = {
@@ -122,11 +140,24 @@ const maybeUnexpected: Diagnostic = {
   detail: "",
 };
 
-function evaluateAll(context: CommandContext, project: Project, inspection: Inspection): Promise<number> {
+function invalidScope(context: CommandContext, problem: string): number {
+  const advice = 'Use an address such as module.a, or module.a[0] or module.a["key"] with count or for_each.';
+  return reportError(context, "Invalid console scope", `${problem} ${advice}`);
+}
+
+async function evaluateAll(
+  context: CommandContext,
+  project: Project,
+  root: Inspection,
+  scope: ModuleInstance,
+): Promise<number> {
+  const inspection = root.at(scope);
+  if (inspection === undefined)
+    return invalidScope(context, `The module instance ${formatModuleInstance(scope)} does not exist.`);
   const evaluateOne = async (text: string) =>
     text === "help" ? helpText : evaluateAndReport(context, project, inspection, text);
   return context.terminal.interactive
-    ? runRepl(context, completerFor(project, inspection.scope), evaluateOne)
+    ? runRepl(context, completerFor(inspection), evaluateOne)
     : evaluateInput(context, evaluateOne);
 }
 
@@ -246,7 +277,7 @@ function isType(content: unknown): content is Type {
   return typeof content === "object" && content !== null && "kind" in content;
 }
 
-function completerFor({ root: { module } }: Project, scope: Scope): Completer {
+function completerFor({ node: { module }, scope }: Inspection): Completer {
   const names = [
     ...[...module.variables.keys()].map((name) => `var.${name}`),
     ...[...module.locals.keys()].map((name) => `local.${name}`),

@@ -1,10 +1,12 @@
+import { hasFeature } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import { type DrawRequest, drawProject, openPlanFile, type Project, resourceGraph, StateSession } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { loadProject } from "../session.js";
 import { operationDot, resourceDot } from "../views/graph-dot.js";
-import { report } from "../views/report.js";
+import { operationMermaid, resourceMermaid } from "../views/graph-mermaid.js";
+import { report, reportError } from "../views/report.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
 
 const flags = {
@@ -13,6 +15,11 @@ const flags = {
   "draw-cycles": flag.bool(),
   "module-depth": flag.integer(-1),
   verbose: flag.bool(),
+};
+
+const formats = {
+  dot: { resources: resourceDot, operation: operationDot },
+  mermaid: { resources: resourceMermaid, operation: operationMermaid },
 };
 
 export const graph: Command = {
@@ -29,26 +36,40 @@ export const graph: Command = {
         flag: "-draw-cycles",
         text: "With -type, keep all edges and highlight cycles in red instead of reporting them as errors.",
       },
+      { flag: "-format=FORMAT", text: "dot (the default) or mermaid (dialect terraform-1.16)." },
       { flag: "-module-depth=n", text: "(deprecated) Ignored." },
     ],
   },
   async run(context, argv) {
-    const parsed = parseFlags(argv, flags);
+    const hasFormats = hasFeature(context.dialect, "graphFormats");
+    const parsed = parseFlags(argv, hasFormats ? { ...flags, format: flag.optionalString() } : flags);
     if (parsed.error !== undefined) return usageError(context, graph.usage, parsed.error);
     if (parsed.args.length > 0) return tooManyArguments(context, graph.usage);
     const { plan, type, "draw-cycles": withCycles, verbose } = parsed.flags;
-    return drawTo(context, { planFile: plan, type, withCycles, verbose });
+    const format = ("format" in parsed.flags ? parsed.flags.format : undefined) ?? "dot";
+    if (format !== "dot" && format !== "mermaid") {
+      return reportError(
+        context,
+        "Unsupported graph format",
+        'The -format=... argument must be either "dot" or "mermaid".',
+      );
+    }
+    return drawTo(context, { format, planFile: plan, type, withCycles, verbose });
   },
 };
 
 interface DrawOptions {
+  readonly format: keyof typeof formats;
   readonly planFile: string;
   readonly type: string;
   readonly withCycles: boolean;
   readonly verbose: boolean;
 }
 
-async function drawTo(context: CommandContext, { planFile, type, withCycles, verbose }: DrawOptions): Promise<number> {
+async function drawTo(
+  context: CommandContext,
+  { format, planFile, type, withCycles, verbose }: DrawOptions,
+): Promise<number> {
   const subject = planFile === "" ? await subjectHere(context) : await subjectOfPlan(context, planFile);
   if (subject === undefined) return 1;
   const wanted = type === "" ? defaultType(context, subject) : type;
@@ -62,8 +83,9 @@ async function drawTo(context: CommandContext, { planFile, type, withCycles, ver
   const request = { operation, state, withCycles, ...(isPlanned && { plan }) };
   const { value, diagnostics } = await drawProject(project, request);
   if (report(context, diagnostics, { sources: project.lookup }) || value === undefined) return 1;
-  const dot = wanted === resourcesOnly ? resourceDot(resourceGraph(value)) : operationDot(value, verbose);
-  context.terminal.out(context.dialect.name === "tofu" ? `${dot}\n` : dot);
+  const view = formats[format];
+  const text = wanted === resourcesOnly ? view.resources(resourceGraph(value)) : view.operation(value, verbose);
+  context.terminal.out(context.dialect.name === "tofu" ? `${text}\n` : text);
   return 0;
 }
 

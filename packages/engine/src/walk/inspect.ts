@@ -6,13 +6,19 @@ import { checkReferences } from "../evaluate/check-references.js";
 import type { Inspection } from "../operation.js";
 import type { Run } from "./run.js";
 
-/** What can be seen of the root module by now. */
-export function inspectionOf({ modules: { root }, scopes, providerFunctions, schemas, context }: Run): Inspection {
-  const scope = scopes.in(root);
+/** What can be seen of a module instance by now. */
+export function inspectionOf(run: Run, module = run.modules.root): Inspection {
+  const { scopes, providerFunctions, schemas, context } = run;
+  const scope = scopes.in(module);
   const { dialect } = context;
-  const check = { module: root.node, schemas, dialect, self: undefined, checkName: undefined };
+  const check = { module: module.node, schemas, dialect, self: undefined, checkName: undefined };
   return {
+    node: module.node,
     scope,
+    at(address) {
+      const other = run.modules.at(address);
+      return other && inspectionOf(run, other);
+    },
     checkReferences(expression, diags) {
       checksFirst(scope, check).expressions([expression], diags);
     },
@@ -21,8 +27,8 @@ export function inspectionOf({ modules: { root }, scopes, providerFunctions, sch
       checkReferences(found, check, diags);
     },
     output(name) {
-      const value = root.value("output", name);
-      return value && root.node.module.outputs.get(name)?.sensitive === true ? withMark(value, "sensitive") : value;
+      const value = module.value("output", name);
+      return value && module.node.module.outputs.get(name)?.sensitive === true ? withMark(value, "sensitive") : value;
     },
     settle: (work) => providerFunctions.settle(work),
   };
