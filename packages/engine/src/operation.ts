@@ -1,4 +1,4 @@
-import type { AbsResourceInstance, Dialect, ModuleInstance, ModuleInstance, Provider as ProviderAddress } from "@landform/addrs";
+import type { AbsResourceInstance, Dialect, ModuleInstance, Provider as ProviderAddress } from "@landform/addrs";
 import type { InputValue, ModuleNode, ProviderConfig } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, Log } from "@landform/diagnostics";

@@ -57,7 +57,7 @@ export interface InvocationDocument {
   readonly provider_name: string;
   readonly lifecycle_action_trigger?: {
     readonly triggering_resource_address: string;
-    readonly action_trigger_event: `${"Before" | "After"}${"Create" | "Update"}`;
+    readonly action_trigger_event: `${"Before" | "After"}${"Create" | "Update" | "Destroy"}`;
     readonly action_trigger_block_index: number;
     readonly actions_list_index: number;
   };

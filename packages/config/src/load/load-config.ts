@@ -102,7 +102,7 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
   // Terraform 1.11 looks at providers although something is wrong with called modules.
   const mayCheckProviders = hasFeature(options.dialect, "moduleSourceVariables") ? !diags.hasErrors : rootIsFine;
   if (mayCheckProviders) validateProviderConfigs(root.node, loader.context, diags);
-  if (!diags.hasErrors) checkImportProviders(root.node.module, loader.context, diags);
+  if (!diags.hasErrors) checkImportProviders(root.node, loader.context, diags);
   if (!diags.hasErrors && !isTofu(loader.context)) checkRequiredVersions(root.node, loader.context, diags);
   const versions = new DiagnosticList();
   if (isInstalling) checkRequiredVersions(root.node, loader.context, versions);

@@ -1,10 +1,15 @@
 import { formatResource } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
-import type { Module, ProviderRef } from "../module.js";
+import type { ModuleNode, ProviderRef } from "../module.js";
 
 /** Where an `import` block and the resource it is for both name a provider configuration, it must be the same. */
-export function checkImportProviders(module: Module, context: DecodeContext, diags: DiagnosticSink): void {
+export function checkImportProviders(
+  { module, children }: ModuleNode,
+  context: DecodeContext,
+  diags: DiagnosticSink,
+): void {
+  for (const child of children.values()) checkImportProviders(child, context, diags);
   for (const { target, providerRef, providerRange } of module.imports) {
     if (providerRef === undefined || target.module.length > 0) continue;
     const resource = module.managedResources.get(formatResource(target.resource));

@@ -1,4 +1,12 @@
-import { type Dialect, formatModule, formatResource, type Module, type Resource } from "@landform/addrs";
+import {
+  type Dialect,
+  featureNote,
+  formatModule,
+  formatResource,
+  hasFeature,
+  type Module,
+  type Resource,
+} from "@landform/addrs";
 import type { Module as ModuleConfig, ModuleNode } from "@landform/config";
 import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
@@ -26,6 +34,9 @@ export function undeclaredResource(
       ? `${mode === "ephemeral" ? "An" : "A"} ${mode} resource "${type}" "${name}" has not been declared in ${where}.`
       : `There is no ${mode} resource "${type}" "${name}" definition in ${where}.`;
   const problem = errorAt(range, "Reference to undeclared resource", statement + otherMode(node.module, resource));
+  if (mode === "managed" && type === "caller" && !hasFeature(dialect, "actionCaller")) {
+    return { ...problem, note: featureNote("actionCaller", '"caller" in actions', dialect) };
+  }
   return dialect.name === "terraform" && mode === "managed" && type === "tofu" ? { ...problem, note: ofTofu } : problem;
 }
 

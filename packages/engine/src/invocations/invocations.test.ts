@@ -1,47 +1,11 @@
-import { type Dialect, triggerEvents } from "@landform/addrs";
-import { hasErrors } from "@landform/diagnostics";
 import { describe, expect, it } from "vitest";
-import type { EngineEvent, OperationContext, PlanRequest } from "../operation.js";
-import { apply } from "../operations/apply.js";
-import { plan } from "../operations/plan.js";
-import { contextFor, type Files, formatDiagnostics, formatState, planRequest } from "../testing/engine-fixture.js";
+import type { EngineEvent, PlanRequest } from "../operation.js";
+import { action, object, run, trigger } from "../testing/action-fixture.js";
+import { type Files, formatState } from "../testing/engine-fixture.js";
 import { formatValue } from "../testing/format-plan.js";
 import { TestCloud } from "../testing/test-provider.js";
 
-const dialect: Dialect = {
-  name: "terraform",
-  productName: "Terraform",
-  version: "1.15.5",
-  registryHost: "registry.terraform.io",
-};
-
-const action = (name: string, config = `text = "${name}"`, meta = "") =>
-  `action "test_notify" "${name}" {\n${meta}\nconfig {\n${config}\n}\n}\n`;
-const trigger = (events: string, names: readonly string[], condition = "true") =>
-  `action_trigger {\nevents = [${events}]\nactions = [${names.map((name) => `action.test_notify.${name}`).join(", ")}]\ncondition = ${condition}\n}\n`;
-const object = (name: string, triggers = "", body = "") =>
-  `resource "test_object" "${name}" {\nname = "${name}"\n${body}\nlifecycle {\n${triggers}}\n}\n`;
-
-interface RunOptions {
-  readonly cloud?: TestCloud;
-  readonly request?: Partial<PlanRequest> | undefined;
-  readonly applying?: Partial<OperationContext>;
-}
-
-/** Plan, and apply if that went well. `log` is what the provider did, in order. */
-async function run(files: Files | string, { cloud = new TestCloud(), request, applying }: RunOptions = {}) {
-  const context = await contextFor(typeof files === "string" ? { "main.tf": files } : files, cloud, dialect);
-  const { value, diagnostics } = await plan(context, { ...planRequest, ...request });
-  if (value === undefined || hasErrors(diagnostics)) throw new Error(formatDiagnostics(diagnostics));
-  const result = await apply({ ...context, ...applying }, { plan: value, variables: new Map() });
-  return {
-    plan: value,
-    state: result.state,
-    log: cloud.log.splice(0).join(", "),
-    problems: formatDiagnostics(result.diagnostics.filter(({ severity }) => severity === "error")),
-  };
-}
-
+const triggerEvents = ["before_create", "after_create", "before_update", "after_update"];
 const everyEvent = (body: string) =>
   triggerEvents.map((event) => action(event)).join("") +
   object("r", triggerEvents.map((event) => trigger(event, [event])).join(""), body);

@@ -89,6 +89,8 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   };
   declareChecks(config, run.checks);
   expectChecks(plan, run.checks);
+  // These actions run inside the vertices of changes, which count as uses of the resource's provider only.
+  if (instanceActions.size > 0) for (const { provider } of plan.invocations) providers.retain(provider);
   await walk(
     graph,
     {
