@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer as createHttpServer } from "node:http";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -59,6 +60,46 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
       expect(identities.has("raw_thing")).toBe(hasIdentity);
       rules.RAW_MISBEHAVE = "";
     }
+  });
+
+  it("keep the broker stream open for a plugin that announces a service", async () => {
+    const entries: LogEntry[] = [];
+    const log = { level: "debug", write: (entry: LogEntry) => entries.push(entry) } as const;
+    const provider = await createPluginProvider({
+      executable: path.join(fixtures, "raw"),
+      name,
+      env: { ...env, RAW_MISBEHAVE: "uses-broker" },
+      log,
+    })();
+    expect((await provider.schemas()).diagnostics).toEqual([]);
+    await provider.close();
+    expect(entries.find(({ message }) => message.includes("brokered"))?.fields[0]?.join("=")).toBe("serviceId=7");
+  });
+
+  it("end a plugin that hangs after its handshake", async () => {
+    const provider = await createPluginProvider({
+      executable: path.join(fixtures, "raw"),
+      name,
+      env: { ...env, RAW_MISBEHAVE: "start-never-serves" },
+      startTimeoutMs: 3_000,
+    })();
+    const { diagnostics } = await provider.schemas();
+    await provider.close();
+    expect(diagnostics).toMatchObject([{ detail: expect.stringContaining("did not answer a health check within 3s") }]);
+  });
+
+  it("refuse to attach to a server that is no plugin", async () => {
+    const address = { network: "unix", address: path.join(directory, "web") } as const;
+    const server = createHttpServer().listen(address.address);
+    await once(server, "listening");
+    const provider = await reattachedProvider({
+      name,
+      reattach: { protocolVersion: 6, pid: 0, isTest: true, address },
+    })();
+    server.close();
+    expect((await provider.schemas()).diagnostics).toMatchObject([
+      { detail: expect.stringContaining("which TF_REATTACH_PROVIDERS names, failed the plugin health check") },
+    ]);
   });
 
   it("use the schemas that another process told", async () => {

@@ -1,39 +1,50 @@
 import { rm } from "node:fs/promises";
 import type { RpcChannel } from "../rpc/rpc-channel.js";
 import { createSelfSigned, type SelfSigned } from "./certificate.js";
-import { endConnection, listenToOutput } from "./connection.js";
+import { endConnection, listenToBroker, listenToOutput } from "./connection.js";
 import { type Handshake, pluginEnvironment } from "./handshake.js";
+import { isHung } from "./health.js";
 import { withLogSettings } from "./log-environment.js";
 import { logHostEvent } from "./plugin-log.js";
 import type { PluginOptions } from "./plugin-options.js";
-import { PluginProcess, type StartFailure } from "./plugin-process.js";
+import { defaultStartTimeoutMs, PluginProcess, type StartFailure } from "./plugin-process.js";
 
 /** A plugin process, provider or provisioner, and the connection to it. */
 export interface RunningPlugin {
   readonly kind: "running";
   readonly protocolVersion: 5 | 6;
   readonly channel: RpcChannel;
-  /** After a failed call: the trace of the plugin's panic, unless the log takes it. Returned once. */
+  /** After a failed call: why the plugin was killed, or the trace of its panic (once, unless the log takes it). */
   readonly crashReport: () => Promise<string | undefined>;
   readonly close: () => Promise<void>;
 }
 
 /** Start a plugin binary and connect to it. The process is spawned before this function first yields. */
 export async function launchPlugin(options: PluginOptions): Promise<RunningPlugin | StartFailure> {
-  const { executable, name, log, env = process.env } = options;
+  const { executable, name, log, env = process.env, startTimeoutMs = defaultStartTimeoutMs } = options;
   const own = (env.TF_DISABLE_PLUGIN_TLS ?? "") === "" ? createSelfSigned(new Date()) : undefined;
   const child = PluginProcess.start(executable, pluginEnvironment(withLogSettings(env, log), own?.certificate), log);
   if (!(child instanceof PluginProcess)) return child;
-  const [handshake, { createGrpcChannel }] = await Promise.all([child.handshake(), loadChannels(own)]);
+  const [handshake, { createGrpcChannel }] = await Promise.all([child.handshake(startTimeoutMs), loadChannels(own)]);
   if (isFailure(handshake)) return handshake;
   const channel = createGrpcChannel(handshake.address, tlsOf(handshake, own));
   logHostEvent(log, "debug", "using plugin", { version: handshake.protocolVersion });
+  let hangReport: string | undefined;
+  // Calls do not wait for the check. Killing a hung plugin fails those that are pending.
+  void isHung(channel, startTimeoutMs, log).then(async (hung) => {
+    if (!hung) return;
+    hangReport = `The plugin completed its handshake but did not answer a health check within ${startTimeoutMs / 1000}s, so it was killed.`;
+    await child.kill();
+    channel.close();
+  });
   listenToOutput(channel, name, log);
+  listenToBroker(channel, log);
   return {
     kind: "running",
     protocolVersion: handshake.protocolVersion,
     channel,
     async crashReport() {
+      if (hangReport !== undefined) return hangReport;
       const report = await child.crashReport();
       if (report === undefined || log?.crashed === undefined) return report;
       log.crashed(report);

@@ -6,7 +6,8 @@ import type { Provider } from "../provider.js";
 import { createGrpcChannel, isListening } from "../rpc/grpc-channel.js";
 import { protocol5 } from "../v5/protocol.js";
 import { protocol6 } from "../v6/protocol.js";
-import { endConnection, listenToOutput } from "./connection.js";
+import { endConnection, listenToBroker, listenToOutput } from "./connection.js";
+import { healthProblem } from "./health.js";
 import type { ReattachOptions } from "./plugin-options.js";
 import { createUnavailableProvider } from "./unavailable-provider.js";
 
@@ -20,7 +21,15 @@ export async function openReattached({ name, reattach, log }: ReattachOptions): 
     return createUnavailableProvider(name, `no supported plugins for protocol ${reattach.protocolVersion}.`);
   if (!(await isListening(reattach.address))) return createUnavailableProvider(name, "Reattachment process not found");
   const channel = createGrpcChannel(reattach.address);
+  // No time limit: the provider may be paused in a debugger.
+  const problem = await healthProblem(channel);
+  if (problem !== undefined) {
+    channel.close();
+    const reason = `the process at ${reattach.address.address}, which TF_REATTACH_PROVIDERS names, failed the plugin health check: ${problem}`;
+    return createUnavailableProvider(name, reason);
+  }
   listenToOutput(channel, name, log);
+  listenToBroker(channel, log);
   const session = new RunningSession({
     name,
     protocol,

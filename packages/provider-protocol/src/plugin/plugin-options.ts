@@ -14,6 +14,8 @@ export interface PluginOptions {
   readonly log?: PluginLog;
   /** Keeps schemas from one process of this binary to the next; by default while the factory lives. */
   readonly schemaStore?: SchemaStore;
+  /** How long the plugin may take for its handshake, and again for its first answer. One minute by default. */
+  readonly startTimeoutMs?: number;
 }
 
 /** A provider that runs already and that somebody else started. */

@@ -11,7 +11,7 @@ import { StderrLog } from "./stderr-log.js";
 import { within } from "./timeout.js";
 import { guardProcess, type Watchdog } from "./watchdog.js";
 
-const startTimeoutMs = 60_000;
+export const defaultStartTimeoutMs = 60_000;
 const exitTimeoutMs = 2_000;
 /** How long a process that is gone may take to have all that it wrote arrive. */
 const drainTimeoutMs = 500;
@@ -73,7 +73,7 @@ export class PluginProcess {
   }
 
   /** Wait until the plugin says where it listens. It is killed where it does not, or not in a way we know. */
-  async handshake(timeoutMs: number = startTimeoutMs): Promise<Handshake | StartFailure> {
+  async handshake(timeoutMs: number = defaultStartTimeoutMs): Promise<Handshake | StartFailure> {
     const failed = new Promise<NodeJS.ErrnoException>((resolve) => this.#child.once("error", resolve));
     const first = await within(timeoutMs, Promise.race([this.#firstLine, failed]));
     if (first === "timeout") return this.#fail("timeout while waiting for plugin to start");

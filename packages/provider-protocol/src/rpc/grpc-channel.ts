@@ -15,7 +15,7 @@ const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM } = constants;
 /** Connects at the first call, and again when the connection was lost. Without `tls` nothing is encrypted. */
 export function createGrpcChannel(address: PluginAddress, tls?: ChannelTls): RpcChannel {
   let session: ClientHttp2Session | undefined;
-  const start = (method: string, request: Uint8Array): Exchange => {
+  const start = (method: string, request: Uint8Array | undefined): Exchange => {
     if (session === undefined || session.closed || session.destroyed) session = openSession(address, tls);
     return new Exchange(session, method, request);
   };
@@ -86,7 +86,7 @@ class Exchange {
   /** What the server says about how it went: with the last headers, which may be the first. */
   #status: Headers | undefined;
 
-  constructor(session: ClientHttp2Session, method: string, request: Uint8Array) {
+  constructor(session: ClientHttp2Session, method: string, request: Uint8Array | undefined) {
     this.#session = session;
     this.#stream = session
       .request({
@@ -106,6 +106,7 @@ class Exchange {
       .on("error", (error) => {
         this.#problem ??= error.message;
       });
+    if (request === undefined) return;
     this.#stream.end(framed(request));
   }
 

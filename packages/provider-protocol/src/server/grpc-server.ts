@@ -4,11 +4,18 @@ import {
   type handleUnaryCall,
   Server,
   ServerCredentials,
-  type ServiceDefinition,
   status,
 } from "@grpc/grpc-js";
 import { messageOf } from "@landform/diagnostics";
-import type { RpcHandler, RpcServer, RpcServices, RpcStreamHandler, ServerTls } from "./rpc-server.js";
+import type {
+  DuplexMethod,
+  RpcMethod,
+  RpcServer,
+  RpcServices,
+  ServerStreamMethod,
+  ServerTls,
+  UnaryMethod,
+} from "./rpc-server.js";
 
 const options = { "grpc.max_receive_message_length": -1, "grpc.max_send_message_length": -1 };
 
@@ -19,15 +26,11 @@ export async function startGrpcServer(
   tls: ServerTls | undefined,
 ): Promise<{ readonly server: RpcServer; readonly port: number }> {
   const server = new Server(options);
-  const calls = [...services.calls].map(([path, handler]) =>
-    typeof handler === "function"
-      ? ([path, definitionOf(path, "none"), answering(handler)] as const)
-      : ([path, definitionOf(path, "responses"), streaming(handler)] as const),
+  const methods = [...services];
+  server.addService(
+    Object.fromEntries(methods.map(([path, method]) => [path, definitionOf(path, method)])),
+    Object.fromEntries(methods.map(([path, method]) => [path, handlerOf(method)])),
   );
-  const streams = services.idleStreams.map((path) => [path, definitionOf(path, "both"), untilEnded] as const);
-  const methods = [...calls, ...streams];
-  const definition: ServiceDefinition = Object.fromEntries(methods.map(([path, method]) => [path, method]));
-  server.addService(definition, Object.fromEntries(methods.map(([path, , handle]) => [path, handle])));
   const port = await new Promise<number>((resolve, reject) => {
     server.bindAsync(address, credentialsOf(tls), (error, bound) => (error === null ? resolve(bound) : reject(error)));
   });
@@ -53,11 +56,11 @@ function credentialsOf(tls: ServerTls | undefined): ServerCredentials {
   return ServerCredentials.createSsl(Buffer.from(tls.clientCertificate), [own], true);
 }
 
-function definitionOf(path: string, streams: "none" | "responses" | "both") {
+function definitionOf(path: string, { kind }: RpcMethod) {
   return {
     path,
-    requestStream: streams === "both",
-    responseStream: streams !== "none",
+    requestStream: kind === "duplex",
+    responseStream: kind !== "unary",
     requestSerialize: asBuffer,
     requestDeserialize: unchanged,
     responseSerialize: asBuffer,
@@ -65,19 +68,30 @@ function definitionOf(path: string, streams: "none" | "responses" | "both") {
   };
 }
 
-function answering(handler: RpcHandler): handleUnaryCall<Buffer, Uint8Array> {
+function handlerOf(method: RpcMethod) {
+  switch (method.kind) {
+    case "unary":
+      return answering(method);
+    case "serverStream":
+      return streaming(method);
+    case "duplex":
+      return duplex(method);
+  }
+}
+
+function answering({ handle }: UnaryMethod): handleUnaryCall<Buffer, Uint8Array> {
   return ({ request }, respond) => {
-    handler(request).then(
+    handle(request).then(
       (reply) => respond(null, reply),
       (error: unknown) => respond({ code: status.UNKNOWN, details: messageOf(error) }),
     );
   };
 }
 
-function streaming({ stream }: RpcStreamHandler): handleServerStreamingCall<Buffer, Uint8Array> {
+function streaming({ handle }: ServerStreamMethod): handleServerStreamingCall<Buffer, Uint8Array> {
   return (call) => {
     const send = async () => {
-      for await (const reply of stream(call.request)) {
+      for await (const reply of handle(call.request)) {
         if (call.cancelled) return;
         call.write(reply);
       }
@@ -89,10 +103,19 @@ function streaming({ stream }: RpcStreamHandler): handleServerStreamingCall<Buff
   };
 }
 
-const untilEnded: handleBidiStreamingCall<Buffer, Uint8Array> = (call) => {
-  call.on("data", () => {});
-  call.on("end", () => call.end());
-};
+function duplex({ handle }: DuplexMethod): handleBidiStreamingCall<Buffer, Uint8Array> {
+  return (call) => {
+    call.on("end", () => call.end());
+    call.on("data", (request: Buffer) => {
+      try {
+        const reply = handle(request);
+        if (reply !== undefined) call.write(reply);
+      } catch (error) {
+        call.emit("error", { code: status.UNKNOWN, details: messageOf(error) });
+      }
+    });
+  };
+}
 
 /** The library writes buffers only. */
 function asBuffer(reply: Uint8Array): Buffer {

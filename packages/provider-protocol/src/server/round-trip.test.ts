@@ -88,9 +88,9 @@ async function connected(protocol: Protocol, lacks?: string): Promise<Provider> 
   const channel: RpcChannel = {
     async call(method, request) {
       const handler = calls.get(method);
-      if (typeof handler !== "function" || method === `/${protocol.service}/${lacks}`)
+      if (handler?.kind !== "unary" || method === `/${protocol.service}/${lacks}`)
         return { kind: "rpcError", code: "unimplemented", message: method };
-      return { kind: "reply", bytes: await handler(request) };
+      return { kind: "reply", bytes: await handler.handle(request) };
     },
     listen: () => {},
     async *stream() {},
@@ -243,7 +243,7 @@ describe.each([protocol5, protocol6])("listings of $service", (protocol) => {
 
   it("have the names of types as metadata", async () => {
     const handler = (await providerCalls(definition.open(), protocol)).get(`/${protocol.service}/GetMetadata`);
-    const metadata = typeof handler === "function" && metadataResponse.decode(await handler(new Uint8Array()));
+    const metadata = handler?.kind === "unary" && metadataResponse.decode(await handler.handle(new Uint8Array()));
     expect(metadata).toMatchObject({
       dataSources: [{ name: "x_data" }],
       ephemeralResources: [{ name: "x_lease" }],

@@ -1,25 +1,32 @@
+import type { Fields } from "../wire/message.js";
+
 /** A gRPC server, as narrow as the plugin protocol needs it. */
 export interface RpcServer {
   /** Ends when running calls have. */
   stop(): Promise<void>;
 }
 
-/** Answers a request, both encoded. What it throws fails the call. */
-export type RpcHandler = (request: Uint8Array) => Promise<Uint8Array>;
+/** A method of a service. Messages are encoded, and an exception fails the call. */
+export type RpcMethod = UnaryMethod | ServerStreamMethod | DuplexMethod;
 
-/** Answers a request with any number of messages. What it throws ends the call as failed. */
-export interface RpcStreamHandler {
-  readonly stream: (request: Uint8Array) => AsyncIterable<Uint8Array>;
+interface Signature<Kind extends string> {
+  readonly kind: Kind;
+  readonly request: Fields;
+  readonly response: Fields;
+}
+export interface UnaryMethod extends Signature<"unary"> {
+  readonly handle: (request: Uint8Array) => Promise<Uint8Array>;
+}
+export interface ServerStreamMethod extends Signature<"serverStream"> {
+  readonly handle: (request: Uint8Array) => AsyncIterable<Uint8Array>;
+}
+/** Answers each message of the client with at most one, until the client ends the call. */
+export interface DuplexMethod extends Signature<"duplex"> {
+  readonly handle: (request: Uint8Array) => Uint8Array | undefined;
 }
 
-export type RpcMethod = RpcHandler | RpcStreamHandler;
-
-export interface RpcServices {
-  /** By full name, such as `/tfplugin6.Provider/ReadResource`. */
-  readonly calls: ReadonlyMap<string, RpcMethod>;
-  /** Streams in both directions that only have to be open. */
-  readonly idleStreams: readonly string[];
-}
+/** By full name, such as `/tfplugin6.Provider/ReadResource`. */
+export type RpcServices = ReadonlyMap<string, RpcMethod>;
 
 /** As PEM: what the server shows, and the certificate that a client must show. */
 export interface ServerTls {

@@ -5,7 +5,7 @@ import type { DiagnosticsResponse, Provider, ProviderSchemas, SchemaMap } from "
 import { encodeDiagnostics } from "../wire/diagnostics.js";
 import { type DynamicValue, decodeValue, encodeValue } from "../wire/dynamic-value.js";
 import type { Message } from "../wire/message.js";
-import type { RpcHandler, RpcMethod, RpcStreamHandler } from "./rpc-server.js";
+import type { DuplexMethod, RpcMethod, ServerStreamMethod, UnaryMethod } from "./rpc-server.js";
 
 /** A provider that is served, with what it said about itself. */
 export interface ServedProvider {
@@ -20,8 +20,13 @@ export function answering<Q, A>(
   request: Message<Q>,
   response: Message<A>,
   answer: (request: Q) => Promise<Partial<A>>,
-): RpcHandler {
-  return async (bytes) => response.encode(await answer(request.decode(bytes)));
+): UnaryMethod {
+  return {
+    kind: "unary",
+    request: request.fields,
+    response: response.fields,
+    handle: async (bytes) => response.encode(await answer(request.decode(bytes))),
+  };
 }
 
 /** As `answering`, for a call that is answered with a stream of messages. */
@@ -29,10 +34,30 @@ export function streaming<Q, A>(
   request: Message<Q>,
   response: Message<A>,
   answer: (request: Q) => AsyncIterable<Partial<A>>,
-): RpcStreamHandler {
+): ServerStreamMethod {
   return {
-    async *stream(bytes) {
+    kind: "serverStream",
+    request: request.fields,
+    response: response.fields,
+    async *handle(bytes) {
       for await (const event of answer(request.decode(bytes))) yield response.encode(event);
+    },
+  };
+}
+
+/** As `answering`, for a call with streams in both directions. */
+export function duplex<Q, A>(
+  request: Message<Q>,
+  response: Message<A>,
+  answer: (request: Q) => Partial<A> | undefined,
+): DuplexMethod {
+  return {
+    kind: "duplex",
+    request: request.fields,
+    response: response.fields,
+    handle(bytes) {
+      const reply = answer(request.decode(bytes));
+      return reply && response.encode(reply);
     },
   };
 }

@@ -7,6 +7,7 @@ export function text(number: number): Field<string> {
   return {
     number,
     wireType: WireType.LengthDelimited,
+    type: "string",
     absent: "",
     read: (reader) => reader.string(),
     write: (writer, value) => writer.tag(number, WireType.LengthDelimited).string(value),
@@ -18,6 +19,7 @@ export function optional<T>(field: Field<T>): Field<T | undefined> {
   return {
     number: field.number,
     wireType: field.wireType,
+    type: field.type,
     absent: undefined,
     read: (reader, before) => field.read(reader, before ?? field.absent),
     write(writer, value) {
@@ -31,6 +33,7 @@ export function bytes(number: number): Field<Uint8Array> {
   return {
     number,
     wireType: WireType.LengthDelimited,
+    type: "bytes",
     absent: noBytes,
     read: (reader) => reader.bytes(),
     write(writer, value) {
@@ -48,6 +51,7 @@ export function bool(number: number): Field<boolean> {
   return {
     number,
     wireType: WireType.Varint,
+    type: "bool",
     absent: false,
     read: (reader) => reader.bool(),
     write: (writer, value) => writer.tag(number, WireType.Varint).bool(value),
@@ -59,6 +63,7 @@ export function integer(number: number): Field<number> {
   return {
     number,
     wireType: WireType.Varint,
+    type: "int64",
     absent: 0,
     read: (reader) => Number(reader.int64()),
     write: (writer, value) => writer.tag(number, WireType.Varint).int64(value),
@@ -69,6 +74,7 @@ export function nested<T>(number: number, type: Message<T>): Field<T | undefined
   return {
     number,
     wireType: WireType.LengthDelimited,
+    type: type.fields,
     absent: undefined,
     read: (reader) => type.decode(reader.bytes()),
     write(writer, value) {
@@ -82,6 +88,8 @@ export function repeated<T>(number: number, type: Message<T>): Field<readonly T[
   return {
     number,
     wireType: WireType.LengthDelimited,
+    type: type.fields,
+    isRepeated: true,
     absent: none,
     read: (reader, before) => appended(before, none, type.decode(reader.bytes())),
     write(writer, values) {
@@ -107,6 +115,8 @@ export function encodedMap(number: number): Field<ReadonlyMap<string, Uint8Array
   return {
     number,
     wireType: WireType.LengthDelimited,
+    type: { key: text(1), value: bytes(2) },
+    isRepeated: true,
     absent: none,
     read(reader, before) {
       const map = before === none ? new Map<string, Uint8Array>() : before;

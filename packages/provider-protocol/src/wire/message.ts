@@ -5,6 +5,9 @@ import { invariant } from "@landform/diagnostics";
 export interface Field<T> {
   readonly number: number;
   readonly wireType: WireType;
+  /** For reflection: a scalar type, or the fields of a message. */
+  readonly type: "bool" | "bytes" | "int64" | "string" | Fields;
+  readonly isRepeated?: boolean;
   /** The value where the field is not there. */
   readonly absent: T;
   /** `before` is what earlier occurrences of the field gave, else `absent`. */
@@ -18,6 +21,7 @@ export type ValuesOf<F extends Fields> = { readonly [K in keyof F]: F[K] extends
 
 /** A message type. Unknown fields are passed over; `decode` throws on what is no protobuf. */
 export interface Message<T> {
+  readonly fields: Fields;
   /** Fields that are left out, or have the value for "not there", are not written. */
   encode(values: Partial<T>): Uint8Array<ArrayBuffer>;
   decode(bytes: Uint8Array): T;
@@ -31,6 +35,7 @@ export function message<F extends Fields>(fields: F): Message<ValuesOf<F>> {
   const byNumber = new Map(entries.map((entry) => [entry[1].number, entry]));
   const absent = Object.fromEntries(entries.map(([name, field]) => [name, field.absent]));
   return {
+    fields,
     encode(values) {
       const writer = new BinaryWriter();
       const given: Readonly<Record<string, unknown>> = values;
@@ -52,6 +57,15 @@ export function message<F extends Fields>(fields: F): Message<ValuesOf<F>> {
       return decoded;
     },
   };
+}
+
+/** Decode a message; `undefined` if it is malformed. */
+export function tryDecode<T>(type: Message<T>, bytes: Uint8Array): T | undefined {
+  try {
+    return type.decode(bytes);
+  } catch {
+    return undefined;
+  }
 }
 
 /** Go through the fields of a message; those that `read` does not take (false) are passed over. */

@@ -1,4 +1,4 @@
-import { encodedMap } from "./fields.js";
+import { encodedMap, text } from "./fields.js";
 import type { Field } from "./message.js";
 
 const utf8 = new TextEncoder();
@@ -9,6 +9,8 @@ export function stringMap(number: number): Field<Readonly<Record<string, string>
   return {
     number,
     wireType: encoded.wireType,
+    type: { key: text(1), value: text(2) },
+    isRepeated: true,
     absent: {},
     read: (reader, before) => ({
       ...before,
