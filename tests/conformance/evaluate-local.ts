@@ -50,6 +50,7 @@ export function moduleScope(
 
 const scopes: Readonly<Record<Dialect, Scope>> = {
   terraform: moduleScope("terraform"),
+  "terraform-1.16": moduleScope("terraform-1.16"),
   "terraform-1.15": moduleScope("terraform-1.15"),
   tofu: moduleScope("tofu"),
 };

@@ -143,3 +143,29 @@ it.each([
     output: want === 0 ? text : expect.stringContaining(text),
   });
 });
+
+it("prints documents for state show and workspace list", () =>
+  inFolder(
+    {
+      "main.tf": data(
+        "input = [contains([1, null], null), contains([1], null), merge(true ? null : { a = 1 }, { b = 2 })]",
+      ),
+    },
+    async () => {
+      await run("workspace new other");
+      await run("apply -auto-approve");
+      const frame = { format_version: "1.0", diagnostics: [] };
+      expect(JSON.parse(await run("workspace list -json"))).toEqual({
+        ...frame,
+        workspaces: [{ name: "default" }, { name: "other", is_current: true }],
+      });
+      expect(JSON.parse(await run("state show -json terraform_data.r"))).toMatchObject({
+        ...frame,
+        resource: { address: "terraform_data.r", values: { output: [true, false, { b: 2 }] } },
+      });
+      expect(JSON.parse(await run("state show -json terraform_data.none", 1))).toMatchObject({
+        resource: null,
+        diagnostics: [{ summary: "No instance found for the given address" }],
+      });
+    },
+  ));

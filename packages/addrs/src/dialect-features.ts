@@ -20,6 +20,7 @@ export const featureReleases = {
   /** Only `const` variables may decide a module's source or version. */
   constModuleSources: { terraform: "1.15" },
   constVariables: { terraform: "1.15", tofu: "1.12" },
+  containsNull: { terraform: "1.16", tofu: "1.13" },
   convertFunction: { terraform: "1.15", tofu: "1.13" },
   /** `store` in `terraform_data`. */
   dataStoreBlock: { terraform: "1.16" },
@@ -40,6 +41,8 @@ export const featureReleases = {
   importsInModules: { terraform: "1.16" },
   /** Triggered actions are a part of each instance's change, and are ordered with it. */
   instanceTriggers: { terraform: "1.16" },
+  /** `state show -json` and `workspace list -json` print one document. OpenTofu has its own formats. */
+  jsonDocuments: { terraform: "1.16" },
   jsonInto: { tofu: "1.12" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },

@@ -17,5 +17,7 @@ export const dialects: Readonly<Record<Dialect["name"] | "terraform-1.15" | "ter
 
 /** The variant of the expression language, for `hcl` and the built-in functions, which know no releases. */
 export function languageOf(dialect: Pick<Dialect, "name" | "version">): Language {
-  return dialect.name === "terraform" && hasFeature(dialect, "shortCircuitOperators") ? "terraform-1.15" : dialect.name;
+  if (dialect.name === "tofu") return "tofu";
+  if (hasFeature(dialect, "containsNull")) return "terraform-1.16";
+  return hasFeature(dialect, "shortCircuitOperators") ? "terraform-1.15" : dialect.name;
 }

@@ -37,6 +37,8 @@ export interface CommandContext {
   readonly pluginLog: Logging["pluginLog"];
   /** The streaming log of `-json` or `-json-into`. Use `showsText` to decide whether to print text too. */
   readonly jsonLog?: JsonLog;
+  /** Set where `-json` prints one document instead of a log. */
+  readonly setJsonResult?: (result: object) => void;
   /** Writes to the file named by `-json-into`. */
   readonly jsonInto?: (text: string) => void;
   /** Given for the root's variables; what is loaded may depend on them. */

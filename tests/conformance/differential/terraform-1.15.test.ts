@@ -28,6 +28,7 @@ describe("the dialect terraform-1.15", () => {
 
   it.each([
     { command: "graph -format=mermaid", text: "" },
+    { command: "validate", text: "locals { a = caller.id }" },
     { command: "console -scope=module.m", text: "" },
     ...["events = [before_destroy]", "on_failure = halt"].map((argument) => ({
       command: "validate",
@@ -39,6 +40,7 @@ describe("the dialect terraform-1.15", () => {
       runInProcess(["terraform-1.15", ...command.split(" ")], {}),
     );
     expect(stderr).toContain("Terraform since version 1.16 has");
+    expect(stderr).toContain("-dialect=terraform-1.16");
   });
 });
 

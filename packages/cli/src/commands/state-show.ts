@@ -18,11 +18,12 @@ import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
 import { resourceText } from "../views/show-state.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonDocument } from "../views/with-json-document.js";
 import { withJsonOption } from "../views/with-json-log.js";
 
 const flags = { state: flag.optionalString() };
 
-export const stateShow: Command = withJsonOption({
+const show: Command = withJsonOption({
   usage: {
     synopsis: "state show [options] ADDRESS",
     summary: "Show a resource in the state",
@@ -34,10 +35,10 @@ export const stateShow: Command = withJsonOption({
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);
-    if (parsed.error !== undefined) return usageError(context, stateShow.usage, parsed.error);
+    if (parsed.error !== undefined) return usageError(context, show.usage, parsed.error);
     const [text, ...extra] = parsed.args;
     if (text === undefined || extra.length > 0) {
-      return wrongArguments(context, stateShow.usage, "Exactly one argument expected.");
+      return wrongArguments(context, show.usage, "Exactly one argument expected.");
     }
     const isReserved = context.dialect.name === "terraform" && reportReservedKeyword(text, new DiagnosticList());
     const address = isReserved ? undefined : parseAbsResourceInstance(text);
@@ -57,10 +58,14 @@ export const stateShow: Command = withJsonOption({
     const found = document.values && findResource(document.values.root_module, wanted);
     if (found === undefined) return notOneInstance(context, notThere);
     if (showsText(context)) context.terminal.out(`${resourceText(found, schemas, context)}\n`);
-    if (context.jsonLog !== undefined) (context.jsonInto ?? context.terminal.out)(`${formatPlainJson(document)}\n`);
+    if (context.setJsonResult !== undefined) context.setJsonResult({ resource: found });
+    else if (context.jsonLog !== undefined)
+      (context.jsonInto ?? context.terminal.out)(`${formatPlainJson(document)}\n`);
     return 0;
   },
 });
+
+export const stateShow = withJsonDocument({ resource: null }, show);
 
 function findResource(module: ModuleValues, address: string): ResourceValues | undefined {
   const here = module.resources?.find((resource) => resource.address === address && resource.deposed_key === undefined);
@@ -104,7 +109,7 @@ const notThere: Problem = {
 
 function notOneInstance(context: CommandContext, { text, summary }: Problem): number {
   const { terminal, dialect } = context;
-  if (dialect.name === "tofu") {
+  if (dialect.name === "tofu" || !showsText(context)) {
     const detail = `This command requires that the address references one specific instance. To view the available instances, use "${dialect.name} state list". Please modify the address to reference a specific instance.`;
     report(context, [{ severity: "error", summary, detail }]);
     return 1;

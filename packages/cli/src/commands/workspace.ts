@@ -14,6 +14,7 @@ import { closingSession } from "../session.js";
 import { report } from "../views/report.js";
 import { refuse, tell } from "../views/tell.js";
 import { tooManyArguments, usageError, wrongArguments } from "../views/usage-error.js";
+import { withJsonDocument } from "../views/with-json-document.js";
 import { withJsonOption } from "../views/with-json-log.js";
 import {
   activeWorkspace,
@@ -40,7 +41,7 @@ interface WorkspaceJob {
   readonly current: string;
 }
 
-export const workspaceList = command(
+const list = command(
   "list",
   "List workspaces",
   "Lists the workspaces, the selected one with a star.",
@@ -48,12 +49,17 @@ export const workspaceList = command(
   false,
   async ({ context, names, current }) => {
     const text = `${names.map((name) => `${name === current ? "*" : " "} ${name}\n`).join("")}\n`;
+    context.setJsonResult?.({
+      workspaces: names.map((name) => ({ name, ...(name === current && { is_current: true }) })),
+    });
     const fields = { type: "workspace_list", workspaces: names, current_workspace: current };
     tell(context, { text, line: { level: "info", message: "list of workspaces", fields } });
     if (isOverridden(context)) tell(context, overridden.active);
     return 0;
   },
 );
+
+export const workspaceList = withJsonDocument({ workspaces: [] }, list);
 
 /** Asks no backend: it may not be there yet. */
 export const workspaceShow: Command = {

@@ -30,8 +30,8 @@ export interface NamedElement {
   readonly value: Value;
 }
 
-/** `terraform` is Terraform 1.11, which has older releases of HCL and cty than the other two. */
-export type Dialect = "terraform" | "terraform-1.15" | "tofu";
+/** `terraform` is Terraform 1.11, which has older releases of HCL and cty than the others. */
+export type Dialect = "terraform" | "terraform-1.15" | "terraform-1.16" | "tofu";
 
 export interface ScopeReference {
   readonly root: string;

@@ -26,6 +26,7 @@ import {
   valuesEqual,
 } from "@landform/cty";
 import { argument, defineFunction } from "./define.js";
+import type { FunctionContext } from "./function-context.js";
 import { elementType, isSequence } from "./sequence-types.js";
 import { ValueIndex } from "./value-index.js";
 
@@ -53,30 +54,32 @@ export const one = defineFunction({
   },
 });
 
-export const contains = defineFunction({
-  description: "Tells whether a value is an element of a list, set or tuple.",
-  parameters: [
-    { name: "list", type: dynamic, description: "A list, set or tuple." },
-    {
-      name: "value",
-      type: dynamic,
-      description: "The value to look for; it must be of the same type as the elements.",
+export const contains = ({ dialect }: FunctionContext) =>
+  defineFunction({
+    description: "Tells whether a value is an element of a list, set or tuple.",
+    parameters: [
+      { name: "list", type: dynamic, description: "A list, set or tuple." },
+      {
+        name: "value",
+        type: dynamic,
+        ...(dialect === "terraform-1.16" && { allowNull: true, allowDynamic: true }),
+        description: "The value to look for; it must be of the same type as the elements.",
+      },
+    ],
+    returns: bool,
+    call(args) {
+      const list = argument(args, 0);
+      if (!isSequence(list.type)) return functionError("argument must be list, tuple, or set");
+      const wanted = argument(args, 1);
+      let mayContain = false;
+      for (const element of asList(list)) {
+        const equal = valuesEqual(wanted, element);
+        if (equal === true) return trueValue;
+        if (equal === undefined) mayContain = true;
+      }
+      return mayContain ? unknownValue(bool) : falseValue;
     },
-  ],
-  returns: bool,
-  call(args) {
-    const list = argument(args, 0);
-    if (!isSequence(list.type)) return functionError("argument must be list, tuple, or set");
-    const wanted = argument(args, 1);
-    let mayContain = false;
-    for (const element of asList(list)) {
-      const equal = valuesEqual(wanted, element);
-      if (equal === true) return trueValue;
-      if (equal === undefined) mayContain = true;
-    }
-    return mayContain ? unknownValue(bool) : falseValue;
-  },
-});
+  });
 
 export const index = defineFunction({
   description: "The index of the first element of a list that is equal to a value.",

@@ -43,7 +43,7 @@ export function functionSignatures(
   const knowsTemplates = dialect !== "tofu" && use === "list";
   const table = functionTable({ dialect, baseDirectory: "." });
   const unlisted = new Set([...retiredFunctions, ...Object.keys({ ...upcomingFunctions, ...upcomingTofuFunctions })]);
-  if (dialect === "terraform-1.15") unlisted.delete("convert");
+  if (dialect === "terraform-1.15" || dialect === "terraform-1.16") unlisted.delete("convert");
   const signatures: FunctionSignature[] = [];
   for (const name of [...table.names()].sort()) {
     const fn = table.get(name);
