@@ -7,7 +7,7 @@ it.each<{ name: string; command: string; files: Record<string, string>; want: st
     name: "a cloud block does not fall back to local state",
     command: "apply -auto-approve",
     files: { "main.tf": "terraform {\n  cloud {}\n}\n" },
-    want: ["Error: The cloud block is not supported"],
+    want: ['Error: HCP Terraform or Terraform Enterprise initialization required: please run "terraform init"'],
   },
   {
     name: "missing providers come before a bare name in depends_on",

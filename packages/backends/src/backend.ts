@@ -2,21 +2,24 @@ import type { Dialect } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
 import type { BlockSchema } from "@landform/schema";
-import type { StateStore } from "@landform/state";
+import type { State, StateStore } from "@landform/state";
+import type { WorkspaceMapping } from "./tfe/workspace-mapping.js";
 
-/** The workspace that always exists. */
+/** The workspace that always exists, unless a `WorkspaceMapping` says otherwise. */
 export const defaultWorkspace = "default";
 
 /** Where a configuration keeps its states, one for each workspace. */
 export interface Backend {
   /** False: `default` is the only one, and no other can be opened. */
   readonly hasWorkspaces: boolean;
+  /** Only in the `cloud` and `remote` backends. */
+  readonly mapping?: WorkspaceMapping;
   /** `default` first, the others by name. */
   workspaces(): Promise<WithDiagnostics<readonly string[]>>;
   /** Open a workspace's store, creating the workspace if necessary. The value is undefined after an error. */
   open(workspace: string): Promise<WithDiagnostics<StateStore | undefined>>;
-  /** Deletes a workspace with its state, whatever is in it. */
-  deleteWorkspace(workspace: string): Promise<readonly Diagnostic[]>;
+  /** Deletes a workspace with its state. Without `force`, a server may refuse to delete one that is in use. */
+  deleteWorkspace(workspace: string, options?: { readonly force?: boolean }): Promise<readonly Diagnostic[]>;
 }
 
 /** The settings of the run that uses a backend. */
@@ -27,6 +30,22 @@ export interface BackendContext {
   readonly log: Log;
   /** Where relative paths start; the process's working directory when not given. */
   readonly directory?: string;
+  /** States are only read: the `cloud` and `remote` backends neither create nor tag workspaces. */
+  readonly readOnly?: boolean;
+  readonly findService?: FindService;
+  readonly stateJson?: (state: State, withResources: boolean) => Promise<StateJson>;
+}
+
+/** Discover a service of a host, with the user's token for that host. A string says why there is none. */
+export type FindService = (
+  hostname: string,
+  id: string,
+) => Promise<{ readonly url: URL; readonly token: string | undefined } | string>;
+
+/** A state in the format of `show -json`, and the `outputs` member of that document. */
+export interface StateJson {
+  readonly outputs: string;
+  readonly state?: string;
 }
 
 /** A backend diagnostic, which never contains secrets. `argument` names the invalid or missing argument. */

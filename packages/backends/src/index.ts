@@ -5,6 +5,8 @@ export {
   type BackendType,
   type CreatedBackend,
   defaultWorkspace,
+  type FindService,
+  type StateJson,
 } from "./backend.js";
 export { backendTypeNamed } from "./backend-types.js";
 export { createBackend } from "./create-backend.js";
@@ -14,3 +16,4 @@ export type { LocalStatePaths } from "./local/local-state-store.js";
 export { located } from "./local/located.js";
 export { newLockInfo } from "./new-lock-info.js";
 export { reasonOf } from "./remote-problems.js";
+export { formatTags, type WorkspaceMapping } from "./tfe/workspace-mapping.js";

@@ -1,7 +1,9 @@
 import { type InputValue, parseInputs, type RawInput, type VariableConfig, withoutRequired } from "@landform/config";
 import { unknownValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import type { StateUse } from "@landform/state";
 import {
+  checkLocalRun,
   collectInputs,
   openProject,
   type Project,
@@ -65,14 +67,18 @@ export async function readInputs(
   const sources = new Map(project.sources);
   const collected = await collectInputs({ directory: project.directory, env: context.env, options, sources });
   const diags = new DiagnosticList();
+  const fail = () => void report(context, diags.items, { sources: sourceLookup(sources) });
   diags.addAll(collected.diagnostics);
   const given = new Map(collected.value);
-  if (missing === "require" && !diags.hasErrors) await askForMissing(context, project, given);
+  if (missing === "require" && !diags.hasErrors && missingVariables(project, given).length > 0) {
+    // The missing values may be on a server. Say so instead of asking for them.
+    diags.addAll(await checkLocalRun(project));
+    if (diags.hasErrors) return fail();
+    await askForMissing(context, project, given);
+  }
   const { variables } = project.root.module;
   const values = missing === "leave" ? withUnknown(given, variables, diags) : parseInputs(given, variables, diags);
-  if (!diags.hasErrors) return { values, warnings: diags.items };
-  report(context, diags.items, { sources: sourceLookup(sources) });
-  return undefined;
+  return diags.hasErrors ? fail() : { values, warnings: diags.items };
 }
 
 function withUnknown(
@@ -87,13 +93,19 @@ function withUnknown(
   return values;
 }
 
+/** In name order. */
+function missingVariables({ root }: Project, given: ReadonlyMap<string, RawInput>): readonly VariableConfig[] {
+  return [...root.module.variables.values()]
+    .filter((variable) => variable.default === undefined && !given.has(variable.name))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
 async function askForMissing(
   { askVariable }: CommandContext,
   project: Project,
   given: Map<string, RawInput>,
 ): Promise<void> {
-  for (const variable of [...project.root.module.variables.values()].sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    if (variable.default !== undefined || given.has(variable.name)) continue;
+  for (const variable of missingVariables(project, given)) {
     const text = await askVariable?.(variable);
     if (text === undefined) return;
     given.set(variable.name, { kind: "text", text, source: "prompt" });
@@ -108,6 +120,8 @@ export interface StateFlagValues {
   readonly backup: string | undefined;
   /** As in `LocalBackendOptions`. */
   readonly backupSuffix?: string;
+  /** Only in commands that edit the state. */
+  readonly "ignore-remote-version"?: boolean;
 }
 
 /** Open the state, locked unless told otherwise; `undefined` after errors, which were shown. */
@@ -143,10 +157,16 @@ function stateOptions(
       ...(flags.backupSuffix !== undefined && { backupSuffix: flags.backupSuffix }),
     },
     ...(flags.lock && { lock: { operation, timeoutMs: flags["lock-timeout"] } }),
+    uses: stateUses(flags, operation),
     writesUnlocked: !flags.lock && !readOnlyOperations.has(operation),
     ...(signal && { signal }),
     onSlowLock: () => showLockWait(context),
   };
+}
+
+function stateUses({ "ignore-remote-version": ignoreRemoteVersion }: StateFlagValues, operation: string): StateUse[] {
+  const runs: StateUse[] = operation === "import" || operation.startsWith("OperationType") ? [{ kind: "run" }] : [];
+  return ignoreRemoteVersion === undefined ? runs : [...runs, { kind: "edit", ignoreRemoteVersion }];
 }
 
 function showLockWait(context: CommandContext): void {

@@ -30,6 +30,8 @@ export interface HttpAnswer {
   readonly statusLine: string;
   /** Who answered in the end. */
   readonly url: URL;
+  /** Of the last request: some redirects turn a write into a `GET`. */
+  readonly method: string;
   /** By lower-case names. */
   readonly headers: ReadonlyMap<string, string>;
   readonly body: Readable;
@@ -121,6 +123,7 @@ export class HttpClient {
         status: answer.statusCode,
         statusLine: `${answer.statusCode} ${answer.statusText}`.trimEnd(),
         url,
+        method,
         headers: headerMap(answer.headers),
         body: answer.body,
       };

@@ -3,12 +3,15 @@ export { type DrawnVertex, type DrawRequest, resourceGraph } from "@landform/eng
 export { sourceLookup } from "@landform/hcl";
 export type { EmbeddedProvider } from "@landform/installer";
 export type { ActionInvocation, FoundResource, InvocationEvent, ListResults, ListSearch } from "@landform/plan";
+export { hasRemoteWorkspaces } from "./backend/backend-block.js";
+export { checkLocalRun } from "./backend/check-local-run.js";
+export { cloudNames } from "./backend/cloud-messages.js";
 export {
   type BackendChange,
   type InitBackendOptions,
   initBackend,
 } from "./backend/init-backend.js";
-export type { MigrationAnswer, MigrationQuestion } from "./backend/migrate-states.js";
+export type { MigrationAnswer, MigrationQuestion, NameQuestion } from "./backend/migrate-states.js";
 export { openBackend } from "./backend/open-backend.js";
 export { selectWorkspace } from "./backend/select-workspace.js";
 export { dialects } from "./dialects.js";

@@ -1,6 +1,7 @@
 import path from "node:path";
 import process from "node:process";
 import { type Dialect, hasFeature, languageOf } from "@landform/addrs";
+import type { FindService } from "@landform/backends";
 import {
   type AskForInputs,
   type LoadedConfig,
@@ -30,6 +31,7 @@ import { functionTable } from "@landform/lang";
 import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
 import type { PlanBackend } from "@landform/plan";
 import type { PluginLog } from "@landform/provider-protocol";
+import { createServiceFinder } from "./backend/service-finder.js";
 import { type FindEncryption, findEncryption } from "./encryption/find-encryption.js";
 import { earlyInputs } from "./inputs/early-inputs.js";
 import type { ProjectOptions } from "./project-options.js";
@@ -56,6 +58,7 @@ export interface Project extends LoadedConfig {
   readonly reattached: ReattachedProviders;
   readonly packages: SelectedPackages;
   readonly cliConfig: CliConfig;
+  readonly findService: FindService;
   /** The backend of a saved plan that this project was opened for. */
   readonly plannedBackend?: PlanBackend;
   /** The environment variables of the run. */
@@ -112,12 +115,14 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     ...loaded.diagnostics,
     ...inputs.diagnostics,
   ];
+  const { cliConfig = emptyCliConfig } = options;
+  const findService = createServiceFinder({ dialect, env, cliConfig });
   const providers = {
     ownProviders: options.providers ?? [],
-    embeddedProviders: embeddedProviders({ dialect, env, log, directory, encryption }),
+    embeddedProviders: embeddedProviders({ dialect, env, log, directory, encryption, findService }),
     reattached: reattached.value,
     packages: selectedPackages(dataDirectory, dialect, env),
-    cliConfig: options.cliConfig ?? emptyCliConfig,
+    cliConfig,
   };
   const answers = await createProviderResolver({ ...providers, locks: lockFile.value });
   const value: Project = {
@@ -137,6 +142,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     }),
     env,
     encryption,
+    findService,
     askForInputs,
     log,
     pluginLog: options.pluginLog,

@@ -74,7 +74,7 @@ export async function planProject(
   const { mode = options.invoke === undefined ? "normal" : "refresh-only" } = options;
   if (project.sources.size === 0 && mode === "normal")
     return { value: undefined, diagnostics: [noConfigurationFiles(project.dialect)] };
-  const problems = await selectionProblems(project);
+  const problems = [...session.checkUse({ kind: "run" }), ...(await selectionProblems(project))];
   if (problems.length > 0) return { value: undefined, diagnostics: problems };
   project.log.info?.("backend/local: plan calling Plan");
   const context = operationContext(project, options);
@@ -119,7 +119,7 @@ export async function applyPlan(
   planned: Plan,
   options: RunOptions & { readonly variables: InputValues },
 ): Promise<AppliedPlan> {
-  const problems = await session.prepareToSave();
+  const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave())];
   if (hasErrors(problems)) return { state: session.manager.state, diagnostics: problems };
   project.log.info?.("backend/local: apply calling Apply");
   const result = await apply(operationContext(project, options), {
@@ -135,7 +135,7 @@ export async function applyPlan(
 
 /** Save a plan's refreshed objects and known outputs without applying its changes, as the `refresh` command does. */
 export async function saveRefreshed(session: StateSession, planned: Plan): Promise<AppliedPlan> {
-  const problems = await session.prepareToSave();
+  const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave())];
   if (hasErrors(problems)) return { state: session.manager.state, diagnostics: problems };
   const state = { ...planned.priorState, checkResults: undefined };
   return { ...(await session.save(state)), state };
@@ -149,7 +149,11 @@ export async function importIntoState(
   id: string,
   options: RunOptions & { readonly variables: InputValues },
 ): Promise<AppliedPlan> {
-  const problems = [...(await session.prepareToSave()), ...(await selectionProblems(project))];
+  const problems = [
+    ...session.checkUse({ kind: "run" }),
+    ...(await session.prepareToSave()),
+    ...(await selectionProblems(project)),
+  ];
   if (problems.length > 0) return { state: session.manager.state, diagnostics: problems };
   const { variables } = options;
   const request = { state: session.manager.state, variables, address, id };

@@ -1,5 +1,5 @@
 import type { AbsProviderConfig, AbsResourceInstance } from "@landform/addrs";
-import type { Path, Value } from "@landform/cty";
+import type { Path, Type, Value } from "@landform/cty";
 import type { CheckResult, State } from "@landform/state";
 import type { ActionInvocation } from "./action-invocation.js";
 
@@ -41,6 +41,8 @@ export type PlanMode = "normal" | "destroy" | "refresh-only";
 export interface PlanBackend {
   readonly type: string;
   readonly config: Value;
+  /** The type that `config` is encoded as, if the schema has arguments of any type. Defaults to its own. */
+  readonly configType?: Type;
   readonly workspace: string;
 }
 

@@ -38,7 +38,7 @@ export {
 } from "./state-encryption.js";
 export { acquireStateLock, type LockOptions, releaseStateLock } from "./state-lock.js";
 export { StateManager } from "./state-manager.js";
-export type { LockAttempt, StateLocking, StateStore, UnlockResult } from "./state-store.js";
+export type { LockAttempt, SnapshotDetails, StateLocking, StateStore, StateUse, UnlockResult } from "./state-store.js";
 export { statesEqual } from "./states-equal.js";
 export { emptyState, isEmptyState, type ManagingProvider, WorkingState } from "./working-state.js";
 export { formatStateFile, type StateLayout, unstorableOutput, unstorableOutputs } from "./write-state-file.js";

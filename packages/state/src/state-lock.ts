@@ -49,7 +49,8 @@ async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOpti
     const attempt = await locking.tryLock(info);
     if (attempt.kind !== "held") return attempt;
     if (attempt.retryNow === true) continue;
-    if (attempt.holder === undefined || attempt.holder.id === "" || options.timeoutMs <= 0) return attempt;
+    const mayBeReleased = attempt.retryLater ?? Boolean(attempt.holder?.id);
+    if (!mayBeReleased || options.timeoutMs <= 0) return attempt;
     if (!(await sleepUnlessEnded(delayMs, ended))) return attempt;
     delayMs = Math.min(delayMs * 2, longestDelayMs);
   }

@@ -1,7 +1,7 @@
 import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { checkImport } from "./check-import.js";
-import { readStateFile } from "./read-state-file.js";
+import { isEncryptedState, readStateFile } from "./read-state-file.js";
 import type { State, StateFile } from "./state.js";
 import { type EncryptionProblem, isEncryptionProblem, type StateEncryption } from "./state-encryption.js";
 import type { StateStore } from "./state-store.js";
@@ -20,6 +20,8 @@ export class StateManager {
   readonly #encryption: StateEncryption | undefined;
   /** What is stored is to be encrypted in another way than it is. */
   #isOldEncryption = false;
+  /** `replace` was forced, and its snapshot is not stored yet. */
+  #isForced = false;
   /** As in the store; undefined when there is nothing. */
   #stored: StateFile | undefined;
   #current: StateFile | undefined;
@@ -41,6 +43,7 @@ export class StateManager {
     const read = decrypted?.value && readStateFile(decrypted.value, this.#dialect);
     this.#stored = read?.value;
     this.#logRead();
+    this.#isForced = false;
     this.#current = this.#stored;
     this.#unsaved = this.#stored;
     return [...diagnostics, ...(decrypted?.diagnostics ?? []), ...(read?.diagnostics ?? [])];
@@ -90,6 +93,7 @@ export class StateManager {
   replace(file: StateFile, { force = false } = {}): string | undefined {
     const problem = force ? undefined : checkImport(file, this.#stored);
     if (problem === undefined) this.#current = file;
+    this.#isForced = force;
     return problem;
   }
 
@@ -116,11 +120,13 @@ export class StateManager {
     this.#log.trace?.(serialMessage(file, next));
     const encrypted = await this.#encrypt(next);
     if (isEncryptionProblem(encrypted)) return encryptionErrors(encrypted);
-    const diagnostics = await this.#store.write(encrypted);
+    const isEncrypted = this.#encryption !== undefined && isEncryptedState(encrypted);
+    const diagnostics = await this.#store.write(encrypted, { file: next, isForced: this.#isForced, isEncrypted });
     // After an error too: when it is kept elsewhere then, it must be newer than what is stored.
     if (!hasErrors(diagnostics) || !this.#store.writesUnchanged) this.#current = next;
     if (hasErrors(diagnostics)) return diagnostics;
     this.#isOldEncryption = false;
+    this.#isForced = false;
     this.#stored = next;
     return [...unstorableOutputs(next.state), ...diagnostics];
   }

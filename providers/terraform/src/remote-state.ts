@@ -120,7 +120,7 @@ async function openStore(
   context: BackendContext,
   problems: Problems,
 ): Promise<StateStore | undefined> {
-  const backend = await createBackend(type, config, context);
+  const backend = await createBackend(type, config, { ...context, readOnly: true });
   if (problems.haveErrors(backend.diagnostics)) return undefined;
   const store = await backend.value?.open(workspace);
   if (store === undefined || problems.haveErrors(store.diagnostics)) return undefined;

@@ -64,7 +64,6 @@ export const unavailableBackendTypes: readonly BackendType[] = [
     },
     required: ["bucket"],
   }),
-  unavailable("remote", { types: texts("hostname", "organization", "token"), required: ["organization"] }),
 ];
 
 interface Unavailable {

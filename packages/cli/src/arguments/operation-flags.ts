@@ -58,6 +58,11 @@ export const stateOptions: readonly OptionHelp[] = [
   { flag: "-backup=path", text: 'The path of the state backup, or "-" for none (local state only).' },
 ];
 
+export const remoteVersionOption: OptionHelp = {
+  flag: "-ignore-remote-version",
+  text: "Write the state even if the remote workspace is set to an incompatible version.",
+};
+
 export const planOptions: readonly OptionHelp[] = [
   { flag: "-destroy", text: "Plan to destroy all objects that this configuration manages." },
   { flag: "-refresh-only", text: "Plan only to update the state to match the remote objects." },

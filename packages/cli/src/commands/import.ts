@@ -11,7 +11,13 @@ import { DiagnosticList, hasErrors, quoted, SourceText } from "@landform/diagnos
 import { parseTraversal } from "@landform/hcl";
 import { importIntoState, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
-import { parallelismFlag, parallelismProblems, stateFlags, stateOptions } from "../arguments/operation-flags.js";
+import {
+  parallelismFlag,
+  parallelismProblems,
+  remoteVersionOption,
+  stateFlags,
+  stateOptions,
+} from "../arguments/operation-flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
@@ -47,6 +53,7 @@ export const importObject: Command = withJsonOption({
       { flag: "-var 'NAME=VALUE'", text: "Set a variable of the root module. Can be repeated." },
       { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
       { flag: "-input=false", text: "Do not prompt for missing variables." },
+      remoteVersionOption,
       ...stateOptions,
     ],
   },

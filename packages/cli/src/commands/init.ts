@@ -40,7 +40,7 @@ export const init: Command = {
       "Sets up the backend and installs the configuration's modules and providers. It is safe to run repeatedly: it never deletes configuration or state.",
     ],
     options: [
-      { flag: "-backend=false", text: "Skip backend initialization." },
+      { flag: "-backend=false", text: "Skip backend initialization. -cloud=false is the same." },
       {
         flag: "-backend-config=...",
         text: "An argument for the backend as NAME=VALUE, or a file of such arguments. Can be repeated.",
@@ -52,6 +52,7 @@ export const init: Command = {
         flag: "-from-module=SOURCE",
         text: "First copy the module with this source address into the working directory, which must be empty.",
       },
+      { flag: "-ignore-remote-version", text: "Migrate to a remote workspace even if its version is incompatible." },
       { flag: "-get=false", text: "Do not install modules." },
       { flag: "-upgrade", text: "Choose the newest versions that the configuration allows." },
       {
@@ -99,10 +100,10 @@ export const init: Command = {
       return 1;
     }
     // Terraform asks for `const` variables when it plans, but not here.
-    return initialize(
-      withVariablePrompts(context, parsed.flags.input && context.dialect.name === "tofu"),
-      parsed.flags,
-    );
+    return initialize(withVariablePrompts(context, parsed.flags.input && context.dialect.name === "tofu"), {
+      ...parsed.flags,
+      backend: parsed.flags.backend && parsed.flags.cloud,
+    });
   },
 };
 
@@ -117,8 +118,9 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
     return 0;
   }
   if (values.backend && !(await canEncrypt(context, opened.project))) return 1;
+  const isCloud = opened.project.root.module.cloud !== undefined;
   if (values.backend) {
-    view.message("backend");
+    view.message(isCloud ? "cloud" : "backend");
     if (!(await initProjectBackend(context, opened.project, values))) return 1;
   }
   const project = await initProjectModules(context, opened, view);
@@ -131,8 +133,8 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
     pluginDirectories: values["plugin-dir"],
   };
   if (!(await initProjectProviders(context, project, view, providers))) return 1;
-  view.message("success");
-  if ((context.env.TF_IN_AUTOMATION ?? "") === "") view.message("nextSteps");
+  view.message(isCloud ? "cloudSuccess" : "success");
+  if ((context.env.TF_IN_AUTOMATION ?? "") === "") view.message(isCloud ? "cloudNextSteps" : "nextSteps");
   return 0;
 }
 

@@ -3,7 +3,7 @@ import { DiagnosticList, quoted } from "@landform/diagnostics";
 import { isMoveRefusal, type MovedInState, moveInState } from "@landform/state";
 import type { StateSession } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
-import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
+import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { changeState, type StateToChange, saveChanged, withStateToChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
@@ -28,6 +28,7 @@ export const stateMv: Command = withJsonOption({
     ],
     options: [
       { flag: "-dry-run", text: "Show what would be moved, without changing the state." },
+      remoteVersionOption,
       ...stateOptions.filter(({ flag: name }) => !name.startsWith("-state-out")),
       { flag: "-state-out=path", text: "Move to the state in another file (local state only)." },
       { flag: "-backup-out=path", text: "The backup path for the destination state." },

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { type EncryptionProblem, isEncryptedState, isEncryptionProblem, readStateFile } from "@landform/state";
 import type { Project } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
-import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
+import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command } from "../command.js";
 import { projectOfThisVersion } from "../operations/change-state.js";
 import { closingSession, openState } from "../session.js";
@@ -10,7 +10,7 @@ import { report, reportError } from "../views/report.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
 import { withJsonOption } from "../views/with-json-log.js";
 
-const flags = { ...stateFlags, force: flag.bool() };
+const flags = { ...stateFlags, force: flag.bool(), "ignore-remote-version": flag.bool() };
 
 export const statePush: Command = withJsonOption({
   usage: {
@@ -20,7 +20,7 @@ export const statePush: Command = withJsonOption({
       'Replaces the current state with a state file. "-" reads standard input.',
       "A file with a different lineage or an older serial is rejected unless -force is given.",
     ],
-    options: [{ flag: "-force", text: "Skip the lineage and serial checks." }, ...stateOptions],
+    options: [{ flag: "-force", text: "Skip the lineage and serial checks." }, remoteVersionOption, ...stateOptions],
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);

@@ -9,7 +9,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { LogLine } from "@landform/json-output";
 import type { ResourceState, State } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
-import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
+import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { changeState, type StateChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
@@ -34,6 +34,7 @@ export const stateReplaceProvider: Command = withJsonOption({
     ],
     options: [
       { flag: "-auto-approve", text: "Skip the confirmation prompt." },
+      remoteVersionOption,
       ...stateOptions.filter((option) => !option.flag.startsWith("-state-out")),
     ],
   },

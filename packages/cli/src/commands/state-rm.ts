@@ -9,7 +9,7 @@ import {
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { type State, WorkingState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
-import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
+import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command } from "../command.js";
 import { changeState, type StateChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
@@ -34,6 +34,7 @@ export const stateRm: Command = withJsonOption({
     ],
     options: [
       { flag: "-dry-run", text: "Show what would be removed, without changing the state." },
+      remoteVersionOption,
       ...stateOptions.filter((option) => !option.flag.startsWith("-state-out")),
     ],
   },

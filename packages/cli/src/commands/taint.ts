@@ -8,7 +8,7 @@ import {
 import { DiagnosticList } from "@landform/diagnostics";
 import { type State, type StoredObject, WorkingState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
-import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
+import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext, Usage } from "../command.js";
 import { changeState, type StateChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
@@ -46,7 +46,7 @@ function usageOf(name: string, summary: string, description: string): Usage {
     synopsis: `${name} [options] ADDRESS`,
     summary,
     description: [description],
-    options: [allowMissing, ...stateOptions],
+    options: [allowMissing, remoteVersionOption, ...stateOptions],
   };
 }
 

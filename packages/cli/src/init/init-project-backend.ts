@@ -1,11 +1,20 @@
 import { hasFeature } from "@landform/addrs";
 import { plain } from "@landform/diagnostics";
-import { initBackend, type MigrationAnswer, type MigrationQuestion, type Project, sourceLookup } from "landform";
+import {
+  hasRemoteWorkspaces,
+  initBackend,
+  type MigrationAnswer,
+  type MigrationQuestion,
+  type NameQuestion,
+  type Project,
+  sourceLookup,
+} from "landform";
 import type { CommandContext } from "../command.js";
-import { backendChangeText, migrationQuestion } from "../views/backend-messages.js";
+import { backendChangeText, migrationQuestion, namingQuestions } from "../views/backend-messages.js";
 import { mayPrompt, showsText } from "../views/output-mode.js";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
+import { initWorkspace } from "./init-workspace.js";
 
 /** What the flags of `init` say about the backend. */
 export interface BackendFlags {
@@ -13,6 +22,7 @@ export interface BackendFlags {
   readonly reconfigure: boolean;
   readonly "migrate-state": boolean;
   readonly "force-copy": boolean;
+  readonly "ignore-remote-version": boolean;
   readonly input: boolean;
   readonly lock: boolean;
   readonly "lock-timeout": number;
@@ -25,11 +35,16 @@ export async function initProjectBackend(
   flags: BackendFlags,
 ): Promise<boolean> {
   const { terminal, jsonLog, dialect } = context;
+  const mayAsk = flags.input && mayPrompt(context);
+  const changeFlag = (["reconfigure", "force-copy", "migrate-state"] as const).find((name) => flags[name]);
   const { diagnostics, sources } = await initBackend(project, {
     configOptions: flags["backend-config"],
     reconfigure: flags.reconfigure,
     migrate: flags["migrate-state"] || flags["force-copy"],
     ...(flags.lock && { lock: { timeoutMs: flags["lock-timeout"] } }),
+    ...(changeFlag && { changeOption: `-${changeFlag}` }),
+    ignoreRemoteVersion: flags["ignore-remote-version"],
+    ...(mayAsk && { askName: (question: NameQuestion) => askName(question, context) }),
     ask: (question) => answerTo(question, flags, context),
     onChange: (change) => {
       if (showsText(context)) terminal.out(backendChangeText(change, terminal.style, dialect));
@@ -43,7 +58,15 @@ export async function initProjectBackend(
         });
     },
   });
-  return !report(context, diagnostics, { sources: sourceLookup(new Map([...project.sources, ...sources])) });
+  if (report(context, diagnostics, { sources: sourceLookup(new Map([...project.sources, ...sources])) })) return false;
+  return hasRemoteWorkspaces(project) ? initWorkspace(context, project, mayAsk) : true;
+}
+
+async function askName(question: NameQuestion, context: CommandContext): Promise<string | undefined> {
+  if (question === "defaultWorkspace") return ask(namingQuestions.defaultWorkspace, context);
+  const choice = await ask(namingQuestions.rename, context);
+  if (choice === "1") return ask(namingQuestions.pattern, context);
+  return choice === "2" ? "*" : undefined;
 }
 
 /** How often people are asked who answer neither yes nor no. */

@@ -1,6 +1,6 @@
 import type { Dialect } from "@landform/addrs";
 import type { TextStyle } from "@landform/diagnostics";
-import type { BackendChange, MigrationQuestion } from "landform";
+import { type BackendChange, cloudNames, type MigrationQuestion } from "landform";
 import type { CommandContext } from "../command.js";
 import type { Question } from "./prompt.js";
 
@@ -9,6 +9,7 @@ export function backendChangeText(change: BackendChange, style: TextStyle, diale
   const product = dialect.productName;
   switch (change.kind) {
     case "changed":
+      if (change.to === "cloud") return cloudChangeText(change.from, dialect);
       return change.from === change.to
         ? `${style.bold("Backend configuration changed!")}\n\n${product} has detected that the configuration specified for the backend\nhas changed. ${product} will now check for existing state in the backends.\n\n\n`
         : `${style.bold(`${product} detected that the backend type changed from "${change.from}" to "${change.to}".`)}\n\n\n`;
@@ -21,11 +22,46 @@ export function backendChangeText(change: BackendChange, style: TextStyle, diale
   }
 }
 
+function cloudChangeText(from: string, dialect: Dialect): string {
+  const { title, service } = cloudNames(dialect);
+  return from === "cloud"
+    ? `${title} configuration has changed.\n`
+    : `Migrating from backend "${from}" to ${service}.\n`;
+}
+
+/** Asked when states move to a backend that has no default workspace. */
+export const namingQuestions = {
+  defaultWorkspace: {
+    query: "The new backend requires all workspaces to be given an explicit name.",
+    description:
+      "Please provide a new workspace name (e.g. dev, test) that will be used\nto migrate the existing default workspace.",
+  },
+  rename: {
+    query: "Would you like to rename your workspaces?",
+    description: `Workspace names must be unique across all configurations of an organization.
+Enter 1 or 2.
+
+1. Yes, rename all workspaces according to a pattern.
+2. No, migrate them as currently named.`,
+  },
+  pattern: {
+    query: "How would you like to rename your workspaces?",
+    description:
+      "Enter a pattern in which an asterisk (*) stands for the current name.\nFor example, 'app-*' renames 'prod' to 'app-prod'.",
+  },
+} satisfies Readonly<Record<string, Question>>;
+
 /** What people are asked before states are copied. */
 export function migrationQuestion(question: MigrationQuestion, { dialect }: CommandContext): Question {
   const product = dialect.productName;
   const { from, to } = question;
   switch (question.kind) {
+    case "toNamed":
+      return {
+        query: "Do you wish to proceed?",
+        description: `${product} can copy your existing state from the "${from}" backend to the
+configured remote workspaces. Enter "yes" to copy it or "no" to leave it.`,
+      };
     case "allWorkspaces":
       return {
         query: `Do you want to migrate all workspaces to "${to}"?`,

@@ -1,7 +1,7 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import { quoted } from "@landform/diagnostics";
 import type { ModuleEvent } from "@landform/installer";
-import type { ProviderEvent } from "landform";
+import { cloudNames, type ProviderEvent } from "landform";
 import type { CommandContext } from "../command.js";
 import { formatAuthenticity, signingText } from "./format-authenticity.js";
 import type { JsonLog } from "./json-log.js";
@@ -12,6 +12,9 @@ import { both, showsText } from "./output-mode.js";
 export type InitMessage =
   | "emptyDirectory"
   | "backend"
+  | "cloud"
+  | "cloudSuccess"
+  | "cloudNextSteps"
   | "modules"
   | "upgradingModules"
   | "providers"
@@ -55,7 +58,7 @@ export function createInitView(context: CommandContext): InitView {
 function textView(context: CommandContext): InitView {
   const { terminal, dialect } = context;
   const isSpaced = (message: InitMessage): boolean =>
-    dialect.name === "tofu" && (message === "backend" || message === "providers");
+    dialect.name === "tofu" && (message === "backend" || message === "cloud" || message === "providers");
   return {
     message: (message) => terminal.out(`${isSpaced(message) ? "\n" : ""}${styled(message, context)}\n`),
     copying: (source) => terminal.out(`${terminal.style.bold("Copying configuration")} from ${quoted(source)}...\n`),
@@ -104,6 +107,9 @@ function terraformJsonView(context: CommandContext, { line, message }: JsonLog):
 const messageCodes: Readonly<Record<InitMessage, string | undefined>> = {
   emptyDirectory: "output_init_empty_message",
   backend: "initializing_backend_message",
+  cloud: "initializing_terraform_cloud_message",
+  cloudSuccess: "output_init_success_cloud_message",
+  cloudNextSteps: "output_init_success_cli_cloud_message",
   modules: "initializing_modules_message",
   upgradingModules: "upgrading_modules_message",
   providers: "initializing_provider_plugin_message",
@@ -120,6 +126,7 @@ function styled(message: InitMessage, context: CommandContext): string {
   const text = textOf(message, context);
   switch (message) {
     case "backend":
+    case "cloud":
     case "modules":
     case "upgradingModules":
     case "providers":
@@ -128,8 +135,10 @@ function styled(message: InitMessage, context: CommandContext): string {
     case "lockFileCreated":
       return text.replace(lockFile, bold(lockFile));
     case "success":
+    case "cloudSuccess":
       return bold(green(text));
     case "nextSteps":
+    case "cloudNextSteps":
       return green(text);
     default:
       return text;
@@ -138,12 +147,24 @@ function styled(message: InitMessage, context: CommandContext): string {
 
 const lockFile = ".terraform.lock.hcl";
 
-function textOf(message: InitMessage, { dialect: { name, productName } }: CommandContext): string {
+function textOf(message: InitMessage, { dialect }: CommandContext): string {
+  const { name, productName } = dialect;
   switch (message) {
     case "emptyDirectory":
       return `${productName} initialized in an empty directory!\n\nThe directory has no ${productName} configuration files. You may begin working\nwith ${productName} immediately by creating ${productName} configuration files.`;
     case "backend":
       return "Initializing the backend...";
+    case "cloud":
+      return `Initializing ${cloudNames(dialect).service}...`;
+    case "cloudSuccess":
+      return `${cloudNames(dialect).title} has been successfully initialized!`;
+    case "cloudNextSteps":
+      return `
+You may now begin working with ${cloudNames(dialect).service}. Try running "${name} plan" to
+see any changes that are required for your infrastructure.
+
+If you ever set or change modules or ${productName} Settings, run "${name} init"
+again to reinitialize your working directory.`;
     case "modules":
       return "Initializing modules...";
     case "upgradingModules":

@@ -2,15 +2,15 @@ import { languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
 import type { BackendConfig } from "@landform/config";
 import { orderText, stringValue, tupleValue, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
-import { type Attribute, justAttributes, type SyntheticBody } from "@landform/hcl";
+import { DiagnosticList, type DiagnosticSink, invariant, type WithDiagnostics } from "@landform/diagnostics";
+import { type Attribute, type Block, type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
 import type { Project } from "../project.js";
 import { crc32 } from "./crc32.js";
 
-/** Arguments that were given on the command line, by name: they go before those of the block. */
-export type BackendOverrides = ReadonlyMap<string, Attribute>;
+/** Arguments and nested blocks that were given on the command line, by name: they go before those of the block. */
+export type BackendOverrides = ReadonlyMap<string, Attribute | Block>;
 
 export const noOverrides: BackendOverrides = new Map();
 
@@ -22,9 +22,9 @@ export function decodeBackend(
   overrides: BackendOverrides = noOverrides,
 ): WithDiagnostics<Value | undefined> {
   const diags = new DiagnosticList();
-  const attributes = evaluateArguments(config, project, diags);
+  const items = evaluateItems(config, type.schema, project, diags);
   if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
-  const body = bodyOf(config, new Map([...attributes, ...overrides]));
+  const body = bodyOf(config.body, [...items.filter((item) => !overrides.has(nameOf(item))), ...overrides.values()]);
   const value = decodeBody(body, type.schema, { dialect: languageOf(project.dialect) }, diags);
   return { value: diags.hasErrors ? undefined : value, diagnostics: diags.items };
 }
@@ -35,28 +35,61 @@ export function decodeBackend(
  */
 export function backendHash(config: BackendConfig, type: BackendType, project: Project): number {
   const ignored = new DiagnosticList();
-  const attributes = evaluateArguments(config, project, ignored);
+  const items = evaluateItems(config, type.schema, project, ignored);
   const schema = withNothingRequired(type.schema);
-  const value = decodeBody(bodyOf(config, attributes), schema, { dialect: languageOf(project.dialect) }, ignored);
+  const value = decodeBody(bodyOf(config.body, items), schema, { dialect: languageOf(project.dialect) }, ignored);
   return crc32(Buffer.from(orderText(tupleValue([stringValue(config.type), value]))));
 }
 
-function evaluateArguments(
-  { type, body }: BackendConfig,
-  { evaluator }: Project,
-  diags: DiagnosticSink,
-): ReadonlyMap<string, Attribute> {
-  const attributes = new Map<string, Attribute>();
-  for (const [name, attribute] of justAttributes(body, diags)) {
-    const { range } = attribute.expression;
-    const value = evaluator.evaluate(attribute.expression, `backend.${type}`, attribute.range, diags);
-    if (value !== undefined) attributes.set(name, { ...attribute, expression: { kind: "literal", value, range } });
-  }
-  return attributes;
+/** The body of a `backend` block, and those of its nested blocks. */
+export function bodiesOf({ body }: BackendConfig, { schema }: BackendType): readonly Body[] {
+  return [
+    body,
+    ...itemsOf(body, schema, new DiagnosticList())
+      .filter(isBlock)
+      .map((block) => block.body),
+  ];
 }
 
-function bodyOf({ body: { range, endRange } }: BackendConfig, attributes: BackendOverrides): SyntheticBody {
-  return { kind: "synthetic", attributes, range, endRange };
+type Item = Attribute | Block;
+
+/** All arguments of a body, and the nested blocks that `schema` has. */
+export function itemsOf(body: Body, schema: BlockSchema, diags: DiagnosticSink): readonly Item[] {
+  const blocks = Array.from(schema.blockTypes.keys(), (type) => ({ type, labels: [] }));
+  const { content, remain } = partialContentOf(body, { attributes: [], blocks }, diags);
+  return [...justAttributes(remain, diags).values(), ...content.blocks];
+}
+
+export function nameOf(item: Item): string {
+  return isBlock(item) ? item.type : item.name;
+}
+
+function isBlock(item: Item): item is Block {
+  return "body" in item;
+}
+
+/** The items of a body, with each expression replaced by its value. */
+function evaluateItems(
+  { type, body }: Pick<BackendConfig, "type" | "body">,
+  schema: BlockSchema,
+  project: Project,
+  diags: DiagnosticSink,
+): readonly Item[] {
+  return itemsOf(body, schema, diags).flatMap((item): readonly Item[] => {
+    if (isBlock(item)) {
+      const nested = schema.blockTypes.get(item.type)?.block;
+      invariant(nested !== undefined, "only the blocks of the schema are read");
+      return [{ ...item, body: bodyOf(item.body, evaluateItems({ type, body: item.body }, nested, project, diags)) }];
+    }
+    const { range } = item.expression;
+    const value = project.evaluator.evaluate(item.expression, `backend.${type}`, item.range, diags);
+    return value === undefined ? [] : [{ ...item, expression: { kind: "literal", value, range } }];
+  });
+}
+
+function bodyOf({ range, endRange }: Body, items: readonly Item[]): Body {
+  const attributes = new Map(items.flatMap((item) => (isBlock(item) ? [] : [[item.name, item] as const])));
+  return { kind: "native", attributes, blocks: items.filter(isBlock), range, endRange };
 }
 
 /** Arguments may be in several places: what is required must be there when they are put together. */

@@ -1,13 +1,17 @@
 import { backendTypeNamed, LocalBackend } from "@landform/backends";
 import type { BackendConfig } from "@landform/config";
-import { type Diagnostic, hasErrors, invariant } from "@landform/diagnostics";
-import { isJsonObject, valueJson } from "@landform/json-output";
+import { valueToJson, withoutMarksDeep } from "@landform/cty";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { impliedType } from "@landform/schema";
 import type { Project } from "../project.js";
+import { backendBlock } from "./backend-block.js";
 import { type BackendRecord, writeBackendRecord } from "./backend-record.js";
 import { checkBackendType } from "./check-backend-type.js";
+import { invalidCloudOption } from "./cloud-messages.js";
 import { noOverrides } from "./decode-backend.js";
 import { choiceNeeded } from "./init-needed.js";
-import { type Migration, type MigrationResult, migrateStates, type NamedBackend } from "./migrate-states.js";
+import { failure, type Migration, type MigrationResult, migrateStates, type NamedBackend } from "./migrate-states.js";
+import { migrateToNamed } from "./migrate-to-named.js";
 import { noSuchBackend } from "./no-such-backend.js";
 import {
   type BackendSettings,
@@ -20,15 +24,15 @@ import {
 import { readOverrides } from "./read-overrides.js";
 import { selectWorkspace } from "./select-workspace.js";
 
-export interface InitBackendOptions {
+export interface InitBackendOptions extends Pick<Migration, "ask" | "askName" | "lock" | "ignoreRemoteVersion"> {
   /** As given with `-backend-config`. */
   readonly configOptions: readonly string[];
   /** Forget what was set up before. */
   readonly reconfigure: boolean;
   /** Copy states to where the configuration says now. */
   readonly migrate: boolean;
-  readonly lock?: { readonly timeoutMs: number };
-  readonly ask: Migration["ask"];
+  /** The command-line option behind `reconfigure` or `migrate`, which a `cloud` block rejects. */
+  readonly changeOption?: string;
   readonly onChange: (change: BackendChange) => void;
 }
 
@@ -45,10 +49,12 @@ export interface InitializedBackend {
 
 /** Set up the backend that the configuration names, and note that for other commands. */
 export async function initBackend(project: Project, options: InitBackendOptions): Promise<InitializedBackend> {
-  const block = project.root.module.backend;
+  const block = backendBlock(project);
   const type = block && backendTypeNamed(block.type, project.dialect.name);
   const unsupported = checkBackendType(project);
   if (unsupported.length > 0) return { diagnostics: unsupported, sources: new Map() };
+  if (block?.type === "cloud" && options.configOptions.length > 0)
+    return { diagnostics: [invalidCloudOption("-backend-config=...", project.dialect)], sources: new Map() };
   const overrides = type && (await readOverrides(options.configOptions, type, project));
   const sources = overrides?.sources ?? new Map<string, Uint8Array>();
   if (overrides !== undefined && hasErrors(overrides.diagnostics))
@@ -64,7 +70,10 @@ async function bringAbout(
   project: Project,
   options: InitBackendOptions,
 ): Promise<readonly Diagnostic[]> {
-  const { reconfigure, migrate } = options;
+  const { reconfigure, migrate, changeOption } = options;
+  const isCloud = project.root.module.cloud !== undefined;
+  if (isCloud && changeOption !== undefined && (reconfigure || setup.kind !== "unchanged"))
+    return [invalidCloudOption(changeOption, project.dialect)];
   switch (setup.kind) {
     case "none":
       return [];
@@ -77,7 +86,8 @@ async function bringAbout(
       return migrate ? leave(setup.record, project, options) : [choiceNeeded(project.dialect)];
     case "changed":
       if (reconfigure) return configure(setup, project, options);
-      return migrate ? change(setup, project, options) : [choiceNeeded(project.dialect)];
+      if (isCloud && setup.record.type === "cloud") return changeCloud(setup, project, options);
+      return migrate || isCloud ? change(setup, project, options) : [choiceNeeded(project.dialect)];
   }
 }
 
@@ -89,7 +99,7 @@ interface Configured {
 /** From local files, which are emptied once their states are in the new place. */
 async function configure({ given, hash }: Configured, project: Project, options: InitBackendOptions) {
   const from = await named(defaultSettings(), project);
-  const to = await named(given, project, project.root.module.backend);
+  const to = await named(given, project, backendBlock(project));
   if (isProblem(from)) return from;
   if (isProblem(to)) return to;
   // Recording a misspelled bucket would make its correction a change of backend.
@@ -111,12 +121,19 @@ async function change(
 ): Promise<readonly Diagnostic[]> {
   options.onChange({ kind: "changed", from: before.type, to: given.type.name });
   const from = await namedInRecord(before, project);
-  const to = await named(given, project, project.root.module.backend);
+  const to = await named(given, project, backendBlock(project));
   if (isProblem(from)) return from;
   if (isProblem(to)) return to;
   const migrated = await migrate(from, to, project, options);
   if (hasErrors(migrated.diagnostics)) return migrated.diagnostics;
   return finish({ given, hash }, project, options, [...to.warnings, ...migrated.diagnostics]);
+}
+
+/** A changed `cloud` block selects other workspaces. No state moves. */
+async function changeCloud(setup: Configured, project: Project, options: InitBackendOptions) {
+  options.onChange({ kind: "changed", from: "cloud", to: "cloud" });
+  const to = await named(setup.given, project, backendBlock(project));
+  return isProblem(to) ? to : finish(setup, project, options, to.warnings);
 }
 
 async function leave(
@@ -143,7 +160,8 @@ async function finish(
   warnings: readonly Diagnostic[],
 ): Promise<readonly Diagnostic[]> {
   const problems = await record(project, given, hash);
-  if (!hasErrors(problems)) options.onChange({ kind: "configured", type: given.type.name });
+  if (!hasErrors(problems) && given.type.name !== "cloud")
+    options.onChange({ kind: "configured", type: given.type.name });
   return [...warnings, ...problems];
 }
 
@@ -151,12 +169,14 @@ async function migrate(
   from: NamedBackend,
   to: NamedBackend,
   { dialect, log, workspace, dataDirectory, encryption }: Project,
-  { lock, ask }: InitBackendOptions,
+  options: InitBackendOptions,
 ): Promise<MigrationResult> {
   const { value, diagnostics } = await encryption();
   if (value === undefined) return { diagnostics, isDeclined: false };
   const secrecy = { ...(value.state && { encryption: value.state }) };
-  const result = await migrateStates({ from, to, workspace, dialect, log, ask, ...secrecy, ...(lock && { lock }) });
+  const migration = { ...options, from, to, workspace, dialect, log, ...secrecy };
+  const hasDefault = (to.backend.mapping?.kind ?? "default") === "default";
+  const result = await (hasDefault ? migrateStates(migration) : migrateToNamed(migration));
   if (result.selected === undefined || hasErrors(result.diagnostics)) return result;
   const problems = await selectWorkspace(dataDirectory, result.selected);
   return { ...result, diagnostics: [...result.diagnostics, ...problems] };
@@ -196,10 +216,10 @@ function isProblem(value: NamedBackend | readonly Diagnostic[]): value is readon
   return Array.isArray(value);
 }
 
-function record({ dataDirectory, dialect }: Project, { type, config }: BackendSettings, hash: number) {
-  const json = valueJson(config);
-  invariant(isJsonObject(json), "the arguments of a backend are an object");
-  return writeBackendRecord(dataDirectory.backendState, { type: type.name, config: json, hash }, dialect);
+async function record({ dataDirectory, dialect }: Project, { type, config }: BackendSettings, hash: number) {
+  const json = valueToJson(withoutMarksDeep(config).value, impliedType(type.schema));
+  if (typeof json !== "string") return [failure(`Can't serialize backend configuration as JSON: ${json.message}`)];
+  return writeBackendRecord(dataDirectory.backendState, { type: type.name, config: JSON.parse(json), hash }, dialect);
 }
 
 function forget({ dataDirectory, dialect }: Project): Promise<readonly Diagnostic[]> {

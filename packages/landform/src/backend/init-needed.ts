@@ -1,12 +1,16 @@
 import { type Dialect, hasFeature } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { cloudInitNeeded } from "./cloud-messages.js";
 import type { BackendSetup } from "./open-backend.js";
 
 /** A set up that is not that of the configuration: other commands than `init` go no further. */
 export type OutdatedSetup = Extract<BackendSetup, { readonly kind: "initial" | "changed" | "unset" }>;
 
-export function initNeeded(setup: OutdatedSetup, { name, productName, version }: Dialect): Diagnostic {
-  const separator = setup.kind === "changed" && !hasFeature({ name, version }, "stateStoreWording") ? ":" : ",";
+export function initNeeded(setup: OutdatedSetup, dialect: Dialect): Diagnostic {
+  if (setup.kind !== "unset" && setup.given.type.name === "cloud")
+    return cloudInitNeeded(setup.kind === "changed" ? setup.record.type : undefined, dialect);
+  const { name, productName } = dialect;
+  const separator = setup.kind === "changed" && !hasFeature(dialect, "stateStoreWording") ? ":" : ",";
   return {
     severity: "error",
     summary: `Backend initialization required${separator} please run "${name} init"`,

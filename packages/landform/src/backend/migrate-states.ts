@@ -18,6 +18,8 @@ import {
 /** What people are asked before states are copied. */
 export type MigrationQuestion = { readonly from: string; readonly to: string } & (
   | { readonly kind: "allWorkspaces" }
+  /** The destination has no default workspace. */
+  | { readonly kind: "toNamed" }
   /** There are several workspaces, and only one place for a state where this one would go. */
   | { readonly kind: "oneWorkspace"; readonly workspace: string }
   /** Nothing is there yet where the state would go. */
@@ -25,6 +27,9 @@ export type MigrationQuestion = { readonly from: string; readonly to: string } &
   /** There is; both states are in these files while the question is open, save for those that are kept secret. */
   | { readonly kind: "overOther"; readonly files?: { readonly from: string; readonly to: string } }
 );
+
+/** A new name for the default workspace, or a pattern for all new names in which `*` stands for the old one. */
+export type NameQuestion = "defaultWorkspace" | "pattern";
 
 /** `undecided`: why nobody could be asked. */
 export type MigrationAnswer = "yes" | "no" | { readonly undecided: string };
@@ -42,6 +47,10 @@ export interface Migration {
   readonly lock?: { readonly timeoutMs: number };
   /** Not called where nothing is to be copied. */
   readonly ask: (question: MigrationQuestion) => Promise<MigrationAnswer>;
+  /** Absent if nobody can be asked. */
+  readonly askName?: (question: NameQuestion) => Promise<string | undefined>;
+  /** Write to a remote workspace even if it is set to an incompatible version. */
+  readonly ignoreRemoteVersion?: boolean;
 }
 
 export interface NamedBackend {
@@ -89,14 +98,14 @@ async function migrateOne(migration: Migration): Promise<MigrationResult> {
 }
 
 /** Nothing is to be done then, and no other backend set up. */
-function refusalIn(answer: MigrationAnswer): MigrationResult | undefined {
+export function refusalIn(answer: MigrationAnswer): MigrationResult | undefined {
   if (answer === "yes") return undefined;
   const problem =
     answer === "no" ? "Migration aborted by user." : `Error asking for state migration action: ${answer.undecided}`;
   return { diagnostics: [failure(problem)], isDeclined: true };
 }
 
-async function hasAnyState(migration: Migration, names: readonly string[]): Promise<boolean> {
+export async function hasAnyState(migration: Migration, names: readonly string[]): Promise<boolean> {
   for (const name of names) {
     const opened = await openState(migration.from, name, migration);
     // What can't be read is told when it is to be copied.
@@ -110,25 +119,27 @@ interface OpenedState {
   readonly manager: StateManager;
 }
 
-async function migrateState(
+export async function migrateState(
   migration: Migration,
   workspace: string,
   toWorkspace = workspace,
 ): Promise<MigrationResult> {
-  const { from, to, lock } = migration;
+  const { from, to, ignoreRemoteVersion = false } = migration;
   const source = await openState(from, workspace, migration);
   if (Array.isArray(source)) return { diagnostics: source, isDeclined: false };
   if (isEmpty(source.manager.state)) return nothingToDo;
   const target = await openState(to, toWorkspace, migration);
   if (Array.isArray(target)) return { diagnostics: target, isDeclined: false };
   if (isSame(source.manager, target.manager)) return nothingToDo;
-  if (lock === undefined) return copyState(migration, source, target);
-  return withLock(migration, source, "migration source state", () =>
+  const conflicts = target.store.checkUse?.({ kind: "edit", ignoreRemoteVersion }) ?? [];
+  if (hasErrors(conflicts)) return { diagnostics: conflicts, isDeclined: false };
+  const result = await withLock(migration, source, "migration source state", () =>
     withLock(migration, target, "migration destination state", () => copyState(migration, source, target)),
   );
+  return { ...result, diagnostics: [...conflicts, ...result.diagnostics] };
 }
 
-const nothingToDo: MigrationResult = { diagnostics: [], isDeclined: false };
+export const nothingToDo: MigrationResult = { diagnostics: [], isDeclined: false };
 
 async function openState(
   { backend, type }: NamedBackend,
@@ -200,11 +211,11 @@ async function askAboutBoth(
   }
 }
 
-function namesOf({ from, to }: Migration): { readonly from: string; readonly to: string } {
+export function namesOf({ from, to }: Migration): { readonly from: string; readonly to: string } {
   return { from: from.type, to: to.type };
 }
 
-function failure(summary: string): Diagnostic {
+export function failure(summary: string): Diagnostic {
   return { severity: "error", summary, detail: "" };
 }
 

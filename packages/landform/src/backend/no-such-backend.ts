@@ -1,5 +1,6 @@
 import type { Dialect } from "@landform/addrs";
 import type { Diagnostic, SourceRange } from "@landform/diagnostics";
+import { cloudNames } from "./cloud-messages.js";
 
 /** Why there is none of that name. `typeRange`: where it is written. */
 export function noSuchBackend(type: string, dialect: Dialect, typeRange?: SourceRange): Diagnostic {
@@ -11,17 +12,12 @@ export function noSuchBackend(type: string, dialect: Dialect, typeRange?: Source
   };
 }
 
-function reasonFor(type: string, { productName }: Dialect): string {
+function reasonFor(type: string, dialect: Dialect): string {
+  if (type === "cloud")
+    return `There is no explicit backend type named "cloud". To configure ${cloudNames(dialect).service}, declare a 'cloud' block instead.`;
   if (type === "azure") return 'The "azure" backend name has been removed, please use "azurerm".';
-  if (removed.has(type)) return `The "${type}" backend is not supported in ${productName} v1.3 or later.`;
+  if (removed.has(type)) return `The "${type}" backend is not supported in ${dialect.productName} v1.3 or later.`;
   return `There is no backend type named "${type}".`;
 }
 
 const removed: ReadonlySet<string> = new Set(["artifactory", "etcd", "etcdv3", "manta", "swift"]);
-
-/** Falling back to a local state would plan to create everything again. */
-export function cloudNotAvailable(subject: SourceRange): Diagnostic {
-  const detail =
-    'landform cannot use the remote workspaces that a "cloud" block selects. Migrate the state to a backend that it supports, such as "s3", "pg" or "http". To validate or test only, initialize with -backend=false.';
-  return { severity: "error", summary: "The cloud block is not supported", detail, subject };
-}

@@ -15,10 +15,11 @@ import { rangeAtPath } from "@landform/engine";
 import type { PlanBackend } from "@landform/plan";
 import { emptyValue, impliedType } from "@landform/schema";
 import type { Project } from "../project.js";
+import { backendBlock } from "./backend-block.js";
 import { type BackendRecord, readBackendRecord } from "./backend-record.js";
-import { type BackendOverrides, backendHash, decodeBackend, noOverrides } from "./decode-backend.js";
+import { type BackendOverrides, backendHash, bodiesOf, decodeBackend, noOverrides } from "./decode-backend.js";
 import { initNeeded } from "./init-needed.js";
-import { cloudNotAvailable, noSuchBackend } from "./no-such-backend.js";
+import { noSuchBackend } from "./no-such-backend.js";
 
 /** A kind of backend with the arguments to make one. */
 export interface BackendSettings {
@@ -47,12 +48,11 @@ export async function backendSetup(
 ): Promise<WithDiagnostics<BackendSetup | undefined>> {
   const { value: record, diagnostics } = await readBackendRecord(project.dataDirectory.backendState);
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
-  const { backend: block, cloud } = project.root.module;
-  if (cloud !== undefined) return failed(cloudNotAvailable(cloud.range));
+  const block = backendBlock(project);
   if (block === undefined) return found(record === undefined ? { kind: "none" } : { kind: "unset", record });
   const type = backendTypeNamed(block.type, project.dialect.name);
   if (type === undefined) return failed(noSuchBackend(block.type, project.dialect, block.typeRange));
-  await askForInputsIn([block.body], project);
+  await askForInputsIn(bodiesOf(block, type), project);
   const hash = backendHash(block, type, project);
   const recorded = record?.type === block.type ? recordedSettings(record, project) : undefined;
   if (recorded !== undefined && record?.hash === hash && overrides.size === 0)
@@ -107,7 +107,11 @@ export async function createBackend(
   project: Project,
   { block, ...options }: LocalBackendOptions & { readonly block?: BackendConfig } = {},
 ): Promise<WithDiagnostics<Backend | undefined>> {
-  const { value, diagnostics: problems } = await createBackendOf(type, config, project);
+  const { value, diagnostics: problems } = await createBackendOf(type, config, {
+    ...project,
+    stateJson: async (state, withResources) =>
+      (await import("./state-json.js")).stateJson(state, withResources, project),
+  });
   const diagnostics = problems.map((problem) => placed(problem, block));
   if (!(value instanceof LocalBackend)) return { value, diagnostics };
   return { value: value.with({ ...options, log: project.log }), diagnostics };
@@ -157,5 +161,5 @@ function settingsInPlan(
  */
 export async function backendInPlan(project: Project): Promise<PlanBackend> {
   const { type, config } = (await settingsInUse(project)).value ?? defaultSettings();
-  return { type: type.name, config, workspace: project.workspace };
+  return { type: type.name, config, configType: impliedType(type.schema), workspace: project.workspace };
 }

@@ -3,17 +3,10 @@ import { languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
 import { stringValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
-import {
-  type Attribute,
-  type Expression,
-  justAttributes,
-  parseConfig,
-  parseExpression,
-  parseJson,
-} from "@landform/hcl";
+import { type Attribute, type Block, type Expression, parseConfig, parseExpression, parseJson } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { Project } from "../project.js";
-import { type BackendOverrides, withNothingRequired } from "./decode-backend.js";
+import { type BackendOverrides, itemsOf, nameOf, withNothingRequired } from "./decode-backend.js";
 
 export interface ReadOverrides {
   readonly value: BackendOverrides;
@@ -29,7 +22,7 @@ export async function readOverrides(
   { dialect }: Pick<Project, "dialect">,
 ): Promise<ReadOverrides> {
   const diags = new DiagnosticList();
-  const value = new Map<string, Attribute>();
+  const value = new Map<string, Attribute | Block>();
   const sources = new Map<string, Uint8Array>();
   for (const option of options) {
     if (option === "") continue;
@@ -53,8 +46,7 @@ export async function readOverrides(
     diags.addAll(parsed.diagnostics);
     if (parsed.diagnostics.length > 0) continue;
     decodeBody(parsed.value, withNothingRequired(type.schema), { dialect: languageOf(dialect) }, diags);
-    if (!diags.hasErrors)
-      for (const attribute of justAttributes(parsed.value, diags).values()) value.set(attribute.name, attribute);
+    if (!diags.hasErrors) for (const item of itemsOf(parsed.value, type.schema, diags)) value.set(nameOf(item), item);
   }
   return { value, diagnostics: diags.items, sources };
 }

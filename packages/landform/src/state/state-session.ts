@@ -12,6 +12,7 @@ import {
   type StateLocking,
   StateManager,
   type StateStore,
+  type StateUse,
 } from "@landform/state";
 import { openBackend } from "../backend/open-backend.js";
 import type { Encryption } from "../encryption/encryption.js";
@@ -30,6 +31,8 @@ export interface StateOptions {
    * killed run is then recovered, as it is with a lock.
    */
   readonly writesUnlocked?: boolean;
+  /** What the state is opened for. A remote workspace may refuse, before it is locked. */
+  readonly uses?: readonly StateUse[];
   readonly signal?: AbortSignal;
   /** Called when locking or unlocking is slow enough to tell the user. */
   readonly onSlowLock?: () => void;
@@ -116,6 +119,8 @@ export class StateSession {
     if (store.value === undefined)
       return { value: undefined, diagnostics: [...backend.diagnostics, ...store.diagnostics] };
     const session = new StateSession(store.value, encryption.value, project, options);
+    const opening = [...store.diagnostics, ...(options.uses ?? []).flatMap((use) => session.checkUse(use))];
+    if (hasErrors(opening)) return { value: undefined, diagnostics: opening };
     if (options.lock !== undefined)
       project.log.trace?.(`backend/local: requesting state lock for workspace ${JSON.stringify(project.workspace)}`);
     const lockProblems = await session.#lock(options);
@@ -124,9 +129,14 @@ export class StateSession {
     const isExclusive = options.lock !== undefined || options.writesUnlocked === true;
     session.#hasUnreadJournal = !isExclusive && existsSync(session.#journalFile);
     const recovered = hasErrors(readProblems) || !isExclusive ? [] : await session.#recover();
-    const problems = [...encryption.diagnostics, ...lockProblems, ...readProblems, ...recovered];
+    const problems = [...encryption.diagnostics, ...opening, ...lockProblems, ...readProblems, ...recovered];
     if (!hasErrors(problems)) return { value: session, diagnostics: problems };
-    return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
+    return { value: undefined, diagnostics: [...readProblems, ...recovered, ...(await session.close())] };
+  }
+
+  /** An error if the workspace forbids this use, as one with remote execution does for local runs. */
+  checkUse(use: StateUse): readonly Diagnostic[] {
+    return this.#store.checkUse?.(use) ?? [];
   }
 
   /** A warning if the snapshot may lack changes that are in a journal, which a session that only reads leaves alone. */
@@ -180,18 +190,19 @@ export class StateSession {
     if (this.#writing !== undefined || this.#timer !== undefined) return;
     const waitMs = this.#lastWriteEnd + this.#restMs() - performance.now();
     if (waitMs <= 0) this.#writeLatest();
-    else this.#timer = setTimeout(() => this.#writeLatest(), waitMs);
+    else if (Number.isFinite(waitMs)) this.#timer = setTimeout(() => this.#writeLatest(), waitMs);
   }
 
   /** Local files are cheap to write; with others the tools wait for a while, but not once they are told to stop. */
   #restMs(): number {
     const needed = Math.max(minimumRestMs, restPerWrite * this.#lastWriteMs);
-    return this.#store.writesUnchanged || this.#signal?.aborted === true ? needed : Math.max(needed, this.#intervalMs);
+    if (this.#store.writesUnchanged || this.#signal?.aborted === true) return needed;
+    return Math.max(needed, this.#intervalMs, this.#store.snapshotIntervalMs ?? 0);
   }
 
   /** Told to stop: what is not written yet is written now. */
   #hurry(): void {
-    if (this.#timer === undefined) return;
+    if (this.#writing !== undefined) return;
     clearTimeout(this.#timer);
     this.#writeLatest();
   }

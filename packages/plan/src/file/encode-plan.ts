@@ -206,10 +206,10 @@ function sensitiveAmong(paths: ReturnType<typeof withoutMarksDeepWithPaths>["pat
   return paths.filter(({ marks }) => marks.has("sensitive")).map(({ path }) => path);
 }
 
-function encodeBackend({ type, config, workspace }: Plan["backend"], problems: ProblemSink): Uint8Array {
+function encodeBackend({ type, config, configType, workspace }: Plan["backend"], problems: ProblemSink): Uint8Array {
   return new MessageWriter()
     .string(1, type)
-    .message(2, encodeValue(withoutMarksDeep(config).value, config.type, problems))
+    .message(2, encodeValue(withoutMarksDeep(config).value, configType ?? config.type, problems))
     .string(3, workspace)
     .finish();
 }

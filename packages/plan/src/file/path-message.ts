@@ -70,7 +70,7 @@ export function writeDynamicValue(msgpack: Uint8Array): Uint8Array {
 
 /** A value whose type follows from its encoding. */
 export function readSelfDescribing(msgpack: Uint8Array, problems: ProblemSink): Value | undefined {
-  const type = impliedTypeOfMsgpack(msgpack);
+  const type = impliedTypeOfMsgpack(msgpack, { allowDynamic: true });
   const value = type.kind === "msgpackError" ? type : decodeMsgpack(msgpack, type);
   if (value.kind !== "msgpackError") return value;
   problems.add(value.message);

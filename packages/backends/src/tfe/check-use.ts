@@ -1,0 +1,56 @@
+import { parseConstraints, parseVersion, satisfies } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { StateUse } from "@landform/state";
+import { type ApiResource, textOf } from "./json-api.js";
+import type { TfeConnection } from "./tfe-connection.js";
+
+/** Protect a workspace whose runs happen on the server or an agent. */
+export function checkUse(use: StateUse, workspace: ApiResource, connection: TfeConnection): readonly Diagnostic[] {
+  if (executionMode(workspace) === "local") return [];
+  if (use.kind === "edit") return checkVersion(workspace, use.ignoreRemoteVersion, connection);
+  const { hasRemoteRuns, context } = connection;
+  return hasRemoteRuns && !context.env.TF_FORCE_LOCAL_BACKEND ? [runsRemotely(workspace, connection)] : [];
+}
+
+/** Servers that predate execution modes have the flag `operations`. */
+function executionMode(workspace: ApiResource): string {
+  return textOf(workspace, "execution-mode") || (workspace.attributes.operations === false ? "local" : "remote");
+}
+
+function runsRemotely(workspace: ApiResource, { settings }: TfeConnection): Diagnostic {
+  return {
+    severity: "error",
+    summary: "Remote execution is not supported",
+    detail: `The workspace ${settings.organization}/${textOf(workspace, "name")} has the execution mode "${executionMode(workspace)}". landform stores its state on ${settings.hostname}, but runs only on this machine, without the workspace's variables, credentials and policies.
+
+Change the execution mode to "local" in the workspace's settings, or set TF_FORCE_LOCAL_BACKEND=1 to run here anyway. In both cases, provide the variables and credentials locally.`,
+  };
+}
+
+/** The version that runs on the server must be able to read what is written. */
+function checkVersion(
+  workspace: ApiResource,
+  isIgnored: boolean,
+  { settings, context: { dialect } }: TfeConnection,
+): readonly Diagnostic[] {
+  const remote = textOf(workspace, "terraform-version");
+  const required = compatibleVersions(remote);
+  const [local, constraints] = [parseVersion(dialect.version), parseConstraints(required)];
+  if (remote === "latest" || (local && constraints && satisfies(local, constraints))) return [];
+  const { productName: product } = dialect;
+  const start = `The local ${product} version (${dialect.version}) does not`;
+  const place = `for remote workspace ${settings.organization}/${textOf(workspace, "name")}`;
+  const advice = `If you're sure you want to upgrade the state, you can force ${product} to continue using the -ignore-remote-version flag. This may result in an unusable workspace.`;
+  const severity = isIgnored ? "warning" : "error";
+  if (settings.type === "remote") {
+    const detail = `${start} match the configured version ${place} (${remote}).${isIgnored ? "" : ` ${advice}`}`;
+    return [{ severity, summary: `${product} version mismatch`, detail }];
+  }
+  const detail = `${start} meet the version requirements ${place} (${required}).${isIgnored ? "" : `\n\n${advice}`}`;
+  return [{ severity, summary: `Incompatible ${dialect.name === "tofu" ? "TF" : product} version`, detail }];
+}
+
+/** A workspace has a constraint, or a release that stands for all of its patch releases. */
+function compatibleVersions(remote: string): string {
+  return remote.replace(/^(\d+\.\d+)\.\d+$/, "~> $1.0");
+}

@@ -1,0 +1,45 @@
+import { isRecord } from "@landform/diagnostics";
+
+/** A resource object (https://jsonapi.org/format/#document-resource-objects). */
+export interface ApiResource {
+  readonly id: string;
+  readonly attributes: Readonly<Record<string, unknown>>;
+  readonly relationships: Readonly<Record<string, unknown>>;
+}
+
+/** Undefined if the bytes are not JSON. */
+export function parseDocument(bytes: Buffer): unknown {
+  try {
+    return JSON.parse(bytes.toString());
+  } catch {
+    return undefined;
+  }
+}
+
+export function memberAt(json: unknown, ...path: readonly string[]): unknown {
+  return path.reduce((value, name) => (isRecord(value) ? value[name] : undefined), json);
+}
+
+export function decodeResource(json: unknown): ApiResource | undefined {
+  if (!isRecord(json) || typeof json.id !== "string") return undefined;
+  const { id, attributes, relationships } = json;
+  return {
+    id,
+    attributes: isRecord(attributes) ? attributes : {},
+    relationships: isRecord(relationships) ? relationships : {},
+  };
+}
+
+/** Empty if the attribute is not a string. */
+export function textOf({ attributes }: ApiResource, name: string): string {
+  const value = attributes[name];
+  return typeof value === "string" ? value : "";
+}
+
+/** The messages of an error document; empty for any other. */
+export function errorText(document: unknown): string {
+  const errors = memberAt(document, "errors");
+  if (!Array.isArray(errors)) return "";
+  const parts = (error: unknown) => (isRecord(error) ? [error.title, error.detail] : [error]);
+  return errors.map((error) => parts(error).filter(Boolean).join(": ")).join("\n");
+}

@@ -1,0 +1,110 @@
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import type { StateStore } from "@landform/state";
+import { type Backend, defaultWorkspace } from "../backend.js";
+import { problem } from "../remote-problems.js";
+import { textOf } from "./json-api.js";
+import type { Organization } from "./organization.js";
+import { isTfeError } from "./tfe-client.js";
+import type { TfeConnection } from "./tfe-connection.js";
+import { TfeStateStore } from "./tfe-state-store.js";
+import { formatTags, type WorkspaceMapping } from "./workspace-mapping.js";
+
+type Opened = WithDiagnostics<StateStore | undefined>;
+
+/** Maps local workspaces to those of an organization. */
+export class TfeBackend implements Backend {
+  readonly hasWorkspaces: boolean;
+  readonly mapping: WorkspaceMapping;
+  readonly #organization: Organization;
+  readonly #connection: TfeConnection;
+
+  constructor(organization: Organization, connection: TfeConnection) {
+    this.mapping = connection.settings.mapping;
+    this.hasWorkspaces = this.mapping.kind !== "default";
+    this.#organization = organization;
+    this.#connection = connection;
+  }
+
+  async workspaces(): Promise<WithDiagnostics<readonly string[]>> {
+    const { mapping } = this;
+    if (mapping.kind === "default") return { value: [defaultWorkspace], diagnostics: [] };
+    if (mapping.kind === "name") return { value: [mapping.name], diagnostics: [] };
+    const prefix = mapping.kind === "prefix" ? mapping.prefix : "";
+    const names = await this.#organization.workspaceNames(prefix);
+    if (isTfeError(names))
+      return { value: [], diagnostics: [problem(`Failed to get existing workspaces: ${names.message}`)] };
+    return { value: names.map((name) => name.slice(prefix.length)), diagnostics: [] };
+  }
+
+  async open(localName: string): Promise<Opened> {
+    const name = remoteName(localName, this.mapping);
+    if (typeof name !== "string") return { value: undefined, diagnostics: [name] };
+    const { readOnly } = this.#connection.context;
+    const workspace = await this.#organization.findWorkspace(name);
+    if (isTfeError(workspace)) return failed(`Failed to retrieve workspace ${name}: ${workspace.message}`);
+    if (workspace === undefined)
+      return readOnly ? failed(`Workspace ${name} does not exist, or the token may not read it`) : this.#create(name);
+    const error = readOnly ? undefined : await this.#organization.addMissingTags(workspace);
+    if (error !== undefined) return failed(`Error updating the tags of workspace ${name}: ${error.message}`);
+    return { value: new TfeStateStore(workspace, this.#connection), diagnostics: [] };
+  }
+
+  async deleteWorkspace(localName: string, { force = false } = {}): Promise<readonly Diagnostic[]> {
+    const name = this.mapping.kind === "name" ? onlyOne(this.mapping.name) : remoteName(localName, this.mapping);
+    if (typeof name !== "string") return [name];
+    const error = await this.#organization.deleteWorkspace(name, force);
+    return error === undefined ? [] : [problem(`error deleting workspace ${name}: ${error.message}`)];
+  }
+
+  /** A workspace that `TF_WORKSPACE` names is neither created nor tagged, so that a typo changes nothing. */
+  async checkSelection(name: string): Promise<Diagnostic | undefined> {
+    const { context, settings } = this.#connection;
+    const notFound = (where: string): Diagnostic => ({
+      ...problem("Invalid workspace selection"),
+      detail: `${context.dialect.productName} failed to find workspace "${name}" ${where}`,
+    });
+    const workspace = await this.#organization.findWorkspace(name);
+    if (isTfeError(workspace)) return problem(`Failed to retrieve workspace ${name}: ${workspace.message}`);
+    if (workspace === undefined) return notFound(`in organization ${settings.organization}.`);
+    const { value: names, diagnostics } = await this.workspaces();
+    if (this.mapping.kind !== "tags" || names.includes(name)) return undefined;
+    const tags = formatTags(this.mapping.tags);
+    return diagnostics[0] ?? notFound(`with the tags specified in your configuration:\n[${tags}]`);
+  }
+
+  async #create(name: string): Promise<Opened> {
+    const { version } = this.#connection.context.dialect;
+    const created = await this.#organization.createWorkspace(name);
+    if (isTfeError(created)) return failed(`Error creating workspace ${name}: ${created.message}`);
+    // A separate request, because the server may not offer this version.
+    const updated = await this.#organization.setVersion(created, version);
+    if (!isTfeError(updated)) return { value: new TfeStateStore(updated, this.#connection), diagnostics: [] };
+    const warning: Diagnostic = {
+      severity: "warning",
+      summary: "Version not available on the server",
+      detail: `The new workspace ${name} uses version ${textOf(created, "terraform-version")} instead of ${version}: ${updated.message}`,
+    };
+    return { value: new TfeStateStore(created, this.#connection), diagnostics: [warning] };
+  }
+}
+
+function remoteName(name: string, mapping: WorkspaceMapping): string | Diagnostic {
+  if (mapping.kind === "default") return name === defaultWorkspace ? mapping.name : onlyOne(defaultWorkspace);
+  if (mapping.kind === "name") return name === mapping.name ? name : onlyOne(mapping.name);
+  if (name === defaultWorkspace) return noDefault;
+  return mapping.kind === "prefix" && !name.startsWith(mapping.prefix) ? mapping.prefix + name : name;
+}
+
+function onlyOne(name: string): Diagnostic {
+  return { ...problem("workspaces not supported"), detail: `This configuration can only use the workspace "${name}".` };
+}
+
+const noDefault: Diagnostic = {
+  severity: "error",
+  summary: "default workspace not supported",
+  detail: 'You can create a new workspace with the "workspace new" command.',
+};
+
+function failed(summary: string): Opened {
+  return { value: undefined, diagnostics: [problem(summary)] };
+}

@@ -1,0 +1,112 @@
+import { createHash } from "node:crypto";
+import { type Diagnostic, hasErrors, invariant, type WithDiagnostics } from "@landform/diagnostics";
+import type { SnapshotDetails, StateStore, StateUse } from "@landform/state";
+import { loadingProblem, savingProblem } from "../remote-problems.js";
+import { checkUse } from "./check-use.js";
+import { type ApiResource, memberAt, textOf } from "./json-api.js";
+import { isTfeError, type ResourceResponse, type TfeError } from "./tfe-client.js";
+import type { TfeConnection } from "./tfe-connection.js";
+import { WorkspaceLock } from "./workspace-lock.js";
+
+const longestIntervalSeconds = 3600;
+
+/** The state versions of one workspace. */
+export class TfeStateStore implements StateStore {
+  readonly writesUnchanged = false;
+  readonly locking: WorkspaceLock;
+  snapshotIntervalMs = 0;
+  readonly #workspace: ApiResource;
+  readonly #connection: TfeConnection;
+
+  constructor(workspace: ApiResource, connection: TfeConnection) {
+    this.#workspace = workspace;
+    this.#connection = connection;
+    this.locking = new WorkspaceLock(workspace, connection);
+  }
+
+  checkUse(use: StateUse): readonly Diagnostic[] {
+    return checkUse(use, this.#workspace, this.#connection);
+  }
+
+  async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
+    const version = await this.#request("GET", "current-state-version");
+    if (isTfeError(version)) {
+      if (version.status !== 404) return unreadable(`error retrieving state: ${version.message}`);
+      const isHidden = memberAt(this.#workspace.relationships, "current-state-version", "data", "id") !== undefined;
+      if (isHidden) return unreadable("the workspace has a state, but the token may not read it");
+      return { value: undefined, diagnostics: [] };
+    }
+    const response = await this.#connection.client.download(textOf(version, "hosted-state-download-url"));
+    if (isTfeError(response)) return unreadable(`error downloading state: ${response.message}`);
+    return { value: response.body, diagnostics: [] };
+  }
+
+  async write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]> {
+    invariant(details !== undefined, "state versions are written through a state manager");
+    const diagnostics = await this.#write(snapshot, details);
+    this.locking.isStateOutdated = hasErrors(diagnostics);
+    return diagnostics;
+  }
+
+  async #write(snapshot: Uint8Array, { file, isForced, isEncrypted }: SnapshotDetails): Promise<readonly Diagnostic[]> {
+    const { context, settings } = this.#connection;
+    // The JSON documents would reveal what the encryption hides.
+    const json = isEncrypted ? undefined : await context.stateJson?.(file.state, settings.type === "cloud");
+    const attributes = {
+      force: isForced,
+      lineage: file.lineage,
+      serial: file.serial,
+      md5: createHash("md5").update(snapshot).digest("hex"),
+      "json-state-outputs": base64(json?.outputs ?? "{}"),
+    };
+    const pending = await this.#createVersion(attributes);
+    if (!isTfeError(pending)) return this.#upload(pending, snapshot, json?.state);
+    if (!pending.message.includes("param is missing or the value is empty: state")) return [notUploaded(pending)];
+    // Older servers have no upload URLs.
+    const content = { state: base64(snapshot), ...(json?.state && { "json-state": base64(json.state) }) };
+    const created = await this.#createVersion({ ...attributes, ...content });
+    return isTfeError(created) ? [notUploaded(created)] : [];
+  }
+
+  async #upload(version: ApiResource, snapshot: Uint8Array, json: string | undefined): Promise<readonly Diagnostic[]> {
+    const { client } = this.#connection;
+    const jsonUrl = textOf(version, "hosted-json-state-upload-url");
+    const [stateResponse, jsonResponse] = await Promise.all([
+      client.upload(textOf(version, "hosted-state-upload-url"), snapshot),
+      json === undefined || jsonUrl === "" ? undefined : client.upload(jsonUrl, json),
+    ]);
+    if (isTfeError(stateResponse)) return [notUploaded(stateResponse)];
+    if (!isTfeError(jsonResponse)) return [];
+    const detail = `The state was saved, but not its JSON representation: ${jsonResponse.message}`;
+    return [{ severity: "warning", summary: "Failed to upload the JSON state", detail }];
+  }
+
+  #createVersion(attributes: object): Promise<ResourceResponse | TfeError> {
+    const id = this.#connection.context.env.TFE_RUN_ID;
+    const run = id && { relationships: { run: { data: { type: "runs", id } } } };
+    return this.#request("POST", "state-versions", { type: "state-versions", attributes, ...run });
+  }
+
+  /** For a `cloud` block, each response about state versions says whether the server wants intermediate snapshots. */
+  async #request(method: string, path: string, data?: object): Promise<ResourceResponse | TfeError> {
+    const { client, settings } = this.#connection;
+    const response = await client.resource(method, `workspaces/${this.#workspace.id}/${path}`, data);
+    if (settings.type === "cloud" && response.headers !== undefined) {
+      const seconds = Math.min(Number(response.headers.get("x-terraform-snapshot-interval")), longestIntervalSeconds);
+      this.snapshotIntervalMs = seconds > 0 ? seconds * 1000 : Number.POSITIVE_INFINITY;
+    }
+    return response;
+  }
+}
+
+function base64(content: Uint8Array | string): string {
+  return Buffer.from(content).toString("base64");
+}
+
+function notUploaded({ message }: TfeError): Diagnostic {
+  return savingProblem(`error uploading state: ${message}`);
+}
+
+function unreadable(message: string): WithDiagnostics<undefined> {
+  return { value: undefined, diagnostics: [loadingProblem(message)] };
+}

@@ -1,0 +1,67 @@
+import { setTimeout } from "node:timers/promises";
+import type { LockAttempt, LockInfo, StateLocking, UnlockResult } from "@landform/state";
+import { type ApiResource, textOf } from "./json-api.js";
+import { isTfeError } from "./tfe-client.js";
+import type { TfeConnection } from "./tfe-connection.js";
+
+/** How long to wait, each time, for the server to process the last state version. It refuses to unlock until then. */
+const pendingDelaysMs = [200, 500, 1000, 2000, 4000, 8000, 15_000, 30_000];
+
+/** The lock of a workspace. Its ID is `ORGANIZATION/WORKSPACE`, whoever holds it. */
+export class WorkspaceLock implements StateLocking {
+  /** Set after a failed upload: the lock then stays, so that nobody plans from an outdated state. */
+  isStateOutdated = false;
+  readonly #connection: TfeConnection;
+  readonly #actions: string;
+  readonly #id: string;
+  #isHeld = false;
+
+  constructor(workspace: ApiResource, connection: TfeConnection) {
+    this.#connection = connection;
+    this.#actions = `workspaces/${workspace.id}/actions`;
+    this.#id = `${connection.settings.organization}/${textOf(workspace, "name")}`;
+  }
+
+  async tryLock({ who, operation }: LockInfo): Promise<LockAttempt> {
+    const reason = `Locked by landform (${who}, ${operation})`;
+    const response = await this.#connection.client.call("POST", `${this.#actions}/lock`, { reason });
+    if (!isTfeError(response)) {
+      this.#isHeld = true;
+      return { kind: "locked", id: this.#id, diagnostics: [] };
+    }
+    if (response.status !== 409) return { kind: "failed", message: response.message };
+    return { kind: "held", message: `workspace already locked (lock ID: "${this.#id}")`, retryLater: true };
+  }
+
+  async unlock(id: string): Promise<UnlockResult> {
+    if (id !== this.#id) return failed(`lock ID "${id}" does not match existing lock ID "${this.#id}"`);
+    if (!this.#isHeld) return this.#forceUnlock();
+    if (this.isStateOutdated)
+      return failed(
+        `the workspace stays locked because its state could not be uploaded. Run "force-unlock ${id}" before you push the state or try again.`,
+      );
+    return this.#release(pendingDelaysMs);
+  }
+
+  async #release([delayMs, ...later]: readonly number[]): Promise<UnlockResult> {
+    const response = await this.#connection.client.call("POST", `${this.#actions}/unlock`);
+    if (!isTfeError(response)) {
+      this.#isHeld = false;
+      return { kind: "unlocked" };
+    }
+    if (delayMs === undefined || !response.message.includes("state version is still pending"))
+      return failed(response.message);
+    await setTimeout(delayMs);
+    return this.#release(later);
+  }
+
+  async #forceUnlock(): Promise<UnlockResult> {
+    const response = await this.#connection.client.call("POST", `${this.#actions}/force-unlock`);
+    if (!isTfeError(response)) return { kind: "unlocked" };
+    return failed(response.status === 409 ? "workspace already unlocked" : response.message);
+  }
+}
+
+function failed(message: string): UnlockResult {
+  return { kind: "failed", message };
+}

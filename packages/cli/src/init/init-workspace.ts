@@ -1,0 +1,61 @@
+import { formatTags, type WorkspaceMapping } from "@landform/backends";
+import type { Diagnostic } from "@landform/diagnostics";
+import { openBackend, type Project, selectWorkspace } from "landform";
+import type { CommandContext } from "../command.js";
+import { currentWorkspace, isWorkspaceName } from "../current-workspace.js";
+import { ask } from "../views/prompt.js";
+import { report } from "../views/report.js";
+
+/** Select a workspace of a backend that has no default one, if necessary. False after errors, which were shown. */
+export async function initWorkspace(context: CommandContext, project: Project, mayAsk: boolean): Promise<boolean> {
+  const { value: backend, diagnostics } = await openBackend(project);
+  if (report(context, diagnostics, { sources: project.lookup }) || backend === undefined) return false;
+  if (!backend.hasWorkspaces) return true;
+  const { value: names, diagnostics: problems } = await backend.workspaces();
+  if (report(context, problems)) return false;
+  const current = await currentWorkspace(context.env);
+  if (names.includes(current)) return true;
+  const chosen =
+    names.length === 0
+      ? await nameFirstWorkspace(context, backend.mapping, mayAsk)
+      : await chooseWorkspace(context, names, current, mayAsk);
+  return !report(context, typeof chosen === "string" ? await selectWorkspace(project.dataDirectory, chosen) : [chosen]);
+}
+
+async function nameFirstWorkspace(
+  context: CommandContext,
+  mapping: WorkspaceMapping | undefined,
+  mayAsk: boolean,
+): Promise<string | Diagnostic> {
+  if (mapping?.kind !== "tags" || !mayAsk)
+    return failure(`No existing workspaces.
+
+Use the "${context.dialect.name} workspace" command to create and select a new workspace.
+If the backend already contains existing workspaces, you may need to update
+the backend configuration.`);
+  const description = `There are no workspaces with the configured tags (${formatTags(mapping.tags)})\nin your organization. Enter a name to create one.`;
+  const name = (await ask({ query: "No workspaces found.", description }, context))?.trim() ?? "";
+  return isWorkspaceName(name) ? name : failure("Couldn't create initial workspace: no valid name provided");
+}
+
+async function chooseWorkspace(
+  context: CommandContext,
+  names: readonly string[],
+  current: string,
+  mayAsk: boolean,
+): Promise<string | Diagnostic> {
+  if (names.length > 1 && !mayAsk) return failure(`Currently selected workspace "${current}" does not exist`);
+  const question = {
+    query: `The currently selected workspace (${current}) does not exist.`,
+    description: `This is expected behavior when the selected workspace did not have an
+existing non-empty state. Please enter a number to select a workspace:
+
+${names.map((name, index) => `${index + 1}. ${name}`).join("\n")}`,
+  };
+  const number = names.length === 1 ? 1 : Number(await ask(question, context));
+  return names[number - 1] ?? failure("Failed to select workspace: input not a valid number");
+}
+
+function failure(summary: string): Diagnostic {
+  return { severity: "error", summary, detail: "" };
+}
