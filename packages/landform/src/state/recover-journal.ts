@@ -34,6 +34,10 @@ export async function recoverJournal(
     removeJournal(file);
     return [doesNotFit(openIn(records))];
   }
+  const [start] = records;
+  // A first snapshot gets the lineage that the run chose, which its errored.tfstate has too.
+  if (before === undefined && start?.kind === "start" && start.lineage !== "")
+    manager.replace({ ...manager.file(), lineage: start.lineage });
   const { serial } = manager;
   const problems = await saveReplayed(replay.state, manager);
   if (hasErrors(problems)) return problems;

@@ -178,7 +178,7 @@ export class StateSession {
 
   /** Journal every change from now until the final save. Call `prepareToSave` first. */
   startJournal(): ApplyJournal {
-    this.#journal = new JournalFile(this.#journalFile, this.manager, this.#journalCipher);
+    this.#journal = new JournalFile(this.#journalFile, this.manager.file(), this.#journalCipher);
     this.#firstSerial = this.manager.serial;
     this.#changes = 0;
     return this.#journal;
