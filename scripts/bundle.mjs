@@ -5,7 +5,19 @@ import path from "node:path";
 import { build } from "rolldown";
 
 /** Libraries that few commands need. All groups share one copy. */
-const libraries = ["bcryptjs", "pg", "re2js", "seek-bzip", "ssh2", "tar", "undici", "xz-decompress", "yauzl", "yazl"];
+const libraries = [
+  "bcryptjs",
+  "hash-wasm",
+  "pg",
+  "re2js",
+  "seek-bzip",
+  "ssh2",
+  "tar",
+  "undici",
+  "xz-decompress",
+  "yauzl",
+  "yazl",
+];
 
 /** Write all bundles of the repository at `root` into `outdir`. */
 export async function bundleCommandLine(root, outdir) {

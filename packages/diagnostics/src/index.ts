@@ -31,4 +31,5 @@ export { formatRange, nowhere, rangeBetween, type SourcePosition, type SourceRan
 export { SourceText, utf8Length } from "./source-text.js";
 export { colored, plain, type TextStyle } from "./style.js";
 export { codeOf, messageOf } from "./thrown.js";
+export { timeoutSignal } from "./timeout-signal.js";
 export { wrapParagraphs } from "./wrap.js";

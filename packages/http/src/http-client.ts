@@ -2,6 +2,7 @@ import type { Readable } from "node:stream";
 import { setTimeout } from "node:timers/promises";
 import { createSecureContext, type SecureContext } from "node:tls";
 import type { Dialect } from "@landform/addrs";
+import { timeoutSignal } from "@landform/diagnostics";
 import type { Dispatcher } from "undici";
 import { type HttpProblem, isHttpProblem, requestProblem, withoutPassword } from "./http-problem.js";
 import { proxyFor } from "./proxy-for.js";
@@ -20,6 +21,8 @@ export interface HttpRequest {
   readonly retries?: number;
   /** For one attempt, to the end of the answer's body. Without: as long as something happens. */
   readonly timeoutMs?: number;
+  /** Cancels the attempt that is under way. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The body is still on its way: read it (`readText`, `saveBody`) or throw it away (`discardBody`). */
@@ -43,6 +46,8 @@ export interface HttpClientOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** For hosts that want to know who asks, or whose certificate is none that this machine trusts. */
   readonly tls?: TlsSettings;
+  /** Use one connection for each host, for authentication that belongs to a connection, such as NTLM. */
+  readonly singleConnection?: boolean;
   /** Waits between attempts. */
   readonly pause?: (ms: number) => Promise<unknown>;
 }
@@ -104,7 +109,14 @@ export class HttpClient {
     }
   }
 
-  async #exchange({ url, method = "GET", headers, body, timeoutMs }: HttpRequest): Promise<HttpAnswer | HttpProblem> {
+  async #exchange({
+    url,
+    method = "GET",
+    headers,
+    body,
+    timeoutMs,
+    signal,
+  }: HttpRequest): Promise<HttpAnswer | HttpProblem> {
     if (url.protocol !== "http:" && url.protocol !== "https:") {
       const scheme = `unsupported protocol scheme "${url.protocol.slice(0, -1)}"`;
       return { ...requestProblem(method, url, new Error(scheme)), isTemporary: false };
@@ -116,7 +128,7 @@ export class HttpClient {
         headers: { "User-Agent": userAgent(this.#options.dialect), ...passwordIn(url), ...headers },
         body: body ?? null,
         dispatcher: await this.#routeTo(url),
-        signal: timeoutMs === undefined ? null : AbortSignal.timeout(timeoutMs),
+        signal: timeoutMs === undefined ? (signal ?? null) : timeoutSignal(timeoutMs, signal),
       });
       return {
         kind: "answer",
@@ -144,9 +156,11 @@ export class HttpClient {
     const { Agent, ProxyAgent } = await import("undici");
     this.#trust ??= secureContext(this.#options);
     const tls = { secureContext: await this.#trust, rejectUnauthorized: this.#options.tls?.verifies !== false };
-    if (proxy === undefined) return new Agent({ connect: tls });
+    const pool = this.#options.singleConnection === true ? { connections: 1 } : {};
+    if (proxy === undefined) return new Agent({ ...pool, connect: tls });
     const token = passwordIn(proxy).Authorization;
     return new ProxyAgent({
+      ...pool,
       uri: proxy.href,
       requestTls: tls,
       proxyTls: tls,

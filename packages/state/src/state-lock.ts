@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, timeoutSignal, type WithDiagnostics } from "@landform/diagnostics";
 import { describeLock, type LockInfo } from "./lock-info.js";
 import type { LockAttempt, StateLocking } from "./state-store.js";
 
@@ -43,8 +43,7 @@ export async function releaseStateLock(
 
 /** Until locked, hopeless or out of time; waits 1 s after the first try, then twice as long each time, up to 16 s. */
 async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOptions): Promise<LockAttempt> {
-  const timeout = AbortSignal.timeout(options.timeoutMs);
-  const ended = options.signal === undefined ? timeout : AbortSignal.any([timeout, options.signal]);
+  const ended = timeoutSignal(options.timeoutMs, options.signal);
   for (let delayMs = firstDelayMs; ; ) {
     const attempt = await locking.tryLock(info);
     if (attempt.kind !== "held") return attempt;

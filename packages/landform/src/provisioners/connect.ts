@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { messageOf } from "@landform/diagnostics";
+import { messageOf, timeoutSignal } from "@landform/diagnostics";
 import type { ConnectionSettings, Login } from "../ssh/connection-settings.js";
-import type { Connector } from "../ssh/open-ssh.js";
-import type { RemoteMachine } from "../ssh/remote-machine.js";
+import type { Connector, RemoteMachine } from "./remote-machine.js";
 
 const firstDelayMs = 1_000;
 const longestDelayMs = 20_000;
@@ -19,8 +18,7 @@ export async function connectPatiently(
   timeoutMs: number,
   { signal, onTry }: ConnectOptions,
 ): Promise<RemoteMachine> {
-  const timeout = AbortSignal.timeout(timeoutMs);
-  const stop = signal === undefined ? timeout : AbortSignal.any([signal, timeout]);
+  const stop = timeoutSignal(timeoutMs, signal);
   let last = "none, the first try has not ended";
   for (let delayMs = 0; !stop.aborted; delayMs = Math.min(delayMs * 2 || firstDelayMs, longestDelayMs)) {
     await sleep(delayMs, undefined, { signal: stop }).catch(() => {});

@@ -102,7 +102,6 @@ describe("decodeConnection", () => {
   it.each([
     { given: { host: "" }, want: "host for provisioner cannot be empty" },
     { given: { host: "h", type: "telnet" }, want: "connection type 'telnet' not supported" },
-    { given: { host: "h", type: "winrm" }, want: expect.stringContaining("'winrm' connections are not supported") },
     { given: { host: "h", port: 1.5 }, want: "value must be a whole number, between 0 and 65535 inclusive" },
     {
       given: { host: "h", target_platform: "mac" },

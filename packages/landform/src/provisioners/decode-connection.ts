@@ -2,26 +2,28 @@ import { isIPv6 } from "node:net";
 import { asNumber, getAttribute, toSafeInteger, type Value } from "@landform/cty";
 import { parseDuration } from "@landform/provider-sdk/go-text";
 import type { ConnectionSettings, Login } from "../ssh/connection-settings.js";
+import type { WinrmSettings } from "../winrm/winrm-settings.js";
 import { flagArgument, textArgument } from "./arguments.js";
 
 const defaultTimeoutMs = 5 * 60 * 1000;
+const invalidPort = "value must be a whole number, between 0 and 65535 inclusive";
+const emptyHost = "host for provisioner cannot be empty";
 
 const scriptPaths = {
   unix: "/tmp/terraform_%RAND%.sh",
   windows: "C:/windows/temp/terraform_%RAND%.cmd",
 } as const;
 
-/** What a `connection` block says, or what is wrong with it. `agentSocket` is where an agent for keys listens. */
+/** What a `connection` block says about SSH, or what is wrong with it. `agentSocket` is where an agent for keys listens. */
 export function decodeConnection(connection: Value, agentSocket: string): ConnectionSettings | string {
   const text = (name: string): string => textArgument(connection, name) ?? "";
   const type = text("type");
-  if (type === "winrm") return "'winrm' connections are not supported; use 'ssh', which Windows has had since 2018";
   if (type !== "" && type !== "ssh") return `connection type '${type}' not supported`;
   const [port, proxyPort, bastionPort] = ["port", "proxy_port", "bastion_port"].map((name) => portOf(connection, name));
   if (port === undefined || proxyPort === undefined || bastionPort === undefined) {
-    return "value must be a whole number, between 0 and 65535 inclusive";
+    return invalidPort;
   }
-  if (text("host") === "") return "host for provisioner cannot be empty";
+  if (text("host") === "") return emptyHost;
   const targetPlatform = text("target_platform") === "" ? "unix" : text("target_platform");
   if (targetPlatform !== "unix" && targetPlatform !== "windows") {
     return "target_platform for provisioner has to be either unix or windows";
@@ -53,6 +55,29 @@ export function decodeConnection(connection: Value, agentSocket: string): Connec
         password: text("proxy_user_password"),
       },
     }),
+  };
+}
+
+/** The settings in a `connection` block of type `winrm`, or what is wrong with it. */
+export function decodeWinrmConnection(connection: Value): WinrmSettings | string {
+  const text = (name: string): string => textArgument(connection, name) ?? "";
+  const flag = (name: string): boolean => flagArgument(connection, name) ?? false;
+  const port = portOf(connection, "port");
+  if (port === undefined) return invalidPort;
+  if (text("host") === "") return emptyHost;
+  if (text("script_path").startsWith("C:/Windows/Temp"))
+    return "Using the C:\\Windows\\Temp folder is not supported. Please use a different 'script_path'.";
+  return {
+    host: bracketed(text("host")),
+    port: port || (flag("https") ? 5986 : 5985),
+    user: text("user") || "Administrator",
+    password: text("password"),
+    https: flag("https"),
+    insecure: flag("insecure"),
+    ntlm: flag("use_ntlm"),
+    caCertificate: text("cacert"),
+    scriptPath: text("script_path") || "C:/Temp/terraform_%RAND%.cmd",
+    timeoutMs: timeoutOf(text("timeout")),
   };
 }
 

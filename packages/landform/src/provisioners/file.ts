@@ -6,26 +6,26 @@ import type { Value } from "@landform/cty";
 import { messageOf } from "@landform/diagnostics";
 import type { Provisioner, ProvisionRequest } from "@landform/provider-protocol";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
-import type { RemoteMachine } from "../ssh/remote-machine.js";
 import { textArgument } from "./arguments.js";
 import { connectPatiently, using } from "./connect.js";
-import { openConnection } from "./open-connection.js";
+import { type ConnectionContext, openConnection } from "./open-connection.js";
 import { problem } from "./problem.js";
+import type { RemoteMachine } from "./remote-machine.js";
 
-/** Copies a file or a directory to another machine. Relative paths start in `base`. */
-export function createFile(base: string): Provisioner {
-  return { provision: (request) => copyFile(request, base) };
+/** Copies a file or a directory to another machine. Relative paths start in the context's directory. */
+export function createFile(context: ConnectionContext): Provisioner {
+  return { provision: (request) => copyFile(request, context) };
 }
 
-async function copyFile({ config, connection, signal }: ProvisionRequest, base: string) {
+async function copyFile({ config, connection, signal }: ProvisionRequest, context: ConnectionContext) {
   try {
-    const { settings, connector } = await openConnection(connection);
+    const { timeoutMs, connector } = await openConnection(connection, context);
     const destination = textArgument(config, "destination") ?? "";
     if (destination === "") {
       return [problem("Invalid file provisioner configuration", "The destination must be a non-empty string.")];
     }
-    const copy = copyOf(config, destination, base);
-    const machine = await connectPatiently(connector, settings.timeoutMs, { signal, onTry: () => {} });
+    const copy = copyOf(config, destination, context.directory);
+    const machine = await connectPatiently(connector, timeoutMs, { signal, onTry: () => {} });
     await using(machine, signal, () => copy(machine));
     return [];
   } catch (error) {

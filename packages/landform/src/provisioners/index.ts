@@ -3,14 +3,14 @@ import type { Project } from "../project.js";
 import { createFile } from "./file.js";
 import { findProvisionerPlugin } from "./find-provisioner-plugin.js";
 import { createLocalExec } from "./local-exec.js";
-import { remoteExec } from "./remote-exec.js";
+import { createRemoteExec } from "./remote-exec.js";
 
 /** The built-in provisioners, whose relative paths start in the project's directory, and the installed plugins. */
 export function provisionersOf(project: Project): ProvisionerSource {
   const builtins = new Map([
-    ["file", createFile(project.directory)],
+    ["file", createFile(project)],
     ["local-exec", createLocalExec(project.directory)],
-    ["remote-exec", remoteExec],
+    ["remote-exec", createRemoteExec(project)],
   ]);
   return { get: (type) => builtins.get(type), findPlugin: (type) => findProvisionerPlugin(type, project) };
 }

@@ -1,16 +1,56 @@
 import process from "node:process";
 import type { Value } from "@landform/cty";
-import type { ConnectionSettings } from "../ssh/connection-settings.js";
-import type { Connector } from "../ssh/open-ssh.js";
-import { decodeConnection } from "./decode-connection.js";
+import type { Project } from "../project.js";
+import { shellQuote } from "../ssh/shell-quote.js";
+import { winrmNote } from "../winrm/winrm-settings.js";
+import { textArgument } from "./arguments.js";
+import { connectionNotes } from "./connect.js";
+import { decodeConnection, decodeWinrmConnection } from "./decode-connection.js";
+import type { Connector } from "./remote-machine.js";
 
-/** What a `connection` block leads to. What speaks SSH is loaded here. Rejects with an `Error` that says what is wrong. */
-export async function openConnection(
-  connection: Value,
-): Promise<{ readonly settings: ConnectionSettings; readonly connector: Connector }> {
+/** A way to reach a machine, over SSH or WinRM. */
+export interface Connection {
+  readonly connector: Connector;
+  /** For connecting, with as many attempts as it takes. */
+  readonly timeoutMs: number;
+  /** Shown before each attempt. */
+  readonly notes: readonly string[];
+  readonly targetPlatform: "unix" | "windows";
+  /** `%RAND%` stands for a number. */
+  readonly scriptPath: string;
+  /** The command line that runs an uploaded script. */
+  readonly commandFor: (path: string) => string;
+}
+
+export type ConnectionContext = Pick<Project, "dialect" | "env" | "directory">;
+
+/** Decode a `connection` block and load its client. Rejects with an `Error` that says what is wrong. */
+export async function openConnection(connection: Value, context: ConnectionContext): Promise<Connection> {
   if (connection.kind === "null") throw new Error("Missing connection configuration for provisioner.");
+  return textArgument(connection, "type") === "winrm" ? openWinrm(connection, context) : openSsh(connection);
+}
+
+async function openSsh(connection: Value): Promise<Connection> {
   const settings = decodeConnection(connection, process.env.SSH_AUTH_SOCK ?? "");
   if (typeof settings === "string") throw new Error(settings);
   const { createConnector } = await import("../ssh/open-ssh.js");
-  return { settings, connector: createConnector(settings) };
+  return {
+    ...settings,
+    connector: createConnector(settings),
+    notes: connectionNotes(settings),
+    commandFor: (path) => shellQuote([path], "unix"),
+  };
+}
+
+async function openWinrm(connection: Value, context: ConnectionContext): Promise<Connection> {
+  const settings = decodeWinrmConnection(connection);
+  if (typeof settings === "string") throw new Error(settings);
+  const { createWinrmConnector } = await import("../winrm/winrm-machine.js");
+  return {
+    ...settings,
+    connector: createWinrmConnector(settings, context),
+    notes: [winrmNote(settings)],
+    targetPlatform: "windows",
+    commandFor: (path) => (/^[^"]* [^"]*$/.test(path) ? `"${path}"` : path),
+  };
 }

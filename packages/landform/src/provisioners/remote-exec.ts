@@ -1,41 +1,44 @@
 import { randomInt } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { located } from "@landform/backends";
 import type { Value } from "@landform/cty";
 import { messageOf } from "@landform/diagnostics";
-import type { Provisioner } from "@landform/provider-protocol";
+import type { Provisioner, ProvisionRequest } from "@landform/provider-protocol";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
-import type { ConnectionSettings } from "../ssh/connection-settings.js";
-import type { RemoteMachine } from "../ssh/remote-machine.js";
 import { shellQuote } from "../ssh/shell-quote.js";
 import { textArgument, textsArgument } from "./arguments.js";
-import { connectionNotes, connectPatiently, using } from "./connect.js";
-import { openConnection } from "./open-connection.js";
+import { connectPatiently, using } from "./connect.js";
+import { type Connection, type ConnectionContext, openConnection } from "./open-connection.js";
 import { OutputLines } from "./output-lines.js";
 import { problem } from "./problem.js";
+import type { RemoteMachine } from "./remote-machine.js";
 
 /** Runs scripts on another machine, with what they write handed on line by line. */
-export const remoteExec: Provisioner = {
-  async provision({ config, connection, output, signal }) {
-    try {
-      const { settings, connector } = await openConnection(connection);
-      const scripts = await scriptsOf(config);
-      const onTry = (): void => {
-        for (const note of connectionNotes(settings)) output(note);
-      };
-      const machine = await connectPatiently(connector, settings.timeoutMs, { signal, onTry });
-      output("Connected!");
-      await using(machine, signal, () => runScripts(machine, scripts, settings, output));
-      return [];
-    } catch (error) {
-      return [problem("remote-exec provisioner error", messageOf(error))];
-    }
-  },
-};
+export function createRemoteExec(context: ConnectionContext): Provisioner {
+  return { provision: (request) => remoteExec(request, context) };
+}
+
+async function remoteExec(request: ProvisionRequest, context: ConnectionContext) {
+  const { config, output, signal } = request;
+  try {
+    const connection = await openConnection(request.connection, context);
+    const scripts = await scriptsOf(config, context.directory);
+    const onTry = (): void => {
+      for (const note of connection.notes) output(note);
+    };
+    const machine = await connectPatiently(connection.connector, connection.timeoutMs, { signal, onTry });
+    output("Connected!");
+    await using(machine, signal, () => runScripts(machine, scripts, connection, output));
+    return [];
+  } catch (error) {
+    return [problem("remote-exec provisioner error", messageOf(error))];
+  }
+}
 
 type Script = Uint8Array;
 
 /** What is to be run, in order. Throws an `Error` where a script is missing. */
-async function scriptsOf(config: Value): Promise<readonly Script[]> {
+async function scriptsOf(config: Value, base: string): Promise<readonly Script[]> {
   const inline = textsArgument(config, "inline");
   if (inline !== undefined) {
     const lines = inline.map((line) => named(line, "scripts"));
@@ -43,7 +46,7 @@ async function scriptsOf(config: Value): Promise<readonly Script[]> {
   }
   const script = textArgument(config, "script");
   const files = [...(script === undefined ? [] : [script]), ...(textsArgument(config, "scripts") ?? [])];
-  return Promise.all(files.map((file) => loadScript(named(file, "script"))));
+  return Promise.all(files.map((file) => loadScript(named(file, "script"), base)));
 }
 
 function named(text: string | null, what: string): string {
@@ -52,9 +55,9 @@ function named(text: string | null, what: string): string {
   return text;
 }
 
-async function loadScript(file: string): Promise<Script> {
+async function loadScript(file: string, base: string): Promise<Script> {
   try {
-    return await readFile(file);
+    return await readFile(located(base, file));
   } catch (error) {
     throw new Error(`Failed to open script '${file}': ${fileErrorText(error, file, "open")}`);
   }
@@ -63,14 +66,14 @@ async function loadScript(file: string): Promise<Script> {
 async function runScripts(
   machine: RemoteMachine,
   scripts: readonly Script[],
-  settings: ConnectionSettings,
+  connection: Connection,
   output: (text: string) => void,
 ): Promise<void> {
   for (const script of scripts) {
-    const path = settings.scriptPath.replaceAll("%RAND%", String(randomInt(2 ** 31)));
-    await uploadScript(machine, path, script, settings);
+    const path = connection.scriptPath.replaceAll("%RAND%", String(randomInt(2 ** 31)));
+    await uploadScript(machine, path, script, connection);
     const written = new OutputLines(output);
-    await machine.run(shellQuote([path], "unix"), (chunk) => written.add(chunk)).finally(() => written.end());
+    await machine.run(connection.commandFor(path), (chunk) => written.add(chunk)).finally(() => written.end());
     // What was in the script is nobody's business any more; it is no failure if it stays.
     await machine.upload(path, { size: 0, chunks: [] }).catch(() => {});
   }
@@ -82,7 +85,7 @@ async function uploadScript(
   machine: RemoteMachine,
   path: string,
   script: Script,
-  { targetPlatform }: ConnectionSettings,
+  { targetPlatform }: Connection,
 ): Promise<void> {
   const start = Buffer.from(script.subarray(0, 2)).toString("latin1");
   if (start.length < 2) throw new Error("Failed to upload script: Error reading script: EOF");

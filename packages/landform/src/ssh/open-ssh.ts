@@ -1,6 +1,7 @@
 import type { Duplex } from "node:stream";
 import { messageOf } from "@landform/diagnostics";
 import type { Client } from "ssh2";
+import type { Connector } from "../provisioners/remote-machine.js";
 import { certifiedKey } from "./certified-key.js";
 import type { ConnectionSettings, Login } from "./connection-settings.js";
 import { dial } from "./dial.js";
@@ -8,14 +9,7 @@ import { parseHostKey } from "./host-key.js";
 import { IdentityFirstAgent } from "./identity-first.js";
 import { type Credentials, logIn } from "./log-in.js";
 import { parsePrivateKey } from "./private-key.js";
-import type { RemoteMachine } from "./remote-machine.js";
 import { SshMachine } from "./ssh-machine.js";
-
-/** Connects to one machine, as often as is asked. */
-export interface Connector {
-  /** Rejects with an `Error` in the reference's words; when `signal` is aborted, soon. */
-  connect(signal: AbortSignal): Promise<RemoteMachine>;
-}
 
 /** Prepare a connection. Throws an `Error` where keys are not what they should be. */
 export function createConnector(settings: ConnectionSettings): Connector {

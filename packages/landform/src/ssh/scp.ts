@@ -2,8 +2,8 @@ import { createReadStream } from "node:fs";
 import { readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Duplex } from "node:stream";
+import type { Source } from "../provisioners/remote-machine.js";
 import { readFrom } from "./read-from.js";
-import type { Source } from "./remote-machine.js";
 
 const endOfFile = Buffer.from([0]);
 

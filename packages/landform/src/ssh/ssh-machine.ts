@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Client } from "ssh2";
+import type { RemoteMachine, Source } from "../provisioners/remote-machine.js";
 import { goBase, goDirectory } from "./go-path.js";
-import type { RemoteMachine, Source } from "./remote-machine.js";
 import { sendDirectory, sendFile } from "./scp.js";
 import { type Session, type SessionOptions, startSession, terminal } from "./session.js";
 import { shellQuote } from "./shell-quote.js";

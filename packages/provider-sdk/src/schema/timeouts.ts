@@ -1,4 +1,4 @@
-import { invariant } from "@landform/diagnostics";
+import { invariant, timeoutSignal } from "@landform/diagnostics";
 import { parseDuration } from "../go-text/duration.js";
 import type { Validator } from "../validation/validator.js";
 import { attr } from "./attr.js";
@@ -52,7 +52,7 @@ export function timeLimit(given: string | null | Unknown | undefined, usual: str
   const text = given === null || given === undefined || isUnknown(given) ? usual : given;
   const nanoseconds = parseDuration(text);
   invariant(typeof nanoseconds === "bigint", `"${text}" is a duration`);
-  return AbortSignal.any([signal, AbortSignal.timeout(Math.min(Number(nanoseconds / 1_000_000n), longestMs))]);
+  return timeoutSignal(Math.min(Number(nanoseconds / 1_000_000n), longestMs), signal);
 }
 
 /** What Node's timers can wait. */
