@@ -46,6 +46,8 @@ export const featureReleases = {
   jsonInto: { tofu: "1.12" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },
+  /** `providers lock` covers the modules that tests run. */
+  lockTestProviders: { terraform: "1.15" },
   missingFailureContinues: { terraform: "1.12" },
   mockFunctions: { terraform: "1.15" },
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },

@@ -62,7 +62,7 @@ export {
   validateProject,
 } from "./run-operation.js";
 export { type FoundLocking, findLocking, type StateOptions, StateSession } from "./state/state-session.js";
-export { testFileKey } from "./test-runner/test-modules.js";
+export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";
 export {
   defaultTestDirectory,
   loadTests,

@@ -1,4 +1,4 @@
-import { type Diagnostic, quoted } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import { changeSummaryLine, outputsLine, savedPlanLines } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
@@ -194,8 +194,10 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   const { context, flags: values, args, interrupts } = job;
   const asking = withVariablePrompts(context, values.input, interrupts.graceful);
   const { value, diagnostics } = await openPlanFile(file, { ...asking, variables: args.variables, toApply: true });
-  if (report(context, diagnostics, value === undefined ? {} : { sources: value.project.lookup }) || value === undefined)
+  if (value === undefined || hasErrors(diagnostics)) {
+    report(context, diagnostics, value === undefined ? {} : { sources: value.project.lookup });
     return 1;
+  }
   warnOfDevOverrides(context);
   if (report(context, await workspaceProblems(context, value.plan))) return 1;
   const variables = await savedPlanInputs(context, value, args.variables);
@@ -205,7 +207,7 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   return closingSession(context, session, async () => {
     if (report(context, value.mismatches(session))) return 1;
     if (context.jsonLog !== undefined) savedPlanLines(value.plan, context.dialect).forEach(context.jsonLog.line);
-    return applyAndShow(job, value.project, session, { plan: value.plan, variables });
+    return applyAndShow(job, value.project, session, { plan: value.plan, variables }, diagnostics);
   });
 }
 

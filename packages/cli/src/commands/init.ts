@@ -3,6 +3,7 @@ import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
+import { holdWarnings } from "../init/hold-warnings.js";
 import { initFromModule } from "../init/init-from-module.js";
 import { initProjectBackend } from "../init/init-project-backend.js";
 import { initProjectModules, openWithPresentModules } from "../init/init-project-modules.js";
@@ -111,6 +112,7 @@ type Flags = FlagValues<typeof flags>;
 
 async function initialize(context: CommandContext, values: Flags): Promise<number> {
   const view = createInitView(context);
+  const warnings = holdWarnings();
   if (values["from-module"] !== "" && !(await initFromModule(context, view, values["from-module"]))) return 1;
   const opened = await openWithPresentModules(await projectOptions(context), values);
   if (opened.project.sources.size === 0) {
@@ -121,9 +123,9 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   const isCloud = opened.project.root.module.cloud !== undefined;
   if (values.backend) {
     view.message(isCloud ? "cloud" : "backend");
-    if (!(await initProjectBackend(context, opened.project, values))) return 1;
+    if (!(await initProjectBackend(context, opened.project, values, warnings))) return 1;
   }
-  const project = await initProjectModules(context, opened, view);
+  const project = await initProjectModules(context, opened, view, warnings);
   if (project === undefined) return 1;
   const providers = {
     upgrade: values.upgrade,
@@ -132,7 +134,9 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
     lockFileMode: values.lockfile,
     pluginDirectories: values["plugin-dir"],
   };
-  if (!(await initProjectProviders(context, project, view, providers))) return 1;
+  const installed = await initProjectProviders(context, project, view, providers);
+  warnings.flush();
+  if (!installed) return 1;
   view.message(isCloud ? "cloudSuccess" : "success");
   if ((context.env.TF_IN_AUTOMATION ?? "") === "") view.message(isCloud ? "cloudNextSteps" : "nextSteps");
   return 0;

@@ -2,10 +2,12 @@ import process from "node:process";
 import {
   formatProvider,
   formatProviderForDisplay,
+  hasFeature,
   isBuiltInProvider,
   isProviderSourceError,
   parseProviderSource,
 } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
 import {
   type InstallationMethod,
@@ -20,7 +22,7 @@ import {
   ServiceHosts,
   withPredecessorLocks,
 } from "@landform/installer";
-import { openProject, type Project, saveLocks } from "landform";
+import { openProject, type Project, saveLocks, testModuleRoots } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
@@ -52,10 +54,12 @@ export const providersLock: Command = withJsonOption({
         flag: "-platform=os_arch",
         text: "A platform to add checksums for. Defaults to the current one. Can be repeated.",
       },
+      { flag: "-test-directory=DIR", text: "Where to look for tests that need providers (dialect terraform-1.15)." },
     ],
   },
   async run(context, argv) {
-    const parsed = parseFlags(argv, flags);
+    const withTests = hasFeature(context.dialect, "lockTestProviders");
+    const parsed = parseFlags(argv, withTests ? { ...flags, "test-directory": flag.string("tests") } : flags);
     if (parsed.error !== undefined) return usageError(context, providersLock.usage, parsed.error);
     const problem = flagProblem(parsed.flags);
     if (problem !== undefined) {
@@ -96,7 +100,9 @@ async function lockHere(context: CommandContext, values: Flags, names: readonly 
   const { value: project, diagnostics } = await openProject(await projectOptions(context));
   const sources = { sources: project.lookup };
   if (report(context, diagnostics, sources)) return 1;
-  const requirements = wantedRequirements(project, names);
+  const testModules =
+    "test-directory" in values ? await testModuleRoots(project, String(values["test-directory"])) : [];
+  const requirements = wantedRequirements(project, testModules, names);
   if (!Array.isArray(requirements)) {
     report(context, [requirements]);
     return 1;
@@ -142,8 +148,12 @@ function methodsOf(values: Flags): readonly InstallationMethod[] {
 }
 
 /** Without the providers that are part of the program: they have no packages. */
-function wantedRequirements(project: Project, names: readonly string[]): ProviderRequirement[] | Diagnostic {
-  const all = providerRequirements(project.root);
+function wantedRequirements(
+  project: Project,
+  testModules: readonly ModuleNode[],
+  names: readonly string[],
+): ProviderRequirement[] | Diagnostic {
+  const all = providerRequirements(project.root, undefined, testModules);
   const wanted: ProviderRequirement[] = [];
   for (const name of names) {
     const provider = parseProviderSource(name, project.dialect.registryHost);

@@ -1,10 +1,18 @@
 import path from "node:path";
-import { formatProvider } from "@landform/addrs";
-import type { ModuleNode } from "@landform/config";
+import { formatProvider, impliedProvider } from "@landform/addrs";
+import type { ModuleNode, TestFile } from "@landform/config";
 import { hasErrors } from "@landform/diagnostics";
 import { constraintText, moduleRequirements, type ProviderRequirement, stateRequirements } from "@landform/installer";
 import type { State } from "@landform/state";
-import { loadTests, openProject, type ProjectTests, packageProblems, StateSession, testFileKey } from "landform";
+import {
+  loadTests,
+  openProject,
+  type Project,
+  type ProjectTests,
+  packageProblems,
+  StateSession,
+  testFileKey,
+} from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
@@ -46,23 +54,36 @@ async function showProviders(context: CommandContext, testDirectory: string): Pr
   if (report(context, await packageProblems(project), sources)) return 1;
   const session = await StateSession.open(project, {});
   if (report(context, session.diagnostics, sources) || session.value === undefined) return 1;
-  context.terminal.out(`${configurationText(project.root, tests.value)}${stateText(session.value.manager.state)}`);
+  context.terminal.out(`${configurationText(project, tests.value)}${stateText(session.value.manager.state)}`);
   report(context, found, sources);
   return 0;
 }
 
-function configurationText(root: ModuleNode, tests: ProjectTests): string {
-  return `\nProviders required by configuration:\n.\n${treeText(requirementLines(root, testLines(tests)))}\n`;
+function configurationText(project: Project, tests: ProjectTests): string {
+  return `\nProviders required by configuration:\n.\n${treeText(requirementLines(project.root, testLines(project, tests)))}\n`;
 }
 
-function testLines({ files, modules }: ProjectTests): readonly TreeLine[] {
-  return Array.from(files, ([name, { runs }]) => ({
+function testLines(project: Project, { files, modules }: ProjectTests): readonly TreeLine[] {
+  return Array.from(files, ([name, file]) => ({
     label: testFileKey(name),
-    below: runs.flatMap((run) => {
-      const module = modules.get(run);
-      return module === undefined ? [] : [{ label: `run.${run.name}`, below: requirementLines(module) }];
-    }),
+    below: [
+      ...providerBlockLines(project, file),
+      ...file.runs.flatMap((run) => {
+        const module = modules.get(run);
+        return module === undefined ? [] : [{ label: `run.${run.name}`, below: requirementLines(module) }];
+      }),
+    ],
   }));
+}
+
+/** Only OpenTofu lists the `provider` blocks of a test file. */
+function providerBlockLines({ root, dialect }: Project, file: TestFile): readonly TreeLine[] {
+  if (dialect.name !== "tofu") return [];
+  const labels = Array.from(file.providers.values(), ({ name }) => {
+    const provider = root.module.requiredProviders.get(name)?.source ?? impliedProvider(name, dialect.registryHost);
+    return providerLabel({ provider, constraints: [] });
+  });
+  return [...new Set(labels)].sort().map((label) => ({ label }));
 }
 
 function requirementLines(node: ModuleNode, tests: readonly TreeLine[] = []): readonly TreeLine[] {

@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { fileProblem, hasErrors, joinDiagnostics } from "@landform/diagnostics";
 import { type EncryptionProblem, isEncryptedState, isEncryptionProblem, readStateFile } from "@landform/state";
 import type { Project } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
@@ -7,6 +8,7 @@ import type { Command } from "../command.js";
 import { projectOfThisVersion } from "../operations/change-state.js";
 import { closingSession, openState } from "../session.js";
 import { report, reportError } from "../views/report.js";
+import { refuse } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
 import { withJsonOption } from "../views/with-json-log.js";
 
@@ -30,18 +32,19 @@ export const statePush: Command = withJsonOption({
       return wrongArguments(context, statePush.usage, "Exactly one argument expected.");
     }
     const bytes =
-      path === "-" ? Buffer.from(await context.terminal.readAll()) : await readFile(path).catch(() => undefined);
-    if (bytes === undefined)
-      return reportError(context, `Error reading source state "${path}"`, "The file does not exist or cannot be read.");
+      path === "-" ? await context.terminal.readAll() : await readFile(path).catch((error) => fileProblem(error, path));
+    if (typeof bytes === "string") return refuse(context, { text: bytes, line: bytes });
     const project = await projectOfThisVersion(context);
     if (project === undefined) return 1;
     const decrypted = await decryptedState(bytes, project);
     if (isEncryptionProblem(decrypted))
       return reportError(context, `Error reading source state "${path}"`, decrypted.message);
     const { value: file, diagnostics } = readStateFile(decrypted, context.dialect);
-    if (report(context, diagnostics)) return 1;
-    if (file === undefined)
-      return reportError(context, `Error reading source state "${path}"`, "There is no state in it.");
+    if (file === undefined || hasErrors(diagnostics)) {
+      const text = `Error reading source state "${path}": ${hasErrors(diagnostics) ? joinDiagnostics(diagnostics) : "no state"}`;
+      return refuse(context, { text, line: text });
+    }
+    report(context, diagnostics);
     const session = await openState(context, project, parsed.flags, "state-push");
     if (session === undefined) return 1;
     return closingSession(context, session, async () => {

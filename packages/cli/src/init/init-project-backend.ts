@@ -13,7 +13,7 @@ import type { CommandContext } from "../command.js";
 import { backendChangeText, migrationQuestion, namingQuestions } from "../views/backend-messages.js";
 import { mayPrompt, showsText } from "../views/output-mode.js";
 import { ask } from "../views/prompt.js";
-import { report } from "../views/report.js";
+import type { HeldWarnings } from "./hold-warnings.js";
 import { initWorkspace } from "./init-workspace.js";
 
 /** What the flags of `init` say about the backend. */
@@ -33,6 +33,7 @@ export async function initProjectBackend(
   context: CommandContext,
   project: Project,
   flags: BackendFlags,
+  { report }: HeldWarnings,
 ): Promise<boolean> {
   const { terminal, jsonLog, dialect } = context;
   const mayAsk = flags.input && mayPrompt(context);

@@ -3,7 +3,7 @@ import { type ModuleEvent, type ModuleInstaller, writeModuleManifest } from "@la
 import { installProjectModules, openModuleInstaller, openProject, type Project, type ProjectOptions } from "landform";
 import type { CommandContext } from "../command.js";
 import type { InitView } from "../views/init-view.js";
-import { report } from "../views/report.js";
+import type { HeldWarnings } from "./hold-warnings.js";
 
 interface OpenedProject {
   readonly project: Project;
@@ -48,6 +48,7 @@ export async function initProjectModules(
   context: CommandContext,
   opened: PartlyOpenedProject,
   view: InitView,
+  { report }: HeldWarnings,
 ): Promise<Project | undefined> {
   const { installer, flags, events } = opened;
   const hasCalls = opened.project.root.module.moduleCalls.size > 0;

@@ -1,4 +1,5 @@
 import type { WithDiagnostics } from "@landform/diagnostics";
+import { sourceLookup } from "@landform/hcl";
 import type { ModuleInstaller } from "@landform/installer";
 import { openProject, type Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
@@ -11,5 +12,8 @@ export async function installProjectModules(
   testDirectory: string,
 ): Promise<WithDiagnostics<Project>> {
   const { value, diagnostics } = await openProject({ ...options, installer });
-  return { value, diagnostics: [...diagnostics, ...(await installTestModules(value, installer, testDirectory))] };
+  const tests = await installTestModules(value, installer, testDirectory);
+  if (tests.diagnostics.length === 0) return { value, diagnostics };
+  const lookup = sourceLookup(new Map([...value.sources, ...tests.value]));
+  return { value: { ...value, lookup }, diagnostics: [...diagnostics, ...tests.diagnostics] };
 }

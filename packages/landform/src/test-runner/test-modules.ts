@@ -4,7 +4,6 @@ import {
   type LoadedConfig,
   type LoadOptions,
   loadConfig,
-  loadTestFiles,
   type ModuleCall,
   type ModuleNode,
   nodeConfigFiles,
@@ -14,19 +13,21 @@ import {
   type TestRun,
   type TestRunModule,
 } from "@landform/config";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import { type ModuleInstaller, readModuleManifest } from "@landform/installer";
 import { functionTable } from "@landform/lang";
 import { functionAccess, type Project } from "../project.js";
+import { readTestFiles } from "./read-test-files.js";
 
-/** Install the modules that runs of a project's tests are about, with those that they call. */
+/** Install the modules that runs of a project's tests are about, with those that they call. Returns the files read. */
 export async function installTestModules(
   project: Project,
   installer: ModuleInstaller,
   testDirectory: string,
-): Promise<readonly Diagnostic[]> {
-  const { dialect, directory } = project;
-  const loaded = await loadTestFiles(directory, { dialect, files: nodeConfigFiles, testDirectory });
+): Promise<WithDiagnostics<Project["sources"]>> {
+  const { directory } = project;
+  const loaded = await readTestFiles(project, testDirectory);
+  const sources = new Map(loaded.value.sources);
   const problems = await Promise.all(
     testModules(loaded.value.files).map(async ({ key, run, module }) => {
       const diags = new DiagnosticList();
@@ -38,13 +39,13 @@ export async function installTestModules(
           onLoaded: (callPath) => installer.onLoaded([key, ...callPath]),
         });
         diags.addAll(loadedModule.diagnostics);
+        for (const [name, text] of loadedModule.value.sources) sources.set(name, text);
       }
       installer.onLoaded([key]);
       return diags.items;
     }),
   );
-  // Problems inside test files are left to `validate` and `test`.
-  return [...loaded.diagnostics.filter(({ subject }) => subject === undefined), ...problems.flat()];
+  return { value: sources, diagnostics: [...loaded.diagnostics, ...problems.flat()] };
 }
 
 /** The modules that runs are about, and what they call. Local ones need not be installed. */
@@ -80,8 +81,7 @@ export async function loadTestModules(
 
 /** The modules of a project's test runs, as far as they can be loaded. */
 export async function testModuleRoots(project: Project, testDirectory: string): Promise<readonly ModuleNode[]> {
-  const { dialect, directory } = project;
-  const loaded = await loadTestFiles(directory, { dialect, files: nodeConfigFiles, testDirectory });
+  const loaded = await readTestFiles(project, testDirectory);
   const modules = await loadTestModules(loaded.value.files, project);
   return Array.from(modules.value.values(), ({ root }) => root);
 }

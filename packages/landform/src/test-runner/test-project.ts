@@ -1,22 +1,14 @@
 import path from "node:path";
-import { cleanPath, hasFeature, languageOf } from "@landform/addrs";
-import {
-  checkTestProviders,
-  loadTestFiles,
-  type ModuleNode,
-  nodeConfigFiles,
-  type TestFile,
-  type TestRun,
-} from "@landform/config";
+import { cleanPath } from "@landform/addrs";
+import { checkTestProviders, type ModuleNode, type TestFile, type TestRun } from "@landform/config";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
 import { type TestEvent, type TestSuiteResult, test } from "@landform/engine";
-import type { Scope } from "@landform/hcl";
 import { sourceLookup } from "@landform/hcl";
-import { functionTable } from "@landform/lang";
 import { collectInputs, type VariableOption } from "../inputs/collect-inputs.js";
-import { functionAccess, type Project } from "../project.js";
+import type { Project } from "../project.js";
 import { validationProblems } from "../providers/check-providers.js";
 import { operationContext, type RunOptions } from "../run-operation.js";
+import { readTestFiles } from "./read-test-files.js";
 import { loadTestModules } from "./test-modules.js";
 
 /** The tests of a project, with the modules that they need. */
@@ -43,12 +35,7 @@ export async function loadTests(
     const value = { files: new Map(), modules: new Map(), lookup: sourceLookup(project.sources), directory };
     return { value, diagnostics: [foreignTestDirectory] };
   }
-  const loaded = await loadTestFiles(directory, {
-    dialect,
-    files: nodeConfigFiles,
-    testDirectory,
-    mockScope: mockScope(project),
-  });
+  const loaded = await readTestFiles(project, testDirectory);
   const { files } = loaded.value;
   diags.addAll(loaded.diagnostics);
   checkTestProviders(files, project.root.module, dialect, diags);
@@ -62,12 +49,6 @@ export async function loadTests(
   }
   const value = { files, modules, lookup: sourceLookup(sources), directory: testDirectory };
   return { value, diagnostics: diags.items };
-}
-
-function mockScope({ dialect, directory }: Project): Scope | undefined {
-  if (!hasFeature(dialect, "mockFunctions")) return undefined;
-  const options = { dialect: languageOf(dialect), baseDirectory: directory, ...functionAccess };
-  return { dialect: options.dialect, functions: functionTable(options) };
 }
 
 /** Is `directory` one inside the project's? */

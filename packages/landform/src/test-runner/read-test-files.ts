@@ -1,0 +1,17 @@
+import { hasFeature, languageOf } from "@landform/addrs";
+import { loadTestFiles, nodeConfigFiles } from "@landform/config";
+import type { Scope } from "@landform/hcl";
+import { functionTable } from "@landform/lang";
+import { functionAccess, type Project } from "../project.js";
+
+/** Read and decode a project's test files, without the modules that they name. */
+export function readTestFiles(project: Project, testDirectory: string): ReturnType<typeof loadTestFiles> {
+  const { dialect, directory } = project;
+  return loadTestFiles(directory, { dialect, files: nodeConfigFiles, testDirectory, mockScope: mockScope(project) });
+}
+
+function mockScope({ dialect, directory }: Project): Scope | undefined {
+  if (!hasFeature(dialect, "mockFunctions")) return undefined;
+  const options = { dialect: languageOf(dialect), baseDirectory: directory, ...functionAccess };
+  return { dialect: options.dialect, functions: functionTable(options) };
+}
