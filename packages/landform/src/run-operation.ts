@@ -122,10 +122,11 @@ export async function applyPlan(
   const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave())];
   if (hasErrors(problems)) return { state: session.manager.state, diagnostics: problems };
   project.log.info?.("backend/local: apply calling Apply");
+  const journal = session.startApply(planned.priorState);
   const result = await apply(operationContext(project, options), {
     plan: planned,
     variables: options.variables,
-    journal: session.startJournal(),
+    ...(journal && { journal }),
     onState: (snapshot) => session.checkpoint(snapshot),
     onChangeEnd: () => session.countChange(),
   });

@@ -2,6 +2,7 @@ export { checkImport } from "./check-import.js";
 export { newDeposedKey } from "./deposed-key.js";
 export { formatIdentities } from "./format-identities.js";
 export { formatJournalRecord, type JournalRecord } from "./journal/journal-record.js";
+export { moveRecords } from "./journal/move-records.js";
 export { readJournal } from "./journal/read-journal.js";
 export { type OpenOperation, type Replay, replayJournal } from "./journal/replay-journal.js";
 export { indentJson } from "./json-layout.js";

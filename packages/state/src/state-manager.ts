@@ -9,6 +9,15 @@ import { statesEqual } from "./states-equal.js";
 import { emptyState } from "./working-state.js";
 import { formatStateFile, unstorableOutputs } from "./write-state-file.js";
 
+interface PersistOptions {
+  /** The state and its serial come from another store; see `StateStore.writesUnchanged`. */
+  readonly isCopy?: boolean;
+  /** The lowest serial for a state that has changed since it was read. */
+  readonly minimumSerial?: number;
+  /** Called with the serial of the snapshot just before it is written. */
+  readonly onWrite?: (serial: number) => void;
+}
+
 /**
  * The state of one workspace during a run: what was read, what it is now, and what is in the store. Keeps lineage and
  * serial by the rules of the reference tools, so that they and we can take turns.
@@ -99,11 +108,9 @@ export class StateManager {
 
   /**
    * Write the state to the store. The serial rises when it differs from what is stored, and before the first such
-   * write the snapshot that was there is backed up. `isCopy`: the state with its serial comes from another store; see
-   * `StateStore.writesUnchanged` for what becomes of it.
-   * `localSerial` is the serial that a changed local file gets, however often it was written during the run.
+   * write the snapshot that was there is backed up.
    */
-  async persist({ isCopy = false, localSerial = 0 } = {}): Promise<readonly Diagnostic[]> {
+  async persist({ isCopy = false, minimumSerial = 0, onWrite }: PersistOptions = {}): Promise<readonly Diagnostic[]> {
     const file = this.file();
     const differs = this.#stored === undefined || !statesEqual(file.state, this.#stored.state);
     // Where the store is not written without need, another encryption is a change like any other.
@@ -114,12 +121,12 @@ export class StateManager {
     const backupDiagnostics = await this.#backUpBefore(file);
     if (hasErrors(backupDiagnostics)) return backupDiagnostics;
     const hasChanged = changed || (this.#stored !== undefined && this.#unsaved === undefined);
-    const isGiven = localSerial > 0 && hasChanged && this.#store.writesUnchanged === true;
     const serial = this.#isNextInHistory(file, changed, isCopy) ? file.serial + 1 : file.serial;
-    const next = { ...file, serial: isGiven ? Math.max(file.serial, localSerial) : serial };
+    const next = { ...file, serial: hasChanged ? Math.max(serial, minimumSerial) : serial };
     this.#log.trace?.(serialMessage(file, next));
     const encrypted = await this.#encrypt(next);
     if (isEncryptionProblem(encrypted)) return encryptionErrors(encrypted);
+    onWrite?.(next.serial);
     const isEncrypted = this.#encryption !== undefined && isEncryptedState(encrypted);
     const diagnostics = await this.#store.write(encrypted, { file: next, isForced: this.#isForced, isEncrypted });
     // After an error too: when it is kept elsewhere then, it must be newer than what is stored.

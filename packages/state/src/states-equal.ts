@@ -56,7 +56,7 @@ function resourcesEqual(a: ResourceState, b: ResourceState): boolean {
   );
 }
 
-function instancesEqual(a: InstanceState, b: InstanceState): boolean {
+export function instancesEqual(a: InstanceState, b: InstanceState): boolean {
   return (
     a.providerKey === b.providerKey &&
     objectsEqual(a.current, b.current) &&

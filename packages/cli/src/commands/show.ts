@@ -164,6 +164,7 @@ async function showCurrentState(context: CommandContext, json: boolean): Promise
   if (project === undefined) return 1;
   const { value: session, diagnostics } = await StateSession.open(project, {});
   if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
+  report({ ...context, printsDocument: true }, session.journalWarnings);
   return showState(context, project, session.manager.exists ? session.manager.state : undefined, json);
 }
 

@@ -20,6 +20,7 @@ export const statePull: Command = {
     if (project === undefined) return 1;
     const { value: session, diagnostics } = await StateSession.open(project, {});
     if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
+    report({ ...context, printsDocument: true }, session.journalWarnings);
     const layout = context.dialect.name === "tofu" ? "compact" : "indented";
     if (session.manager.exists)
       context.terminal.out(`${formatStateFile(session.manager.file(), layout, context.dialect)}\n`);

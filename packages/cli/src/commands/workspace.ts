@@ -125,7 +125,9 @@ export const workspaceDelete = command(
     if (name === current) return refuse(context, activeWorkspace(name));
     const session = await StateSession.open(
       { ...project, workspace: name },
-      job.flags.lock ? { lock: { operation: "state-delete", timeoutMs: job.flags["lock-timeout"] } } : {},
+      job.flags.lock
+        ? { lock: { operation: "state-delete", timeoutMs: job.flags["lock-timeout"] } }
+        : { writesUnlocked: true },
     );
     if (report(context, session.diagnostics) || session.value === undefined) return 1;
     const instances = managedInstances(session.value.manager.state);
@@ -219,7 +221,7 @@ async function copyState({ context, project, flags }: WorkspaceJob, name: string
   if (report(context, diagnostics)) return 1;
   const session = await StateSession.open(
     { ...project, workspace: name },
-    flags.lock ? { lock: { operation: "workspace-new", timeoutMs: flags["lock-timeout"] } } : {},
+    flags.lock ? { lock: { operation: "workspace-new", timeoutMs: flags["lock-timeout"] } } : { writesUnlocked: true },
   );
   const { value: opened } = session;
   if (report(context, session.diagnostics) || opened === undefined) return 1;

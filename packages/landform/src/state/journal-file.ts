@@ -25,19 +25,19 @@ const ownerOnly = 0o600;
  */
 export class JournalFile implements ApplyJournal {
   readonly #file: string;
-  readonly #start: Extract<JournalRecord, { kind: "start" }>;
+  readonly #header: readonly JournalRecord[];
   readonly #writer: JournalWriter;
   readonly #open = new Set<string>();
   #descriptor: number | undefined;
-  #isBroken = false;
+  #isStopped = false;
   #isSyncing = false;
   #isSynced = true;
 
-  /** Nothing is on disk before something happens; then it takes the place of what was there. */
-  constructor(file: string, snapshot: { readonly lineage: string; readonly serial: number }, cipher?: JournalCipher) {
+  /** The file is created, starting with `header`, when the first record is written. It replaces an older journal. */
+  constructor(file: string, header: readonly JournalRecord[], cipher?: JournalCipher) {
     this.#file = file;
     this.#writer = new JournalWriter(cipher);
-    this.#start = { kind: "start", lineage: snapshot.lineage, serial: snapshot.serial };
+    this.#header = header;
   }
 
   begin(operation: ProviderOperation): void {
@@ -65,9 +65,15 @@ export class JournalFile implements ApplyJournal {
   /** Everything is in the state. What is still open, because nobody waited for it, stays on record. */
   finish(): void {
     if (this.#descriptor === undefined) return;
-    closeSync(this.#descriptor);
-    this.#descriptor = undefined;
     if (this.#open.size === 0) removeJournal(this.#file);
+    this.close();
+  }
+
+  /** Stop writing and leave the file for the next run to recover. */
+  close(): void {
+    if (this.#descriptor !== undefined) closeSync(this.#descriptor);
+    this.#descriptor = undefined;
+    this.#isStopped = true;
   }
 
   /**
@@ -75,16 +81,12 @@ export class JournalFile implements ApplyJournal {
    * killed, and what was done so far must still get into the state.
    */
   #write(record: JournalRecord): void {
-    if (this.#isBroken) return;
+    if (this.#isStopped) return;
     try {
-      if (this.#descriptor === undefined) {
-        mkdirSync(path.dirname(this.#file), { recursive: true });
-        this.#descriptor = openSync(this.#file, "w", ownerOnly);
-        writeWhole(this.#descriptor, this.#writer.format(this.#start));
-      }
+      this.#descriptor ??= createJournal(this.#file, this.#header, this.#writer);
       writeWhole(this.#descriptor, this.#writer.format(record));
     } catch {
-      this.#isBroken = true;
+      this.#isStopped = true;
       return;
     }
     this.#isSynced = false;
@@ -131,12 +133,23 @@ export function readJournalFile(file: string): string | undefined {
 
 /** Keep on record what is still open, and nothing else. */
 export function rewriteJournal(file: string, records: readonly JournalRecord[], cipher?: JournalCipher): void {
-  const writer = new JournalWriter(cipher);
+  closeSync(createJournal(file, records, new JournalWriter(cipher)));
+}
+
+/** Replace `file` atomically with a journal of `records`, and return its open descriptor. */
+function createJournal(file: string, records: readonly JournalRecord[], writer: JournalWriter): number {
+  mkdirSync(path.dirname(file), { recursive: true });
   const staged = `${file}.new`;
   const descriptor = openSync(staged, "w", ownerOnly);
-  for (const record of records) writeSync(descriptor, writer.format(record));
-  closeSync(descriptor);
-  renameSync(staged, file);
+  try {
+    for (const record of records) writeWhole(descriptor, writer.format(record));
+    renameSync(staged, file);
+    return descriptor;
+  } catch (error) {
+    closeSync(descriptor);
+    rmSync(staged, { force: true });
+    throw error;
+  }
 }
 
 export function removeJournal(file: string): void {

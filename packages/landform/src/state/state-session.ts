@@ -1,11 +1,11 @@
-import { existsSync } from "node:fs";
-import path from "node:path";
+import process from "node:process";
 import type { Dialect } from "@landform/addrs";
 import { LocalBackend, type LocalBackendOptions, newLockInfo, saveErroredState } from "@landform/backends";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { ApplyJournal } from "@landform/engine";
 import {
   acquireStateLock,
+  moveRecords,
   releaseStateLock,
   type State,
   type StateFile,
@@ -18,6 +18,7 @@ import { openBackend } from "../backend/open-backend.js";
 import type { Encryption } from "../encryption/encryption.js";
 import type { JournalCipher } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
+import { type JournalStatus, journalPath, journalStatus } from "./find-journal.js";
 import { JournalFile } from "./journal-file.js";
 import { recoverJournal, unreadJournal } from "./recover-journal.js";
 
@@ -81,7 +82,8 @@ export class StateSession {
   #journalCipher: JournalCipher | undefined;
   #journal: JournalFile | undefined;
   #hasRecovered = false;
-  #hasUnreadJournal = false;
+  /** The journal of another run that this session has not recovered. */
+  #unreadJournal: JournalStatus = "none";
   #lockId: string | undefined;
   #writing: Promise<readonly Diagnostic[]> | undefined;
   #saving: Promise<SavedState> | undefined;
@@ -96,7 +98,13 @@ export class StateSession {
   #changes = 0;
   #timer: NodeJS.Timeout | undefined;
 
-  private constructor(store: StateStore, encryption: Encryption, project: Project, options: StateOptions) {
+  private constructor(
+    store: StateStore,
+    journalFile: string,
+    encryption: Encryption,
+    project: Project,
+    options: StateOptions,
+  ) {
     this.#encryption = encryption;
     this.#store = store;
     this.#dialect = project.dialect;
@@ -106,7 +114,7 @@ export class StateSession {
     this.#lastWriteEnd = store.writesUnchanged ? Number.NEGATIVE_INFINITY : performance.now();
     this.#signal = options.signal;
     options.signal?.addEventListener("abort", () => this.#hurry(), { once: true });
-    this.#journalFile = path.join(project.dataDirectory.journals, `${project.workspace}.jsonl`);
+    this.#journalFile = journalFile;
     this.manager = new StateManager(store, project.dialect, project.log, encryption.state);
   }
 
@@ -118,7 +126,8 @@ export class StateSession {
     const store = await backend.value.open(project.workspace);
     if (store.value === undefined)
       return { value: undefined, diagnostics: [...backend.diagnostics, ...store.diagnostics] };
-    const session = new StateSession(store.value, encryption.value, project, options);
+    const journalFile = await journalPath(project, backend.value);
+    const session = new StateSession(store.value, journalFile, encryption.value, project, options);
     const opening = [...store.diagnostics, ...(options.uses ?? []).flatMap((use) => session.checkUse(use))];
     if (hasErrors(opening)) return { value: undefined, diagnostics: opening };
     if (options.lock !== undefined)
@@ -126,9 +135,7 @@ export class StateSession {
     const lockProblems = await session.#lock(options);
     if (hasErrors(lockProblems)) return { value: undefined, diagnostics: lockProblems };
     const readProblems = await session.manager.refresh();
-    const isExclusive = options.lock !== undefined || options.writesUnlocked === true;
-    session.#hasUnreadJournal = !isExclusive && existsSync(session.#journalFile);
-    const recovered = hasErrors(readProblems) || !isExclusive ? [] : await session.#recover();
+    const recovered = hasErrors(readProblems) ? [] : await session.#recover(options);
     const problems = [...encryption.diagnostics, ...opening, ...lockProblems, ...readProblems, ...recovered];
     if (!hasErrors(problems)) return { value: session, diagnostics: problems };
     return { value: undefined, diagnostics: [...readProblems, ...recovered, ...(await session.close())] };
@@ -141,10 +148,15 @@ export class StateSession {
 
   /** A warning if the snapshot may lack changes that are in a journal, which a session that only reads leaves alone. */
   get journalWarnings(): readonly Diagnostic[] {
-    return this.#hasUnreadJournal ? [unreadJournal("warning")] : [];
+    return this.#unreadJournal === "none" ? [] : [unreadJournal("warning")];
   }
 
-  async #recover(): Promise<readonly Diagnostic[]> {
+  async #recover({ lock, writesUnlocked }: StateOptions): Promise<readonly Diagnostic[]> {
+    const status = journalStatus(this.#journalFile, this.#dialect);
+    if (status !== "abandoned" || (lock === undefined && writesUnlocked !== true)) {
+      this.#unreadJournal = status;
+      return [];
+    }
     const before = this.manager.serial;
     const diagnostics = await recoverJournal(this.#journalFile, this.manager, this.#dialect, this.#encryption.journal);
     this.#hasRecovered = this.manager.serial !== before;
@@ -166,7 +178,7 @@ export class StateSession {
 
   /** Obtain the encryption keys before any change is made, so that a key failure cannot prevent saving it. */
   async prepareToSave(): Promise<readonly Diagnostic[]> {
-    if (this.#hasUnreadJournal) return [unreadJournal("error")];
+    if (this.#unreadJournal === "abandoned") return [unreadJournal("error")];
     const problems = await this.#encryption.prepare();
     if (hasErrors(problems)) return problems;
     const cipher = await this.#encryption.journal?.newCipher();
@@ -176,21 +188,36 @@ export class StateSession {
     return [];
   }
 
-  /** Journal every change from now until the final save. Call `prepareToSave` first. */
-  startJournal(): ApplyJournal {
-    this.#journal = new JournalFile(this.#journalFile, this.manager.file(), this.#journalCipher);
-    this.#firstSerial = this.manager.serial;
+  /**
+   * Begin an apply of a plan with `priorState`. Call `prepareToSave` first. Returns the journal for its changes, unless a
+   * concurrent run is using the file.
+   */
+  startApply(priorState: State): ApplyJournal | undefined {
+    const { lineage, serial, state } = this.manager.file();
+    this.#firstSerial = serial;
     this.#changes = 0;
+    this.#saving = undefined;
+    if (this.#unreadJournal === "active") return undefined;
+    const header = [{ kind: "start", lineage, serial, pid: process.pid } as const, ...moveRecords(state, priorState)];
+    this.#journal = new JournalFile(this.#journalFile, header, this.#journalCipher);
     return this.#journal;
   }
 
   /** Schedule an intermediate snapshot. Writes are throttled, and `snapshot` is called when one starts. */
   checkpoint(snapshot: () => State): void {
+    // Abandoned work must not start a write beside the final one.
+    if (this.#saving !== undefined) return;
     this.#latest = snapshot;
     if (this.#writing !== undefined || this.#timer !== undefined) return;
-    const waitMs = this.#lastWriteEnd + this.#restMs() - performance.now();
+    const waitMs = Math.max(this.#lastWriteEnd + this.#restMs() - performance.now(), this.#initialDelayMs());
     if (waitMs <= 0) this.#writeLatest();
     else if (Number.isFinite(waitMs)) this.#timer = setTimeout(() => this.#writeLatest(), waitMs);
+  }
+
+  /** OpenTofu raises the serial once in a short apply, which therefore gets no intermediate snapshot. */
+  #initialDelayMs(): number {
+    const isFirst = this.manager.serial === this.#firstSerial;
+    return isFirst && this.#dialect.name === "tofu" && this.#signal?.aborted !== true ? shortApplyMs : 0;
   }
 
   /** Local files are cheap to write; with others the tools wait for a while, but not once they are told to stop. */
@@ -207,7 +234,7 @@ export class StateSession {
     this.#writeLatest();
   }
 
-  /** Count a finished change towards the serial, so that the serial does not depend on the timing of writes. */
+  /** Count a finished change towards the serial. */
   countChange(): void {
     this.#changes++;
   }
@@ -219,7 +246,7 @@ export class StateSession {
     this.#latest = undefined;
     this.manager.setState(snapshot());
     const started = performance.now();
-    this.#writing = this.#persist(Math.max(1, this.#changes)).finally(() => {
+    this.#writing = this.#persist(this.#changes).finally(() => {
       this.#lastWriteEnd = performance.now();
       this.#lastWriteMs = this.#lastWriteEnd - started;
       this.#writing = undefined;
@@ -227,12 +254,13 @@ export class StateSession {
     });
   }
 
-  /** In a local file, Terraform raises the serial for each of `steps`, OpenTofu once in a run. 0: not an apply. */
+  /** Every changed snapshot gets a new serial. In a local file, Terraform also raises it for each of `steps`. */
   #persist(steps: number): Promise<readonly Diagnostic[]> {
-    const rise = this.#dialect.name === "tofu" ? 1 : steps;
-    const localSerial = steps > 0 && this.#store.writesUnchanged ? this.#firstSerial + rise : 0;
-    this.#journal?.saving(localSerial || this.manager.serial + 1);
-    return this.manager.persist({ localSerial });
+    const countsSteps = this.#dialect.name === "terraform" && this.#store.writesUnchanged;
+    return this.manager.persist({
+      minimumSerial: countsSteps ? this.#firstSerial + steps : 0,
+      onWrite: (serial) => this.#journal?.saving(serial),
+    });
   }
 
   /** Save the latest checkpoint, before an immediate exit. */
@@ -248,6 +276,7 @@ export class StateSession {
 
   async #save(state: State): Promise<SavedState> {
     clearTimeout(this.#timer);
+    this.#timer = undefined;
     this.#latest = undefined;
     await this.#writing;
     this.manager.setState(state);
@@ -264,6 +293,7 @@ export class StateSession {
   async close(): Promise<readonly Diagnostic[]> {
     await this.#writing;
     await this.#saving;
+    this.#journal?.close();
     const id = this.#lockId;
     const { locking } = this.#store;
     if (id === undefined || locking === undefined) return [];
@@ -301,6 +331,7 @@ async function usableEncryption(
 /** Intermediate snapshots take at most a tenth of the time. */
 const restPerWrite = 10;
 const minimumRestMs = 200;
+const shortApplyMs = 1000;
 
 /** Seconds between intermediate snapshots of states that are not local files; never fewer than 20. */
 function persistIntervalMs({ TF_STATE_PERSIST_INTERVAL: given = "" }: Project["env"]): number {

@@ -23,8 +23,9 @@ function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {
   const fields = parseLine(line);
   switch (fields?.kind) {
     case "start": {
-      const { lineage, serial } = fields;
-      return typeof lineage === "string" && typeof serial === "number" ? { kind: "start", lineage, serial } : undefined;
+      const { lineage, serial, pid } = fields;
+      if (typeof lineage !== "string" || typeof serial !== "number") return undefined;
+      return { kind: "start", lineage, serial, ...(typeof pid === "number" && { pid }) };
     }
     case "saving":
       return typeof fields.serial === "number" ? { kind: "saving", serial: fields.serial } : undefined;

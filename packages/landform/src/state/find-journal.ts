@@ -1,0 +1,40 @@
+import { readdirSync, statSync } from "node:fs";
+import path from "node:path";
+import type { Dialect } from "@landform/addrs";
+import { type Backend, LocalBackend } from "@landform/backends";
+import { readJournal } from "@landform/state";
+import type { Project } from "../project.js";
+import { readJournalFile } from "./journal-file.js";
+
+/** Each workspace has a journal, and so has each local state file that is not in its default place. */
+export async function journalPath({ dataDirectory, directory, workspace }: Project, backend: Backend): Promise<string> {
+  const named = (name: string) => path.join(dataDirectory.journals, `${name}.jsonl`);
+  if (!(backend instanceof LocalBackend)) return named(workspace);
+  const stateFile = (local: LocalBackend) => path.relative(directory, local.statePaths(workspace).writePath);
+  if (stateFile(backend) === stateFile(new LocalBackend({ directory }))) return named(workspace);
+  const digest = await crypto.subtle.digest("SHA-256", Buffer.from(stateFile(backend)));
+  return named(`${workspace}.${Buffer.from(digest).toString("hex", 0, 8)}`);
+}
+
+/** `active`: its run is still under way. Only Linux can tell; elsewhere every journal counts as `abandoned`. */
+export type JournalStatus = "none" | "active" | "abandoned";
+
+export function journalStatus(file: string, dialect: Dialect): JournalStatus {
+  const text = readJournalFile(file);
+  if (text === undefined) return "none";
+  const [start] = readJournal(text.slice(0, text.indexOf("\n") + 1), dialect);
+  return start?.kind === "start" && start.pid !== undefined && hasOpen(start.pid, file) ? "active" : "abandoned";
+}
+
+/** That the process exists is not enough: process IDs are reused, in containers on every run. */
+function hasOpen(pid: number, file: string): boolean {
+  try {
+    const { dev, ino } = statSync(file);
+    return readdirSync(`/proc/${pid}/fd`).some((descriptor) => {
+      const open = statSync(`/proc/${pid}/fd/${descriptor}`, { throwIfNoEntry: false });
+      return open?.dev === dev && open.ino === ino;
+    });
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,97 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import type { Dialect } from "@landform/addrs";
+import { stringValue } from "@landform/cty";
+import { invariant } from "@landform/diagnostics";
+import { emptyState, type State } from "@landform/state";
+import { describe, expect, it, vi } from "vitest";
+import { useOwnFolders } from "../../../../tests/own-folder.js";
+import { dialects } from "../dialects.js";
+import { openProject } from "../project.js";
+import { applyPlan, planProject } from "../run-operation.js";
+import { type StateOptions, StateSession } from "./state-session.js";
+
+useOwnFolders();
+
+const variables = new Map();
+
+async function open(options: StateOptions = {}, dialect: Dialect = dialects.tofu) {
+  const { value: project } = await openProject({ dialect, directory: "." });
+  const { value: session } = await StateSession.open(project, { writesUnlocked: true, ...options });
+  invariant(session !== undefined, "the state can be opened");
+  return { project, session };
+}
+
+async function planned(source: string, options?: StateOptions) {
+  writeFileSync("main.tf", source);
+  const { project, session } = await open(options);
+  const { value: plan } = await planProject(project, session, { variables });
+  invariant(plan !== undefined, "the configuration is valid");
+  return { session, plan, apply: () => applyPlan(project, session, plan, { variables }) };
+}
+
+/** An apply that has journaled all its changes and written no snapshot. */
+async function unsavedApply(source: string, options?: StateOptions): Promise<StateSession> {
+  const { session, apply } = await planned(source, options);
+  vi.spyOn(session, "checkpoint").mockReturnValue();
+  vi.spyOn(session, "save").mockResolvedValue({ diagnostics: [] });
+  await apply();
+  return session;
+}
+
+const resource = (name: string, input = name) => `resource "terraform_data" "${name}" { input = "${input}" }\n`;
+const moved = (from: string, to: string) => `moved {\nfrom = terraform_data.${from}\nto = terraform_data.${to}\n}\n`;
+const addresses = async (options?: StateOptions) => [...(await open(options)).session.manager.state.resources.keys()];
+
+it.each([dialects.tofu, dialects.terraform])(
+  "gives each snapshot of an apply its own serial: $name",
+  async (dialect) => {
+    const withOutput = (text: string): State => ({
+      ...emptyState,
+      outputs: new Map([["o", { value: stringValue(text), sensitive: false }]]),
+    });
+    const { session } = await open({}, dialect);
+    session.startApply(emptyState);
+    for (const [index, text] of ["first", "second"].entries()) {
+      session.checkpoint(() => withOutput(text));
+      await vi.waitFor(() => expect(session.manager.serial).toBe(index + 1), { timeout: 30_000 });
+    }
+    session.countChange();
+    await session.save(withOutput("last"));
+    expect(JSON.parse(readFileSync("terraform.tfstate", "utf8"))).toMatchObject({ serial: 3 });
+  },
+);
+
+describe("the journal of an unsaved apply", () => {
+  it("does not leave a moved object at its old address too", async () => {
+    await (await planned(resource("old") + resource("other"))).apply();
+    const source = resource("new", "changed") + resource("other") + moved("old", "new");
+    await (await unsavedApply(source)).close();
+    const { plan } = await planned(source);
+    expect(plan.changes.map(({ change }) => change.action)).toEqual(["no-op", "no-op"]);
+  });
+
+  it("is recovered only into its own state file", async () => {
+    await (await unsavedApply(resource("a"), { local: { statePath: "dev.tfstate" } })).close();
+    expect(await addresses()).toEqual([]);
+    expect(await addresses({ local: { statePath: "prod.tfstate" } })).toEqual([]);
+    expect(await addresses({ local: { statePath: "./dev.tfstate" } })).toEqual(["terraform_data.a"]);
+  });
+
+  it.runIf(process.platform === "linux")("is left alone until its run has ended", async () => {
+    const running = await unsavedApply(resource("a"));
+    const { session } = await open();
+    expect(session.manager.exists).toBe(false);
+    expect(session.journalWarnings).toMatchObject([{ summary: "The state may be incomplete" }]);
+    await running.close();
+    expect(await addresses()).toEqual(["terraform_data.a"]);
+  });
+
+  it("is kept, with an error, if the recovered state cannot be saved", async () => {
+    await (await planned(resource("a"))).apply();
+    const { project } = await open();
+    await (await unsavedApply(resource("b"))).close();
+    const opened = await StateSession.open(project, { writesUnlocked: true, local: { backupPath: "main.tf/backup" } });
+    expect(opened).toMatchObject({ value: undefined, diagnostics: [{ severity: "error" }] });
+    expect(await addresses()).toEqual(["terraform_data.b"]);
+  });
+});
