@@ -38,6 +38,8 @@ export const featureReleases = {
   graphFormats: { terraform: "1.16" },
   identityVersionInState: { terraform: "1.12" },
   ignoreNestedDeprecations: { terraform: "1.15" },
+  /** Adding or removing `count` moves the instance of a module, as it does that of a resource. */
+  impliedModuleMoves: { tofu: "1.11" },
   importsInModules: { terraform: "1.16" },
   /** Triggered actions are a part of each instance's change, and are ordered with it. */
   instanceTriggers: { terraform: "1.16" },

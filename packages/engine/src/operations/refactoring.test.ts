@@ -15,6 +15,15 @@ const module = (name: string, more = "") => `module "${name}" {\n  source = "./m
 const modules = { "m/main.tf": object("x") };
 
 describe("moved objects", () => {
+  it("moves a resource that gains count in a module that a moved block names", async () => {
+    const cloud = new TestCloud();
+    const root = { "main.tf": module("b") + moved("module.a", "module.b") };
+    const { state } = await applied({ ...root, ...modules }, { cloud });
+    expect(await planned({ ...root, "m/main.tf": object("x", "count = 1") }, { cloud, priorState: state })).toBe(
+      "= module.b.test_object.x[0] (was module.b.test_object.x)",
+    );
+  });
+
   it.each([
     {
       name: "a resource gets another name",

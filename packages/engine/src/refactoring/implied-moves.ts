@@ -1,58 +1,81 @@
-import { type AbsResource, type AbsResourceInstance, type Dialect, type InstanceKey, moduleOf } from "@landform/addrs";
-import type { ModuleNode } from "@landform/config";
+import {
+  type Dialect,
+  formatModuleInstance,
+  hasFeature,
+  type InstanceKey,
+  type ModuleInstance,
+  moduleOf,
+} from "@landform/addrs";
+import type { ModuleCall, ModuleNode } from "@landform/config";
 import type { ResourceState, State } from "@landform/state";
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
-
-/** A move of one resource instance, or of everything in one instance of a module. */
-export interface ImpliedMove {
-  readonly from: AbsResourceInstance;
-  readonly to: AbsResourceInstance;
-}
+import { type MovePattern, mayBeSame, patternOf, patternOfResource } from "./move-pattern.js";
+import type { MoveStatement } from "./move-statement.js";
+import { PatternIndex } from "./pattern-index.js";
 
 /**
- * The moves that follow from `count` being added or removed: the first of several is what the single one was. In
- * OpenTofu the same goes for calls of modules. `isMentioned` tells what a `moved` block already speaks of.
+ * The moves between no key and `[0]` that follow from adding or removing `count`. `state` is as stored, before any move.
+ * Nothing is implied for a resource or module instance that an `explicit` statement names.
  */
 export function impliedMoves(
   config: ModuleNode,
   state: State,
+  explicit: readonly MoveStatement[],
   dialect: Dialect,
-  isMentioned: (address: AbsResource) => boolean,
-): readonly ImpliedMove[] {
-  const moves: ImpliedMove[] = [];
-  for (const resource of state.resources.values()) {
-    const module = dialect.name === "tofu" ? impliedModule(config, resource) : undefined;
-    for (const key of resource.instances.keys()) {
-      const from: AbsResourceInstance = { module: resource.module, resource: resource.resource, key };
-      const to = { module: module ?? from.module, resource: from.resource, key: impliedKey(config, resource, key) };
-      const isSame = to.module === from.module && to.key === from.key;
-      if (!isSame && !isMentioned(from) && !isMentioned(to)) moves.push({ from, to });
-    }
-  }
-  return moves;
+): readonly MoveStatement[] {
+  const modules = hasFeature(dialect, "impliedModuleMoves") ? moduleInstancesIn(state) : [];
+  const candidates = [
+    ...[...state.resources.values()].flatMap((resource) => resourceMove(config, resource) ?? []),
+    ...modules.flatMap((module) => moduleMove(config, module) ?? []),
+  ];
+  if (candidates.length === 0) return candidates;
+  const named = new PatternIndex<MovePattern>();
+  for (const pattern of explicit.flatMap(namedBy)) named.add(pattern, pattern);
+  return candidates.filter((move) => {
+    const subject = move.from.kind === "module" ? patternOf(move, move.from) : patternOfResource(move.from.address);
+    return !named.overlapping(subject).some((pattern) => mayBeSame(pattern, subject));
+  });
 }
 
-function impliedKey(config: ModuleNode, { module, resource, instances }: ResourceState, key: InstanceKey): InstanceKey {
+/** An end that names a resource also names its module. One that names a module does not name the resources in it. */
+function namedBy(statement: MoveStatement): readonly MovePattern[] {
+  return [statement.from, statement.to].flatMap((end) => {
+    const pattern = patternOf(statement, end);
+    return end.kind === "module" || pattern.length === 1 ? [pattern] : [pattern, pattern.slice(0, -1)];
+  });
+}
+
+function resourceMove(config: ModuleNode, { module, resource, instances }: ResourceState): MoveStatement | undefined {
   const node = moduleAt(config, moduleOf(module));
   const block = node && resourceConfig(node.module, resource);
-  if (block === undefined || block.forEach !== undefined) return key;
-  if (block.count !== undefined) return key === undefined && !instances.has(0) ? 0 : key;
-  return key === 0 && !instances.has(undefined) ? undefined : key;
+  const keys = block && impliedKeys(block);
+  if (block === undefined || keys === undefined || !instances.has(keys.from)) return undefined;
+  const end = (key: InstanceKey) => ({ kind: "resource", address: { module, resource, key } }) as const;
+  const { range } = block.count ?? block;
+  return { module: [], from: end(keys.from), to: end(keys.to), scope: "resourceInstance", range };
 }
 
-/** The module instance that the first or only instance of a call stands for now; `undefined`: the same as before. */
-function impliedModule(config: ModuleNode, { module }: ResourceState): ResourceState["module"] | undefined {
-  let node: ModuleNode | undefined = config;
-  let changed = false;
-  const steps = module.map((step) => {
-    node = node?.children.get(step.name);
-    const call = node?.call;
-    if (call === undefined || call.forEach !== undefined) return step;
-    const key = call.count === undefined ? undefined : 0;
-    if (step.key === key || (step.key !== undefined && step.key !== 0)) return step;
-    changed = true;
-    return { ...step, key };
-  });
-  return changed ? steps : undefined;
+function moduleMove(config: ModuleNode, module: ModuleInstance): MoveStatement | undefined {
+  const call = moduleAt(config, moduleOf(module))?.call;
+  const keys = call && impliedKeys(call);
+  if (call === undefined || keys === undefined || module.at(-1)?.key !== keys.from) return undefined;
+  const end = (key: InstanceKey) => ({ kind: "module", module: module.with(-1, { name: call.name, key }) }) as const;
+  const { range } = call.count ?? call;
+  return { module: [], from: end(keys.from), to: end(keys.to), scope: "moduleInstance", range };
+}
+
+function impliedKeys({ count, forEach }: Pick<ModuleCall, "count" | "forEach">) {
+  if (forEach !== undefined) return undefined;
+  return count === undefined ? { from: 0, to: undefined } : { from: undefined, to: 0 };
+}
+
+/** Including those that hold only other modules. */
+function moduleInstancesIn({ resources }: State): readonly ModuleInstance[] {
+  const found = new Map<string, ModuleInstance>();
+  for (const resource of resources.values()) {
+    for (let { module } = resource; module.length > 0; module = module.slice(0, -1))
+      found.set(formatModuleInstance(module), module);
+  }
+  return [...found.values()];
 }

@@ -1,5 +1,4 @@
 import {
-  type AbsResource,
   type AbsResourceInstance,
   type Dialect,
   formatAbsResource,
@@ -11,9 +10,9 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { type ResourceState, type State, WorkingState } from "@landform/state";
 import { warningAt } from "../diagnostics.js";
 import { impliedMoves } from "./implied-moves.js";
-import { type MovePattern, patternOf, patternOfInstance, patternOfResource } from "./move-pattern.js";
+import { type MovePattern, patternOf, patternOfInstance } from "./move-pattern.js";
 import { destinationOf, explicitMoves, type MoveStatement } from "./move-statement.js";
-import { indexStatements, orderMoves } from "./order-moves.js";
+import { orderMoves } from "./order-moves.js";
 import { PatternIndex } from "./pattern-index.js";
 
 /** A state in which objects stand where the present configuration has them. */
@@ -30,12 +29,10 @@ export interface Moves {
 
 /** Move objects as `moved` blocks say, and as is implied where `count` came or went. Invalid statements do nothing. */
 export function moveObjects(config: ModuleNode, state: State, dialect: Dialect): Moves {
-  const statements = explicitMoves(config);
+  const explicit = explicitMoves(config);
+  const statements = [...explicit, ...impliedMoves(config, state, explicit, dialect)];
   const mover = new Mover(state);
   for (const statement of orderMoves(statements) ?? []) mover.apply(statement);
-  const mentions = indexStatements(statements);
-  const isMentioned = (address: AbsResource) => mentions.overlapping(patternOfResource(address)).length > 0;
-  for (const { from, to } of impliedMoves(config, mover.state(), dialect, isMentioned)) mover.move(from, to);
   return mover.moves(statements);
 }
 
@@ -66,7 +63,7 @@ class Mover {
       if (to === undefined) continue;
       // A whole module or resource moves only where there is none yet.
       if (wholeOf !== undefined && present?.has(wholeOf(to)) === true) this.#blocked.set(wholeOf(from), wholeOf(to));
-      else this.move(from, to);
+      else this.#move(from, to);
     }
   }
 
@@ -79,7 +76,7 @@ class Mover {
     return [...new Map(present.map((address) => [formatAbsResourceInstance(address), address])).values()];
   }
 
-  move(from: AbsResourceInstance, to: AbsResourceInstance): void {
+  #move(from: AbsResourceInstance, to: AbsResourceInstance): void {
     const name = formatAbsResourceInstance(from);
     if (!this.#working.moveInstance(from, to)) {
       this.#blocked.set(name, formatAbsResourceInstance(to));

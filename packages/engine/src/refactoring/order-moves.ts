@@ -40,7 +40,7 @@ export function cyclicMoves(statements: readonly MoveStatement[]): readonly Diag
 }
 
 /** Each statement under both of its ends. */
-export function indexStatements(statements: readonly MoveStatement[]): PatternIndex<MoveStatement> {
+function indexStatements(statements: readonly MoveStatement[]): PatternIndex<MoveStatement> {
   const index = new PatternIndex<MoveStatement>();
   for (const statement of statements) for (const pattern of endsOf(statement)) index.add(pattern, statement);
   return index;
