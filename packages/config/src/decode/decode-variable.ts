@@ -152,7 +152,7 @@ function decodeDefault(
 
 function warnAboutDiscarded(attribute: Attribute, { constraint }: VariableType, diags: DiagnosticSink): void {
   for (const { name, path, nameRange, objectRange, type } of discardedAttributes(attribute.expression, constraint)) {
-    const suggested = nearbyName(name, type.attributes.keys());
+    const suggested = nearbyName(name, type.attributes);
     const suggestion = suggested === undefined ? "" : ` Did you mean to set attribute ${quoted(suggested)} instead?`;
     const object = path.length === 0 ? "The object type for this variable" : `The object type for ${formatPath(path)}`;
     diags.add({

@@ -16,9 +16,17 @@ import { resourceConfig } from "./resource-config.js";
 /** References to names that stand for nothing where they are used. */
 
 export function undeclaredModule(node: ModuleNode, name: string, range: SourceRange): Diagnostic {
-  const suggestion = didYouMean(name, [...node.module.moduleCalls.keys()].sort());
+  const suggestion = didYouMean(name, sortedCallNames(node.module));
   const detail = `No module call named "${name}" is declared in ${moduleWords(node.path)}.${suggestion}`;
   return errorAt(range, "Reference to undeclared module", detail);
+}
+
+const callNames = new WeakMap<ModuleConfig, readonly string[]>();
+
+function sortedCallNames(module: ModuleConfig): readonly string[] {
+  const names = callNames.get(module) ?? [...module.moduleCalls.keys()].sort();
+  callNames.set(module, names);
+  return names;
 }
 
 export function undeclaredResource(

@@ -38,7 +38,7 @@ function suggestionFor({ mode, type }: ResourceConfig, schemas: ProviderSchemas,
   const modes: readonly Mode[] = ["managed", "data", "ephemeral"];
   const other = modes.find((candidate) => schemasByMode(schemas, candidate).has(type));
   if (mode === "ephemeral" && dialect.name === "terraform") return "";
-  if (other === undefined) return didYouMean(type, schemas.resourceTypes.keys());
+  if (other === undefined) return didYouMean(type, schemas.resourceTypes);
   const [wanted, given] = [words[other].block, words[mode].block];
   if (dialect.name === "tofu") {
     return `\n\nDid you intend to use a block of type "${wanted}" "${type}"? If so, declare this using a block of type "${wanted}" instead of one of type "${given}".`;

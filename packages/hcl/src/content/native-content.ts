@@ -19,8 +19,9 @@ const noAttributes: ReadonlyMap<string, Attribute> = new Map();
 export function contentOfNative(body: PlainBody, schema: BodySchema, diags: DiagnosticSink): BodyContent {
   const { content, rest } = take(body, schema, diags);
   if (content.attributes.size < body.attributes.size) {
+    const unused = schema.attributes.map((rule) => rule.name).filter((each) => !content.attributes.has(each));
     for (const [name, attribute] of body.attributes) {
-      if (!content.attributes.has(name)) reportUnsupportedAttribute(attribute, content, schema, diags);
+      if (!content.attributes.has(name)) reportUnsupportedAttribute(attribute, unused, schema, diags);
     }
   }
   for (const block of rest) reportUnsupportedBlock(block, schema, diags);
@@ -142,11 +143,10 @@ function hasRightLabels(block: Block, { type, labels }: BlockRule, diags: Diagno
 
 function reportUnsupportedAttribute(
   { name, nameRange }: Attribute,
-  content: BodyContent,
+  unused: readonly string[],
   schema: BodySchema,
   diags: DiagnosticSink,
 ): void {
-  const unused = schema.attributes.map((rule) => rule.name).filter((each) => !content.attributes.has(each));
   const isBlock = schema.blocks.some((rule) => rule.type === name);
   const asBlock = isBlock ? ` Did you mean to define a block of type ${quoted(name)}?` : "";
   diags.add({
