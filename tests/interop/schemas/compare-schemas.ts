@@ -23,6 +23,8 @@ export interface Comparison {
   readonly differences: readonly string[];
   /** The steps that Terraform could not plan or apply. Their errors are compared too. */
   readonly failedSteps: readonly string[];
+  /** The steps in which Terraform planned changes to generated resources and applied them without an error. */
+  readonly appliedSteps: readonly string[];
 }
 
 /** Take resources of random schemas through their life with both tools. Each step starts from Terraform's state. */
@@ -37,6 +39,7 @@ export async function compareSchemas(
   const served = await serveForReattach(generatedProvider(schemas, () => drift).open(), "hashicorp/gen");
   const differences: string[] = [];
   const failedSteps: string[] = [];
+  const appliedSteps: string[] = [];
   let state = "";
   try {
     for (const { name, revision, options, drifts } of steps) {
@@ -50,12 +53,13 @@ export async function compareSchemas(
       ]);
       differences.push(...observedDifferences(theirs, ours).map((difference) => `${name}: ${difference}`));
       if (theirs.errors !== "") failedSteps.push(name);
+      else if (/# gen_\S+ (will|must) be/.test(theirs.planText) && theirs.state !== state) appliedSteps.push(name);
       state = theirs.state;
     }
   } finally {
     await served.stop();
   }
-  return { differences, failedSteps };
+  return { differences, failedSteps, appliedSteps };
 }
 
 interface Start {

@@ -9,15 +9,21 @@ import { compareSchemas } from "./compare-schemas.js";
 /** For a longer run: `LANDFORM_SCHEMAS=200 LANDFORM_SCHEMAS_FROM=1000`. */
 const count = Number(process.env.LANDFORM_SCHEMAS ?? 3);
 const firstSeed = Number(process.env.LANDFORM_SCHEMAS_FROM ?? 3);
+const isLongRun = process.env.LANDFORM_SCHEMAS !== undefined;
 const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 
 describe.skipIf(!haveSameTerraform())("random schemas beside the real terraform (skipped without it)", () => {
-  it.each(seeds)("seed %i", async (seed) => {
+  it.for(seeds)("seed %i", async (seed, { skip }) => {
     const playground = mkdtempSync(path.join(tmpdir(), "landform-schemas-"));
     onTestFinished(() => rmSync(playground, { recursive: true, force: true }));
-    const { differences, failedSteps } = await compareSchemas(seed, playground, [realTerraform, ourTerraform]);
+    const { differences, failedSteps, appliedSteps } = await compareSchemas(seed, playground, [
+      realTerraform,
+      ourTerraform,
+    ]);
     expect(differences).toEqual([]);
-    // Two tools that reject everything would agree too.
-    expect(failedSteps).not.toEqual(expect.arrayContaining(["create", "destroy"]));
+    // Two tools that reject everything, or do nothing, would agree too. Some seeds of a long run are invalid.
+    skip(isLongRun && failedSteps.length > 0, `both tools reject: ${failedSteps.join(", ")}`);
+    expect(failedSteps).toEqual([]);
+    expect(appliedSteps).toEqual(expect.arrayContaining(["create", "change", "repair", "destroy"]));
   });
 });
