@@ -36,7 +36,21 @@ const echo = defineDataSource({
   schema: { name: attr.string({ optional: true }) },
   read: ({ config }) => config,
 });
-const provider = defineProvider({ name: "test", version: "1.0.0", resources: [thing, fickle], dataSources: [echo] });
+const vault = defineDataSource({
+  type: "test_vault",
+  schema: {
+    name: attr.string({ optional: true }),
+    item: block.set({ secret: attr.string({ required: true, sensitive: true }) }),
+    slots: attr.mapNested({ size: attr.number({ computed: true }) }, { optional: true }),
+  },
+  read: ({ config }) => ({ ...config, slots: null }),
+});
+const provider = defineProvider({
+  name: "test",
+  version: "1.0.0",
+  resources: [thing, fickle],
+  dataSources: [echo, vault],
+});
 
 /** `;` in `source` stands for a line break. */
 async function run(commandLine: string, source?: string) {
@@ -60,6 +74,45 @@ it("does not take an unknown element of a nested attribute for the prior one", a
   );
   expect(stderr).toBe("");
   expect(state().resources[1].instances[0].attributes.rules).toEqual([{ port: 2 }]);
+});
+
+async function planDocument(dialect: string, source: string): Promise<PlanDocument> {
+  await run(`${dialect} plan -out=plan`, source);
+  return JSON.parse((await run(`${dialect} show -json plan`)).stdout);
+}
+
+it.each([
+  { dialect: "terraform", want: { a: {}, b: true } },
+  { dialect: "terraform-1.15", want: { a: { size: true }, b: { size: true } } },
+])("plans the elements of a nested map that is read later: $dialect", async ({ dialect, want }) => {
+  const source = `${later}data test_vault a { slots = { a = {}, b = terraform_data.later.output } }`;
+  const { resource_changes } = await planDocument(dialect, source);
+  expect(resource_changes?.[0]?.change.after_unknown).toEqual({ item: [], slots: want });
+});
+
+it.each([
+  { dialect: "terraform", want: ['["output","a"]', '["output","b"]', '["rules","0","port"]'] },
+  { dialect: "terraform-1.15", want: ['["output"]', '["rules",0,"port"]'] },
+])("lists the paths of relevant attributes: $dialect", async ({ dialect, want }) => {
+  const value = '[terraform_data.later.output.a, terraform_data.later.output.b, test_thing.a.rules["0"].port]';
+  const source = `resource terraform_data later { input = { a = 1, b = 2 } };resource test_thing a { rules = [{}] }`;
+  const { relevant_attributes } = await planDocument(dialect, `${source};output o { value = ${value} }`);
+  expect(relevant_attributes?.map(({ attribute }) => JSON.stringify(attribute)).sort()).toEqual(want);
+});
+
+it.each([
+  { dialect: "terraform", stored: ["item", "name"], item: true },
+  { dialect: "tofu", stored: ["name"], item: [{ secret: true }] },
+])("stores and shows the sensitive paths of a data source: $dialect", async ({ dialect, stored, item }) => {
+  await run(
+    `${dialect} apply -auto-approve`,
+    'data test_vault a {;name = sensitive("n");item { secret = "hunter2" };}',
+  );
+  const paths = stored.map((value) => [{ type: "get_attr", value }]);
+  expect(state().resources[0].instances[0].sensitive_attributes).toEqual(paths);
+  const { values } = JSON.parse((await run(`${dialect} show -json`)).stdout);
+  expect(values.root_module.resources[0].sensitive_values).toEqual({ item, name: true });
+  expect((await run(`${dialect} show`)).stdout).not.toContain("hunter2");
 });
 
 it("updates dependencies when only sensitivity changes", async () => {

@@ -50,6 +50,8 @@ export const featureReleases = {
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },
   /** `providers lock` covers the modules that tests run. */
   lockTestProviders: { terraform: "1.15" },
+  /** New elements of nested maps are proposed attribute by attribute; see `ProposalRules`. */
+  mergedNewMapElements: { terraform: "1.15" },
   missingFailureContinues: { terraform: "1.12" },
   mockFunctions: { terraform: "1.15" },
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
@@ -72,12 +74,16 @@ export const featureReleases = {
   /** `variable` blocks in test files; file-level `variables` may refer to each other and to runs. */
   testFileVariables: { terraform: "1.13" },
   triggerFailureModes: { terraform: "1.16" },
+  /** Paths in `relevant_attributes` follow the schema, and end at a dynamically typed attribute. */
+  typedRelevantAttributes: { terraform: "1.15" },
   /** References to resources have their types during validation. */
   typedValidation: { terraform: "1.15", tofu: "1.6" },
   /** Version 1.3 of the `-json` log, with new messages of `init`. */
   uiVersion13: { terraform: "1.15" },
   /** `plan` shows a provider's warning once for a block, not once for each instance and walk. */
   uniquePlanWarnings: { terraform: "1.12" },
+  /** The state omits a data source's schema-sensitive paths, and `show` hides them in a set without hiding the set. */
+  unstoredSchemaSensitivity: { tofu: "1.6" },
 } as const satisfies Readonly<Record<string, FeatureReleases>>;
 
 export type Feature = keyof typeof featureReleases;

@@ -5,7 +5,7 @@ import { createNameTrie, firstWithin, type NameTrie } from "./name-trie.js";
  * Names, or a map whose keys they are. A collection is indexed on its first use and must not change afterwards. Pass the
  * same one for each error, so that many errors among many names stay cheap.
  */
-type Candidates = Iterable<string> | ReadonlyMap<string, unknown>;
+type Candidates = Iterable<string> | { get(name: string): unknown; keys(): Iterable<string> };
 
 /** How many edits may lie between what was written and what is suggested. */
 const maxDistance = 2;

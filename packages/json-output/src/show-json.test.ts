@@ -205,7 +205,10 @@ async function showPlan(name: string): Promise<string> {
 
 function showState(): string {
   const { value: file } = readStateFile(readFileSync(path.join(directory, "terraform.tfstate")), dialect);
-  const { value, diagnostics } = stateDocument(file?.state, schemas, { version: file?.terraformVersion ?? "" });
+  const { value, diagnostics } = stateDocument(file?.state, schemas, {
+    ...dialect,
+    version: file?.terraformVersion ?? "",
+  });
   expect(diagnostics).toEqual([]);
   return formatDocument(value);
 }

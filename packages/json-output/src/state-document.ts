@@ -2,14 +2,17 @@ import {
   type AbsResource,
   compareAbsResources,
   compareInstanceKeys,
+  type Dialect,
   formatAbsResource,
   formatInstanceKey,
   formatProvider,
   formatResource,
+  hasFeature,
   type InstanceKey,
 } from "@landform/addrs";
 import { compareStrings, typeToJson } from "@landform/cty";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import { markSensitive } from "@landform/schema";
 import {
   decodeObject,
   type InstanceState,
@@ -22,19 +25,23 @@ import {
 } from "@landform/state";
 import { checkDocuments } from "./checks-document.js";
 import { isJsonObject, type Json } from "./json.js";
+import { markInsideSets } from "./mark-inside-sets.js";
 import { ModuleTree } from "./module-tree.js";
 import type { OutputDocument, ResourceValues, StateDocument, StateValues } from "./plan-document.js";
 import { type SchemaSource, schemasOf } from "./schema-source.js";
 import { sensitiveJson, valueJson } from "./value-json.js";
 
+/** The program that wrote the state. */
+type Writer = Pick<Dialect, "name" | "version">;
+
 /**
- * What `show -json` prints for a state; without one, or for one with nothing in it, only the format version. `version`
- * is that of the program that wrote the state. Objects that can't be shown are reported and left out.
+ * What `show -json` prints for a state; without one, or for one with nothing in it, only the format version.
+ * Objects that can't be shown are reported and left out.
  */
 export function stateDocument(
   state: State | undefined,
   schemas: SchemaSource,
-  { version }: { readonly version: string },
+  writer: Writer,
 ): WithDiagnostics<StateDocument> {
   const format = { format_version: "1.0" };
   if (state === undefined || isEmpty(state)) return { value: format, diagnostics: [] };
@@ -43,8 +50,8 @@ export function stateDocument(
   const checks = state.checkResults ?? [];
   const value = {
     ...format,
-    ...(version !== "" && { terraform_version: version }),
-    values: stateValues(state, schemas, fail),
+    ...(writer.version !== "" && { terraform_version: writer.version }),
+    values: stateValues(state, schemas, writer, fail),
     ...(checks.length > 0 && { checks: checkDocuments(checks) }),
   };
   return { value, diagnostics: diags.items };
@@ -54,10 +61,10 @@ function isEmpty({ outputs, resources }: State): boolean {
   return outputs.size === 0 && resources.size === 0;
 }
 
-function stateValues(state: State, schemas: SchemaSource, fail: (detail: string) => void): StateValues {
+function stateValues(state: State, schemas: SchemaSource, writer: Writer, fail: (detail: string) => void): StateValues {
   const tree = new ModuleTree();
   for (const resource of [...state.resources.values()].sort(compareAbsResources)) {
-    addResource(resource, tree.resourcesOf(resource.module), schemas, fail);
+    addResource(resource, tree.resourcesOf(resource.module), schemas, writer, fail);
   }
   return {
     ...(state.outputs.size > 0 && { outputs: outputDocuments(state.outputs) }),
@@ -84,6 +91,7 @@ function addResource(
   state: ResourceState,
   into: ResourceValues[],
   schemas: SchemaSource,
+  writer: Writer,
   fail: (detail: string) => void,
 ): void {
   const { resource, provider } = state;
@@ -103,7 +111,7 @@ function addResource(
       continue;
     }
     for (const [deposedKey, object] of objectsOf(instance)) {
-      const values = objectDocument({ state, key, deposedKey, object }, found);
+      const values = objectDocument({ state, key, deposedKey, object }, found, writer);
       if (typeof values === "string") fail(values);
       else into.push(values);
     }
@@ -127,6 +135,7 @@ interface ObjectInState {
 function objectDocument(
   { state, key, deposedKey, object }: ObjectInState,
   schemas: ObjectSchemas,
+  writer: Writer,
 ): ResourceValues | string {
   const { identityJson, identitySchemaVersion = 0 } = object;
   if (
@@ -136,7 +145,8 @@ function objectDocument(
   ) {
     return `resource identity schema version ${identitySchemaVersion} for ${formatAbsResource(state)} in state does not match version ${schemas.identity.version} from the provider`;
   }
-  const decoded = decodeObject(object, schemas);
+  const mark = hasFeature(writer, "unstoredSchemaSensitivity") ? markInsideSets : markSensitive;
+  const decoded = decodeObject(object, schemas, mark);
   if (isObjectError(decoded)) return decoded.message;
   const { mode, type, name } = state.resource;
   const values = valueJson(decoded.value);

@@ -28,5 +28,5 @@ export { formatGoSyntax, goSyntaxOfPath } from "./go-syntax.js";
 export { hasSensitive, markSensitive, sensitivePaths, withoutWriteOnly, writeOnlyPaths } from "./marked-paths.js";
 export { normalizeLegacyObject } from "./normalize-legacy.js";
 export { formatProblem, type PathProblem } from "./problem.js";
-export { plannedUnknownObject, proposedNew } from "./proposed-new.js";
+export { type ProposalRules, plannedUnknownObject, proposedNew } from "./proposed-new.js";
 export { validateSchema } from "./validate-schema.js";

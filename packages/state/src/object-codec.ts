@@ -37,9 +37,13 @@ export function isObjectError(result: DecodedObject | StoredObject | ObjectError
 
 /**
  * Decode an object whose provider has upgraded it to `schemas.schema` already. Marks `"sensitive"` what is stored as
- * sensitive and what the schema says is.
+ * sensitive and what the schema says is; `markBySchema` does the latter.
  */
-export function decodeObject(stored: StoredObject, schemas: ObjectSchemas): DecodedObject | ObjectError {
+export function decodeObject(
+  stored: StoredObject,
+  schemas: ObjectSchemas,
+  markBySchema = markSensitive,
+): DecodedObject | ObjectError {
   const { schema } = schemas;
   const type = impliedType(schema.block);
   const value = valueFromJson(stored.attributesJson ?? flatmapToJson(stored.attributesFlat ?? {}, type), type);
@@ -48,7 +52,7 @@ export function decodeObject(stored: StoredObject, schemas: ObjectSchemas): Deco
   if (identity?.kind === "objectError") return identity;
   return {
     status: stored.status,
-    value: markSensitive(markAtSensitivePaths(value, stored.sensitivePaths), schema.block),
+    value: markBySchema(markAtSensitivePaths(value, stored.sensitivePaths), schema.block),
     private: stored.private,
     dependencies: stored.dependencies,
     createBeforeDestroy: stored.createBeforeDestroy,

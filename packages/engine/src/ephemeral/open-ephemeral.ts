@@ -16,6 +16,7 @@ import { errorAt } from "../diagnostics.js";
 import { evaluateConfig } from "../resource/evaluate-config.js";
 import { withConfigMarks } from "../resource/marks.js";
 import type { InstanceFindings } from "../resource/plan-managed.js";
+import { proposalRules } from "../resource/proposal-rules.js";
 import { reportFromProvider } from "../resource/provider-diagnostics.js";
 import { type ConfiguredInstance, providerBug, providerName } from "../resource/resource-block.js";
 import type { Effect } from "../walk/findings.js";
@@ -61,7 +62,7 @@ function reasonToWait(
 
 function laterValue({ block }: ConfiguredInstance, markedConfig: Value): Value {
   const { value: config, paths } = withoutMarksDeepWithPaths(markedConfig);
-  const unknown = plannedUnknownObject(block.schema.block, config);
+  const unknown = plannedUnknownObject(block.schema.block, config, proposalRules(block.dialect));
   return withMark(withConfigMarks(unknown, paths, block.schema.block), "ephemeral");
 }
 

@@ -19,8 +19,9 @@ describe("moved objects", () => {
     const cloud = new TestCloud();
     const root = { "main.tf": module("b") + moved("module.a", "module.b") };
     const { state } = await applied({ ...root, ...modules }, { cloud });
+    const move = "= module.b.test_object.x[0] (was module.b.test_object.x)";
     expect(await planned({ ...root, "m/main.tf": object("x", "count = 1") }, { cloud, priorState: state })).toBe(
-      "= module.b.test_object.x[0] (was module.b.test_object.x)",
+      `${move}\ndrift ${move}`,
     );
   });
 

@@ -1,19 +1,23 @@
 import {
+  type Dialect,
   formatAbsResource,
   formatAbsResourceInstance,
   formatModuleInstance,
   formatReference,
+  hasFeature,
   type ModuleInstance,
-  type Reference,
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import type { Path } from "@landform/cty";
+import { formatPath, type Path } from "@landform/cty";
 import type { TraversalStep } from "@landform/hcl";
 import type { OutputChange, RelevantAttribute, ResourceInstanceChange } from "@landform/plan";
+import { impliedType } from "@landform/schema";
 import { moduleAt } from "../config-tree.js";
-import type { Schemas } from "../providers/schemas.js";
+import { resourceConfig } from "../evaluate/resource-config.js";
+import { resourceSchema, type Schemas } from "../providers/schemas.js";
 import type { ModuleOutput } from "../walk/plan/plan-results.js";
 import { type PlacedReference, ReferenceSources } from "./reference-sources.js";
+import { typedPath } from "./typed-path.js";
 
 /** What a plan is made of that attributes may have contributed to. */
 export interface Contributed {
@@ -27,7 +31,7 @@ export interface Contributed {
  * changed from outside, that may be why. What a called module returns counts as new each time.
  */
 export function relevantAttributes(
-  root: ModuleNode,
+  { config: root, dialect }: { readonly config: ModuleNode; readonly dialect: Dialect },
   schemas: Schemas,
   { changes, outputChanges, moduleOutputs }: Contributed,
 ): readonly RelevantAttribute[] {
@@ -44,13 +48,14 @@ export function relevantAttributes(
   for (const { module, name } of moduleOutputs) {
     queue.add(sources.ofOutput({ node: module.node, module: module.address }, name));
   }
+  const isTyped = hasFeature(dialect, "typedRelevantAttributes");
   const found: RelevantAttribute[] = [];
   for (const placed of queue.pending) {
-    const attribute = resourceAttribute(placed.place.module, placed.reference);
+    const attribute = resourceAttribute(placed, isTyped ? schemas : undefined);
     if (attribute !== undefined) found.push(attribute);
     queue.add(sources.relevantTo(placed));
   }
-  return found;
+  return isTyped ? [...new Map(found.map((one) => [one.resource + formatPath(one.path), one])).values()] : found;
 }
 
 /** References that are still to be looked behind; grows while it is gone through. */
@@ -78,13 +83,19 @@ function nameOf({ name }: ModuleInstance[number]): string {
   return name;
 }
 
-function resourceAttribute(module: ModuleInstance, reference: Reference): RelevantAttribute | undefined {
+/** With `schemas`, the path ends where the schema stops describing it. */
+function resourceAttribute(
+  { place, reference }: PlacedReference,
+  schemas: Schemas | undefined,
+): RelevantAttribute | undefined {
   const { subject, remaining } = reference;
   if (subject.kind !== "resource" && subject.kind !== "resourceInstance") return undefined;
   const key = subject.kind === "resource" ? undefined : subject.key;
+  const block = schemas && resourceConfig(place.node.module, subject.resource);
+  const schema = schemas && block && resourceSchema(schemas, block.provider, block);
   return {
-    resource: formatAbsResourceInstance({ module, resource: subject.resource, key }),
-    path: pathOf(remaining),
+    resource: formatAbsResourceInstance({ module: place.module, resource: subject.resource, key }),
+    path: schema === undefined ? pathOf(remaining) : typedPath(pathOf(remaining), impliedType(schema.block)),
   };
 }
 

@@ -9,7 +9,7 @@ import { managerOf } from "./manager-of.js";
 import type { InstanceFindings } from "./plan-managed.js";
 import { readChecked } from "./read-checked.js";
 import type { ConfiguredInstance } from "./resource-block.js";
-import { storedForm } from "./stored-form.js";
+import { storedData } from "./stored-data.js";
 
 /** Read a data source that could not be read while planning, or that a check wants to see again. */
 export async function applyData(
@@ -30,14 +30,7 @@ export async function applyData(
   if (found === undefined) return { effects };
   const { value } = found;
   if (!found.isRead) return { value, effects };
-  const read = {
-    status: "ready",
-    value,
-    private: new Uint8Array(),
-    dependencies: [],
-    createBeforeDestroy: false,
-  } as const;
-  const object = storedForm(instance, read, diags);
+  const object = storedData(instance, value, config, diags);
   const { address, block } = instance;
   if (object !== undefined) {
     effects.push({ kind: "object", in: "working", address, object, ...managerOf(block) });

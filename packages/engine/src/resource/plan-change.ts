@@ -27,6 +27,7 @@ import { keepsToItself } from "./check-write-only.js";
 import { answeredIdentity } from "./identity.js";
 import { ignoreChanges } from "./ignore-changes.js";
 import { sameSensitivity, withConfigMarks } from "./marks.js";
+import { proposalRules } from "./proposal-rules.js";
 import { reportFromProvider } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { requiredReplacePaths } from "./required-replace.js";
@@ -120,7 +121,7 @@ async function askForPlan(
   const response = await block.provider.provider.planResourceChange({
     typeName: block.typeName,
     priorState: priorValue,
-    proposedNewState: proposedNew(schema, priorValue, config),
+    proposedNewState: proposedNew(schema, priorValue, config, proposalRules(block.dialect)),
     config,
     priorPrivate: prior?.private ?? nothing,
     plannedPrivate: block.capabilities.storePlannedPrivate ? plannedPrivate : undefined,
@@ -237,7 +238,7 @@ async function planReplacement(
   const response = await block.provider.provider.planResourceChange({
     typeName: block.typeName,
     priorState: prior,
-    proposedNewState: proposedNew(schema, prior, config),
+    proposedNewState: proposedNew(schema, prior, config, proposalRules(block.dialect)),
     config,
     priorPrivate: first.response.plannedPrivate,
     capabilities: block.capabilities,

@@ -9,9 +9,10 @@ import { evaluateConfig } from "./evaluate-config.js";
 import { managerOf } from "./manager-of.js";
 import { withConfigMarks } from "./marks.js";
 import { type InstanceFindings, type PlanOptions, placed } from "./plan-managed.js";
+import { proposalRules } from "./proposal-rules.js";
 import { readChecked } from "./read-checked.js";
 import type { ConfiguredInstance } from "./resource-block.js";
-import { storedForm } from "./stored-form.js";
+import { storedData } from "./stored-data.js";
 
 export interface DataContext {
   /** Something that the block waits for will change. */
@@ -62,26 +63,10 @@ async function readNow(
   diags: DiagnosticSink,
 ): Promise<Value | undefined> {
   const read = await readChecked(instance, config, () => laterValue(instance, config), effects, diags);
-  if (read?.isRead === true) effects.push(...stateEffects(instance, read.value, diags));
+  const object = read?.isRead === true ? storedData(instance, read.value, config, diags) : undefined;
+  const { address, block } = instance;
+  if (object !== undefined) effects.push({ kind: "object", in: "refreshed", address, object, ...managerOf(block) });
   return read?.value;
-}
-
-const noBytes = new Uint8Array();
-
-function stateEffects(instance: ConfiguredInstance, value: Value, diags: DiagnosticSink): readonly Effect[] {
-  const read = { status: "ready", value, private: noBytes, dependencies: [], createBeforeDestroy: false } as const;
-  const object = storedForm(instance, read, diags);
-  return object === undefined
-    ? []
-    : [
-        {
-          kind: "object",
-          in: "refreshed",
-          address: instance.address,
-          object,
-          ...managerOf(instance.block),
-        },
-      ];
 }
 
 /** What was read in an earlier run says nothing about this one. */
@@ -92,7 +77,11 @@ function notReadYet({ address, block }: ConfiguredInstance): Effect {
 /** The configuration with unknowns for what reading will tell. */
 function laterValue({ block }: ConfiguredInstance, config: Value): Value {
   const { value, paths } = withoutMarksDeepWithPaths(config);
-  return withConfigMarks(plannedUnknownObject(block.schema.block, value), paths, block.schema.block);
+  return withConfigMarks(
+    plannedUnknownObject(block.schema.block, value, proposalRules(block.dialect)),
+    paths,
+    block.schema.block,
+  );
 }
 
 function readLater(

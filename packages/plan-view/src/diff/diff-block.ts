@@ -3,7 +3,7 @@ import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSche
 import { blanksInBlock, blanksInside, withoutBlanks } from "./blank-texts.js";
 import { type ChangeView, forcesReplacement, isAbsent, memberNames, memberOf, withoutNull } from "./change-view.js";
 import { actionOf, diffByIndex, diffMembers, diffSet } from "./diff-collection.js";
-import type { DiffNode, NestedBlockDiff } from "./diff-node.js";
+import type { DiffAction, DiffNode, NestedBlockDiff } from "./diff-node.js";
 import { type DiffOptions, diffMember, diffSpecial, diffUnknown, nodeOf } from "./diff-value.js";
 import { diffWriteOnly, type Surroundings } from "./diff-write-only.js";
 
@@ -18,7 +18,15 @@ export function diffBlock(view: ChangeView, schema: BlockSchema, given: DiffOpti
     if (!isAbsent(member)) blocks.set(name, diffNestedBlocks(member, nested, options));
   }
   const inBlocks = [...blocks.values()].flatMap((group) => group.map(({ diff }) => diff));
-  return nodeOf(view, actionOf(view, [...attributes.values(), ...inBlocks]), { kind: "block", attributes, blocks });
+  const action = actionOf(view, [...attributes.values(), ...inBlocks]);
+  if (options.mergesUnknownBlocks !== true)
+    for (const [name, group] of blocks) blocks.set(name, withUnknownAction(group, action));
+  return nodeOf(view, action, { kind: "block", attributes, blocks });
+}
+
+/** Terraform gives the line that stands for unknown blocks the symbol of the enclosing block. */
+function withUnknownAction(group: readonly NestedBlockDiff[], action: DiffAction): readonly NestedBlockDiff[] {
+  return group.map((block) => (block.diff.kind === "unknown" ? { ...block, diff: { ...block.diff, action } } : block));
 }
 
 /** Compare two objects of which no schema is known: each attribute by its JSON shape. */

@@ -25,6 +25,7 @@ export function diffSequence(
   const pairs = pairElements(before, after, {
     equal: jsonEqual,
     pairable: (a, b) => (pairable(a) && pairable(b)) || (style === "aligned" && shareLine(a, b)),
+    pairsInsertions: style === "aligned",
   });
   return withAction(
     view,
@@ -45,7 +46,7 @@ export function diffByIndex(
 }
 
 function shareLine(a: Json, b: Json): boolean {
-  if (typeof a !== "string" || typeof b !== "string") return false;
+  if (typeof a !== "string" || typeof b !== "string" || !(a + b).includes("\n")) return false;
   const lines = new Set(a.split("\n"));
   return b.split("\n").some((line) => lines.has(line));
 }

@@ -8,6 +8,8 @@ export interface PairOptions<T> {
   readonly equal: (a: T, b: T) => boolean;
   /** Elements that may be shown as an update of each other though they are not equal. */
   readonly pairable: (before: T, after: T) => boolean;
+  /** An inserted element is also paired with the one that it pushes back, which shifts all later pairs (OpenTofu). */
+  readonly pairsInsertions?: boolean;
 }
 
 /**
@@ -19,45 +21,35 @@ export function pairElements<T>(
   after: readonly T[],
   options: PairOptions<T>,
 ): readonly ElementPair[] {
-  const common = earliest(commonSubsequence(before, after, options.equal), before, after, options.equal);
+  const { equal, pairable, pairsInsertions = false } = options;
+  const common = commonSubsequence(before, after, equal).map((pair) => before[pair.before]);
   const pairs: ElementPair[] = [];
   let left = 0;
   let right = 0;
-  for (const next of [...common, { before: before.length, after: after.length }]) {
-    while (left < next.before) {
-      const one = before[left];
-      const other = after[right];
-      const together = one !== undefined && other !== undefined && right < next.after && options.pairable(one, other);
-      pairs.push({ before: left, after: together ? right : -1 });
-      left++;
-      if (together) right++;
-    }
-    while (right < next.after) pairs.push({ before: -1, after: right++ });
-    if (left < before.length && right < after.length) pairs.push({ before: left++, after: right++ });
+  const canPair = (): boolean => {
+    const [one, other] = [before[left], after[right]];
+    return one !== undefined && other !== undefined && pairable(one, other);
+  };
+  const take = (fromBefore: boolean, fromAfter: boolean): void => {
+    pairs.push({ before: fromBefore ? left++ : -1, after: fromAfter ? right++ : -1 });
+  };
+  for (const kept of [...common, undefined]) {
+    // Where an element is repeated, the reference tools keep its first occurrence.
+    const isKept = (element: T | undefined) => kept !== undefined && element !== undefined && equal(element, kept);
+    const leftEnd = findFrom(before, left, isKept);
+    const rightEnd = findFrom(after, right, isKept);
+    while (left < leftEnd) take(true, right < rightEnd && canPair());
+    while (right < rightEnd) take(pairsInsertions && canPair(), true);
+    if (kept !== undefined) take(left < before.length, true);
   }
   return pairs;
 }
 
-/** Where an element is repeated, the reference tools keep its first occurrence and show the others as changes. */
-function earliest<T>(
-  common: readonly ElementPair[],
-  before: readonly T[],
-  after: readonly T[],
-  equal: (a: T, b: T) => boolean,
-): readonly ElementPair[] {
-  const firstLike = (items: readonly T[], index: number, from: number): number => {
-    const item = items[index];
-    const found = items.slice(from, index).findIndex((other) => item !== undefined && equal(other, item));
-    return found === -1 ? index : from + found;
-  };
-  let last: ElementPair = { before: -1, after: -1 };
-  return common.map((pair) => {
-    last = {
-      before: firstLike(before, pair.before, last.before + 1),
-      after: firstLike(after, pair.after, last.after + 1),
-    };
-    return last;
-  });
+/** The index of the first match at or after `start`, or the length. */
+function findFrom<T>(items: readonly T[], start: number, matches: (item: T | undefined) => boolean): number {
+  let index = start;
+  while (index < items.length && !matches(items[index])) index++;
+  return index;
 }
 
 /** Equal pairs in order. What both sequences start and end with costs nothing, so long lists with a small change are cheap. */

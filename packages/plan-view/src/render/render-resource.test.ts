@@ -28,6 +28,18 @@ it.each<[string, "terraform" | "tofu", Omit<ChangeDocument, "actions">, string]>
     '~ nested = [ ~ { ~ v = "a" -> "b" }, - { - v = "b" -> null }, ]',
   ],
   [
+    "gives unknown blocks the symbol of the enclosing block",
+    "terraform",
+    { before: { rule: null }, after: {}, after_unknown: { rule: true } },
+    "~ rule (known after apply) }",
+  ],
+  [
+    "pairs an inserted object with the one that it pushes back",
+    "tofu",
+    { before: { any: [{ v: 1 }] }, after: { any: [{ v: 2 }, { v: 1 }] } },
+    "~ any = [ ~ { ~ v = 1 -> 2 }, + { + v = 1 }, ]",
+  ],
+  [
     "keeps the first of repeated elements",
     "terraform",
     { before: { list: ["a", "a"] }, after: { list: ["b", "a", "c"] } },

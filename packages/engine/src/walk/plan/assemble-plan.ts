@@ -22,7 +22,7 @@ export function assemblePlan(parts: PlanParts): Plan {
   const { variables, ephemeralVariables } = givenVariables(context, request);
   const changes = [...results.changes].sort(byAddress);
   const outputChanges = changesOfOutputs(context, request, results);
-  const { config } = context;
+  const { config, dialect } = context;
   const { moduleOutputs } = results;
   let relevant: Plan["relevantAttributes"] | undefined;
   results.refreshed.setCheckResults(undefined);
@@ -46,7 +46,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     ...(request.invoke !== undefined && { invoke: request.invoke }),
     // Following every reference is costly, and a plan without drift that is only shown as text never asks.
     get relevantAttributes() {
-      relevant ??= relevantAttributes(config, schemas, { changes, outputChanges, moduleOutputs });
+      relevant ??= relevantAttributes({ config, dialect }, schemas, { changes, outputChanges, moduleOutputs });
       return relevant;
     },
     previousRunState: results.previousRun.snapshot(),

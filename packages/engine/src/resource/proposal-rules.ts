@@ -1,0 +1,7 @@
+import { type Dialect, hasFeature } from "@landform/addrs";
+import type { ProposalRules } from "@landform/schema";
+
+/** How the release that `dialect` stands for builds a proposed new state. */
+export function proposalRules(dialect: Dialect): ProposalRules {
+  return { mergesNewMapElements: hasFeature(dialect, "mergedNewMapElements") };
+}
