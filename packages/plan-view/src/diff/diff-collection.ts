@@ -20,8 +20,7 @@ export function diffSequence(
 ): Parts<readonly DiffNode[]> {
   const before = itemsOf(view.before);
   const after = itemsOf(view.after);
-  if (style === "positional" && before.length === after.length && !isReordering(before, after))
-    return diffByIndex(view, part);
+  if (pairsByIndex(before, after, style)) return diffByIndex(view, part);
   const pairs = pairElements(before, after, {
     equal: jsonEqual,
     pairable: (a, b) => (pairable(a) && pairable(b)) || (style === "aligned" && shareLine(a, b)),
@@ -31,6 +30,11 @@ export function diffSequence(
     view,
     pairs.map((pair) => part(elementOf(view, pair.before, pair.after))),
   );
+}
+
+/** Terraform compares sequences of one length by position, unless they are only reordered. */
+export function pairsByIndex(before: readonly Json[], after: readonly Json[], style: SequenceStyle): boolean {
+  return style === "positional" && before.length === after.length && !isReordering(before, after);
 }
 
 /** For tuples, and for lists of nested attributes and blocks. */

@@ -1,5 +1,6 @@
 import { quoted } from "@landform/diagnostics";
 import { ExactNumber, type Json, jsonEqual } from "@landform/json-output";
+import { pairsByIndex } from "../diff/diff-collection.js";
 import type { DiffNode } from "../diff/diff-node.js";
 import { diffJson } from "../diff/diff-value.js";
 import { pairElements } from "../diff/pair-elements.js";
@@ -83,20 +84,27 @@ function renderStrings(node: PrimitiveNode, context: RenderContext, renderNode: 
     return renderJsonTypeChange(node, before, after, context, renderNode);
   if (before.lines === undefined && after.lines === undefined)
     return renderPair(node, before.text, after.text, context);
-  return heredoc(node, diffLines(linesOf(before, node.before), linesOf(after, node.after), context), context);
+  return heredoc(node, diffLines(linesOf(before, node.before), linesOf(after, node.after), node, context), context);
 }
 
 function linesOf(form: StringForm, value: Json): readonly string[] {
   return form.lines ?? [typeof value === "string" ? value : form.text];
 }
 
-function diffLines(before: readonly string[], after: readonly string[], context: RenderContext): readonly string[] {
-  const pairs = pairElements(before, after, { equal: (a, b) => a === b, pairable: () => false });
-  return pairs.map((pair) => {
-    if (pair.before >= 0 && pair.after >= 0) return `${symbolCell("no-op", context)}${before[pair.before] ?? ""}`;
-    return pair.before >= 0
-      ? `${symbolCell("delete", context)}${before[pair.before] ?? ""}`
-      : `${symbolCell("create", context)}${after[pair.after] ?? ""}`;
+function diffLines(
+  before: readonly string[],
+  after: readonly string[],
+  { sequences }: PrimitiveNode,
+  context: RenderContext,
+): readonly string[] {
+  const pairs = pairsByIndex(before, after, sequences)
+    ? before.map((_, index) => ({ before: index, after: index }))
+    : pairElements(before, after, { equal: (a, b) => a === b, pairable: () => false });
+  const shown = (action: DiffNode["action"], line: string | undefined) =>
+    line === undefined ? [] : [`${symbolCell(action, context)}${line}`];
+  return pairs.flatMap((pair) => {
+    const [old, next] = [before[pair.before], after[pair.after]];
+    return old === next ? shown("no-op", old) : [...shown("delete", old), ...shown("create", next)];
   });
 }
 

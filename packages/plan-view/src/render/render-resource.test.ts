@@ -40,6 +40,18 @@ it.each<[string, "terraform" | "tofu", Omit<ChangeDocument, "actions">, string]>
     "~ any = [ ~ { ~ v = 1 -> 2 }, + { + v = 1 }, ]",
   ],
   [
+    "compares equally many lines by position",
+    "terraform",
+    { before: { text: "a\nb" }, after: { text: "c\nd" } },
+    "<<-EOT - a + c - b + d EOT",
+  ],
+  [
+    "lists removed lines first",
+    "tofu",
+    { before: { text: "a\nb" }, after: { text: "c\nd" } },
+    "<<-EOT - a - b + c + d EOT",
+  ],
+  [
     "keeps the first of repeated elements",
     "terraform",
     { before: { list: ["a", "a"] }, after: { list: ["b", "a", "c"] } },
