@@ -200,3 +200,14 @@ it("keeps a removed instance of a data source that is not targeted", async () =>
   expect(code).toBe(0);
   expect(state().resources[0].instances).toHaveLength(2);
 });
+
+it.each([
+  { dialect: "tofu", planned: "", applied: " -var=e=given", want: "given" },
+  { dialect: "tofu", planned: " -var=e=given", applied: "", want: "default" },
+  { dialect: "terraform", planned: " -var=e=given", applied: "", want: false },
+])("applies a saved plan with an optional ephemeral variable: %j", async ({ dialect, planned, applied, want }) => {
+  const user = 'resource terraform_data a {;provisioner local-exec { command = format("printf %s > e", var.e) };}';
+  await run(`${dialect} plan -out=plan${planned}`, `variable e {;ephemeral = true;default = "default";};${user}`);
+  const { code } = await run(`${dialect} apply${applied} plan`);
+  expect(code === 0 && readFileSync("e", "utf8")).toBe(want);
+});

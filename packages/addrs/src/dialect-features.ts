@@ -45,6 +45,8 @@ export const featureReleases = {
   instanceTriggers: { terraform: "1.16" },
   /** `state show -json` and `workspace list -json` print one document. OpenTofu has its own formats. */
   jsonDocuments: { terraform: "1.16" },
+  /** An ephemeral variable with a default may be set for only one of a saved plan and its apply. */
+  independentEphemeralInputs: { tofu: "1.11" },
   jsonInto: { tofu: "1.12" },
   languageBlock: { tofu: "1.12" },
   lifecycleDestroy: { terraform: "1.16", tofu: "1.12" },

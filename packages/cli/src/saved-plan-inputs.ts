@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/addrs";
 import { type InputValue, parseInputs, type VariableConfig, withoutRequired } from "@landform/config";
 import { convert, friendlyName, isConversionError, rawEquals, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
@@ -34,13 +35,20 @@ export async function savedPlanInputs(
     const input = now.get(variable.name);
     if (variable.ephemeral) {
       const isPlanned = plan.ephemeralVariables.includes(variable.name);
-      checkEphemeral(variable, isPlanned, input, diags);
+      if (hasFeature(context.dialect, "independentEphemeralInputs")) checkRequired(variable, input, diags);
+      else checkEphemeral(variable, isPlanned, input, diags);
       if (input !== undefined) all.set(variable.name, input);
     } else if (input !== undefined && (explicit.has(variable.name) || input.source === "environment")) {
       checkUnchanged(variable, saved.get(variable.name)?.value, input, diags);
     }
   }
   return report(context, diags.items, { sources: sourceLookup(sources) }) ? undefined : all;
+}
+
+function checkRequired(variable: VariableConfig, input: InputValue | undefined, diags: DiagnosticSink): void {
+  if (input !== undefined || variable.default !== undefined) return;
+  const detail = `Variable "${variable.name}" is configured as ephemeral. This type of variables need to be given a value during \`tofu plan\` and also during \`tofu apply\`.`;
+  diags.add({ severity: "error", summary: "No value for required variable", detail, subject: variable.range });
 }
 
 function checkEphemeral(
