@@ -77,7 +77,7 @@ it("does not take an unknown element of a nested attribute for the prior one", a
 });
 
 async function planDocument(dialect: string, source: string): Promise<PlanDocument> {
-  await run(`${dialect} plan -out=plan`, source);
+  expect(await run(`${dialect} plan -out=plan`, source)).toMatchObject({ code: 0, stderr: "" });
   return JSON.parse((await run(`${dialect} show -json plan`)).stdout);
 }
 
@@ -85,7 +85,7 @@ it.each([
   { dialect: "terraform", want: { a: {}, b: true } },
   { dialect: "terraform-1.15", want: { a: { size: true }, b: { size: true } } },
 ])("plans the elements of a nested map that is read later: $dialect", async ({ dialect, want }) => {
-  const source = `${later}data test_vault a { slots = { a = {}, b = terraform_data.later.output } }`;
+  const source = `${later}data test_vault a { slots = { a = {}, b = [{}][terraform_data.later.output] } }`;
   const { resource_changes } = await planDocument(dialect, source);
   expect(resource_changes?.[0]?.change.after_unknown).toEqual({ item: [], slots: want });
 });
@@ -210,4 +210,15 @@ it.each([
   await run(`${dialect} plan -out=plan${planned}`, `variable e {;ephemeral = true;default = "default";};${user}`);
   const { code } = await run(`${dialect} apply${applied} plan`);
   expect(code === 0 && readFileSync("e", "utf8")).toBe(want);
+});
+
+it.each([
+  { dialect: "tofu", value: '"a"', want: '"a" -> "b"' },
+  { dialect: "tofu", value: 'sensitive("a")', want: "(sensitive value)" },
+  { dialect: "terraform", value: '"a"', want: undefined },
+])("shows what a failed condition compared: $dialect, $value", async ({ dialect, value, want }) => {
+  const source = `locals { a = ${value} };check c {;assert {;condition = local.a == "b";error_message = "no";};}`;
+  const { stdout } = await run(`${dialect} plan`, source);
+  expect(stdout).toContain("Check block assertion failed");
+  expect(/│ Diff: \n +│ +(.*)/.exec(stdout)?.[1]).toBe(want);
 });

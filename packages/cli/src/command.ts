@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import type { Diagnostic, Log } from "@landform/diagnostics";
+import type { Diagnostic, Log, TextStyle } from "@landform/diagnostics";
 import type { CliConfig, EmbeddedProvider } from "@landform/installer";
 import type { AskVariable, VariableOption } from "landform";
 import type { DeprecationLevel } from "./arguments/view-flags.js";
@@ -32,6 +32,8 @@ export interface CommandContext {
   readonly spacedDiagnostics: boolean;
   /** Standard output is a document that programs parse, so warnings go to standard error. */
   readonly printsDocument?: boolean;
+  /** Renders what a failed `==` compared; set by `withDifferences`. */
+  readonly differenceOf?: (diagnostic: Diagnostic, style: TextStyle) => string | undefined;
   /** The `TF_LOG` debug log. */
   readonly log: Log;
   readonly pluginLog: Logging["pluginLog"];

@@ -9,6 +9,8 @@ export interface RenderOptions {
   readonly style: TextStyle;
   /** Columns of the terminal; 0 for no wrapping. */
   readonly width: number;
+  /** The rendered difference between the values in `Diagnostic.compared`. */
+  readonly difference?: string | undefined;
 }
 
 /**
@@ -47,10 +49,17 @@ function locationLines(diagnostic: Diagnostic, options: RenderOptions): string[]
       lines.push("  (source code not available)");
     } else {
       lines.push(...snippetLines(diagnostic, snippet, options.style));
+      for (const line of differenceLines(options)) lines.push(line);
     }
   }
   if (diagnostic.subject !== undefined) lines.push("");
   return lines;
+}
+
+function differenceLines({ difference, style }: RenderOptions): readonly string[] {
+  if (difference === undefined) return [];
+  const lines = [style.bold("Diff: "), ...`    ${difference}`.split("\n")];
+  return [`    ${style.gray("├────────────────")}`, ...lines.map((line) => `    ${style.gray("│")} ${line}`)];
 }
 
 function snippetLines(diagnostic: Diagnostic, snippet: Snippet, style: TextStyle): string[] {

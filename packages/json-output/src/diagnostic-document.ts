@@ -104,7 +104,7 @@ export function diagnosticDocument(diagnostic: Diagnostic, sources: SourceLookup
 }
 
 /** None where the left side is not known, and for what nobody may see again. */
-function differenceDocument({ compared = [undefined, undefined] }: Diagnostic): DifferenceDocument | undefined {
+export function differenceDocument({ compared = [undefined, undefined] }: Diagnostic): DifferenceDocument | undefined {
   const [before, after] = compared;
   if (!isValue(before) || !isValue(after) || !isWhollyKnown(before)) return undefined;
   if (containsMark(before, "ephemeral") || containsMark(after, "ephemeral")) return undefined;

@@ -13,7 +13,13 @@ export type {
   VariableDocument,
 } from "./configuration-types.js";
 export { deferredChangeDocument } from "./deferred-document.js";
-export { type DiagnosticDocument, diagnosticDocument, type SnippetDocument } from "./diagnostic-document.js";
+export {
+  type DiagnosticDocument,
+  type DifferenceDocument,
+  diagnosticDocument,
+  differenceDocument,
+  type SnippetDocument,
+} from "./diagnostic-document.js";
 export { type ExplanationsDocument, explanationsDocument } from "./explanation-document.js";
 export { formatDocument, formatJson, formatPlainJson, type JsonLayout } from "./format-json.js";
 export { type FunctionsDocument, functionsDocument } from "./functions-document.js";

@@ -21,6 +21,7 @@ import { outputLines } from "../views/outputs.js";
 import { showProgress } from "../views/progress.js";
 import { report, reportError } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
+import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
 const flags = { ...planFlags, "auto-approve": flag.bool() };
@@ -51,12 +52,18 @@ const refreshUsage: Usage = {
   options: planOptions,
 };
 
-export const apply: Command = { usage: applyUsage, run: (context, argv) => run(context, argv, "apply") };
-export const destroy: Command = { usage: destroyUsage, run: (context, argv) => run(context, argv, "destroy") };
-export const refresh: Command = {
+export const apply: Command = withDifferences({
+  usage: applyUsage,
+  run: (context, argv) => run(context, argv, "apply"),
+});
+export const destroy: Command = withDifferences({
+  usage: destroyUsage,
+  run: (context, argv) => run(context, argv, "destroy"),
+});
+export const refresh: Command = withDifferences({
   usage: refreshUsage,
   run: (context, argv) => run(context, ["-auto-approve", ...argv], "refresh"),
-};
+});
 
 type CommandName = "apply" | "destroy" | "refresh";
 const usages: Readonly<Record<CommandName, Usage>> = {

@@ -12,6 +12,7 @@ import { explanationText } from "../views/explanation.js";
 import { showsText } from "../views/output-mode.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
+import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
 const flags = {
@@ -22,7 +23,7 @@ const flags = {
   explain: flag.bool(),
 };
 
-export const plan: Command = {
+export const plan: Command = withDifferences({
   usage: {
     synopsis: "plan [options]",
     summary: "Show changes required by the current configuration",
@@ -66,7 +67,7 @@ export const plan: Command = {
       interrupts.dispose();
     }
   },
-};
+});
 
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 

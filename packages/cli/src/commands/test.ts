@@ -12,6 +12,7 @@ import { junitReport } from "../views/junit-report.js";
 import { report } from "../views/report.js";
 import { showTests, type VerboseTests } from "../views/show-tests.js";
 import { usageError } from "../views/usage-error.js";
+import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
 const flags = {
@@ -26,7 +27,7 @@ const flags = {
   parallelism: flag.integer(10),
 };
 
-export const test: Command = {
+export const test: Command = withDifferences({
   usage: {
     synopsis: "test [options]",
     summary: "Execute integration tests for modules",
@@ -61,7 +62,7 @@ export const test: Command = {
     if (report(context, variables.diagnostics)) return 1;
     return runTests(context, parsed.flags, variables.options);
   },
-};
+});
 
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 

@@ -45,6 +45,7 @@ export function report(
       sources: options.sources ?? noSources,
       style: terminal.style,
       width: terminal.width,
+      difference: context.differenceOf?.(diagnostic, terminal.style),
     });
     const shownText = spacedDiagnostics ? `${text}\n` : text;
     if (diagnostic.severity === "error") terminal.err(shownText);
