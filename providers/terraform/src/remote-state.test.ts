@@ -77,6 +77,11 @@ describe("terraform_remote_state", () => {
       want: "Invalid default values (defaults): Defaults must be given in an object value.",
     },
     {
+      name: "a state that cannot be read",
+      config: () => ({ backend: "http", config: { address: "http://127.0.0.1:2/state", retry_max: 0 } }),
+      want: /^Error loading state error \(backend\): error loading the remote state: .*refused/,
+    },
+    {
       name: "a state that is not there",
       config: () => ({ backend: "local", config: { path: path.join(folder, "none") } }),
       want: "Unable to find remote state (workspace): No stored state was found for the given workspace in the given backend.",

@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import { type BackendContext, type BackendType, createBackend, defaultWorkspace } from "@landform/backends";
+import { type BackendContext, type BackendType, createBackend, defaultWorkspace, reasonOf } from "@landform/backends";
 import { asMap, conversionErrorMessage, emptyObjectValue, isWhollyKnown, objectValue, type Value } from "@landform/cty";
 import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
 import { attr, type DataSource, defineDataSource, isUnknown, type Reporter } from "@landform/provider-sdk";
@@ -54,7 +54,7 @@ export function defineRemoteState(options: RemoteStateOptions): DataSource {
       const problems = new Problems({ error, warning });
       const store = await openStore(prepared, config.workspace ?? defaultWorkspace, options, problems);
       const read = await store?.read();
-      if (read === undefined || problems.haveErrors(read.diagnostics)) return undefined;
+      if (read === undefined || problems.haveLoadErrors(read.diagnostics)) return undefined;
       const encryption = address === undefined ? undefined : await encryptionOf?.(address);
       const decrypted = read.value === undefined ? undefined : await decrypt(read.value, encryption);
       if (decrypted !== undefined && "kind" in decrypted) return error(decrypted.message, "");
@@ -123,7 +123,7 @@ async function openStore(
   const backend = await createBackend(type, config, { ...context, readOnly: true });
   if (problems.haveErrors(backend.diagnostics)) return undefined;
   const store = await backend.value?.open(workspace);
-  if (store === undefined || problems.haveErrors(store.diagnostics)) return undefined;
+  if (store === undefined || problems.haveLoadErrors(store.diagnostics)) return undefined;
   return store.value;
 }
 
@@ -136,7 +136,7 @@ async function decrypt(
   return isEncryptionProblem(decrypted) ? decrypted : decrypted.plain;
 }
 
-/** Passes the problems of others on to whom it may concern. */
+/** Reports a backend's diagnostics as those of the data source. */
 class Problems {
   readonly #reporter: Reporter;
 
@@ -147,6 +147,16 @@ class Problems {
   haveErrors(diagnostics: readonly Diagnostic[]): boolean {
     const { error, warning } = this.#reporter;
     for (const { severity, summary, detail } of diagnostics) (severity === "error" ? error : warning)(summary, detail);
+    return hasErrors(diagnostics);
+  }
+
+  /** Like `haveErrors`, but an error points to the data source, because a configuration may read many states. */
+  haveLoadErrors(diagnostics: readonly Diagnostic[]): boolean {
+    const { error, warning } = this.#reporter;
+    for (const found of diagnostics) {
+      if (found.severity === "warning") warning(found.summary, found.detail);
+      else error("Error loading state error", `error loading the remote state: ${reasonOf(found)}`, "backend");
+    }
     return hasErrors(diagnostics);
   }
 }
