@@ -8,7 +8,12 @@ import path from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as wait } from "node:timers/promises";
 import { invariant, type LogEntry } from "@landform/diagnostics";
-import { createPluginProvider, type ReattachConfig, reattachedProvider } from "@landform/provider-protocol";
+import {
+  createPluginProvider,
+  type PluginOptions,
+  type ReattachConfig,
+  reattachedProvider,
+} from "@landform/provider-protocol";
 import { build } from "esbuild";
 import { afterAll, describe, expect, inject, it } from "vitest";
 import { resourceOf } from "./provider-under-test.js";
@@ -20,6 +25,13 @@ const name = "landform.test/fixtures/framework";
 describe.skipIf(fixtures === "")("connections to a provider", () => {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-connection-"));
   const env = { ...process.env, PLUGIN_UNIX_SOCKET_DIR: directory };
+  const startRaw = (rule: string, options?: Pick<PluginOptions, "log" | "startTimeoutMs">) =>
+    createPluginProvider({
+      executable: path.join(fixtures, "raw"),
+      name,
+      env: { ...env, RAW_MISBEHAVE: rule },
+      ...options,
+    })();
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   it.each([
@@ -65,24 +77,32 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
   it("keep the broker stream open for a plugin that announces a service", async () => {
     const entries: LogEntry[] = [];
     const log = { level: "debug", write: (entry: LogEntry) => entries.push(entry) } as const;
-    const provider = await createPluginProvider({
-      executable: path.join(fixtures, "raw"),
-      name,
-      env: { ...env, RAW_MISBEHAVE: "uses-broker" },
-      log,
-    })();
+    const provider = await startRaw("uses-broker", { log });
     expect((await provider.schemas()).diagnostics).toEqual([]);
     await provider.close();
     expect(entries.find(({ message }) => message.includes("brokered"))?.fields[0]?.join("=")).toBe("serviceId=7");
   });
 
+  it("log what a plugin prints after its handshake", async () => {
+    const entries: LogEntry[] = [];
+    const log = { level: "warn", write: (entry: LogEntry) => entries.push(entry) } as const;
+    const provider = await startRaw("print-GetProviderSchema", { log });
+    await provider.schemas();
+    await expect
+      .poll(() => entries.flatMap(({ fields }) => fields), { timeout: 10_000 })
+      .toContainEqual([`${name}:stdout`, "printed where only the handshake belongs"]);
+    await provider.close();
+  });
+
+  it("carry a schema of more than 64 MiB", async () => {
+    const provider = await startRaw("schema-huge");
+    const { resourceTypes } = await provider.schemas();
+    await provider.close();
+    expect(resourceTypes.has("raw_huge")).toBe(true);
+  });
+
   it("end a plugin that hangs after its handshake", async () => {
-    const provider = await createPluginProvider({
-      executable: path.join(fixtures, "raw"),
-      name,
-      env: { ...env, RAW_MISBEHAVE: "start-never-serves" },
-      startTimeoutMs: 3_000,
-    })();
+    const provider = await startRaw("start-never-serves", { startTimeoutMs: 3_000 });
     const { diagnostics } = await provider.schemas();
     await provider.close();
     expect(diagnostics).toMatchObject([{ detail: expect.stringContaining("did not answer a health check within 3s") }]);

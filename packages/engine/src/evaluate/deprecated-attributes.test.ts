@@ -1,5 +1,5 @@
 import { dialects } from "@landform/addrs";
-import { attr, createProvider, defineDataSource, defineProvider } from "@landform/provider-sdk";
+import { attr, createProvider, defineDataSource, defineProvider, defineResource } from "@landform/provider-sdk";
 import { expect, it } from "vitest";
 import { validate } from "../operations/validate.js";
 import { contextFor } from "../testing/engine-fixture.js";
@@ -10,7 +10,14 @@ const region = defineDataSource({
   schema: { id: attr.string({ computed: true }), name: attr.string({ computed: true, deprecated: "Use id." }) },
   read: () => ({ id: "a", name: "a" }),
 });
-const provider = createProvider(defineProvider({ name: "test", version: "1.0.0", dataSources: [region] }));
+const thing = defineResource({
+  type: "test_thing",
+  schema: { old: attr.string({ optional: true, deprecated: "Remove it." }) },
+  create: ({ planned }) => planned,
+});
+const provider = createProvider(
+  defineProvider({ name: "test", version: "1.0.0", dataSources: [region], resources: [thing] }),
+);
 const source = 'data "test_region" "r" {}\noutput "o" { value = [data.test_region.r.id, data.test_region.r.name] }';
 
 it.each([
@@ -43,4 +50,14 @@ it.each([
   const context = await contextFor(files, new TestCloud(), dialects["terraform-1.15"]);
   const { diagnostics } = await validate({ ...context, providers: { get: () => provider } });
   expect(diagnostics.map(({ detail }) => detail)).toEqual(want);
+});
+
+it.each([
+  { dialect: "terraform", want: ["Deprecated attribute"] },
+  { dialect: "terraform-1.15", want: [] },
+] as const)("treats a deprecated attribute in ignore_changes as $dialect does", async ({ dialect, want }) => {
+  const files = { "main.tf": 'resource "test_thing" "t" {\n  lifecycle { ignore_changes = [old] }\n}' };
+  const context = await contextFor(files, new TestCloud(), dialects[dialect]);
+  const { diagnostics } = await validate({ ...context, providers: { get: () => provider } });
+  expect(diagnostics.map(({ summary }) => summary)).toEqual(want);
 });

@@ -35,6 +35,20 @@ export function reportDeprecatedAttributes(
   }
 }
 
+/** Warn of deprecated attributes along an `ignore_changes` element. Releases that track deprecated values do not. */
+export function reportIgnoredDeprecated(
+  path: AttributeSteps,
+  schema: BlockSchema,
+  dialect: Dialect,
+  diags: DiagnosticSink,
+): void {
+  if (hasFeature(dialect, "deprecatedAttributes")) return;
+  for (const { kind, name, range } of deprecatedParts(path, schema))
+    if (kind === "attribute") diags.add(deprecatedAttribute(name, range));
+}
+
+type AttributeSteps = Pick<Reference, "range" | "remaining">;
+
 /** The unknown `value` of a resource during validation, with marks that follow its deprecated attributes and blocks to their uses. */
 export function markDeprecatedAttributes(
   value: Value,
@@ -82,7 +96,7 @@ interface DeprecatedPart {
   readonly message: string | undefined;
 }
 
-function deprecatedParts({ range, remaining }: Reference, schema: BlockSchema): readonly DeprecatedPart[] {
+function deprecatedParts({ range, remaining }: AttributeSteps, schema: BlockSchema): readonly DeprecatedPart[] {
   const parts: DeprecatedPart[] = [];
   if (schema.deprecated === true)
     parts.push({ kind: "resource", name: "", steps: 0, range, message: schema.deprecationMessage });
@@ -109,10 +123,8 @@ function warningFor(
   reference: Reference,
   { dialect, isRemote = false }: DeprecationContext,
 ): Diagnostic | undefined {
-  if (!hasFeature(dialect, "deprecatedAttributes")) {
-    const detail = `The attribute ${quoted(name)} is deprecated. ${advice}`;
-    return kind === "attribute" ? warningAt(range, "Deprecated attribute", detail) : undefined;
-  }
+  if (!hasFeature(dialect, "deprecatedAttributes"))
+    return kind === "attribute" ? deprecatedAttribute(name, range) : undefined;
   const { remaining } = reference;
   const cause = formatReference({ ...reference, remaining: remaining.slice(0, steps) });
   const whole = rangeBetween(reference.range, remaining.at(-1)?.range ?? reference.range);
@@ -121,6 +133,10 @@ function warningFor(
     return derivedFromDeprecated("This value", { use, message: message ?? "" }, whole);
   }
   return deprecatedValueUsed(cause, message ?? defaultMessage(kind, name), whole);
+}
+
+function deprecatedAttribute(name: string, range: SourceRange): Diagnostic {
+  return warningAt(range, "Deprecated attribute", `The attribute ${quoted(name)} is deprecated. ${advice}`);
 }
 
 function defaultMessage(kind: DeprecatedPart["kind"], name: string): string {

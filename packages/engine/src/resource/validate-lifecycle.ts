@@ -5,6 +5,7 @@ import { evaluate } from "@landform/hcl";
 import { checkSteps, referencesIn } from "@landform/lang";
 import { attributeAtPath, type BlockSchema } from "@landform/schema";
 import { errorAt, warningAt } from "../diagnostics.js";
+import { reportIgnoredDeprecated } from "../evaluate/deprecated-attributes.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import type { ResourceVertex } from "../graph/vertex.js";
 import { resourceSchema } from "../providers/schemas.js";
@@ -46,7 +47,9 @@ function checkIgnoreChanges(vertex: ResourceVertex, run: Run, diags: DiagnosticL
   if (block === undefined) return;
   for (const traversal of ignoreChanges) {
     const root = { kind: "attribute", name: traversal.root, range: traversal.rootRange } as const;
-    checkSteps([root, ...traversal.steps], block, diags);
+    const remaining = [root, ...traversal.steps];
+    checkSteps(remaining, block, diags);
+    reportIgnoredDeprecated({ range: traversal.range, remaining }, block, run.context.dialect, diags);
     if (!diags.hasErrors) warnAboutComputed(pathOf(traversal), block, vertex, run, diags);
   }
 }
