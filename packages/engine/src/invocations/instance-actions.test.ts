@@ -40,6 +40,21 @@ describe("the order of invocations and changes", () => {
   it.each<Change & { name: string; want: string }>([
     { name: "create", config: everyEvent(), want: around("create") },
     { name: "update", before: everyEvent(), config: everyEvent("value = 1"), want: around("update") },
+    {
+      name: "a destroy action that refers to no instances",
+      before: object("s", "", "count = 0") + calling("before_destroy", "length(test_object.s)"),
+      request: destroy,
+      want: "notify 0, destroy r",
+    },
+    {
+      name: "create_before_destroy spreads through an action",
+      before: object("s") + object("r", "", "value = test_object.s.id"),
+      config:
+        object("s", "", "fixed = 1") +
+        action("a", "text = test_object.s.id") +
+        object("r", `create_before_destroy = true\n${trigger("before_create", ["a"])}`, "fixed = 1"),
+      want: "create s, notify id3, create r, destroy r, destroy s",
+    },
     { name: "no change", before: everyEvent(), want: "" },
     {
       name: "replace",

@@ -231,6 +231,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   const run: PlanRun = {
     ...createPlanRun({ ...planning, moves: moved }, state, new Map()),
     deferredEarlier,
+    refreshResults: refreshed,
     ...(destroying && { isSelected: (_block, address) => destroying.includes(address) }),
   };
   declareChecks(config, run.results.checks);

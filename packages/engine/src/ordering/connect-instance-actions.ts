@@ -28,8 +28,7 @@ function connectApplyActions(draft: GraphDraft<Vertex>, index: InstanceActions):
   const byResource = new Map<Vertex, Vertex[]>();
   for (const vertex of vertices) {
     if (vertex.kind !== "apply") continue;
-    const { before = [], after = [] } = index.get(formatAbsResourceInstance(vertex.change.address)) ?? {};
-    for (const { trigger } of before) draft.connect({ vertex, waitsFor: trigger.action });
+    const { after = [] } = index.get(formatAbsResourceInstance(vertex.change.address)) ?? {};
     if (after.length === 0) continue;
     const follower: Vertex = { kind: "afterActions", change: vertex.change };
     addAfter(draft, follower, [vertex, ...after.map(({ trigger }) => trigger.action)]);

@@ -30,6 +30,8 @@ export function addTriggers(draft: GraphDraft<ConfigVertex>, input: ConfigGraphI
     const triggers = triggersOf(resource, index, diags);
     if (hasFeature(input.dialect, "instanceTriggers")) {
       for (const trigger of triggers) chain(draft, [resource, trigger]);
+      // What these need is a dependency of the resource, so `create_before_destroy` spreads to it.
+      for (const { action } of triggers.filter(precedesApply)) draft.connect({ vertex: expansion, waitsFor: action });
     } else if (input.invokesTriggers === true) {
       chain(draft, [...atStage("before", triggers), expansion]);
       chain(draft, [resource, ...atStage("after", triggers)]);
@@ -39,6 +41,10 @@ export function addTriggers(draft: GraphDraft<ConfigVertex>, input: ConfigGraphI
 
 function hasTriggers(vertex: ConfigVertex): vertex is ExpansionVertex {
   return vertex.kind === "expansion" && vertex.resource.config.lifecycle.actionTriggers !== undefined;
+}
+
+function precedesApply({ config: { events } }: TriggerVertex): boolean {
+  return events.includes("before_create") || events.includes("before_update");
 }
 
 function triggersOf(resource: ResourceVertex, index: VertexIndex, diags: DiagnosticSink): readonly TriggerVertex[] {

@@ -21,6 +21,8 @@ export interface PlanRun extends Run {
   readonly imports: ReadonlyMap<string, readonly DeclaredImport[]>;
   /** Blocks that are to be written from what is imported. */
   readonly placeholders: ReadonlySet<ResourceConfig>;
+  /** When destroying: the results of the refresh before. */
+  readonly refreshResults?: PlanResults | undefined;
   /** Imports that no block asks for. */
   readonly requestedImports: readonly ResolvedImport[];
   readonly removed: readonly RemovedBlock[];

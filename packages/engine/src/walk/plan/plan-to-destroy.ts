@@ -1,7 +1,8 @@
-import { formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
+import { formatAbsResourceInstance, formatConfigResource, hasFeature } from "@landform/addrs";
 import { dynamicNull } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { deferIfAsked } from "../../deferral/defer-effects.js";
+import type { Repetition } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { OrphanVertex, ResourceVertex } from "../../graph/vertex.js";
 import { managerOf } from "../../resource/manager-of.js";
@@ -32,8 +33,25 @@ export async function planToDestroy(vertex: ResourceVertex | OrphanVertex, run: 
     .flatMap(objectsOf)
     .filter(({ state: { module, resource }, key }) => run.isSelected(vertex.address, { module, resource, key }));
   const planned = await run.limiter.map(objects, (object) => planObject(object, vertex, block, run));
-  const values = vertex.kind === "resource" ? storedValues(vertex, states, block, run.modules) : [];
+  const values =
+    vertex.kind === "resource"
+      ? [...emptyValues(vertex, block, run), ...storedValues(vertex, states, block, run.modules)]
+      : [];
   return combineFindings([...planned, { diagnostics: [], effects: values }]);
+}
+
+/** The state has nothing of a block with `count = 0`, but destroy actions need its value. Stored values replace these. */
+function emptyValues(vertex: ResourceVertex, { type, dialect }: ResourceBlock, run: PlanRun): readonly Effect[] {
+  const { count, forEach } = vertex.config;
+  if ((count ?? forEach) === undefined || !hasFeature(dialect, "destroyTriggers")) return [];
+  const repetition: Repetition =
+    count === undefined ? { kind: "forEach", values: new Map() } : { kind: "count", count: 0 };
+  return run.modules
+    .instancesOf(vertex.module)
+    .filter(
+      ({ address }) => run.refreshResults?.changesOf({ module: address, resource: vertex.address.resource }).size === 0,
+    )
+    .map((module) => ({ kind: "resourceExpanded", module, resource: vertex.localName, repetition, type }));
 }
 
 async function planObject(
