@@ -79,8 +79,8 @@ function isAboutVersion(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some(({ summary }) => /^Unsupported \w+ Core version$/.test(summary));
 }
 
-function initProblems({ dialect: { productName } }: CommandContext): Diagnostic {
-  const summary = `${productName} encountered problems during initialisation, including problems
+function initProblems({ dialect: { name, productName } }: CommandContext): Diagnostic {
+  const summary = `${productName} encountered problems during ${name === "tofu" ? "initialization" : "initialisation"}, including problems
 with the configuration, described below.
 
 The ${productName} configuration must be valid before initialization so that

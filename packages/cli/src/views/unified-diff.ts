@@ -12,10 +12,9 @@ interface Edit {
 
 const contextLines = 3;
 
+/** With their newlines, which the last line may lack. */
 function toLines(text: string): readonly string[] {
-  const lines = text.split("\n");
-  if (lines.at(-1) === "") lines.pop();
-  return lines;
+  return text.match(/[^\n]*\n|[^\n]+/g) ?? [];
 }
 
 /** What the texts start and end with is cut off first; formatting seldom moves lines, so the rest goes line by line. */
@@ -91,5 +90,14 @@ function groupHunks(edits: readonly Edit[]): readonly Hunk[] {
 
 function formatHunk({ edits, oldLine, newLine }: Hunk): string {
   const count = (sign: Edit["sign"]): number => edits.filter((edit) => edit.sign === " " || edit.sign === sign).length;
-  return `@@ -${oldLine},${count("-")} +${newLine},${count("+")} @@\n${edits.map(({ sign, line }) => `${sign}${line}\n`).join("")}`;
+  return `@@ -${formatSpan(oldLine, count("-"))} +${formatSpan(newLine, count("+"))} @@\n${edits.map(formatEdit).join("")}`;
+}
+
+/** An empty span names the line before it. */
+function formatSpan(line: number, count: number): string {
+  return count === 1 ? `${line}` : `${count === 0 ? line - 1 : line},${count}`;
+}
+
+function formatEdit({ sign, line }: Edit): string {
+  return line.endsWith("\n") ? `${sign}${line}` : `${sign}${line}\n\\ No newline at end of file\n`;
 }
