@@ -40,6 +40,9 @@ const profiles = [
   `[profile keys]\n${keys}`,
   "[profile regional]\nregion = us-east-1",
   "[profile helper]\ncredential_process = false",
+  `[profile program]\ncredential_process = echo '{"Version":1,"AccessKeyId":"printed","SecretAccessKey":"hidden"}'`,
+  `[profile future]\ncredential_process = echo '{"Version":2,"AccessKeyId":"printed","SecretAccessKey":"hidden"}'`,
+  role("chained", "source_profile = program"),
   role("first", "source_profile = keys"),
   role("second", "source_profile = first"),
   role("brief", "source_profile = keys"),
@@ -66,6 +69,9 @@ it.each<{ body: string; env: Record<string, string>; want: string[] }>([
   { body: "", env: { AWS_PROFILE: "task" }, want: ["container-task"] },
   { body: "", env: { AWS_PROFILE: "web" }, want: ["token-web"] },
   { body: "", env: { AWS_PROFILE: "helper" }, want: [] },
+  { body: "", env: { AWS_PROFILE: "program" }, want: ["printed"] },
+  { body: "", env: { AWS_PROFILE: "chained" }, want: ["printed-chained"] },
+  { body: "", env: { AWS_PROFILE: "future" }, want: [] },
   { body: "", env: { AWS_PROFILE: "misspelled" }, want: [] },
   { body: 'endpoints = { s3 = "http://a b" }', env: {}, want: [] },
   { body: "forbidden_account_ids = [null]", env: {}, want: ["container"] },
@@ -95,5 +101,6 @@ it.each<{ body: string; env: Record<string, string>; want: string[] }>([
   };
   const { code, stderr } = await box.run(["init"], { dialect: "terraform", env: variables });
   expect(stderr).toMatch(want.length === 0 ? /No valid credential|cycle|invalid s3 endpoint/ : /^$/);
+  expect(stderr).not.toContain("hidden");
   expect({ code, signers: [...signers] }).toEqual({ code: want.length === 0 ? 1 : 0, signers: want });
 });

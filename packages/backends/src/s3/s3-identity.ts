@@ -37,8 +37,9 @@ export async function findIdentity(
   const url = new URL(serviceUrl("sts", settings));
   const find = () => credentialsOf(identity, { sts, url, context });
   const found = await find();
-  if (found === undefined) return { diagnostics: [noCredentials(context)] };
-  if (typeof found === "string") return { diagnostics: [failure("Cannot assume IAM Role", found)] };
+  if (typeof found === "string" && (identity.role ?? identity.webIdentity) !== undefined)
+    return { diagnostics: [failure("Cannot assume IAM Role", found)] };
+  if (typeof found !== "object") return { diagnostics: [noCredentials(context, found)] };
   const problems = await verify(identity, found, { sts, url, context });
   return { credentials: renewingCredentials(found, find), diagnostics: problems };
 }
@@ -49,7 +50,7 @@ interface Asking {
   readonly context: BackendContext;
 }
 
-/** A text: why a role can't be assumed. */
+/** A string says why a role cannot be assumed or a `credential_process` failed. */
 async function credentialsOf(identity: IdentitySettings, asking: Asking): Promise<AwsCredentials | string | undefined> {
   const { webIdentity, role } = identity;
   const own = webIdentity ? await assumeWithToken(webIdentity, asking) : await ownCredentials(identity, asking);
@@ -218,14 +219,14 @@ async function verify(
   return isAllowed ? [] : [failure("Invalid account ID", `AWS account ID not allowed: ${account}`)];
 }
 
-function noCredentials({ dialect }: BackendContext): BackendProblem {
+function noCredentials({ dialect }: BackendContext, reason: string | undefined): BackendProblem {
   const page =
     dialect.name === "tofu"
       ? "https://opentofu.org/docs/language/settings/backends/s3"
       : "https://developer.hashicorp.com/terraform/language/backend/s3";
   return failure(
     "No valid credential sources found",
-    `Please see ${page}\nfor more information about providing credentials.`,
+    `Please see ${page}\nfor more information about providing credentials.${reason === undefined ? "" : `\n\nError: ${reason}`}`,
   );
 }
 

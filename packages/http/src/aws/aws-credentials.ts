@@ -4,30 +4,33 @@ import type { HttpClient, HttpRequest } from "../http-client.js";
 import { isHttpProblem } from "../http-problem.js";
 import { type AwsFiles, readAwsProfile } from "./aws-profile.js";
 import type { AwsCredentials } from "./aws-signature.js";
+import { decodeCredentials } from "./decode-credentials.js";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * The user's credentials for AWS: of the named profile, else from the environment, the profile that the environment
- * names, the container or the machine that we run on. A profile that needs a role or a helper program gives none, because the
- * machine has another identity than the one that was asked for.
+ * names, the container or the machine that we run on. A profile that needs a role or single sign-on gives none, because the
+ * machine has another identity than the one that was asked for. A string says why a `credential_process` failed.
  */
 export async function awsCredentials(
   profile: string,
   env: Environment,
   http: HttpClient,
   files?: AwsFiles,
-): Promise<AwsCredentials | undefined> {
+): Promise<AwsCredentials | string | undefined> {
   const keys = profile === "" ? fromEnvironment(env) : undefined;
   if (keys !== undefined) return keys;
   const settings = await readAwsProfile(profile || env.AWS_PROFILE || "default", env, files);
   const stored = awsProfileKeys(settings);
+  const command = stored === undefined && !settings.has("role_arn") ? settings.get("credential_process") : undefined;
+  if (command !== undefined) return (await import("./credential-process.js")).runCredentialProcess(command, env);
   const isMissing = settings.size === 0 && Boolean(profile || env.AWS_PROFILE);
   if (stored !== undefined || isMissing || otherSources.some((name) => settings.has(name))) return stored;
   return (await fromContainer(env, http)) ?? fromMachine(env, http);
 }
 
-const otherSources = ["role_arn", "credential_process", "sso_session", "sso_start_url"];
+const otherSources = ["role_arn", "sso_session", "sso_start_url"];
 
 /** The credentials of one source, named as in a profile's `credential_source`. */
 export async function awsCredentialsFrom(
@@ -95,24 +98,4 @@ async function textFrom(request: HttpRequest, http: HttpClient): Promise<string 
   if (isHttpProblem(answer)) return undefined;
   const body = await readBytes(answer, 1024 * 1024);
   return isHttpProblem(body) || answer.status !== 200 ? undefined : body.toString();
-}
-
-function decodeCredentials(text: string | undefined): AwsCredentials | undefined {
-  if (text === undefined) return undefined;
-  try {
-    const fields = new Map<string, unknown>(Object.entries(JSON.parse(text)));
-    const accessKeyId = fields.get("AccessKeyId");
-    const secretAccessKey = fields.get("SecretAccessKey");
-    const sessionToken = fields.get("Token");
-    const expiration = fields.get("Expiration");
-    if (typeof accessKeyId !== "string" || typeof secretAccessKey !== "string") return undefined;
-    return {
-      accessKeyId,
-      secretAccessKey,
-      ...(typeof sessionToken === "string" && { sessionToken }),
-      ...(typeof expiration === "string" && { expiration }),
-    };
-  } catch {
-    return undefined;
-  }
 }

@@ -46,8 +46,8 @@ async function openBucket(url: PackageUrl, http: HttpClient, env: Environment): 
   const credentials = given
     ? { accessKeyId, secretAccessKey, ...(sessionToken !== "" && { sessionToken }) }
     : await awsCredentials(parameterOf(url, "aws_profile"), env, http);
-  return credentials === undefined
-    ? fetchProblem("NoCredentialProviders: no valid providers in chain")
+  return typeof credentials !== "object"
+    ? fetchProblem(credentials ?? "NoCredentialProviders: no valid providers in chain")
     : new Bucket(location, credentials, http);
 }
 

@@ -42,7 +42,7 @@ export const awsKms: KeyProviderType = {
         'the "region" attribute or the "AWS_REGION" or "AWS_DEFAULT_REGION" environment variables must be set.',
       );
     const credentials = await findCredentials(given, surroundings);
-    if (credentials === undefined) return keyProblem(noCredentials);
+    if (typeof credentials !== "object") return keyProblem(credentials ?? noCredentials);
     const service: Service = { region, credentials, url: serviceUrl(region, given, env), surroundings };
     const context = Object.fromEntries(given.textMap("encryption_context"));
     const inContext = Object.keys(context).length > 0;
@@ -96,7 +96,7 @@ function serviceUrl(region: string, given: Arguments, env: KeyProviderContext["e
 async function findCredentials(
   given: Arguments,
   surroundings: KeyProviderContext,
-): Promise<AwsCredentials | undefined> {
+): Promise<AwsCredentials | string | undefined> {
   const accessKeyId = given.text("access_key");
   const sessionToken = given.text("token");
   if (accessKeyId !== "")
