@@ -50,6 +50,11 @@ describe("arguments of backends", () => {
     },
     { name: "gcs", given: { bucket: "b" }, want: ["Backend not available"] },
     { name: "consul", given: {}, want: ['"path": required field is not set'] },
+    {
+      name: "consul",
+      given: { path: "p", address: "unix:///s" },
+      want: ["the address of Consul must be HOST:PORT, or an HTTP or HTTPS URL"],
+    },
     { name: "oss", given: {}, want: ['"bucket": required field is not set'] },
     { name: "oci", given: {}, want: ["no such type"] },
   ])("$name $given", async ({ name, given, want }) => {

@@ -1,5 +1,6 @@
 import type { Dialect } from "@landform/addrs";
 import type { BackendType } from "./backend.js";
+import { consulBackendType } from "./consul/consul-backend-type.js";
 import { httpBackendType } from "./http/http-backend-type.js";
 import { inmemBackendType } from "./inmem/inmem-backend-type.js";
 import { localBackendType } from "./local/local-backend.js";
@@ -18,6 +19,7 @@ const same = (type: BackendType) => [type.name, () => type] as const;
 const types: ReadonlyMap<string, (dialect: Dialect["name"]) => BackendType> = new Map([
   same(localBackendType),
   ["cloud", cloudBackendType],
+  same(consulBackendType),
   ["http", httpBackendType],
   same(inmemBackendType),
   ["pg", pgBackendType],

@@ -30,7 +30,7 @@ export interface BackendContext {
   readonly log: Log;
   /** Where relative paths start; the process's working directory when not given. */
   readonly directory?: string;
-  /** States are only read: the `cloud` and `remote` backends neither create nor tag workspaces. */
+  /** States are only read: a backend need not create or change the workspace that is opened. */
   readonly readOnly?: boolean;
   readonly findService?: FindService;
   readonly stateJson?: (state: State, withResources: boolean) => Promise<StateJson>;

@@ -1,23 +1,11 @@
 import { isRecord } from "@landform/diagnostics";
+import { memberAt } from "../json-document.js";
 
 /** A resource object (https://jsonapi.org/format/#document-resource-objects). */
 export interface ApiResource {
   readonly id: string;
   readonly attributes: Readonly<Record<string, unknown>>;
   readonly relationships: Readonly<Record<string, unknown>>;
-}
-
-/** Undefined if the bytes are not JSON. */
-export function parseDocument(bytes: Buffer): unknown {
-  try {
-    return JSON.parse(bytes.toString());
-  } catch {
-    return undefined;
-  }
-}
-
-export function memberAt(json: unknown, ...path: readonly string[]): unknown {
-  return path.reduce((value, name) => (isRecord(value) ? value[name] : undefined), json);
 }
 
 export function decodeResource(json: unknown): ApiResource | undefined {

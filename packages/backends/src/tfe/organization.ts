@@ -1,4 +1,5 @@
-import { type ApiResource, memberAt, textOf } from "./json-api.js";
+import { memberAt } from "../json-document.js";
+import { type ApiResource, textOf } from "./json-api.js";
 import { isTfeError, type TfeClient, type TfeError } from "./tfe-client.js";
 import type { TfeSettings } from "./tfe-settings.js";
 import { haveValues, type WorkspaceTag } from "./workspace-mapping.js";

@@ -2,7 +2,8 @@ import type { Log } from "@landform/diagnostics";
 import { HttpClient, type HttpRequest, isHttpProblem, readBytes } from "@landform/http";
 import type { BackendContext } from "../backend.js";
 import { type RetryRule, withRetries } from "../http/with-retries.js";
-import { type ApiResource, decodeResource, errorText, memberAt, parseDocument } from "./json-api.js";
+import { memberAt, parseDocument } from "../json-document.js";
+import { type ApiResource, decodeResource, errorText } from "./json-api.js";
 
 export interface TfeError {
   readonly kind: "tfeError";

@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
 import { type Diagnostic, hasErrors, invariant, type WithDiagnostics } from "@landform/diagnostics";
 import type { SnapshotDetails, StateStore, StateUse } from "@landform/state";
+import { memberAt } from "../json-document.js";
 import { loadingProblem, savingProblem } from "../remote-problems.js";
 import { checkUse } from "./check-use.js";
-import { type ApiResource, memberAt, textOf } from "./json-api.js";
+import { type ApiResource, textOf } from "./json-api.js";
 import { isTfeError, type ResourceResponse, type TfeError } from "./tfe-client.js";
 import type { TfeConnection } from "./tfe-connection.js";
 import { WorkspaceLock } from "./workspace-lock.js";

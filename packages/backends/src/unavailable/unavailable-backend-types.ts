@@ -18,14 +18,6 @@ export const unavailableBackendTypes: readonly BackendType[] = [
     },
     required: ["storage_account_name", "container_name", "key"],
   }),
-  unavailable("consul", {
-    types: {
-      ...texts("access_token", "address", "ca_file", "cert_file", "datacenter", "http_auth", "key_file", "path"),
-      ...texts("scheme"),
-      ...flags("gzip", "lock"),
-    },
-    required: ["path"],
-  }),
   unavailable("cos", {
     types: {
       ...texts("acl", "bucket", "cam_role_name", "domain", "endpoint", "key", "prefix", "profile", "region"),

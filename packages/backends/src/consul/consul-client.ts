@@ -1,0 +1,92 @@
+import { HttpClient, isHttpProblem, readBytes } from "@landform/http";
+import type { BackendContext } from "../backend.js";
+import { memberAt, parseDocument } from "../json-document.js";
+import type { ConsulSettings } from "./consul-settings.js";
+
+export interface ConsulError {
+  readonly kind: "consulError";
+  readonly status?: number;
+  readonly message: string;
+}
+
+export type ConsulResult<T> = { readonly kind: "ok"; readonly value: T } | ConsulError;
+
+export interface Entry {
+  readonly bytes: Buffer;
+  readonly modifyIndex: number;
+}
+
+/** A key/value operation in a transaction. `Value` is in base64. */
+export interface Operation {
+  readonly Verb: "cas" | "check-session" | "delete" | "delete-tree";
+  readonly Key: string;
+  readonly Value?: string;
+  readonly Index?: number;
+  readonly Session?: string;
+}
+
+type Query = Readonly<Record<string, string>>;
+
+export function consulError(message: string): ConsulError {
+  return { kind: "consulError", message };
+}
+
+/** Requests to the HTTP API of a Consul agent. */
+export class ConsulClient {
+  readonly #settings: ConsulSettings;
+  readonly #http: HttpClient;
+
+  constructor(settings: ConsulSettings, { dialect, env }: BackendContext) {
+    this.#settings = settings;
+    this.#http = new HttpClient({ dialect, env, tls: settings.tls });
+  }
+
+  /** The value is undefined if the key does not exist. */
+  async get(key: string): Promise<ConsulResult<Entry | undefined>> {
+    const result = await this.#call("GET", `kv/${key}`);
+    if (result.kind !== "ok") return result.status === 404 ? { kind: "ok", value: undefined } : result;
+    const modifyIndex = memberAt(result.value, 0, "ModifyIndex");
+    if (typeof modifyIndex !== "number") return consulError("Consul's response is malformed");
+    const bytes = Buffer.from(String(memberAt(result.value, 0, "Value") ?? ""), "base64");
+    return { kind: "ok", value: { bytes, modifyIndex } };
+  }
+
+  /** The keys that start with `prefix` and have no slash after it. */
+  async keys(prefix: string): Promise<ConsulResult<readonly string[]>> {
+    const result = await this.#call("GET", `kv/${prefix}`, { keys: "", separator: "/" });
+    if (result.kind !== "ok") return result.status === 404 ? { kind: "ok", value: [] } : result;
+    const keys = Array.isArray(result.value) ? result.value.map(String) : [];
+    return { kind: "ok", value: keys.filter((key) => !key.endsWith("/")) };
+  }
+
+  put(path: string, body: string | Uint8Array = "", query: Query = {}): Promise<ConsulResult<unknown>> {
+    return this.#call("PUT", path, query, body);
+  }
+
+  /** Apply all operations or none. A failed condition gives the status 409. */
+  transact(operations: readonly Operation[]): Promise<ConsulResult<unknown>> {
+    return this.put("txn", JSON.stringify(operations.map((KV) => ({ KV }))));
+  }
+
+  async #call(
+    method: string,
+    path: string,
+    query: Query = {},
+    body?: string | Uint8Array,
+  ): Promise<ConsulResult<unknown>> {
+    const url = new URL(this.#settings.url);
+    url.pathname += path.split("/").map(encodeURIComponent).join("/");
+    for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
+    const { headers } = this.#settings;
+    // A redirect would take the token header to another host.
+    const answer = await this.#http.send({ url, method, headers, redirects: 0, ...(body && { body }) });
+    if (isHttpProblem(answer)) return consulError(answer.message);
+    const bytes = await readBytes(answer);
+    if (isHttpProblem(bytes)) return consulError(bytes.message);
+    const { status } = answer;
+    const value = parseDocument(bytes);
+    if (status === 200) return { kind: "ok", value };
+    const reason = String(memberAt(value, "Errors", 0, "What") ?? bytes).trim();
+    return { ...consulError(`Unexpected response code: ${status} (${reason})`), status };
+  }
+}
