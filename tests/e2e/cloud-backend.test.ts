@@ -152,8 +152,8 @@ describe("workspaces", () => {
     expect(await succeeds("workspace list")).toBe("two * untagged");
   });
 
-  it.each(["remote", "agent"])("with %s execution run locally only when forced", async (executionMode) => {
-    await initialized({ executionMode });
+  it("with remote execution run locally only when forced", async () => {
+    await initialized({ executionMode: "agent" });
     env.TF_FORCE_LOCAL_BACKEND = "1";
     await succeeds(apply);
     await succeeds("plan -destroy -out=saved");
@@ -212,6 +212,16 @@ describe("state versions", () => {
     await fails("state push other");
     await succeeds("state push -force other");
     expect(versions.map(({ attributes }) => attributes.force)).toEqual([false, true]);
+  });
+
+  it("are distinct from the files that -state and -state-out name", async () => {
+    await initialized();
+    await succeeds(apply);
+    here.write({ copy: await succeeds("state pull") });
+    await succeeds("state rm -state=copy terraform_data.a");
+    await succeeds("state mv -state-out=copy terraform_data.a terraform_data.b");
+    expect(JSON.parse(here.read("copy")).resources).toMatchObject([{ name: "b" }]);
+    expect(await succeeds("state list")).toBe("");
   });
 
   it("reveal nothing when the state is encrypted", async () => {

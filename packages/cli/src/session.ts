@@ -143,6 +143,9 @@ export async function openState(
 /** People run these with -lock=false beside a running apply. Terraform names the lock of a console "Invalid". */
 const readOnlyOperations: ReadonlySet<string> = new Set(["OperationTypePlan", "OperationTypeInvalid"]);
 
+/** These edit the file that -state names, whatever the backend. Other commands ignore it with a remote backend. */
+const fileOperations: ReadonlySet<string> = new Set(["state-mv", "state-rm", "state-replace-provider"]);
+
 function stateOptions(
   context: CommandContext,
   flags: StateFlagValues,
@@ -157,6 +160,7 @@ function stateOptions(
       ...(flags.backupSuffix !== undefined && { backupSuffix: flags.backupSuffix }),
     },
     ...(flags.lock && { lock: { operation, timeoutMs: flags["lock-timeout"] } }),
+    bypassesBackend: flags.state !== undefined && fileOperations.has(operation),
     uses: stateUses(flags, operation),
     writesUnlocked: !flags.lock && !readOnlyOperations.has(operation),
     ...(signal && { signal }),

@@ -58,7 +58,7 @@ export async function readConsulSettings(config: Value, context: BackendContext)
 }
 
 function apiUrl({ text, flag }: Arguments): URL | undefined {
-  // Asking for TLS in any of the three ways wins over an address that starts with `http://`.
+  // `scheme` and `CONSUL_HTTP_SSL` win over an address that starts with `http://`.
   const address = text("address").replaceAll(/^http:\/\/|\/$/g, "") || "127.0.0.1:8500";
   const scheme = text("scheme") || (flag("ssl") ? "https" : "http");
   const base = `${address.includes("://") ? "" : `${scheme}://`}${address}/v1/`;

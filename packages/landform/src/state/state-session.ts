@@ -1,6 +1,12 @@
 import process from "node:process";
 import type { Dialect } from "@landform/addrs";
-import { LocalBackend, type LocalBackendOptions, newLockInfo, saveErroredState } from "@landform/backends";
+import {
+  defaultWorkspace,
+  LocalBackend,
+  type LocalBackendOptions,
+  newLockInfo,
+  saveErroredState,
+} from "@landform/backends";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { ApplyJournal } from "@landform/engine";
 import {
@@ -14,7 +20,8 @@ import {
   type StateStore,
   type StateUse,
 } from "@landform/state";
-import { openBackend } from "../backend/open-backend.js";
+import { backendBlock } from "../backend/backend-block.js";
+import { createBackend, defaultSettings, openBackend } from "../backend/open-backend.js";
 import type { Encryption } from "../encryption/encryption.js";
 import type { JournalCipher } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
@@ -25,6 +32,8 @@ import { recoverJournal, unreadJournal } from "./recover-journal.js";
 export interface StateOptions {
   /** `-state`, `-state-out`, `-backup`. */
   readonly local?: Pick<LocalBackendOptions, "statePath" | "stateOutPath" | "backupPath" | "backupSuffix">;
+  /** `local.statePath` names a file to edit even if the configuration has a remote backend. */
+  readonly bypassesBackend?: boolean;
   /** Omit to open the state without locking it. */
   readonly lock?: { readonly operation: string; readonly timeoutMs: number };
   /**
@@ -121,9 +130,12 @@ export class StateSession {
   static async open(project: Project, options: StateOptions): Promise<WithDiagnostics<StateSession | undefined>> {
     const encryption = await usableEncryption(project, options);
     if (encryption.value === undefined) return { value: undefined, diagnostics: encryption.diagnostics };
-    const backend = await openBackend(project, options.local);
+    const isDetached = options.bypassesBackend === true && (backendBlock(project)?.type ?? "local") !== "local";
+    const backend = await (isDetached
+      ? createBackend(defaultSettings(), project, options.local)
+      : openBackend(project, options.local));
     if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics };
-    const store = await backend.value.open(project.workspace);
+    const store = await backend.value.open(isDetached ? defaultWorkspace : project.workspace);
     if (store.value === undefined)
       return { value: undefined, diagnostics: [...backend.diagnostics, ...store.diagnostics] };
     const journalFile = await journalPath(project, backend.value);
@@ -135,7 +147,8 @@ export class StateSession {
     const lockProblems = await session.#lock(options);
     if (hasErrors(lockProblems)) return { value: undefined, diagnostics: lockProblems };
     const readProblems = await session.manager.refresh();
-    const recovered = hasErrors(readProblems) ? [] : await session.#recover(options);
+    // The backend's journal must not be replayed into another file.
+    const recovered = hasErrors(readProblems) || isDetached ? [] : await session.#recover(options);
     const problems = [...encryption.diagnostics, ...opening, ...lockProblems, ...readProblems, ...recovered];
     if (!hasErrors(problems)) return { value: session, diagnostics: problems };
     return { value: undefined, diagnostics: [...readProblems, ...recovered, ...(await session.close())] };
