@@ -151,17 +151,25 @@ resource "terraform_data" "a" {
 }
 `,
     });
-    await box.run(["plan", "-var=once=xyz", "-var=n=2", "-var=key=k", "-out=p"]);
-    const missing = await box.run(["apply", "-no-color", "p"]);
+    await box.run(["-dialect=terraform", "plan", "-var=once=xyz", "-var=n=2", "-var=key=k", "-out=p"]);
+    const missing = await box.run(["-dialect=terraform", "apply", "-no-color", "p"]);
     expect(missing).toMatchObject({ code: 1 });
     expect(missing.stderr).toContain("Error: No value for required variable");
-    const other = await box.run(["apply", "-no-color", "-var=once=xyz", "-var=n=3", "-var=key=hidden", "p"]);
+    const other = await box.run([
+      "-dialect=terraform",
+      "apply",
+      "-no-color",
+      "-var=once=xyz",
+      "-var=n=3",
+      "-var=key=hidden",
+      "p",
+    ]);
     expect(other).toMatchObject({ code: 1, stdout: "" });
     expect(other.stderr).toContain('specifies "2" as the value');
     expect(other.stderr.match(/Error: Can't change variable when applying a saved plan/g)).toHaveLength(2);
     expect(other.stderr).not.toContain("hidden");
     const env = { TF_VAR_n: "9", TF_VAR_once: "xyz" };
-    const applied = await box.run(["apply", "-no-color", "-var=key=k", "p"], { env });
+    const applied = await box.run(["-dialect=terraform", "apply", "-no-color", "-var=key=k", "p"], { env });
     expect(applied.stdout + applied.stderr).toContain("Warning: Ignoring variable when applying a saved plan");
     expect(applied.code).toBe(0);
     expect(box.read("once.txt")).toBe("xyz");

@@ -64,6 +64,8 @@ export const featureReleases = {
   providerForEach: { tofu: "1.9" },
   queries: { terraform: "1.14" },
   resourceIdentity: { terraform: "1.12", tofu: "1.12" },
+  /** A `TF_VAR_` value that differs from the one in a saved plan is an error, not a warning. */
+  savedInputsMustMatch: { tofu: "1.11" },
   /** Stands for the newer expression language as a whole; see `languageOf`. */
   shortCircuitOperators: { terraform: "1.12", tofu: "1.10" },
   /** The newer wording of the warning; Terraform 1.11 has an older one. */

@@ -25,6 +25,7 @@ describe("chooseDialect", () => {
     { files: [state("1.14.0", '"identity_schema_version": 0')], want: "1.15.5" },
     { files: [lock("terraform.io"), state("1.12.6", "registry.opentofu.org/a/b")], want: "1.11.4" },
     { files: [lock("opentofu.org"), state("1.12.6")], want: "1.12.6" },
+    { files: [`# This file is maintained automatically by "tofu init".\n${lock("terraform.io")}`], want: "1.12.6" },
     { files: [state("1.12.6")], want: "1.12.6" },
   ])("follows the release that wrote $files", ({ files, want }) => {
     const chosen = chooseDialect({ asked: undefined, program: "landform", workingFiles: () => files });

@@ -29,6 +29,8 @@ function dialectOfFiles(texts: readonly string[]): Dialect {
 }
 
 function productOf(text: string): Dialect | undefined {
+  // OpenTofu configurations may name Terraform's registry for some or all of their providers.
+  if (text.startsWith('# This file is maintained automatically by "tofu init"')) return dialects.tofu;
   const byRegistry = [dialects.terraform, dialects.tofu].find(({ registryHost }) => text.includes(`${registryHost}/`));
   // Built-in resources name no registry and have no identity; only Terraform writes this property for them.
   return byRegistry ?? (text.includes('"identity_schema_version"') ? dialects.terraform : undefined);

@@ -3,6 +3,7 @@ import { homedir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { codeOf, fileProblem } from "@landform/diagnostics";
+import { workingDirectory } from "@landform/diagnostics/node";
 import type { EmbeddedProvider } from "landform";
 import { dialects } from "landform/dialects";
 import { environmentArguments } from "./arguments/environment-arguments.js";
@@ -56,7 +57,7 @@ async function run(
   const opened = openTerminal({ color: wantsColor(view, env) });
   // Nothing but answers may be read by a shell.
   const terminal: Terminal = typing === undefined ? opened : silent(opened);
-  const originalDirectory = workingDirectory(terminal);
+  const originalDirectory = launchDirectory(terminal);
   if (originalDirectory === undefined) return 1;
   if (options.error !== undefined) {
     terminal.err(`${options.error}\n`);
@@ -64,11 +65,10 @@ async function run(
   }
   if (options.autocomplete !== undefined)
     return changeCompletion(options.autocomplete, { program, executable }, terminal);
-  if (options.chdir !== undefined && !changeDirectory(options.chdir, terminal) && typing === undefined) return 1;
   const dialect = chooseDialect({
     asked: options.dialect ?? env.LANDFORM_DIALECT,
     program,
-    workingFiles: () => evidenceFiles(env),
+    workingFiles: () => evidenceFiles(options.chdir ?? ".", env),
   });
   if ("unknownName" in dialect) {
     terminal.err(
@@ -87,6 +87,8 @@ async function run(
   const cliConfig = await readCliConfig(env, dialect, terminal);
   log.debug?.(cliConfig === undefined ? "There is no CLI configuration" : "The CLI configuration has been read");
   log.info?.(`CLI command args: ${formatArguments(options.rest)}`);
+  // Only now: the paths of the log and the CLI configuration are relative to where the program was started.
+  if (options.chdir !== undefined && !changeDirectory(options.chdir, terminal) && typing === undefined) return 1;
   const context: CommandContext = {
     dialect,
     program,
@@ -155,9 +157,9 @@ function wantsColor({ noColor }: ViewFlags, env: Environment): boolean {
 }
 
 /** Undefined, after saying so, if the directory has been removed. */
-function workingDirectory(terminal: Terminal): string | undefined {
+function launchDirectory(terminal: Terminal): string | undefined {
   try {
-    return process.cwd();
+    return workingDirectory();
   } catch (error) {
     terminal.err(`Failed to determine current working directory: ${fileProblem(error)}\n`);
     return undefined;
@@ -176,13 +178,16 @@ function changeDirectory(directory: string, terminal: Terminal): boolean {
 }
 
 /** Small local files whose registry host tells which tool this folder was used with. */
-function evidenceFiles(env: Environment): readonly string[] {
+function evidenceFiles(directory: string, env: Environment): readonly string[] {
   const files = [
     ".terraform.lock.hcl",
     "terraform.tfstate",
     path.join(env.TF_DATA_DIR || ".terraform", "terraform.tfstate"),
   ];
-  return files.filter((file) => existsSync(file)).map(readStart);
+  return files
+    .map((file) => path.resolve(directory, file))
+    .filter((file) => existsSync(file))
+    .map(readStart);
 }
 
 /** A state may have hundreds of megabytes, and every command asks. */

@@ -39,7 +39,10 @@ export async function savedPlanInputs(
       else checkEphemeral(variable, isPlanned, input, diags);
       if (input !== undefined) all.set(variable.name, input);
     } else if (input !== undefined && (explicit.has(variable.name) || input.source === "environment")) {
-      checkUnchanged(variable, saved.get(variable.name)?.value, input, diags);
+      const planned = saved.get(variable.name)?.value;
+      if (planned !== undefined && hasFeature(context.dialect, "savedInputsMustMatch"))
+        checkMatches(variable, planned, input, diags);
+      else checkUnchanged(variable, planned, input, diags);
     }
   }
   return report(context, diags.items, { sources: sourceLookup(sources) }) ? undefined : all;
@@ -65,6 +68,13 @@ function checkEphemeral(
     const detail = `The ephemeral input variable "${name}" was not set during the planning phase, and so must remain unset during the apply phase.`;
     diags.add({ severity: "error", summary: "Ephemeral variable was not set during planning", detail });
   }
+}
+
+/** This keeps Terragrunt from applying a plan that was made with the mock outputs of a dependency. */
+function checkMatches(variable: VariableConfig, planned: Value, { value }: InputValue, diags: DiagnosticSink): void {
+  if (rawEquals(asDeclared(planned, variable), asDeclared(value, variable))) return;
+  const detail = `Value saved in the plan file for variable "${variable.name}" is different from the one given to the current command.`;
+  diags.add({ severity: "error", summary: "Mismatch between input and plan variable value", detail });
 }
 
 /** What the environment says holds for many commands, and only warns; options mean this one. */

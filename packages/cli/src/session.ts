@@ -21,24 +21,21 @@ import { tell } from "./views/tell.js";
 /** Load the configuration, here by default, and say what is wrong with it; `undefined` when it cannot be used. */
 export async function loadProject(
   context: CommandContext,
-  directory = ".",
-  options: Pick<ProjectOptions, "queryFiles"> = {},
+  options: Pick<ProjectOptions, "queryFiles" | "configDirectory"> = {},
 ): Promise<Project | undefined> {
-  const { value, diagnostics } = await openForOperation(context, directory, options);
+  const { value, diagnostics } = await openForOperation(context, options);
   return report(context, diagnostics, { sources: value.lookup }) ? undefined : value;
 }
 
 /** Like `loadProject`, but leaves the diagnostics to the caller. */
 export async function openForOperation(
   context: CommandContext,
-  directory = ".",
-  options: Pick<ProjectOptions, "queryFiles"> = {},
+  options: Pick<ProjectOptions, "queryFiles" | "configDirectory"> = {},
 ): Promise<WithDiagnostics<Project>> {
   return openProject({
     ...(await projectOptions(context)),
     forOperation: true,
     ...options,
-    directory,
   });
 }
 

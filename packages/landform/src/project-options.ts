@@ -12,6 +12,8 @@ export interface ProjectOptions {
   readonly dialect: Dialect;
   /** Where the root module's files are; relative to the process's working directory. */
   readonly directory?: string;
+  /** Read the root module from here instead. The state, variables files and installed packages remain those of `directory`. */
+  readonly configDirectory?: string;
   readonly workspace?: string;
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** Overrides the `encryption` block and `TF_ENCRYPTION`. */

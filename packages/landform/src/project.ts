@@ -10,6 +10,7 @@ import {
   resolveInstalledModules,
 } from "@landform/config";
 import { type Diagnostic, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import { workingDirectory } from "@landform/diagnostics/node";
 import type { ProviderSource } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import {
@@ -90,7 +91,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
   const inputs = await earlyInputs(options);
   const { rootInputs, askForInputs } = inputs;
   const pureOnly = hasFeature(dialect, "constModuleSources");
-  const loaded = await loadConfig(directory, {
+  const loaded = await loadConfig(options.configDirectory ?? directory, {
     dialect,
     files: options.files ?? nodeConfigFiles,
     resolveModule,
@@ -101,6 +102,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     rootInputs,
     askForInputs,
     workspace,
+    workingDirectory: path.resolve(workingDirectory(), directory),
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, pureOnly, ...functionAccess }),
   });
   const { evaluator } = loaded.value;

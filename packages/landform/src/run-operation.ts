@@ -2,6 +2,7 @@ import path from "node:path";
 import { type AbsResourceInstance, type Dialect, hasFeature } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { workingDirectory } from "@landform/diagnostics/node";
 import {
   type ApplyResult,
   apply,
@@ -206,7 +207,10 @@ export function operationContext(project: Project, options: RunOptions): Operati
     providers: project.providers,
     dialect: project.dialect,
     workspace: project.workspace,
-    directories: { cwd: options.originalDirectory ?? path.resolve(project.directory), root: project.directory },
+    directories: {
+      cwd: options.originalDirectory ?? path.resolve(workingDirectory(), project.directory),
+      root: project.directory,
+    },
     functionAccess,
     log: project.log,
     provisioners: provisionersOf(project),

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type FileHandle, open, readFile, rename, rm, stat } from "node:fs/promises";
+import { appendFile, type FileHandle, open, readFile, rename, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { codeOf } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
@@ -36,6 +36,8 @@ export async function readSnapshot(path: string): Promise<Uint8Array> {
 
 /** Writes `content` where `base` was. After an error the snapshot, or the staged file, is still complete. */
 export async function writeSnapshot(path: string, { content, base }: SnapshotContent): Promise<void> {
+  // Scripts discard a backup with `-backup=/dev/null`. A device cannot be synced, and nothing can be staged beside it.
+  if ((await stat(path).catch(() => undefined))?.isCharacterDevice()) return appendFile(path, content);
   await makeDirectory(dirname(path));
   await stage(path, { content, base });
   await rewriteInPlace(path, content);

@@ -1,3 +1,4 @@
+import { readFileSync, statSync } from "node:fs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { VariableOption } from "landform";
 import type { OrderedFlag } from "./flags.js";
@@ -12,7 +13,7 @@ export function variableOptions(flags: readonly OrderedFlag[]): VariableOptions 
   const options: VariableOption[] = [];
   const diagnostics: Diagnostic[] = [];
   for (const { name, value } of flags) {
-    if (name === "var-file") options.push({ kind: "file", path: value });
+    if (name === "var-file") options.push(fileOption(value));
     if (name !== "var") continue;
     const equals = value.indexOf("=");
     const [variable, text] = [value.slice(0, equals), value.slice(equals + 1)];
@@ -33,4 +34,26 @@ const syntaxRule = 'Must be a variable name and value separated by an equals sig
 
 function invalid(detail: string): Diagnostic {
   return { severity: "error", summary: "Invalid -var option", detail };
+}
+
+const pipedOptions = new Map<string, VariableOption>();
+
+/** A command collects its variables several times, but a pipe such as `<(sops -d secrets.tfvars)` can be read only once. */
+function fileOption(path: string): VariableOption {
+  const piped = pipedOptions.get(path);
+  if (piped !== undefined) return piped;
+  const content = readIfPipe(path);
+  if (content === undefined) return { kind: "file", path };
+  const option: VariableOption = { kind: "file", path, content };
+  pipedOptions.set(path, option);
+  return option;
+}
+
+/** Errors are reported later, when the variables are collected. */
+function readIfPipe(path: string): Uint8Array | undefined {
+  try {
+    return statSync(path).isFile() ? undefined : readFileSync(path);
+  } catch {
+    return undefined;
+  }
 }

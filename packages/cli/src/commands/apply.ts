@@ -12,6 +12,7 @@ import { currentWorkspace } from "../current-workspace.js";
 import { type Interrupts, operationCanceled, watchInterrupts } from "../interrupts.js";
 import { askForApproval } from "../operations/approval.js";
 import { type PlannedProject, withPlan } from "../operations/run-plan.js";
+import { projectOptions } from "../project-options.js";
 import { savedPlanInputs } from "../saved-plan-inputs.js";
 import { closingSession, openState } from "../session.js";
 import { type AppliedCounts, appliedSummary, countApplied, resultLine } from "../views/apply-result.js";
@@ -200,7 +201,8 @@ function isNotOfCheckBlock({ extra }: Diagnostic): boolean {
 async function applySaved(job: ApplyJob, file: string): Promise<number> {
   const { context, flags: values, args, interrupts } = job;
   const asking = withVariablePrompts(context, values.input, interrupts.graceful);
-  const { value, diagnostics } = await openPlanFile(file, { ...asking, variables: args.variables, toApply: true });
+  const options = await projectOptions({ ...asking, variables: args.variables });
+  const { value, diagnostics } = await openPlanFile(file, { ...options, toApply: true });
   if (value === undefined || hasErrors(diagnostics)) {
     report(context, diagnostics, value === undefined ? {} : { sources: value.project.lookup });
     return 1;

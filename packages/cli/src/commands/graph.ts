@@ -3,6 +3,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { type DrawRequest, drawProject, openPlanFile, type Project, resourceGraph, StateSession } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { projectOptions } from "../project-options.js";
 import { loadProject } from "../session.js";
 import { operationDot, resourceDot } from "../views/graph-dot.js";
 import { operationMermaid, resourceMermaid } from "../views/graph-mermaid.js";
@@ -103,7 +104,7 @@ async function subjectHere(context: CommandContext): Promise<Subject | undefined
 }
 
 async function subjectOfPlan(context: CommandContext, file: string): Promise<Subject | undefined> {
-  const { value, diagnostics } = await openPlanFile(file, context);
+  const { value, diagnostics } = await openPlanFile(file, await projectOptions(context));
   const isError = ({ severity }: Diagnostic) => severity === "error";
   if (report(context, diagnostics.filter(isError)) || value === undefined) return undefined;
   return { project: value.project, plan: value.plan, state: value.plan.priorState };

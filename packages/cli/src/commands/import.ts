@@ -73,7 +73,7 @@ export const importObject: Command = withJsonOption({
       const { graceful: signal } = interrupts;
       const { input, parallelism } = parsed.flags;
       const loading = { ...withVariablePrompts(context, input, signal), variables: variables.options };
-      const project = address && (await loadProject(loading, parsed.flags.config));
+      const project = address && (await loadProject(loading, { configDirectory: parsed.flags.config || "." }));
       if (address === undefined || project === undefined || !isDeclared(context, project, address)) return 1;
       const inputs = await readInputs(loading, project, { options: variables.options, missing: "require" });
       const session = inputs && (await openState(context, project, parsed.flags, "import", signal));

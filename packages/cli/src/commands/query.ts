@@ -83,7 +83,7 @@ const unlocked = { lock: false, "lock-timeout": 0, state: undefined, "state-out"
 async function queryHere(job: QueryJob): Promise<number> {
   const { context, interrupts, generateTo } = job;
   warnOfDevOverrides(context);
-  const project = await loadProject(context, ".", { queryFiles: true });
+  const project = await loadProject(context, { queryFiles: true });
   if (project === undefined) return 1;
   const problem = [...project.sources.keys()].every(isQueryFile)
     ? noConfiguration

@@ -231,7 +231,7 @@ async function showState(
 }
 
 async function showPlanFile(context: CommandContext, file: string, json: boolean): Promise<number> {
-  const { value, diagnostics } = await openPlanFile(file, context);
+  const { value, diagnostics } = await openPlanFile(file, await projectOptions(context));
   // Warnings were shown when the plan was made; a program that reads the document has no use for them.
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
   if (!json) context.terminal.out(planText(value.plan, value.schemas, context));

@@ -9,6 +9,7 @@ import { planArguments } from "../arguments/plan-arguments.js";
 import type { Command, CommandContext } from "../command.js";
 import { watchInterrupts } from "../interrupts.js";
 import { type PlanningJob, withPlan } from "../operations/run-plan.js";
+import { projectOptions } from "../project-options.js";
 import { explanationText } from "../views/explanation.js";
 import { noConfigurationFiles } from "../views/no-configuration-files.js";
 import { report } from "../views/report.js";
@@ -41,7 +42,7 @@ export const why: Command = {
     diags.addAll(args.diagnostics);
     if (report(context, diags.items, { sources: args.sources }) || address === undefined) return 1;
     const tell = (project: Project, plan: Plan) => showExplanation(context, project, plan, address, parsed.flags.json);
-    if (file !== undefined) return explainSavedPlan(context, file, tell);
+    if (file !== undefined) return explainSavedPlan({ ...context, variables: args.variables }, file, tell);
     const interrupts = watchInterrupts(context);
     const job: PlanningJob = {
       context: withoutProgress(context),
@@ -79,7 +80,7 @@ function withoutProgress(context: CommandContext): CommandContext {
 type Tell = (project: Project, plan: Plan) => Promise<number>;
 
 async function explainSavedPlan(context: CommandContext, file: string, tell: Tell): Promise<number> {
-  const { value, diagnostics } = await openPlanFile(file, context);
+  const { value, diagnostics } = await openPlanFile(file, await projectOptions(context));
   const isError = ({ severity }: Diagnostic) => severity === "error";
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
   return tell(value.project, value.plan);

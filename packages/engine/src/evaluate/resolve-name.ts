@@ -158,7 +158,7 @@ function resolvePath(
   const paths = new Map([
     ["cwd", cwd],
     ["module", directoryFromRoot(root, module.node.module.directory)],
-    ["root", "."],
+    ["root", directoryFromRoot(root, rootOf(module).node.module.directory)],
   ]);
   const path = paths.get(name);
   if (path !== undefined) return { value: stringValue(path), stepsTaken: 1 };
@@ -190,4 +190,9 @@ function supportedAttributes(root: string, { name }: Dialect): string {
   return name === "tofu"
     ? `attribute is ${workspace}.`
     : `attributes are ${workspace}, and ${root}.applying, a boolean which is true only during apply.`;
+}
+
+/** Its directory is not the project's in a test run with a `module` block, or with `import -config`. */
+function rootOf(module: LiveModule): LiveModule {
+  return module.parent === undefined ? module : rootOf(module.parent);
 }

@@ -91,6 +91,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   expectChecks(plan, run.checks);
   // These actions run inside the vertices of changes, which count as uses of the resource's provider only.
   if (instanceActions.size > 0) for (const { provider } of plan.invocations) providers.retain(provider);
+  reportGeneratedImports(plan, context);
   await walk(
     graph,
     {
@@ -106,6 +107,15 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);
   if (plan.targets.length + plan.excludes.length > 0) diags.add(partialApplyWarning(dialect));
+}
+
+/** These objects have no block in the plan's configuration, and so no vertex. They are in its prior state already. */
+function reportGeneratedImports({ changes }: Plan, { onEvent }: OperationContext): void {
+  for (const { address, change } of changes) {
+    if (change.generatedConfig === undefined) continue;
+    onEvent?.({ kind: "importStart", address, id: "", ...change.importing });
+    onEvent?.({ kind: "importDone", address, id: "", ...change.importing });
+  }
 }
 
 function deferredInstances({ deferred }: Plan): ApplyRun["deferred"] {

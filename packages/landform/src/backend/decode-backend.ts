@@ -12,7 +12,7 @@ import { crc32 } from "./crc32.js";
 /** Arguments and nested blocks that were given on the command line, by name: they go before those of the block. */
 export type BackendOverrides = ReadonlyMap<string, Attribute | Block>;
 
-export const noOverrides: BackendOverrides = new Map();
+const noOverrides: BackendOverrides = new Map();
 
 /** The arguments of a `backend` block by the backend's schema; `undefined` with errors. */
 export function decodeBackend(

@@ -8,7 +8,6 @@ import { backendBlock } from "./backend-block.js";
 import { type BackendRecord, writeBackendRecord } from "./backend-record.js";
 import { checkBackendType } from "./check-backend-type.js";
 import { invalidCloudOption } from "./cloud-messages.js";
-import { noOverrides } from "./decode-backend.js";
 import { choiceNeeded } from "./init-needed.js";
 import { failure, type Migration, type MigrationResult, migrateStates, type NamedBackend } from "./migrate-states.js";
 import { migrateToNamed } from "./migrate-to-named.js";
@@ -60,7 +59,8 @@ export async function initBackend(project: Project, options: InitBackendOptions)
   if (overrides !== undefined && hasErrors(overrides.diagnostics))
     return { diagnostics: overrides.diagnostics, sources };
   const missing = block === undefined && options.configOptions.length > 0 ? [missingBlock] : [];
-  const { value: setup, diagnostics } = await backendSetup(project, overrides?.value ?? noOverrides);
+  const given = options.reconfigure || options.configOptions.length > 0 ? overrides?.value : undefined;
+  const { value: setup, diagnostics } = await backendSetup(project, given);
   if (setup === undefined) return { diagnostics: [...missing, ...diagnostics], sources };
   return { diagnostics: [...missing, ...(await bringAbout(setup, project, options))], sources };
 }

@@ -17,7 +17,7 @@ import { emptyValue, impliedType } from "@landform/schema";
 import type { Project } from "../project.js";
 import { backendBlock } from "./backend-block.js";
 import { type BackendRecord, readBackendRecord } from "./backend-record.js";
-import { type BackendOverrides, backendHash, bodiesOf, decodeBackend, noOverrides } from "./decode-backend.js";
+import { type BackendOverrides, backendHash, bodiesOf, decodeBackend } from "./decode-backend.js";
 import { initNeeded } from "./init-needed.js";
 import { noSuchBackend } from "./no-such-backend.js";
 
@@ -41,10 +41,10 @@ export type BackendSetup =
     }
   | { readonly kind: "unset"; readonly record: BackendRecord };
 
-/** `undefined` with errors. `overrides` make a new set up of what has not changed. */
+/** `undefined` with errors. `overrides`, even if empty, replace those of the last `init`. */
 export async function backendSetup(
   project: Project,
-  overrides: BackendOverrides = noOverrides,
+  overrides?: BackendOverrides,
 ): Promise<WithDiagnostics<BackendSetup | undefined>> {
   const { value: record, diagnostics } = await readBackendRecord(project.dataDirectory.backendState);
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
@@ -55,7 +55,7 @@ export async function backendSetup(
   await askForInputsIn(bodiesOf(block, type), project);
   const hash = backendHash(block, type, project);
   const recorded = record?.type === block.type ? recordedSettings(record, project) : undefined;
-  if (recorded !== undefined && record?.hash === hash && overrides.size === 0)
+  if (recorded !== undefined && record?.hash === hash && overrides === undefined)
     return found({ kind: "unchanged", recorded, hash });
   const decoded = decodeBackend(block, type, project, overrides);
   if (decoded.value === undefined) return { value: undefined, diagnostics: decoded.diagnostics };

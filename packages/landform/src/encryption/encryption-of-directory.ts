@@ -2,6 +2,7 @@ import path from "node:path";
 import { hasFeature, languageOf } from "@landform/addrs";
 import { loadConfig, nodeConfigFiles } from "@landform/config";
 import type { WithDiagnostics } from "@landform/diagnostics";
+import { workingDirectory } from "@landform/diagnostics/node";
 import { functionTable } from "@landform/lang";
 import { earlyInputs } from "../inputs/early-inputs.js";
 import { functionAccess } from "../project.js";
@@ -24,6 +25,7 @@ export async function encryptionOfDirectory(options: ProjectOptions): Promise<Wi
     resolveModule: async () => undefined,
     rootInputs,
     workspace,
+    workingDirectory: path.resolve(workingDirectory(), directory),
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, ...functionAccess }),
   });
   if (value.rootErrors.length > 0) return { value: undefined, diagnostics: value.rootErrors };

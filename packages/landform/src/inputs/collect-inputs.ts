@@ -6,7 +6,8 @@ import { codeOf, DiagnosticList, type DiagnosticSink, fileProblem, type WithDiag
 /** One `-var` or `-var-file`. Later options override earlier ones. */
 export type VariableOption =
   | { readonly kind: "value"; readonly name: string; readonly text: string }
-  | { readonly kind: "file"; readonly path: string };
+  /** With `content`, the file is not read. */
+  | { readonly kind: "file"; readonly path: string; readonly content?: Uint8Array };
 
 export interface CollectOptions {
   readonly directory: string;
@@ -31,9 +32,9 @@ export async function collectInputs(collect: CollectOptions): Promise<WithDiagno
     if (!name.startsWith(environmentPrefix) || text === undefined) continue;
     given.set(name.slice(environmentPrefix.length), { kind: "text", text, source: "environment" });
   }
-  for (const file of await automaticFiles(collect.directory)) await addFile(file, collect, given, diags);
+  for (const file of await automaticFiles(collect.directory)) await addFile({ path: file }, collect, given, diags);
   for (const option of collect.options) {
-    if (option.kind === "file") await addFile(option.path, collect, given, diags);
+    if (option.kind === "file") await addFile(option, collect, given, diags);
     else given.set(option.name, { kind: "text", text: option.text, source: "command-line" });
   }
   return { value: given, diagnostics: diags.items };
@@ -48,19 +49,24 @@ async function automaticFiles(directory: string): Promise<readonly string[]> {
 }
 
 async function addFile(
-  file: string,
+  file: { readonly path: string; readonly content?: Uint8Array },
   collect: CollectOptions,
   given: Map<string, RawInput>,
   diags: DiagnosticSink,
 ): Promise<void> {
-  const content = await readFile(file).catch((error: unknown) => {
+  const content = file.content ?? (await readVariablesFile(file.path, diags));
+  if (content === undefined) return;
+  collect.sources.set(file.path, content);
+  for (const [name, input] of parseVariablesFile(content, file.path, diags)) given.set(name, input);
+}
+
+function readVariablesFile(file: string, diags: DiagnosticSink): Promise<Uint8Array | undefined> {
+  return readFile(file).catch((error: unknown) => {
     const isMissing = codeOf(error) === "ENOENT";
     const detail = isMissing
       ? `Given variables file ${file} does not exist.`
       : `Error while reading ${file}: ${fileProblem(error, file)}.`;
     diags.add({ severity: "error", summary: "Failed to read variables file", detail });
+    return undefined;
   });
-  if (content === undefined) return;
-  collect.sources.set(file, content);
-  for (const [name, input] of parseVariablesFile(content, file, diags)) given.set(name, input);
 }

@@ -67,7 +67,10 @@ export interface OpenedPlan {
 }
 
 export interface PlanFileOptions
-  extends Pick<ProjectOptions, "dialect" | "env" | "variables" | "askVariable" | "providers" | "cliConfig"> {
+  extends Pick<
+    ProjectOptions,
+    "dialect" | "env" | "workspace" | "variables" | "askVariable" | "providers" | "cliConfig"
+  > {
   /** Also check that the installed providers are those that the plan was made with. */
   readonly toApply?: boolean;
 }

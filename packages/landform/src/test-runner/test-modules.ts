@@ -14,6 +14,7 @@ import {
   type TestRunModule,
 } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import { workingDirectory } from "@landform/diagnostics/node";
 import { type ModuleInstaller, readModuleManifest } from "@landform/installer";
 import { functionTable } from "@landform/lang";
 import { functionAccess, type Project } from "../project.js";
@@ -121,6 +122,7 @@ function loadFrom(
     dialect,
     files: nodeConfigFiles,
     workspace,
+    workingDirectory: path.resolve(workingDirectory(), baseDirectory),
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory, ...functionAccess }),
     ...options,
   });

@@ -1,6 +1,7 @@
 import { type Dirent, readdirSync, readFileSync, type Stats, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { codeOf } from "@landform/diagnostics";
+import { workingDirectory } from "@landform/diagnostics/node";
 import type { DirectoryEntry, FileAccess, FileKind, FileProblem } from "../file-access.js";
 
 /** How Go's syscall package says it. */
@@ -41,7 +42,7 @@ export const nodeFiles: FileAccess = {
       throw error;
     }
   },
-  workingDirectory: () => process.cwd(),
+  workingDirectory,
   homeDirectory: () => homedir() || undefined,
 };
 
