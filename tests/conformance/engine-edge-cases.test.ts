@@ -140,12 +140,9 @@ it.each(["1 / 0", "[1 / terraform_data.later.output]"])(
   },
 );
 
-it.each([
-  ["tofu", 1],
-  ["terraform", 4],
-])("%s raises the serial by %i for three slow changes", async (program, want) => {
-  await run(`${program} apply -auto-approve -parallelism=1`, "resource test_thing a {;count = 3;pause = 100;}");
-  expect(state().serial).toBe(want);
+it("terraform raises the serial by 4 for three slow changes", async () => {
+  await run("terraform apply -auto-approve -parallelism=1", "resource test_thing a {;count = 3;pause = 100;}");
+  expect(state().serial).toBe(4);
 });
 
 it.each([

@@ -42,13 +42,23 @@ const resource = (name: string, input = name) => `resource "terraform_data" "${n
 const moved = (from: string, to: string) => `moved {\nfrom = terraform_data.${from}\nto = terraform_data.${to}\n}\n`;
 const addresses = async (options?: StateOptions) => [...(await open(options)).session.manager.state.resources.keys()];
 
+const withOutput = (text: string): State => ({
+  ...emptyState,
+  outputs: new Map([["o", { value: stringValue(text), sensitive: false }]]),
+});
+
+it("raises the serial once in a short apply, as OpenTofu does", async () => {
+  const { session } = await open();
+  session.startApply(emptyState);
+  session.checkpoint(() => withOutput("first"));
+  session.countChange();
+  await session.save(withOutput("last"));
+  expect(session.manager.serial).toBe(1);
+});
+
 it.each([dialects.tofu, dialects.terraform])(
   "gives each snapshot of an apply its own serial: $name",
   async (dialect) => {
-    const withOutput = (text: string): State => ({
-      ...emptyState,
-      outputs: new Map([["o", { value: stringValue(text), sensitive: false }]]),
-    });
     const { session } = await open({}, dialect);
     session.startApply(emptyState);
     for (const [index, text] of ["first", "second"].entries()) {
