@@ -132,7 +132,6 @@ describe("the main job", () => {
       "main.tf": `
 variable "once" {
   ephemeral = true
-  default   = "unset"
 }
 variable "n" {
   type    = number
