@@ -219,3 +219,12 @@ it.each([
   expect(stdout).toContain("Check block assertion failed");
   expect(/│ Diff: \n +│ +(.*)/.exec(stdout)?.[1]).toBe(want);
 });
+
+it.each([
+  { option: "", code: 1, stderr: expect.stringContaining("left behind forgotten instances") },
+  { option: " -suppress-forget-errors", code: 0, stderr: "" },
+])("tofu destroy$option exits with $code when it forgets an object", async ({ option, ...want }) => {
+  await run("tofu apply -auto-approve", "resource terraform_data a {;lifecycle { destroy = false };}");
+  expect(await run(`tofu destroy -auto-approve${option}`)).toMatchObject(want);
+  expect(state().resources).toEqual([]);
+});

@@ -34,6 +34,8 @@ export const featureReleases = {
   enabledArgument: { tofu: "1.11" },
   encryption: { tofu: "1.7" },
   fixedWidthElapsedTime: { terraform: "1.12" },
+  /** A destroy that only forgets some objects fails, unless `-suppress-forget-errors` is given. */
+  forgetErrors: { tofu: "1.12" },
   generateResourceConfig: { terraform: "1.14" },
   graphFormats: { terraform: "1.16" },
   identityVersionInState: { terraform: "1.12" },

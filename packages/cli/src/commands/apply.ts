@@ -11,6 +11,7 @@ import type { Command, CommandContext, Usage } from "../command.js";
 import { currentWorkspace } from "../current-workspace.js";
 import { type Interrupts, operationCanceled, watchInterrupts } from "../interrupts.js";
 import { askForApproval } from "../operations/approval.js";
+import { forgottenInstances } from "../operations/forgotten-instances.js";
 import { type PlannedProject, withPlan } from "../operations/run-plan.js";
 import { projectOptions } from "../project-options.js";
 import { savedPlanInputs } from "../saved-plan-inputs.js";
@@ -25,8 +26,14 @@ import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
-const flags = { ...planFlags, "auto-approve": flag.bool() };
+const flags = { ...planFlags, "auto-approve": flag.bool(), "suppress-forget-errors": flag.bool() };
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
+
+const applyOptions = [
+  { flag: "-auto-approve", text: "Skip the approval prompt." },
+  { flag: "-suppress-forget-errors", text: "Succeed even if a destroy only forgets some objects." },
+  ...planOptions,
+];
 
 const applyUsage: Usage = {
   synopsis: "apply [options] [PLAN]",
@@ -34,14 +41,14 @@ const applyUsage: Usage = {
   description: [
     "Creates a plan, asks for approval, and applies it. Given a saved plan, applies exactly that plan without asking.",
   ],
-  options: [{ flag: "-auto-approve", text: "Skip the approval prompt." }, ...planOptions],
+  options: applyOptions,
 };
 
 const destroyUsage: Usage = {
   synopsis: "destroy [options]",
   summary: "Destroy previously-created infrastructure",
   description: ['Destroys all objects that this configuration manages: the same as "apply -destroy".'],
-  options: [{ flag: "-auto-approve", text: "Skip the approval prompt." }, ...planOptions],
+  options: applyOptions,
 };
 
 const refreshUsage: Usage = {
@@ -257,7 +264,9 @@ async function applyAndShow(
     untilForced(applyPlan(project, session, plan, options), session, interrupts),
   );
   if (result.stateJson !== undefined) context.terminal.err(result.stateJson);
-  const failed = report(context, [...warnings, ...result.diagnostics], {
+  const forgotten =
+    hasErrors(result.diagnostics) || values["suppress-forget-errors"] ? [] : forgottenInstances(plan, context.dialect);
+  const failed = report(context, [...warnings, ...result.diagnostics, ...forgotten], {
     sources: project.lookup,
   });
   if (!failed && !interrupts.forced.aborted) showResult(job, counted.counts, result.state.outputs);
