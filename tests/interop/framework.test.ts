@@ -123,6 +123,7 @@ describe.skipIf(fixtures === "")("a provider on the plugin framework (protocol 6
             },
             "secret" => {
               "deprecated": true,
+              "deprecationMessage": "Use written.",
               "optional": true,
               "sensitive": true,
               "type": {

@@ -15,5 +15,6 @@ export { LocalBackend, type LocalBackendOptions, localBackendType } from "./loca
 export type { LocalStatePaths } from "./local/local-state-store.js";
 export { located } from "./local/located.js";
 export { newLockInfo } from "./new-lock-info.js";
+export { createProviderBackend } from "./provider/provider-backend.js";
 export { reasonOf } from "./remote-problems.js";
 export { formatTags, type WorkspaceMapping } from "./tfe/workspace-mapping.js";

@@ -91,6 +91,8 @@ export interface RequiredProvider {
 }
 
 export interface BackendConfig {
+  /** Set if this is a `state_store` block: the label of the `provider` block in `body`. */
+  readonly providerName?: string;
   readonly type: string;
   readonly body: Body;
   readonly range: SourceRange;

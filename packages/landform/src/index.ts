@@ -3,7 +3,7 @@ export { type DrawnVertex, type DrawRequest, resourceGraph } from "@landform/eng
 export { sourceLookup } from "@landform/hcl";
 export type { EmbeddedProvider } from "@landform/installer";
 export type { ActionInvocation, FoundResource, InvocationEvent, ListResults, ListSearch } from "@landform/plan";
-export { hasRemoteWorkspaces } from "./backend/backend-block.js";
+export { hasRemoteWorkspaces, stateStoreProvider } from "./backend/backend-block.js";
 export { checkLocalRun } from "./backend/check-local-run.js";
 export { cloudNames } from "./backend/cloud-messages.js";
 export {
@@ -17,6 +17,7 @@ export { selectWorkspace } from "./backend/select-workspace.js";
 export { dialects } from "./dialects.js";
 export type { Encryption } from "./encryption/encryption.js";
 export { encryptionOfDirectory } from "./encryption/encryption-of-directory.js";
+export { hasExperiment } from "./experiments.js";
 export { type CopiedModule, copyRootModule, hasConfiguration } from "./init/copy-root-module.js";
 export { type InitOptions, initProject } from "./init/init-project.js";
 export { installProjectModules } from "./init/install-project-modules.js";

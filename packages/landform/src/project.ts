@@ -34,6 +34,7 @@ import type { PlanBackend } from "@landform/plan";
 import type { PluginLog } from "@landform/provider-protocol";
 import { createServiceFinder } from "./backend/service-finder.js";
 import { type FindEncryption, findEncryption } from "./encryption/find-encryption.js";
+import { hasExperiment } from "./experiments.js";
 import { earlyInputs } from "./inputs/early-inputs.js";
 import type { ProjectOptions } from "./project-options.js";
 import { embeddedProviders } from "./providers/embedded-providers.js";
@@ -93,6 +94,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
   const pureOnly = hasFeature(dialect, "constModuleSources");
   const loaded = await loadConfig(options.configDirectory ?? directory, {
     dialect,
+    stateStores: hasExperiment(env, "state-stores"),
     files: options.files ?? nodeConfigFiles,
     resolveModule,
     forInstalling: (installer ?? options.resolveModule) !== undefined,

@@ -46,6 +46,9 @@ export interface Provider {
   /** Invoke an action and stream its progress. The last event reports the outcome. */
   invokeAction(request: TypedConfigRequest): AsyncIterable<ActionEvent>;
 
+  /** Required if the schemas have state stores. */
+  readonly stateStores?: StateStores;
+
   /** Ask all running calls to end soon. */
   stop(): Promise<void>;
   /** Release everything; no call may follow. */
@@ -66,6 +69,8 @@ export interface ProviderSchemas {
   /** How to search for objects, by the type of what is found. */
   readonly listResourceTypes: SchemaMap<Schema>;
   readonly actions: SchemaMap<Schema>;
+  /** Only protocol 6 has them. */
+  readonly stateStores?: SchemaMap<Schema>;
   readonly functions: ReadonlyMap<string, FunctionSignature>;
   readonly capabilities: ServerCapabilities;
   readonly diagnostics: readonly Diagnostic[];
@@ -318,3 +323,29 @@ export type ActionEvent =
 
 /** Starts a provider. Called once for each provider configuration. */
 export type ProviderFactory = () => Promise<Provider>;
+
+/** The calls of a provider that stores states. A state is passed whole: chunks exist only on the wire. */
+export interface StateStores {
+  validateConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
+  /** Once for a type, after the provider is configured and before the calls below. */
+  configure(request: TypedConfigRequest): Promise<DiagnosticsResponse>;
+  /** `bytes` is empty if there is no such state, and after an error. */
+  read(request: StateRequest): Promise<DiagnosticsResponse & { readonly bytes: Uint8Array }>;
+  write(request: StateRequest & { readonly bytes: Uint8Array }): Promise<DiagnosticsResponse>;
+  /** `lockId` is empty if the store does not lock. A lock that someone else holds is an error like any other. */
+  lock(
+    request: StateRequest & { readonly operation: string },
+  ): Promise<DiagnosticsResponse & { readonly lockId: string }>;
+  unlock(request: StateRequest & { readonly lockId: string }): Promise<DiagnosticsResponse>;
+  list(
+    request: Pick<StateRequest, "typeName">,
+  ): Promise<DiagnosticsResponse & { readonly stateIds: readonly string[] }>;
+  delete(request: StateRequest): Promise<DiagnosticsResponse>;
+}
+
+export interface StateRequest {
+  /** The type of the state store. */
+  readonly typeName: string;
+  /** The name of the workspace. */
+  readonly stateId: string;
+}

@@ -9,6 +9,7 @@ import {
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceLookup } from "@landform/diagnostics";
 import type { PlanMode } from "@landform/plan";
 import type { VariableOption } from "landform";
+import { hasExperiment } from "landform";
 import type { CommandContext } from "../command.js";
 import type { FlagValues, OrderedFlag, ParsedFlags } from "./flags.js";
 import { parallelismProblems, type planFlags } from "./operation-flags.js";
@@ -69,8 +70,8 @@ function planMode(flags: Flags): PlanMode {
 }
 
 /** What Terraform has in experimental builds is here for who asks for it: `LANDFORM_EXPERIMENTS=deferral`. */
-function experimentProblems(flags: Flags, { LANDFORM_EXPERIMENTS = "" }: CommandContext["env"]): readonly Diagnostic[] {
-  if (!flags["allow-deferral"] || LANDFORM_EXPERIMENTS.split(",").includes("deferral")) return [];
+function experimentProblems(flags: Flags, env: CommandContext["env"]): readonly Diagnostic[] {
+  if (!flags["allow-deferral"] || hasExperiment(env, "deferral")) return [];
   const detail = "The -allow-deferral flag is only valid in experimental builds of Terraform.";
   return [{ severity: "error", summary: "Failed to parse command-line flags", detail }];
 }

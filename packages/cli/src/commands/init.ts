@@ -7,7 +7,7 @@ import { holdWarnings } from "../init/hold-warnings.js";
 import { initFromModule } from "../init/init-from-module.js";
 import { initProjectBackend } from "../init/init-project-backend.js";
 import { initProjectModules, openWithPresentModules } from "../init/init-project-modules.js";
-import { initProjectProviders } from "../init/init-project-providers.js";
+import { initProjectProviders, initStoreProvider } from "../init/init-project-providers.js";
 import { projectOptions } from "../project-options.js";
 import { createInitView } from "../views/init-view.js";
 import { report } from "../views/report.js";
@@ -114,19 +114,12 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   const view = createInitView(context);
   const warnings = holdWarnings();
   if (values["from-module"] !== "" && !(await initFromModule(context, view, values["from-module"]))) return 1;
-  const opened = await openWithPresentModules(await projectOptions(context), values);
+  let opened = await openWithPresentModules(await projectOptions(context), values);
   if (opened.project.sources.size === 0) {
     view.message("emptyDirectory");
     return 0;
   }
   if (values.backend && !(await canEncrypt(context, opened.project))) return 1;
-  const isCloud = opened.project.root.module.cloud !== undefined;
-  if (values.backend) {
-    view.message(isCloud ? "cloud" : "backend");
-    if (!(await initProjectBackend(context, opened.project, values, warnings))) return 1;
-  }
-  const project = await initProjectModules(context, opened, view, warnings);
-  if (project === undefined) return 1;
   const providers = {
     upgrade: values.upgrade,
     backend: values.backend,
@@ -134,6 +127,17 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
     lockFileMode: values.lockfile,
     pluginDirectories: values["plugin-dir"],
   };
+  if (values.backend && opened.project.root.module.backend?.providerName !== undefined) {
+    if (!(await initStoreProvider(context, opened.project, view, providers))) return 1;
+    opened = await openWithPresentModules(opened.options, values);
+  }
+  const isCloud = opened.project.root.module.cloud !== undefined;
+  if (values.backend) {
+    view.message(isCloud ? "cloud" : "backend");
+    if (!(await initProjectBackend(context, opened.project, values, warnings))) return 1;
+  }
+  const project = await initProjectModules(context, opened, view, warnings);
+  if (project === undefined) return 1;
   const installed = await initProjectProviders(context, project, view, providers);
   warnings.flush();
   if (!installed) return 1;

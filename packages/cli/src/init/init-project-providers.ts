@@ -4,11 +4,13 @@ import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { platformOf, writePluginPath } from "@landform/installer";
 import {
   type InitializedProviders,
+  type InitProvidersOptions,
   initProviders,
   legacyProviderProblems,
   type Project,
   StateSession,
   saveLocks,
+  stateStoreProvider,
 } from "landform";
 import type { CommandContext } from "../command.js";
 import { endOnInterrupt } from "../end-on-interrupt.js";
@@ -31,20 +33,43 @@ export async function initProjectProviders(
   context: CommandContext,
   project: Project,
   view: InitView,
-  { upgrade, backend, lockFileMode, pluginDirectories, testDirectory }: InitProviderFlags,
+  flags: InitProviderFlags,
 ): Promise<boolean> {
-  const { env, originalDirectory } = context;
+  const { backend } = flags;
   // With -backend=false the state is read only if that works as things are.
   const unasked = { ...project, askForInputs: async () => 0 };
   const found = backend ? await readStateOnly(context) : (await StateSession.open(unasked, {})).value?.manager;
   if (found === undefined && backend) return false;
+  return install(context, project, view, flags, found === undefined ? {} : { state: found.state });
+}
+
+/** Install the provider of the `state_store` block, without which the backend cannot be set up. False after errors. */
+export async function initStoreProvider(
+  context: CommandContext,
+  project: Project,
+  view: InitView,
+  flags: InitProviderFlags,
+): Promise<boolean> {
+  if (report(context, project.rootErrors, { sources: project.lookup })) return false;
+  const only = stateStoreProvider(project);
+  return only === undefined || install(context, project, view, flags, { only });
+}
+
+async function install(
+  context: CommandContext,
+  project: Project,
+  view: InitView,
+  { upgrade, lockFileMode, pluginDirectories, testDirectory }: InitProviderFlags,
+  scope: Pick<InitProvidersOptions, "state" | "only">,
+): Promise<boolean> {
+  const { env, originalDirectory } = context;
   if (pluginDirectories.length > 0 && report(context, await writePluginPath(project.dataDirectory, pluginDirectories)))
     return false;
-  if (report(context, legacyProviderProblems(project.root, found?.state), { sources: project.lookup })) return false;
+  if (report(context, legacyProviderProblems(project.root, scope.state), { sources: project.lookup })) return false;
   view.message(hasFeature(context.dialect, "uiVersion13") ? "providersOfConfig" : "providers");
   const initialized = await endOnInterrupt(context, interrupted, () =>
     initProviders(project, {
-      ...(found && { state: found.state }),
+      ...scope,
       upgrade,
       testDirectory,
       env,

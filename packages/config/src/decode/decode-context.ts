@@ -9,6 +9,8 @@ export interface DecodeContext {
   readonly isOverride: boolean;
   /** For problems that are reported only when everything could be read: references that can't be any. */
   readonly deferred: DiagnosticSink;
+  /** Accept the experimental `state_store` block. */
+  readonly stateStores?: boolean;
   /** For the values of mocks and overrides in test files; without it they are literals. */
   readonly mockScope?: Scope | undefined;
 }

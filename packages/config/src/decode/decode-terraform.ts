@@ -8,6 +8,7 @@ import {
   evaluate,
   justAttributes,
   keywordOf,
+  partialContentOf,
   startRange,
 } from "@landform/hcl";
 import { decodeEncryption } from "../encryption/decode-encryption.js";
@@ -44,11 +45,7 @@ const tofuSchema: BodySchema = { attributes, blocks: [...blocks, { type: "encryp
 
 /** Decode a `terraform` block. Version requirements are read apart, before anything else (`version-requirements.ts`). */
 export function decodeTerraform(block: Block, context: DecodeContext, diags: DiagnosticSink): TerraformBlock {
-  const content = contentOf(
-    block.body,
-    isTofu(context) ? tofuSchema : terraformSchema,
-    withFeatureNotes("terraform", context, diags),
-  );
+  const content = contentOf(block.body, schemaFor(context), withFeatureNotes("terraform", context, diags));
   if (!isTofu(context)) checkLanguage(content.attributes.get("language"), context, diags);
   const backends: BackendConfig[] = [];
   const clouds: CloudConfig[] = [];
@@ -60,6 +57,9 @@ export function decodeTerraform(block: Block, context: DecodeContext, diags: Dia
     switch (nested.type) {
       case "backend":
         backends.push({ type: nested.labels[0] ?? "", typeRange: nested.labelRanges[0] ?? range, body, range });
+        break;
+      case "state_store":
+        backends.push(decodeStateStore(nested, diags));
         break;
       case "cloud":
         clouds.push({ body, range });
@@ -79,6 +79,36 @@ export function decodeTerraform(block: Block, context: DecodeContext, diags: Dia
     }
   }
   return { backends, clouds, encryptions, requiredProviders, providerMetas };
+}
+
+function schemaFor(context: DecodeContext): BodySchema {
+  const schema = isTofu(context) ? tofuSchema : terraformSchema;
+  if (context.stateStores !== true) return schema;
+  return { attributes, blocks: [...schema.blocks, { type: "state_store", labels: ["type"] }] };
+}
+
+const stateStoreSchema: BodySchema = { attributes: [], blocks: [{ type: "provider", labels: ["name"] }] };
+
+function decodeStateStore(
+  { labels, labelRanges, body, headerRange: range }: Block,
+  diags: DiagnosticSink,
+): BackendConfig {
+  const [provider, second] = partialContentOf(body, stateStoreSchema, diags).content.blocks;
+  if (provider === undefined || second !== undefined) {
+    diags.add({
+      severity: "error",
+      summary: second === undefined ? "Missing provider block" : "Duplicate provider block",
+      detail: 'A "state_store" block needs exactly one "provider" block, for the provider that implements the store.',
+      subject: second?.headerRange ?? range,
+    });
+  }
+  return {
+    type: labels[0] ?? "",
+    typeRange: labelRanges[0] ?? range,
+    body,
+    range,
+    providerName: provider?.labels[0] ?? "",
+  };
 }
 
 function checkProviderMeta(block: Block, diags: DiagnosticSink): boolean {

@@ -30,6 +30,8 @@ export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly forOperation?: boolean;
   /** Read the query files of the root module too, in a dialect that has them. */
   readonly queryFiles?: boolean;
+  /** Accept the experimental `state_store` block. */
+  readonly stateStores?: boolean;
   /** Called for each called module when it and all below it are loaded, or cannot be. */
   readonly onLoaded?: (path: ModulePath) => void;
   /** Called when something could not be evaluated, which is then tried again. */
@@ -146,7 +148,12 @@ class TreeLoader {
   readonly #directories = new Map<string, Promise<LoadedFiles | undefined>>();
 
   constructor(rootDirectory: string, options: LoadOptions) {
-    this.context = { dialect: options.dialect, isOverride: false, deferred: new DiagnosticList() };
+    this.context = {
+      dialect: options.dialect,
+      stateStores: options.stateStores === true,
+      isOverride: false,
+      deferred: new DiagnosticList(),
+    };
     this.#options = options;
     this.#surroundings = {
       dialect: options.dialect,

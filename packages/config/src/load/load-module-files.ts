@@ -25,13 +25,17 @@ export interface LoadedFiles {
 export async function loadModuleFiles(
   directory: string,
   files: ConfigFiles,
-  { dialect, queryFiles }: Pick<DecodeContext, "dialect"> & { readonly queryFiles?: boolean },
+  {
+    dialect,
+    queryFiles,
+    stateStores = false,
+  }: Pick<DecodeContext, "dialect" | "stateStores"> & { readonly queryFiles?: boolean },
   sources: Sources,
 ): Promise<LoadedFiles | undefined> {
   const names = await files.list(directory);
   if (names === undefined) return undefined;
   const deferred = new DiagnosticList();
-  const context = { dialect, isOverride: false, deferred };
+  const context = { dialect, stateStores, isOverride: false, deferred };
   const selected = selectFiles(names, dialect);
   const problems = new DiagnosticList();
   const readAll = (chosen: readonly string[], isOverride: boolean) =>
@@ -45,10 +49,18 @@ export async function loadModuleFiles(
   const draft = assemble(emptyDraft(deferred), decodedOf(primary), decodedOf(overrides), context, problems);
   // After the override files, which do not apply to query files.
   for (const file of decodedOf(queries)) addFile(draft, file, context, problems);
+  checkStoreProvider(draft, problems);
   const incompatible = isTofu(context) ? incompatibilities(draft.requiredVersions, context) : [];
   if (incompatible.length > 0) return { draft, syntaxProblems: [], problems: incompatible };
   const syntaxProblems = all.flatMap((file) => file.syntaxProblems);
   return { draft, syntaxProblems, problems: problems.items };
+}
+
+/** The provider that is given the whole state is never guessed from its local name. */
+function checkStoreProvider({ backend, requiredProviders }: ModuleDraft, diags: DiagnosticList): void {
+  if (!backend?.providerName || requiredProviders.has(backend.providerName)) return;
+  const detail = `The provider "${backend.providerName}" of the state store must be listed in "required_providers".`;
+  diags.add({ severity: "error", summary: "Missing entry in required_providers", detail, subject: backend.range });
 }
 
 interface ReadFile {

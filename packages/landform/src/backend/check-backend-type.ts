@@ -6,7 +6,7 @@ import { noSuchBackend } from "./no-such-backend.js";
 /** An error if the `backend` block names a type that there is not. */
 export function checkBackendType({ root, dialect }: Project): readonly Diagnostic[] {
   const block = root.module.backend;
-  if (block === undefined) return [];
+  if (block === undefined || block.providerName !== undefined) return [];
   if (block.type !== "cloud" && backendTypeNamed(block.type, dialect.name) !== undefined) return [];
   return [{ ...noSuchBackend(block.type, dialect, block.typeRange), summary: "Unsupported backend type" }];
 }

@@ -55,7 +55,10 @@ type Item = Attribute | Block;
 
 /** All arguments of a body, and the nested blocks that `schema` has. */
 export function itemsOf(body: Body, schema: BlockSchema, diags: DiagnosticSink): readonly Item[] {
-  const blocks = Array.from(schema.blockTypes.keys(), (type) => ({ type, labels: [] }));
+  const blocks = Array.from(schema.blockTypes, ([type, { nesting }]) => ({
+    type,
+    labels: nesting === "map" ? ["name"] : [],
+  }));
   const { content, remain } = partialContentOf(body, { attributes: [], blocks }, diags);
   return [...justAttributes(remain, diags).values(), ...content.blocks];
 }

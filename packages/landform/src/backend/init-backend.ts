@@ -1,4 +1,4 @@
-import { backendTypeNamed, LocalBackend } from "@landform/backends";
+import { LocalBackend } from "@landform/backends";
 import type { BackendConfig } from "@landform/config";
 import { valueToJson, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
@@ -8,10 +8,10 @@ import { backendBlock } from "./backend-block.js";
 import { type BackendRecord, writeBackendRecord } from "./backend-record.js";
 import { checkBackendType } from "./check-backend-type.js";
 import { invalidCloudOption } from "./cloud-messages.js";
+import { findBackendType } from "./find-backend-type.js";
 import { choiceNeeded } from "./init-needed.js";
 import { failure, type Migration, type MigrationResult, migrateStates, type NamedBackend } from "./migrate-states.js";
 import { migrateToNamed } from "./migrate-to-named.js";
-import { noSuchBackend } from "./no-such-backend.js";
 import {
   type BackendSettings,
   type BackendSetup,
@@ -49,11 +49,11 @@ export interface InitializedBackend {
 /** Set up the backend that the configuration names, and note that for other commands. */
 export async function initBackend(project: Project, options: InitBackendOptions): Promise<InitializedBackend> {
   const block = backendBlock(project);
-  const type = block && backendTypeNamed(block.type, project.dialect.name);
   const unsupported = checkBackendType(project);
   if (unsupported.length > 0) return { diagnostics: unsupported, sources: new Map() };
   if (block?.type === "cloud" && options.configOptions.length > 0)
     return { diagnostics: [invalidCloudOption("-backend-config=...", project.dialect)], sources: new Map() };
+  const type = block && (await findBackendType(block.type, project)).value;
   const overrides = type && (await readOverrides(options.configOptions, type, project));
   const sources = overrides?.sources ?? new Map<string, Uint8Array>();
   if (overrides !== undefined && hasErrors(overrides.diagnostics))
@@ -208,8 +208,11 @@ async function named(
 }
 
 async function namedInRecord(before: BackendRecord, project: Project): Promise<NamedBackend | readonly Diagnostic[]> {
-  const settings = recordedSettings(before, project);
-  return settings === undefined ? [noSuchBackend(before.type, project.dialect)] : named(settings, project);
+  const { value: type, diagnostics } = await findBackendType(before.type, project);
+  if (type === undefined) return diagnostics;
+  const settings = recordedSettings(before, type);
+  if (settings !== undefined) return named(settings, project);
+  return [failure(`The saved arguments of the backend "${before.type}" do not fit its schema. Use -reconfigure.`)];
 }
 
 function isProblem(value: NamedBackend | readonly Diagnostic[]): value is readonly Diagnostic[] {

@@ -201,8 +201,8 @@ async function askAboutBoth(
   if (migration.encryption !== undefined) return migration.ask({ kind: "overOther", from, to });
   const directory = await mkdtemp(path.join(tmpdir(), migration.dialect.name));
   try {
-    const fromFile = path.join(directory, `1-${from}.tfstate`);
-    const toFile = path.join(directory, `2-${to}.tfstate`);
+    const fromFile = path.join(directory, `1-${encodeURIComponent(from)}.tfstate`);
+    const toFile = path.join(directory, `2-${encodeURIComponent(to)}.tfstate`);
     await writeFile(fromFile, formatStateFile(source.file(), "indented", migration.dialect));
     await writeFile(toFile, formatStateFile(target.file(), "indented", migration.dialect));
     return await migration.ask({ kind: "overOther", from, to, files: { from: fromFile, to: toFile } });

@@ -2,7 +2,6 @@ import {
   type Backend,
   type BackendProblem,
   type BackendType,
-  backendTypeNamed,
   createBackend as createBackendOf,
   LocalBackend,
   type LocalBackendOptions,
@@ -10,7 +9,7 @@ import {
 } from "@landform/backends";
 import { askForInputsIn, type BackendConfig } from "@landform/config";
 import { attributeStep, type Value, valueFromJson, valuesEqual } from "@landform/cty";
-import type { Diagnostic, SourceRange, WithDiagnostics } from "@landform/diagnostics";
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { rangeAtPath } from "@landform/engine";
 import type { PlanBackend } from "@landform/plan";
 import { emptyValue, impliedType } from "@landform/schema";
@@ -18,8 +17,9 @@ import type { Project } from "../project.js";
 import { backendBlock } from "./backend-block.js";
 import { type BackendRecord, readBackendRecord } from "./backend-record.js";
 import { type BackendOverrides, backendHash, bodiesOf, decodeBackend } from "./decode-backend.js";
+import { findBackendType } from "./find-backend-type.js";
 import { initNeeded } from "./init-needed.js";
-import { noSuchBackend } from "./no-such-backend.js";
+import { parseStateStoreName } from "./state-store-name.js";
 
 /** A kind of backend with the arguments to make one. */
 export interface BackendSettings {
@@ -49,12 +49,15 @@ export async function backendSetup(
   const { value: record, diagnostics } = await readBackendRecord(project.dataDirectory.backendState);
   if (diagnostics.length > 0) return { value: undefined, diagnostics };
   const block = backendBlock(project);
+  // A `state_store` block that was rejected, because the experiment is off, has not been removed.
+  if (project.rootErrors.length > 0 && record && parseStateStoreName(record.type))
+    return { value: undefined, diagnostics: project.rootErrors };
   if (block === undefined) return found(record === undefined ? { kind: "none" } : { kind: "unset", record });
-  const type = backendTypeNamed(block.type, project.dialect.name);
-  if (type === undefined) return failed(noSuchBackend(block.type, project.dialect, block.typeRange));
+  const { value: type, diagnostics: unknown } = await findBackendType(block.type, project, block.typeRange);
+  if (type === undefined) return { value: undefined, diagnostics: unknown };
   await askForInputsIn(bodiesOf(block, type), project);
   const hash = backendHash(block, type, project);
-  const recorded = record?.type === block.type ? recordedSettings(record, project) : undefined;
+  const recorded = record?.type === block.type ? recordedSettings(record, type) : undefined;
   if (recorded !== undefined && record?.hash === hash && overrides === undefined)
     return found({ kind: "unchanged", recorded, hash });
   const decoded = decodeBackend(block, type, project, overrides);
@@ -77,13 +80,8 @@ function isSame(recorded: BackendSettings, given: BackendSettings): boolean {
   return recorded.type.name === given.type.name && valuesEqual(recorded.config, given.config) === true;
 }
 
-/** `undefined` where the record is of a backend that there is not, or has arguments that it does not take. */
-export function recordedSettings(
-  { type: name, config: json }: BackendRecord,
-  { dialect }: Pick<Project, "dialect">,
-): BackendSettings | undefined {
-  const type = backendTypeNamed(name, dialect.name);
-  if (type === undefined) return undefined;
+/** `undefined` where the record has arguments that the backend does not take. */
+export function recordedSettings({ config: json }: BackendRecord, type: BackendType): BackendSettings | undefined {
   const config = valueFromJson(JSON.stringify(json), impliedType(type.schema));
   return "kind" in config && config.kind === "known" ? { type, config } : undefined;
 }
@@ -144,15 +142,12 @@ async function settingsInUse(project: Project): Promise<WithDiagnostics<BackendS
   }
 }
 
-function settingsInPlan(
+async function settingsInPlan(
   { type: name, config }: PlanBackend,
-  { dialect, root }: Project,
-): WithDiagnostics<BackendSettings | undefined> {
-  const type = backendTypeNamed(name, dialect.name);
-  const typeRange: SourceRange | undefined = root.module.backend?.typeRange;
-  return type === undefined
-    ? failed(noSuchBackend(name, dialect, typeRange))
-    : { value: { type, config }, diagnostics: [] };
+  project: Project,
+): Promise<WithDiagnostics<BackendSettings | undefined>> {
+  const { value: type, diagnostics } = await findBackendType(name, project, project.root.module.backend?.typeRange);
+  return { value: type && { type, config }, diagnostics };
 }
 
 /**

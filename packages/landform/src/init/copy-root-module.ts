@@ -21,6 +21,7 @@ import {
   type ModuleRecord,
 } from "@landform/installer";
 import { functionTable } from "@landform/lang";
+import { hasExperiment } from "../experiments.js";
 import { functionAccess } from "../project.js";
 import { openModuleInstaller } from "./open-module-installer.js";
 
@@ -127,6 +128,7 @@ async function loadModule(
   const packageDirectory = path.join(folderOf(request), rootCall);
   const loaded = await loadConfig(root.directory, {
     dialect,
+    stateStores: hasExperiment(request.env ?? {}, "state-stores"),
     files: nodeConfigFiles,
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory: root.directory, ...functionAccess }),
     onLoaded: (callPath) => installer.onLoaded([rootCall, ...callPath]),

@@ -1,12 +1,13 @@
 import process from "node:process";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { type ModuleEvent, type ModuleInstaller, writeModuleManifest } from "@landform/installer";
+import { stateStoreProvider } from "../backend/backend-block.js";
 import { initBackend } from "../backend/init-backend.js";
 import type { MigrationAnswer } from "../backend/migrate-states.js";
 import { openProject, type Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import { legacyProviderProblems } from "../providers/check-providers.js";
-import { initProviders, type ProviderEvent } from "../providers/init-providers.js";
+import { type InitProvidersOptions, initProviders, type ProviderEvent } from "../providers/init-providers.js";
 import { saveLocks } from "../providers/save-locks.js";
 import { StateSession } from "../state/state-session.js";
 import { defaultTestDirectory } from "../test-runner/test-project.js";
@@ -44,7 +45,11 @@ export async function initProject(options: InitOptions): Promise<WithDiagnostics
     mayFetch: true,
     ...(onModule && { onEvent: onModule }),
   });
-  const { value: loaded, diagnostics } = await installProjectModules(options, installer, defaultTestDirectory);
+  const { value: loaded, diagnostics } = await withStoreProvider(
+    await installProjectModules(options, installer, defaultTestDirectory),
+    options,
+    installer,
+  );
   if (hasErrors(diagnostics)) return { value: loaded, diagnostics };
   const problems: Diagnostic[] = [];
   for (const step of [recordModules, prepareEncryption, setUpBackend, installProvidersOf]) {
@@ -54,6 +59,22 @@ export async function initProject(options: InitOptions): Promise<WithDiagnostics
   // Which packages are selected is read when a project is opened. That tells all about the configuration once more.
   const opened = await openProject(options);
   return { value: opened.value, diagnostics: [...opened.diagnostics, ...problems] };
+}
+
+/** The provider of a state store is installed before the backend is set up, and the project is opened again to find it. */
+async function withStoreProvider(
+  loaded: WithDiagnostics<Project>,
+  options: InitOptions,
+  installer: ModuleInstaller,
+): Promise<WithDiagnostics<Project>> {
+  const { value: project } = loaded;
+  const only = stateStoreProvider(project);
+  if (only === undefined || hasErrors(loaded.diagnostics)) return loaded;
+  const diagnostics = [
+    ...(await recordModules(project, options, installer)),
+    ...(await install(project, options, { only })),
+  ];
+  return hasErrors(diagnostics) ? { value: project, diagnostics } : openProject(options);
 }
 
 type Step = (project: Project, options: InitOptions, installer: ModuleInstaller) => Promise<readonly Diagnostic[]>;
@@ -83,22 +104,29 @@ const setUpBackend: Step = async (project, { backendConfig = [], changedBackend,
 };
 
 const installProvidersOf: Step = async (project, options) => {
-  const { upgrade = false, pluginDirectories, onProvider, readOnlyLockFile = false } = options;
   const { value: session, diagnostics: unread } = await StateSession.open(project, {});
   if (session === undefined || hasErrors(unread)) return unread;
   const { state } = session.manager;
   await session.close();
   const legacy = legacyProviderProblems(project.root, state);
-  if (hasErrors(legacy)) return legacy;
+  return hasErrors(legacy) ? legacy : [...legacy, ...(await install(project, options, { state }))];
+};
+
+async function install(
+  project: Project,
+  options: InitOptions,
+  scope: Pick<InitProvidersOptions, "state" | "only">,
+): Promise<readonly Diagnostic[]> {
+  const { upgrade = false, pluginDirectories, onProvider, readOnlyLockFile = false } = options;
   const { locks, diagnostics } = await initProviders(project, {
-    state,
+    ...scope,
     upgrade,
     launchDirectory: process.cwd(),
     env: project.env,
     ...(pluginDirectories && { pluginDirectories }),
     ...(onProvider && { onEvent: onProvider }),
   });
-  if (hasErrors(diagnostics)) return [...legacy, ...diagnostics];
+  if (hasErrors(diagnostics)) return diagnostics;
   const saved = await saveLocks(project, locks, { readOnly: readOnlyLockFile });
-  return [...legacy, ...diagnostics, ...saved.diagnostics];
-};
+  return [...diagnostics, ...saved.diagnostics];
+}

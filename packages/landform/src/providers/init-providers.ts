@@ -1,4 +1,10 @@
-import { formatProvider, formatProviderForDisplay, isBuiltInProvider, type Provider } from "@landform/addrs";
+import {
+  formatProvider,
+  formatProviderForDisplay,
+  isBuiltInProvider,
+  type Provider,
+  providersEqual,
+} from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import {
   type CliConfig,
@@ -25,6 +31,8 @@ import { devOverrideInitWarnings } from "./dev-override-warning.js";
 
 export interface InitProvidersOptions {
   readonly state?: State;
+  /** Install only this provider and keep the other selections, as a state store needs before the state can be read. */
+  readonly only?: Provider;
   readonly testDirectory?: string;
   readonly upgrade?: boolean;
   /** `-plugin-dir`: look in these directories and nowhere else. */
@@ -66,6 +74,7 @@ export async function initProviders(project: Project, options: InitProvidersOpti
   const testModules = await testModuleRoots(project, options.testDirectory ?? defaultTestDirectory);
   for (const requirement of providerRequirements(project.root, options.state, testModules).values()) {
     const { provider } = requirement;
+    if (options.only !== undefined && !providersEqual(provider, options.only)) continue;
     const own = embeddedProviderFor(provider, project.ownProviders);
     if (isBuiltInProvider(provider)) {
       const problem = builtInProblem(requirement, project);
@@ -100,7 +109,8 @@ export async function initProviders(project: Project, options: InitProvidersOpti
   for (const requirement of installed.standIns) {
     emit({ kind: "embedded", provider: requirement.provider, version: standInFor(requirement)?.version ?? "" });
   }
-  return { ...installed, diagnostics: [...diagnostics, ...installed.diagnostics] };
+  const selected = options.only === undefined ? installed.locks : new Map([...locks.value, ...installed.locks]);
+  return { ...installed, locks: selected, diagnostics: [...diagnostics, ...installed.diagnostics] };
 }
 
 function isMetBy(requirement: ProviderRequirement, embedded: EmbeddedProvider): boolean {

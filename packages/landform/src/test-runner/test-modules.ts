@@ -17,6 +17,7 @@ import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@land
 import { workingDirectory } from "@landform/diagnostics/node";
 import { type ModuleInstaller, readModuleManifest } from "@landform/installer";
 import { functionTable } from "@landform/lang";
+import { hasExperiment } from "../experiments.js";
 import { functionAccess, type Project } from "../project.js";
 import { readTestFiles } from "./read-test-files.js";
 
@@ -115,11 +116,12 @@ function callOf({ name }: TestRun, { source, range, sourceRange, versionConstrai
 
 function loadFrom(
   directory: string,
-  { dialect, directory: baseDirectory, workspace }: Project,
+  { dialect, directory: baseDirectory, workspace, env }: Project,
   options: Pick<LoadOptions, "resolveModule" | "onLoaded">,
 ): Promise<WithDiagnostics<LoadedConfig>> {
   return loadConfig(directory, {
     dialect,
+    stateStores: hasExperiment(env, "state-stores"),
     files: nodeConfigFiles,
     workspace,
     workingDirectory: path.resolve(workingDirectory(), baseDirectory),

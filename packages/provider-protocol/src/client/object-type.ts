@@ -14,7 +14,13 @@ export interface ObjectTypes {
   readonly meta: Type | undefined;
 }
 
-type Kind = "resourceTypes" | "dataSources" | "ephemeralResourceTypes" | "listResourceTypes" | "actions";
+type Kind =
+  | "resourceTypes"
+  | "dataSources"
+  | "ephemeralResourceTypes"
+  | "listResourceTypes"
+  | "actions"
+  | "stateStores";
 
 const kindNames: Readonly<Record<Kind, string>> = {
   resourceTypes: "resource type",
@@ -22,6 +28,7 @@ const kindNames: Readonly<Record<Kind, string>> = {
   ephemeralResourceTypes: "ephemeral resource",
   listResourceTypes: "list resource",
   actions: "action",
+  stateStores: "state store",
 };
 
 /** Undefined, with an error, for a type that the provider doesn't have. */
@@ -32,8 +39,8 @@ export async function objectTypes(
   diags: ProviderDiagnostic[],
 ): Promise<ObjectTypes | undefined> {
   const schemas = await session.schemas();
-  const map: SchemaMap<Schema> = schemas[kind];
-  const schema = map.get(typeName);
+  const map: SchemaMap<Schema> | undefined = schemas[kind];
+  const schema = map?.get(typeName);
   if (schema === undefined) {
     diags.push(...missingType(schemas, `unknown ${kindNames[kind]} ${quoted(typeName)}`));
     return undefined;

@@ -29,6 +29,14 @@ export type RpcName =
   | "ValidateActionConfig"
   | "PlanAction"
   | "InvokeAction"
+  | "ValidateStateStoreConfig"
+  | "ConfigureStateStore"
+  | "ReadStateBytes"
+  | "WriteStateBytes"
+  | "LockState"
+  | "UnlockState"
+  | "GetStates"
+  | "DeleteState"
   | "StopProvider";
 
 /** What differs between the versions of the protocol; all else is the same on the wire. */

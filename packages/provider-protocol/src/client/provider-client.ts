@@ -7,6 +7,7 @@ import { listCalls } from "./list-calls.js";
 import type { ProviderSession } from "./provider-session.js";
 import { resourceCalls } from "./resource-calls.js";
 import { stateCalls } from "./state-calls.js";
+import { stateStoreCalls } from "./state-store-calls.js";
 
 /** A provider that is asked through `session`. `close` ends what is behind it. */
 export function createProviderClient(session: ProviderSession, close: () => Promise<void>): Provider {
@@ -19,6 +20,7 @@ export function createProviderClient(session: ProviderSession, close: () => Prom
     ...functionCalls(session),
     ...listCalls(session),
     ...actionCalls(session),
+    stateStores: stateStoreCalls(session),
     close,
   };
 }

@@ -41,6 +41,8 @@ export interface ProviderSession {
     response: Message<A>,
     diags: ProviderDiagnostic[],
   ): AsyncIterable<A>;
+  /** Send a stream of encoded messages, which is answered with diagnostics only. */
+  upload(name: RpcName, requests: readonly Uint8Array[]): Promise<readonly ProviderDiagnostic[]>;
 }
 
 /** A provider that does not run: `problem` is its answer to everything. */
@@ -51,6 +53,7 @@ export function createDeadSession(problem: ProviderDiagnostic): ProviderSession 
     functions: async () => ({ functions: new Map(), diagnostics: [problem] }),
     exchange: async (_name, _request, _values, _response, diags) => fail(diags),
     ask: async (_name, _request, _values, _response, diags) => fail(diags),
+    upload: async () => [problem],
     async *stream(_name, _request, _values, _response, diags) {
       await fail(diags);
       yield* [];

@@ -6,7 +6,7 @@ import { decodeDiagnostics } from "../wire/diagnostics.js";
 import type { Message } from "../wire/message.js";
 import { decodeProviderSchemas, decodeResponses, noSchemas, type SchemaResponses } from "../wire/provider-schemas.js";
 import { functionsResponse } from "../wire/schema-messages.js";
-import { empty } from "../wire/shared-messages.js";
+import { diagnosticsResponse, empty } from "../wire/shared-messages.js";
 import { decoded, encodedRequest } from "./call-encoding.js";
 import type { Protocol, RpcName } from "./protocol.js";
 import type { EncodeValue, ProviderSession, WithDiagnosticsField } from "./provider-session.js";
@@ -105,6 +105,14 @@ export class RunningSession implements ProviderSession {
       if (answer === undefined) return;
       yield answer;
     }
+  }
+
+  async upload(name: RpcName, requests: readonly Uint8Array[]): Promise<readonly ProviderDiagnostic[]> {
+    const result = await this.#options.channel.call(this.#methodOf(name), requests);
+    if (result.kind === "rpcError") return [await this.#failure(name, result)];
+    const diags: ProviderDiagnostic[] = [];
+    const answer = decoded(diagnosticsResponse, result.bytes, diags);
+    return answer === undefined ? diags : decodeDiagnostics(answer.diagnostics);
   }
 
   #call(name: RpcName, request: Uint8Array): Promise<RpcResult> {

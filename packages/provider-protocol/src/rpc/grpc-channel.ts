@@ -4,7 +4,7 @@ import { connect as connectTls, createSecureContext } from "node:tls";
 import type { PluginAddress } from "../plugin/reattach.js";
 import { framed, MessageReader } from "./grpc-message.js";
 import { errorIn, type Headers, type RpcError, rpcError } from "./grpc-status.js";
-import type { ChannelTls, RpcChannel, RpcResult } from "./rpc-channel.js";
+import type { ChannelTls, RpcChannel, RpcRequest, RpcResult } from "./rpc-channel.js";
 
 /** A window that lets a schema response of tens of MB through without waiting for the reader at every 64 KiB. */
 const windowBytes = 16 * 1024 * 1024;
@@ -15,7 +15,7 @@ const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM } = constants;
 /** Connects at the first call, and again when the connection was lost. Without `tls` nothing is encrypted. */
 export function createGrpcChannel(address: PluginAddress, tls?: ChannelTls): RpcChannel {
   let session: ClientHttp2Session | undefined;
-  const start = (method: string, request: Uint8Array | undefined): Exchange => {
+  const start = (method: string, request: RpcRequest | undefined): Exchange => {
     if (session === undefined || session.closed || session.destroyed) session = openSession(address, tls);
     return new Exchange(session, method, request);
   };
@@ -86,7 +86,7 @@ class Exchange {
   /** What the server says about how it went: with the last headers, which may be the first. */
   #status: Headers | undefined;
 
-  constructor(session: ClientHttp2Session, method: string, request: Uint8Array | undefined) {
+  constructor(session: ClientHttp2Session, method: string, request: RpcRequest | undefined) {
     this.#session = session;
     this.#stream = session
       .request({
@@ -107,7 +107,7 @@ class Exchange {
         this.#problem ??= error.message;
       });
     if (request === undefined) return;
-    this.#stream.end(framed(request));
+    this.#stream.end(request instanceof Uint8Array ? framed(request) : Buffer.concat(request.map(framed)));
   }
 
   /** The only reply. */

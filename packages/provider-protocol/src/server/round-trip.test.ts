@@ -88,7 +88,7 @@ async function connected(protocol: Protocol, lacks?: string): Promise<Provider> 
   const channel: RpcChannel = {
     async call(method, request) {
       const handler = calls.get(method);
-      if (handler?.kind !== "unary" || method === `/${protocol.service}/${lacks}`)
+      if (handler?.kind !== "unary" || !(request instanceof Uint8Array) || method === `/${protocol.service}/${lacks}`)
         return { kind: "rpcError", code: "unimplemented", message: method };
       return { kind: "reply", bytes: await handler.handle(request) };
     },

@@ -14,6 +14,20 @@ export function text(number: number): Field<string> {
   };
 }
 
+export function texts(number: number): Field<readonly string[]> {
+  const none: readonly string[] = [];
+  const one = text(number);
+  return {
+    ...one,
+    isRepeated: true,
+    absent: none,
+    read: (reader, before) => appended(before, none, reader.string()),
+    write(writer, values) {
+      for (const value of values) one.write(writer, value);
+    },
+  };
+}
+
 /** A field whose absence says something else than its empty value. */
 export function optional<T>(field: Field<T>): Field<T | undefined> {
   return {

@@ -47,6 +47,7 @@ export function decodeProviderSchemas(
     identities: lazySchemas(encodedIdentities(identities, resourceTypes), decoder.identity),
     listResourceTypes: lazySchemas(response.listSchemas, decoder.schema),
     actions: lazySchemas(response.actionSchemas, (bytes) => decoder.schema(actionSchemaMessage.decode(bytes).schema)),
+    stateStores: lazySchemas(response.stateStoreSchemas, decoder.schema),
     functions: new Map([...response.functions].map(([name, bytes]) => [name, decoder.functionSignature(bytes)])),
     capabilities: {
       ...(planDestroy === true ? { planDestroy } : {}),

@@ -145,6 +145,7 @@ export const providerSchemaResponse = message({
   functions: encodedMap(7),
   ephemeralSchemas: encodedMap(8),
   listSchemas: encodedMap(9),
+  stateStoreSchemas: encodedMap(10),
   actionSchemas: encodedMap(11),
 });
 

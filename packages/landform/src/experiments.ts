@@ -1,0 +1,7 @@
+/** Features that Terraform has only in experimental builds. */
+export type Experiment = "deferral" | "state-stores";
+
+/** Whether the comma-separated list in `LANDFORM_EXPERIMENTS` has an experiment. */
+export function hasExperiment(env: Readonly<Record<string, string | undefined>>, experiment: Experiment): boolean {
+  return (env.LANDFORM_EXPERIMENTS ?? "").split(",").includes(experiment);
+}
