@@ -1,5 +1,5 @@
 import type { ObjectType, Type } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, memoize } from "@landform/diagnostics";
 import { type Body, type BodySchema, partialContentOf } from "@landform/hcl";
 import type { AttributeSchema, BlockSchema } from "@landform/schema";
 import { bodySchemaOf } from "./body-schema.js";
@@ -16,16 +16,11 @@ export interface AmbiguousAttribute {
 }
 
 const noAttributes: ReadonlyMap<string, AmbiguousAttribute> = new Map();
-const known = new WeakMap<BlockSchema, ReadonlyMap<string, AmbiguousAttribute>>();
 
 /** The attributes of `schema` that may be written as blocks, by name. */
-export function ambiguousAttributesOf(schema: BlockSchema): ReadonlyMap<string, AmbiguousAttribute> {
-  const found = known.get(schema);
-  if (found !== undefined) return found;
-  const attributes = isOfOldSdk(schema) ? findAmbiguous(schema) : noAttributes;
-  known.set(schema, attributes);
-  return attributes;
-}
+export const ambiguousAttributesOf = memoize((schema: BlockSchema) =>
+  isOfOldSdk(schema) ? findAmbiguous(schema) : noAttributes,
+);
 
 /** The schema of a body in which some of those attributes are written as blocks. */
 export function bodySchemaFor(body: Body, schema: BlockSchema): BodySchema {
@@ -59,18 +54,12 @@ function schemaOfObject(type: ObjectType): BlockSchema {
   return { attributes, blockTypes: new Map() };
 }
 
-const ages = new WeakMap<BlockSchema, boolean>();
-
-/** Does the schema have nothing in it that the old SDK could not express? Newer providers mean what they say. */
-function isOfOldSdk(schema: BlockSchema): boolean {
-  const answer = ages.get(schema);
-  if (answer !== undefined) return answer;
-  const old =
+/** Whether the legacy SDK could express the whole schema. Only its providers accept attributes written as blocks. */
+const isOfOldSdk = memoize(
+  (schema: BlockSchema): boolean =>
     [...schema.attributes.values()].every(isOldAttribute) &&
-    [...schema.blockTypes.values()].every((nested) => isOfOldSdk(nested.block));
-  ages.set(schema, old);
-  return old;
-}
+    [...schema.blockTypes.values()].every((nested) => isOfOldSdk(nested.block)),
+);
 
 function isOldAttribute({ type, nestedType }: AttributeSchema): boolean {
   if (type === undefined || nestedType !== undefined) return false;

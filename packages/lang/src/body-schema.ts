@@ -1,12 +1,9 @@
+import { memoize } from "@landform/diagnostics";
 import type { AttributeRule, BlockRule, BodySchema } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 
-const bodySchemas = new WeakMap<BlockSchema, BodySchema>();
-
-/** What a body may hold by a schema of a provider; worked out once for each schema. */
-export function bodySchemaOf(schema: BlockSchema): BodySchema {
-  const known = bodySchemas.get(schema);
-  if (known !== undefined) return known;
+/** The arguments and blocks that a provider schema allows in a body. */
+export const bodySchemaOf = memoize((schema: BlockSchema): BodySchema => {
   const attributes: AttributeRule[] = [];
   for (const [name, attribute] of schema.attributes) {
     attributes.push(attribute.required === true ? { name, required: true } : { name });
@@ -15,7 +12,5 @@ export function bodySchemaOf(schema: BlockSchema): BodySchema {
   for (const [type, block] of schema.blockTypes) {
     if (!schema.attributes.has(type)) blocks.push({ type, labels: block.nesting === "map" ? ["key"] : [] });
   }
-  const bodySchema = { attributes, blocks };
-  bodySchemas.set(schema, bodySchema);
-  return bodySchema;
-}
+  return { attributes, blocks };
+});

@@ -13,7 +13,7 @@ import {
   type Type,
   type Value,
 } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
+import { invariant, memoize } from "@landform/diagnostics";
 import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSchema } from "./block-schema.js";
 
 /** What has attributes: a block, or the objects of a nested attribute. */
@@ -39,15 +39,7 @@ export interface Shape {
   readonly hasWriteOnly: boolean;
 }
 
-const shapes = new WeakMap<ObjectSchema, Shape>();
-
-export function shapeOf(schema: ObjectSchema): Shape {
-  const known = shapes.get(schema);
-  if (known !== undefined) return known;
-  const shape = createShape(schema);
-  shapes.set(schema, shape);
-  return shape;
-}
+export const shapeOf = memoize(createShape);
 
 function createShape(schema: ObjectSchema): Shape {
   const members: Member[] = [];

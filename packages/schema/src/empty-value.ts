@@ -8,23 +8,18 @@ import {
   tupleValue,
   type Value,
 } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
 import type { BlockSchema, NestedBlockSchema } from "./block-schema.js";
 import { objectOfShape, shapeOf } from "./block-shape.js";
 
-const emptyValues = new WeakMap<BlockSchema, KnownValue>();
-
 /** What an empty block decodes to when nothing is required: all attributes null, no nested blocks. */
-export function emptyValue(block: BlockSchema): KnownValue {
-  const known = emptyValues.get(block);
-  if (known !== undefined) return known;
+export const emptyValue = memoize((block: BlockSchema): KnownValue => {
   const shape = shapeOf(block);
   const values = new Map<string, Value>();
   for (const member of shape.members)
     values.set(member.name, member.kind === "attribute" ? nullValue(member.type) : emptyBlocks(member.schema));
-  const empty = objectOfShape(shape, values);
-  emptyValues.set(block, empty);
-  return empty;
-}
+  return objectOfShape(shape, values);
+});
 
 /** The value of a block type of which there is no block. */
 export function emptyBlocks(nested: NestedBlockSchema): Value {

@@ -8,7 +8,7 @@ import {
   type Resource,
 } from "@landform/addrs";
 import type { Module as ModuleConfig, ModuleNode } from "@landform/config";
-import type { Diagnostic, SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, memoize, type SourceRange } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { resourceConfig } from "./resource-config.js";
@@ -21,13 +21,7 @@ export function undeclaredModule(node: ModuleNode, name: string, range: SourceRa
   return errorAt(range, "Reference to undeclared module", detail);
 }
 
-const callNames = new WeakMap<ModuleConfig, readonly string[]>();
-
-function sortedCallNames(module: ModuleConfig): readonly string[] {
-  const names = callNames.get(module) ?? [...module.moduleCalls.keys()].sort();
-  callNames.set(module, names);
-  return names;
-}
+const sortedCallNames = memoize((module: ModuleConfig): readonly string[] => [...module.moduleCalls.keys()].sort());
 
 export function undeclaredResource(
   node: ModuleNode,

@@ -6,7 +6,7 @@ import {
   formatResource,
 } from "@landform/addrs";
 import type { ImportConfig, ModuleNode } from "@landform/config";
-import { type Diagnostic, groupBy } from "@landform/diagnostics";
+import { type Diagnostic, groupBy, memoize } from "@landform/diagnostics";
 import { moduleAt, modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 
@@ -15,16 +15,8 @@ export interface DeclaredImport extends ImportConfig {
   readonly declaredIn: ModuleNode;
 }
 
-const known = new WeakMap<ModuleNode, ReadonlyMap<string, readonly DeclaredImport[]>>();
-
 /** The `import` blocks of a configuration by the block they are for (`formatConfigResource`). */
-export function importsByTarget(config: ModuleNode): ReadonlyMap<string, readonly DeclaredImport[]> {
-  const cached = known.get(config);
-  if (cached !== undefined) return cached;
-  const found = groupByTarget(config);
-  known.set(config, found);
-  return found;
-}
+export const importsByTarget = memoize(groupByTarget);
 
 function groupByTarget(config: ModuleNode): ReadonlyMap<string, readonly DeclaredImport[]> {
   return groupBy(importsIn(config), (block) => formatConfigResource(block.target));

@@ -1,5 +1,5 @@
 import { nullValue, objectOf, type Type, type Value } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { memoize, quoted } from "@landform/diagnostics";
 import { type IdentitySchema, impliedType, type Schema } from "@landform/schema";
 import type { ProviderDiagnostic, ProviderSchemas, SchemaMap } from "../provider.js";
 import type { DynamicValue } from "../wire/dynamic-value.js";
@@ -68,12 +68,7 @@ export function encodedMeta(
   return meta === undefined ? undefined : encode(providerMeta ?? nullValue(meta), meta);
 }
 
-const identityTypes = new WeakMap<IdentitySchema, Type>();
-
-function identityType(schema: IdentitySchema): Type {
-  const known = identityTypes.get(schema);
-  if (known !== undefined) return known;
-  const type = objectOf(new Map([...schema.attributes].map(([name, attribute]) => [name, attribute.type])));
-  identityTypes.set(schema, type);
-  return type;
-}
+const identityType = memoize(
+  (schema: IdentitySchema): Type =>
+    objectOf(new Map([...schema.attributes].map(([name, attribute]) => [name, attribute.type]))),
+);

@@ -1,4 +1,5 @@
 import { elementsOf, type Path, type Value } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
 import type { DiagnosticsResponse } from "@landform/provider-protocol";
 import { isLeftToProvider } from "@landform/schema";
 import type { ValidateHook } from "../hooks.js";
@@ -54,15 +55,7 @@ function validateMembers(
   }
 }
 
-const knownEntries = new WeakMap<SchemaDefinition, readonly (readonly [string, Attribute | Block])[]>();
-
-function entriesOf(members: SchemaDefinition): readonly (readonly [string, Attribute | Block])[] {
-  const known = knownEntries.get(members);
-  if (known !== undefined) return known;
-  const entries = Object.entries(members);
-  knownEntries.set(members, entries);
-  return entries;
-}
+const entriesOf = memoize((members: SchemaDefinition) => Object.entries(members));
 
 function validateAttribute(attribute: Attribute, value: Value, place: Place, validation: Validation): void {
   const { schema, valueType, nested, deprecated } = attribute;
