@@ -41,7 +41,10 @@ describe("directories", () => {
     const box = sandbox();
     const PWD = path.join(box.directory, "link");
     symlinkSync(".", PWD);
-    const result = await box.run(["console"], { env: { PWD }, input: 'join(" ", [path.cwd, abspath("a")])' });
+    const result = await box.run(["console", "-input=false"], {
+      env: { PWD },
+      input: 'join(" ", [path.cwd, abspath("a")])',
+    });
     expect(result.stdout).toBe(`"${PWD} ${PWD}/a"\n`);
   });
 
@@ -80,6 +83,24 @@ describe("a partial backend configuration", () => {
     expect((await box.run(["init", "-backend-config="])).stderr).toContain("Backend configuration changed");
     await box.run(["init", "-reconfigure"]);
     expect(recordedPath(box)).toBeNull();
+  });
+});
+
+describe("variables in a backend", () => {
+  it("can be used in a -backend-config file", async () => {
+    const box = sandbox({ "main.tf": echo + localBackend(), "backend.hcl": "path = upper(var.x)" });
+    await box.run(["init", "-backend-config=backend.hcl", "-var=x=a"]);
+    expect(recordedPath(box)).toBe("A");
+  });
+
+  it.each([
+    { argument: "sensitive = true", option: "-var=x=a", error: "Backend config contains sensitive values" },
+    { argument: "ephemeral = true", option: "-var=x=a", error: "Backend config contains ephemeral values" },
+    { argument: 'default = "a"', option: "-var-file=absent", error: "Failed to read variables file" },
+  ])("stop init before it records anything: $error", async ({ argument, option, error }) => {
+    const box = sandbox({ "main.tf": `variable "x" { ${argument} }\n${localBackend("path = var.x")}` });
+    expect(await box.run(["init", option])).toMatchObject({ code: 1, stderr: expect.stringContaining(error) });
+    expect(existsSync(path.join(box.directory, ".terraform/terraform.tfstate"))).toBe(false);
   });
 });
 

@@ -20,7 +20,8 @@ import { sentence, tell } from "../views/tell.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
-const flags = { ...stateFlags, plan: flag.bool(), var: flag.list(), "var-file": flag.list() };
+/** `-input` has no effect. Wrappers pass it to every command that takes variables. */
+const flags = { ...stateFlags, input: flag.bool(true), plan: flag.bool(), var: flag.list(), "var-file": flag.list() };
 const sourceName = "<console-input>";
 
 export const console: Command = {

@@ -1,4 +1,6 @@
-import type { Project } from "landform";
+import { hasFeature } from "@landform/addrs";
+import { hasErrors } from "@landform/diagnostics";
+import { collectInputs, type Project, sourceLookup } from "landform";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";
 import { withVariablePrompts } from "../ask-variable.js";
@@ -119,6 +121,7 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
     view.message("emptyDirectory");
     return 0;
   }
+  if (!(await canReadVariables(context))) return 1;
   if (values.backend && !(await canEncrypt(context, opened.project))) return 1;
   const providers = {
     upgrade: values.upgrade,
@@ -144,6 +147,15 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   view.message(isCloud ? "cloudSuccess" : "success");
   if ((context.env.TF_IN_AUTOMATION ?? "") === "") view.message(isCloud ? "cloudNextSteps" : "nextSteps");
   return 0;
+}
+
+/** After a misspelled `-var-file`, the state must not migrate to the backend that the variables' defaults describe. */
+async function canReadVariables(context: CommandContext): Promise<boolean> {
+  const { dialect, env, variables: options = [] } = context;
+  if (!hasFeature(dialect, "backendVariables")) return true;
+  const sources = new Map<string, Uint8Array>();
+  const { diagnostics } = await collectInputs({ directory: ".", env, options, sources });
+  return !(hasErrors(diagnostics) && report(context, diagnostics, { sources: sourceLookup(sources) }));
 }
 
 /** Whether states and plans can be stored as the configuration asks; if not, that is shown. */

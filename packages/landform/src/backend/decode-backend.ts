@@ -1,7 +1,7 @@
 import { languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
 import type { BackendConfig } from "@landform/config";
-import { orderText, stringValue, tupleValue, type Value } from "@landform/cty";
+import { containsMark, orderText, stringValue, tupleValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, invariant, type WithDiagnostics } from "@landform/diagnostics";
 import { type Attribute, type Block, type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
@@ -26,7 +26,15 @@ export function decodeBackend(
   if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
   const body = bodyOf(config.body, [...items.filter((item) => !overrides.has(nameOf(item))), ...overrides.values()]);
   const value = decodeBody(body, type.schema, { dialect: languageOf(project.dialect) }, diags);
+  rejectSecrets(value, config, diags);
   return { value: diags.hasErrors ? undefined : value, diagnostics: diags.items };
+}
+
+function rejectSecrets(value: Value, { range }: BackendConfig, diags: DiagnosticSink): void {
+  const mark = (["sensitive", "ephemeral"] as const).find((candidate) => containsMark(value, candidate));
+  if (mark === undefined) return;
+  const detail = `The backend configuration is stored in .terraform/terraform.tfstate as well as plan files. It is recommended to instead supply ${mark} credentials via backend specific environment variables`;
+  diags.add({ severity: "error", summary: `Backend config contains ${mark} values`, detail, subject: range });
 }
 
 /**
@@ -42,7 +50,7 @@ export function backendHash(config: BackendConfig, type: BackendType, project: P
 }
 
 /** The body of a `backend` block, and those of its nested blocks. */
-export function bodiesOf({ body }: BackendConfig, { schema }: BackendType): readonly Body[] {
+export function bodiesOf({ body }: Pick<BackendConfig, "body">, { schema }: BackendType): readonly Body[] {
   return [
     body,
     ...itemsOf(body, schema, new DiagnosticList())
@@ -69,6 +77,11 @@ export function nameOf(item: Item): string {
 
 function isBlock(item: Item): item is Block {
   return "body" in item;
+}
+
+/** A body of backend arguments, with each expression replaced by its value. */
+export function evaluateBody(body: Body, { name, schema }: BackendType, project: Project, diags: DiagnosticSink): Body {
+  return bodyOf(body, evaluateItems({ type: name, body }, schema, project, diags));
 }
 
 /** The items of a body, with each expression replaced by its value. */

@@ -1,12 +1,28 @@
 import { readFile } from "node:fs/promises";
-import { languageOf } from "@landform/addrs";
+import { hasFeature, languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
+import { askForInputsIn } from "@landform/config";
 import { stringValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
-import { type Attribute, type Block, type Expression, parseConfig, parseExpression, parseJson } from "@landform/hcl";
+import {
+  type Attribute,
+  type Block,
+  type Body,
+  type Expression,
+  parseConfig,
+  parseExpression,
+  parseJson,
+} from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { Project } from "../project.js";
-import { type BackendOverrides, itemsOf, nameOf, withNothingRequired } from "./decode-backend.js";
+import {
+  type BackendOverrides,
+  bodiesOf,
+  evaluateBody,
+  itemsOf,
+  nameOf,
+  withNothingRequired,
+} from "./decode-backend.js";
 
 export interface ReadOverrides {
   readonly value: BackendOverrides;
@@ -19,7 +35,7 @@ export interface ReadOverrides {
 export async function readOverrides(
   options: readonly string[],
   type: BackendType,
-  { dialect }: Pick<Project, "dialect">,
+  project: Project,
 ): Promise<ReadOverrides> {
   const diags = new DiagnosticList();
   const value = new Map<string, Attribute | Block>();
@@ -45,10 +61,18 @@ export async function readOverrides(
     const parsed = option.endsWith(".json") ? parseJson(content, option) : parseConfig(content, option);
     diags.addAll(parsed.diagnostics);
     if (parsed.diagnostics.length > 0) continue;
-    decodeBody(parsed.value, withNothingRequired(type.schema), { dialect: languageOf(dialect) }, diags);
-    if (!diags.hasErrors) for (const item of itemsOf(parsed.value, type.schema, diags)) value.set(nameOf(item), item);
+    const body = await withVariables(parsed.value, type, project, diags);
+    decodeBody(body, withNothingRequired(type.schema), { dialect: languageOf(project.dialect) }, diags);
+    if (!diags.hasErrors) for (const item of itemsOf(body, type.schema, diags)) value.set(nameOf(item), item);
   }
   return { value, diagnostics: diags.items, sources };
+}
+
+/** A file may refer to whatever the `backend` block may. */
+async function withVariables(body: Body, type: BackendType, project: Project, diags: DiagnosticSink): Promise<Body> {
+  if (!hasFeature(project.dialect, "backendVariables")) return body;
+  await askForInputsIn(bodiesOf({ body }, type), project);
+  return evaluateBody(body, type, project, diags);
 }
 
 /** Text is taken as it is where text, a number or a boolean is wanted; else it is an expression. */
