@@ -86,6 +86,12 @@ describe("a partial backend configuration", () => {
   });
 });
 
+it("refuses state mv -backup for a remote state", async () => {
+  const box = sandbox({ "main.tf": 'terraform {\n  backend "http" {}\n}\n' });
+  const result = await box.run(["state", "mv", "-backup=old", "a.b", "a.c"]);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("Invalid command line options: -backup") });
+});
+
 describe("variables in a backend", () => {
   it("can be used in a -backend-config file", async () => {
     const box = sandbox({ "main.tf": echo + localBackend(), "backend.hcl": "path = upper(var.x)" });

@@ -2,10 +2,16 @@ import { parseTarget, type Target } from "@landform/addrs";
 import { DiagnosticList, quoted } from "@landform/diagnostics";
 import { isMoveRefusal, type MovedInState, moveInState } from "@landform/state";
 import type { StateSession } from "landform";
-import { flag, parseFlags } from "../arguments/flags.js";
+import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
-import { changeState, type StateToChange, saveChanged, withStateToChange } from "../operations/change-state.js";
+import {
+  changeState,
+  projectOfThisVersion,
+  type StateToChange,
+  saveChanged,
+  withStateToChange,
+} from "../operations/change-state.js";
 import { report } from "../views/report.js";
 import { type Message, sentence, tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
@@ -44,6 +50,7 @@ export const stateMv: Command = withJsonOption({
     const diags = new DiagnosticList();
     const [source, destination] = [parseTarget(from, diags), parseTarget(to, diags)];
     if (report(context, diags.items) || source === undefined || destination === undefined) return 1;
+    if (!(await canBackUp(context, parsed.flags))) return 1;
     const { "state-out": stateOut, "backup-out": backupOut, "dry-run": dryRun, ...common } = parsed.flags;
     const move = { source, destination, dryRun };
     if (stateOut === undefined) return moveWithin(context, common, move);
@@ -55,6 +62,19 @@ export const stateMv: Command = withJsonOption({
     );
   },
 });
+
+/** No backup of a remote state is written, so asking for one is an error. False after errors, which were shown. */
+async function canBackUp(context: CommandContext, values: FlagValues<typeof flags>): Promise<boolean> {
+  const given = (["backup", "backup-out"] as const).filter((name) => (values[name] ?? "-") !== "-");
+  if (given.length === 0 || values.state !== undefined) return true;
+  const module = (await projectOfThisVersion(context))?.root.module;
+  if (module === undefined) return false;
+  if (module.cloud === undefined && (module.backend?.type ?? "local") === "local") return true;
+  const summary = `Invalid command line options: ${given.map((name) => `-${name}`).join(", ")}`;
+  const detail =
+    "Command line options -backup and -backup-out are legacy options that operate on a local state file only. You must specify a local state file with the -state option or switch to the local backend.";
+  return !report(context, [{ severity: "error", summary, detail }]);
+}
 
 interface Move {
   readonly source: Target;
