@@ -12,11 +12,11 @@ export async function healthProblem(channel: RpcChannel): Promise<string | undef
   return isDown ? "it reports that it is not serving" : undefined;
 }
 
-/** Whether a health check gets no response at all within `timeoutMs`. */
+/** Whether neither a health check nor any other call gets a response within `timeoutMs`. */
 export async function isHung(channel: RpcChannel, timeoutMs: number, log: PluginLog | undefined): Promise<boolean> {
   const checked = healthProblem(channel);
-  // Two waits, because a single timer would fire before the answer is read if our own process was suspended.
-  if ((await within(timeoutMs / 2, checked)) !== "timeout") return false;
+  const staysSilent = async () => (await within(timeoutMs / 2, checked)) === "timeout" && !channel.hasResponded();
+  if (!(await staysSilent())) return false;
   logHostEvent(log, "warn", "plugin has not answered its health check yet", {});
-  return (await within(timeoutMs / 2, checked)) === "timeout";
+  return staysSilent();
 }

@@ -15,9 +15,13 @@ const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM } = constants;
 /** Connects at the first call, and again when the connection was lost. Without `tls` nothing is encrypted. */
 export function createGrpcChannel(address: PluginAddress, tls?: ChannelTls): RpcChannel {
   let session: ClientHttp2Session | undefined;
+  let hasResponded = false;
+  const onResponse = (): void => {
+    hasResponded = true;
+  };
   const start = (method: string, request: RpcRequest | undefined): Exchange => {
     if (session === undefined || session.closed || session.destroyed) session = openSession(address, tls);
-    return new Exchange(session, method, request);
+    return new Exchange(session, method, request, onResponse);
   };
   return {
     call: (method, request) => start(method, request).answer(),
@@ -25,6 +29,7 @@ export function createGrpcChannel(address: PluginAddress, tls?: ChannelTls): Rpc
       void start(method, request).forEach(onReply);
     },
     stream: (method, request) => start(method, request).results(),
+    hasResponded: () => hasResponded,
     close: () => session?.destroy(),
   };
 }
@@ -86,7 +91,7 @@ class Exchange {
   /** What the server says about how it went: with the last headers, which may be the first. */
   #status: Headers | undefined;
 
-  constructor(session: ClientHttp2Session, method: string, request: RpcRequest | undefined) {
+  constructor(session: ClientHttp2Session, method: string, request: RpcRequest | undefined, onResponse: () => void) {
     this.#session = session;
     this.#stream = session
       .request({
@@ -96,6 +101,7 @@ class Exchange {
         te: "trailers",
       })
       .on("response", (headers) => {
+        onResponse();
         if (headers[":status"] !== 200)
           this.#problem = `unexpected HTTP status code received from server: ${headers[":status"]}`;
         if (headers["grpc-status"] !== undefined) this.#status = headers;

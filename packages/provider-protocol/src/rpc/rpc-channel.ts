@@ -6,6 +6,8 @@ export interface RpcChannel {
   listen(method: string, request: Uint8Array | undefined, onReply: (bytes: Uint8Array) => void): void;
   /** As `listen`, for who wants to know the end: an error is the last of the results. Who stops reading cancels the call. */
   stream(method: string, request: Uint8Array): AsyncIterable<RpcResult>;
+  /** Whether the server has sent the headers of any response. */
+  hasResponded(): boolean;
   close(): void;
 }
 

@@ -93,6 +93,7 @@ async function connected(protocol: Protocol, lacks?: string): Promise<Provider> 
       return { kind: "reply", bytes: await handler.handle(request) };
     },
     listen: () => {},
+    hasResponded: () => true,
     async *stream() {},
     close: () => {},
   };
