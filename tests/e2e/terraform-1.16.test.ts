@@ -84,6 +84,17 @@ describe("store", () => {
     }),
   );
 
+  it("keeps a value of another type if a partly unknown version turns out unchanged", () =>
+    planned(
+      stored("version = [true]"),
+      data('store {\ninput = []\nversion = [timestamp() != ""]\n}'),
+      "-refresh=false",
+      async () => {
+        await run("apply p");
+        expect(state()).toContain("first");
+      },
+    ));
+
   it.each([
     [stored("output = 1"), '"output" attribute is read-only'],
     [

@@ -1,4 +1,4 @@
-import { dynamicNull, dynamicUnknown, rawEquals, unknownValue, type Value } from "@landform/cty";
+import { dynamicNull, dynamicUnknown, isWhollyKnown, rawEquals, unknownValue, type Value } from "@landform/cty";
 import { attr, block, type ConfigOf, isUnknown, type StateOf, type Unknown } from "@landform/provider-sdk";
 
 const schema = {
@@ -46,7 +46,7 @@ export function applyStore(
 
 function valueToStore(config: Configured, prior: Stored | null): Value {
   // Either value may be the one, and their types can differ.
-  if (config.version.kind === "unknown") return dynamicUnknown;
+  if (!isWhollyKnown(config.version)) return dynamicUnknown;
   return prior !== null && isPinned(config, prior) ? storedValue(prior) : config.input;
 }
 
