@@ -349,6 +349,17 @@ describe("migration", () => {
     expect(here.read("terraform.tfstate")).toContain("in default");
   });
 
+  it("to the remote backend neither merges workspaces nor empties those that it leaves behind", async () => {
+    configure("");
+    await applyInTwoWorkspaces();
+    remote('prefix = "p-"');
+    expect(await fails("init", "p-x")).toContain("the same name");
+    remote('name = "app"');
+    await succeeds("init -force-copy");
+    expect(storedOutputs()).toEqual({ app: "in x" });
+    expect(here.read("terraform.tfstate")).toContain("in default");
+  });
+
   it("turns a prefix into tags, and copies nothing when the cloud block changes", async () => {
     server.add("p-a");
     remote('prefix = "p-"');

@@ -17,4 +17,4 @@ export { located } from "./local/located.js";
 export { newLockInfo } from "./new-lock-info.js";
 export { createProviderBackend } from "./provider/provider-backend.js";
 export { reasonOf } from "./remote-problems.js";
-export { formatTags, type WorkspaceMapping } from "./tfe/workspace-mapping.js";
+export { formatTags, type WorkspaceMapping, withPrefix } from "./tfe/workspace-mapping.js";

@@ -7,7 +7,7 @@ import type { Organization } from "./organization.js";
 import { isTfeError } from "./tfe-client.js";
 import type { TfeConnection } from "./tfe-connection.js";
 import { TfeStateStore } from "./tfe-state-store.js";
-import { formatTags, type WorkspaceMapping } from "./workspace-mapping.js";
+import { formatTags, type WorkspaceMapping, withPrefix } from "./workspace-mapping.js";
 
 type Opened = WithDiagnostics<StateStore | undefined>;
 
@@ -92,7 +92,7 @@ function remoteName(name: string, mapping: WorkspaceMapping): string | Diagnosti
   if (mapping.kind === "default") return name === defaultWorkspace ? mapping.name : onlyOne(defaultWorkspace);
   if (mapping.kind === "name") return name === mapping.name ? name : onlyOne(mapping.name);
   if (name === defaultWorkspace) return noDefault;
-  return mapping.kind === "prefix" && !name.startsWith(mapping.prefix) ? mapping.prefix + name : name;
+  return withPrefix(name, mapping);
 }
 
 function onlyOne(name: string): Diagnostic {

@@ -20,3 +20,8 @@ export function formatTags(tags: readonly WorkspaceTag[]): string {
 export function haveValues(tags: readonly WorkspaceTag[]): boolean {
   return tags.some(({ value }) => value !== undefined);
 }
+
+/** The name of a workspace on the server. A prefix that it already has is not added again. */
+export function withPrefix(name: string, mapping: WorkspaceMapping | undefined): string {
+  return mapping?.kind === "prefix" && !name.startsWith(mapping.prefix) ? mapping.prefix + name : name;
+}

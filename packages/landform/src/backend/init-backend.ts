@@ -21,6 +21,7 @@ import {
   recordedSettings,
 } from "./open-backend.js";
 import { readOverrides } from "./read-overrides.js";
+import { recoverSource } from "./recover-source.js";
 import { selectWorkspace } from "./select-workspace.js";
 
 export interface InitBackendOptions extends Pick<Migration, "ask" | "askName" | "lock" | "ignoreRemoteVersion"> {
@@ -150,7 +151,7 @@ async function leave(
   if (hasErrors(migrated.diagnostics)) return migrated.diagnostics;
   const problems = await forget(project);
   if (!hasErrors(problems)) options.onChange({ kind: "left", type: before.type });
-  return problems;
+  return [...migrated.diagnostics, ...problems];
 }
 
 async function finish(
@@ -168,18 +169,22 @@ async function finish(
 async function migrate(
   from: NamedBackend,
   to: NamedBackend,
-  { dialect, log, workspace, dataDirectory, encryption }: Project,
+  project: Project,
   options: InitBackendOptions,
 ): Promise<MigrationResult> {
+  const { dialect, log, workspace, dataDirectory, encryption } = project;
   const { value, diagnostics } = await encryption();
   if (value === undefined) return { diagnostics, isDeclined: false };
   const secrecy = { ...(value.state && { encryption: value.state }) };
   const migration = { ...options, from, to, workspace, dialect, log, ...secrecy };
+  // With `reconfigure`, the source need not be the backend that the journals were written for.
+  const recovered = options.reconfigure ? [] : await recoverSource(migration, project, value.journal);
+  if (hasErrors(recovered)) return { diagnostics: recovered, isDeclined: false };
   const hasDefault = (to.backend.mapping?.kind ?? "default") === "default";
   const result = await (hasDefault ? migrateStates(migration) : migrateToNamed(migration));
-  if (result.selected === undefined || hasErrors(result.diagnostics)) return result;
-  const problems = await selectWorkspace(dataDirectory, result.selected);
-  return { ...result, diagnostics: [...result.diagnostics, ...problems] };
+  const selected = hasErrors(result.diagnostics) ? undefined : result.selected;
+  const problems = selected === undefined ? [] : await selectWorkspace(dataDirectory, selected);
+  return { ...result, diagnostics: [...recovered, ...result.diagnostics, ...problems] };
 }
 
 /** Two places for one state confuse people. What was there is kept as a backup. */

@@ -93,7 +93,9 @@ async function migrateOne(migration: Migration): Promise<MigrationResult> {
   const { workspace } = migration;
   const refusal = refusalIn(await migration.ask({ kind: "oneWorkspace", workspace, ...namesOf(migration) }));
   if (refusal !== undefined) return refusal;
-  const result = await migrateState(migration, workspace, defaultWorkspace);
+  const copied = await migrateState(migration, workspace, defaultWorkspace);
+  // The states of the other workspaces exist only in the source.
+  const result = migration.to.backend.mapping === undefined ? copied : { ...copied, isDeclined: true };
   return workspace === defaultWorkspace ? result : { ...result, selected: defaultWorkspace };
 }
 
@@ -141,7 +143,7 @@ export async function migrateState(
 
 export const nothingToDo: MigrationResult = { diagnostics: [], isDeclined: false };
 
-async function openState(
+export async function openState(
   { backend, type }: NamedBackend,
   workspace: string,
   { dialect, log, encryption }: Migration,
@@ -161,7 +163,7 @@ function isSame(a: StateManager, b: StateManager): boolean {
   return b.exists && a.lineage === b.lineage && statesEqual(a.state, b.state);
 }
 
-async function withLock(
+export async function withLock(
   { dialect, lock }: Migration,
   { store: { locking }, manager }: OpenedState,
   operation: string,

@@ -1,4 +1,4 @@
-import { defaultWorkspace } from "@landform/backends";
+import { defaultWorkspace, withPrefix } from "@landform/backends";
 import { hasErrors } from "@landform/diagnostics";
 import {
   failure,
@@ -45,7 +45,9 @@ async function migrateAll(migration: Migration, sources: readonly string[]): Pro
     if (!name) return unnamed;
     names.set(source, name);
   }
-  if (new Set(names.values()).size < names.size) return stopped("Two workspaces cannot be migrated to the same name.");
+  const { mapping } = migration.to.backend;
+  const distinct = new Set(Array.from(names.values(), (name) => withPrefix(name, mapping)));
+  if (distinct.size < names.size) return stopped("Two workspaces cannot be migrated to the same name.");
   const pattern = await confirmedPattern(migration);
   if (typeof pattern !== "string") return pattern;
   return copyAll(migration, new Map(Array.from(names, ([source, name]) => [source, pattern.split("*").join(name)])));

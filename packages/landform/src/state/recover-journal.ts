@@ -15,12 +15,14 @@ import { decryptJournal } from "./journal-text.js";
 /**
  * Bring the state to what a killed run knew at its end, if one left a journal, and tell of what nobody knows the end of.
  * An object that may have been created stays on record until it is in the state, or the next run that changes something.
+ * A journal that does not continue the stored snapshot is deleted with a warning, unless `keepsUnrelated` is set.
  */
 export async function recoverJournal(
   file: string,
   manager: StateManager,
   dialect: Dialect,
   encryption?: JournalEncryption,
+  { keepsUnrelated = false } = {},
 ): Promise<readonly Diagnostic[]> {
   const stored = readJournalFile(file);
   if (stored === undefined) return [];
@@ -31,6 +33,7 @@ export async function recoverJournal(
   const before = manager.exists ? manager.file() : undefined;
   const replay = replayJournal(records, before);
   if (replay === undefined) {
+    if (keepsUnrelated) return [];
     removeJournal(file);
     return [doesNotFit(openIn(records))];
   }

@@ -6,6 +6,7 @@ import { emptyState, type State } from "@landform/state";
 import { describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
 import { dialects } from "../dialects.js";
+import { initProject } from "../init/init-project.js";
 import { openProject } from "../project.js";
 import { applyPlan, planProject } from "../run-operation.js";
 import { type StateOptions, StateSession } from "./state-session.js";
@@ -85,6 +86,14 @@ describe("the journal of an unsaved apply", () => {
     expect(await addresses()).toEqual([]);
     expect(await addresses({ local: { statePath: "prod.tfstate" } })).toEqual([]);
     expect(await addresses({ local: { statePath: "./dev.tfstate" } })).toEqual(["terraform_data.a"]);
+  });
+
+  it("is recovered before its state is migrated", async () => {
+    await (await unsavedApply(resource("a"))).close();
+    writeFileSync("backend.tf", 'terraform {\nbackend "local" { path = "moved.tfstate" }\n}');
+    const { diagnostics } = await initProject({ dialect: dialects.tofu, changedBackend: "copyStates" });
+    expect(diagnostics).toMatchObject([{ summary: "An earlier run was interrupted" }]);
+    expect(await addresses()).toEqual(["terraform_data.a"]);
   });
 
   it.runIf(process.platform === "linux")("is left alone until its run has ended", async () => {
