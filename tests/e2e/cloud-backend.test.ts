@@ -256,6 +256,23 @@ describe("state versions", () => {
 });
 
 describe("faults", () => {
+  it("recovers a journal only into the backend that it was written for", async () => {
+    const planIn = async (name: string) => {
+      remote(`name = "${name}"`);
+      await succeeds("init -reconfigure");
+      return succeeds("plan -out=saved");
+    };
+    await planIn("dev");
+    server.intercept = (request, handle) => (request.startsWith("PUT") ? refusal(403, "no") : handle());
+    await fails("apply saved");
+    server.intercept = (_, handle) => handle();
+    await succeeds("force-unlock -force acme/dev");
+    expect(await planIn("prod")).toContain("That run used another backend configuration");
+    expect(server.current("prod")).toBeUndefined();
+    await planIn("dev");
+    expect(await succeeds("state list")).toBe("terraform_data.a");
+  });
+
   it("retries a busy server, a held lock and an early unlock", async () => {
     const workspace = await initialized();
     const faults = new Map([

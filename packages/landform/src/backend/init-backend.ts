@@ -5,6 +5,7 @@ import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
 import type { Project } from "../project.js";
 import { backendBlock } from "./backend-block.js";
+import { backendDigest } from "./backend-digest.js";
 import { type BackendRecord, writeBackendRecord } from "./backend-record.js";
 import { checkBackendType } from "./check-backend-type.js";
 import { invalidCloudOption } from "./cloud-messages.js";
@@ -209,7 +210,8 @@ async function named(
   block?: BackendConfig,
 ): Promise<NamedBackend | readonly Diagnostic[]> {
   const { value: backend, diagnostics } = await createBackend(settings, project, block && { block });
-  return backend === undefined ? diagnostics : { type: settings.type.name, backend, warnings: diagnostics };
+  if (backend === undefined) return diagnostics;
+  return { type: settings.type.name, backend, digest: await backendDigest(settings), warnings: diagnostics };
 }
 
 async function namedInRecord(before: BackendRecord, project: Project): Promise<NamedBackend | readonly Diagnostic[]> {

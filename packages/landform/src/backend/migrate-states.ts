@@ -56,6 +56,8 @@ export interface Migration {
 export interface NamedBackend {
   readonly type: string;
   readonly backend: Backend;
+  /** See `backendDigest`. */
+  readonly digest: string | undefined;
   /** About its arguments. */
   readonly warnings: readonly Diagnostic[];
 }

@@ -125,7 +125,8 @@ export function defaultSettings(): BackendSettings {
   return { type: localBackendType, config: emptyValue(localBackendType.schema) };
 }
 
-async function settingsInUse(project: Project): Promise<WithDiagnostics<BackendSettings | undefined>> {
+/** The settings of the backend that `openBackend` opens. */
+export async function settingsInUse(project: Project): Promise<WithDiagnostics<BackendSettings | undefined>> {
   if (project.plannedBackend !== undefined) return settingsInPlan(project.plannedBackend, project);
   const { value: setup, diagnostics } = await backendSetup(project);
   switch (setup?.kind) {

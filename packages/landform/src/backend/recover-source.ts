@@ -26,8 +26,7 @@ export async function recoverSource(
     const source = await openState(from, workspace, migration);
     if (Array.isArray(source)) return [...diagnostics, ...source];
     const result = await withLock(migration, source, "migration source state", async () => ({
-      // If the record of the backend was deleted, the journal may belong to the destination.
-      diagnostics: await recoverJournal(file, source.manager, dialect, encryption, { keepsUnrelated: true }),
+      diagnostics: await recoverJournal({ file, backend: from.digest }, source.manager, dialect, encryption),
       isDeclined: false,
     }));
     diagnostics.push(...result.diagnostics);

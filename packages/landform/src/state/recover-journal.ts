@@ -12,41 +12,45 @@ import type { JournalEncryption } from "../encryption/journal-cipher.js";
 import { readJournalFile, removeJournal, rewriteJournal } from "./journal-file.js";
 import { decryptJournal } from "./journal-text.js";
 
+/** A journal file, and the `backendDigest` of the state that it is opened for. */
+export interface JournalTarget {
+  readonly file: string;
+  readonly backend: string | undefined;
+}
+
 /**
  * Bring the state to what a killed run knew at its end, if one left a journal, and tell of what nobody knows the end of.
  * An object that may have been created stays on record until it is in the state, or the next run that changes something.
- * A journal that does not continue the stored snapshot is deleted with a warning, unless `keepsUnrelated` is set.
  */
 export async function recoverJournal(
-  file: string,
+  { file, backend }: JournalTarget,
   manager: StateManager,
   dialect: Dialect,
   encryption?: JournalEncryption,
-  { keepsUnrelated = false } = {},
 ): Promise<readonly Diagnostic[]> {
   const stored = readJournalFile(file);
   if (stored === undefined) return [];
   const text = await decryptJournal(stored, encryption);
   if (typeof text !== "string") return [unreadable(file, text)];
   const records = readJournal(text, dialect);
-  if (records.length === 0) return removed(file);
+  const [start] = records;
+  if (start?.kind !== "start") return removed(file);
   const before = manager.exists ? manager.file() : undefined;
+  // The same lineage shows that only arguments such as credentials have changed.
+  if (start.backend !== backend && start.lineage !== before?.lineage) return [ofOtherBackend(openIn(records))];
   const replay = replayJournal(records, before);
   if (replay === undefined) {
-    if (keepsUnrelated) return [];
     removeJournal(file);
     return [doesNotFit(openIn(records))];
   }
-  const [start] = records;
   // A first snapshot gets the lineage that the run chose, which its errored.tfstate has too.
-  if (before === undefined && start?.kind === "start" && start.lineage !== "")
-    manager.replace({ ...manager.file(), lineage: start.lineage });
+  if (before === undefined && start.lineage !== "") manager.replace({ ...manager.file(), lineage: start.lineage });
   const { serial } = manager;
   const problems = await saveReplayed(replay.state, manager);
   if (hasErrors(problems)) return problems;
   const open = replay.open.filter((operation) => mayBeUnknown(operation, replay.state));
   if (open.length === 0) removeJournal(file);
-  else await keepOpen(file, open, manager, encryption);
+  else await keepOpen({ file, backend }, open, manager, encryption);
   const wasChanged = manager.serial !== serial;
   return wasChanged || open.length > 0 || replay.open.length > 0
     ? [interrupted(wasChanged, replay.open, replay.state)]
@@ -61,14 +65,14 @@ export function unreadJournal(severity: Diagnostic["severity"]): Diagnostic {
 }
 
 async function keepOpen(
-  file: string,
+  { file, backend }: JournalTarget,
   open: readonly OpenOperation[],
   { lineage, serial }: StateManager,
   encryption: JournalEncryption | undefined,
 ): Promise<void> {
   const cipher = await encryption?.newCipher();
   if (cipher !== undefined && "kind" in cipher) return removeJournal(file);
-  rewriteJournal(file, [{ kind: "start", lineage, serial }, ...open], cipher);
+  rewriteJournal(file, [{ kind: "start", lineage, serial, backend }, ...open], cipher);
 }
 
 /** No file is made for a state in which there is nothing. */
@@ -107,6 +111,11 @@ function interrupted(wasChanged: boolean, open: readonly OpenOperation[], state:
 /** It stays where it is until the next run that changes something begins its own. */
 function unreadable(file: string, { message }: EncryptionProblem): Diagnostic {
   const detail = `What it did last may not be in the state. That is written down in ${file}, which can't be read: ${message}.`;
+  return { severity: "warning", summary: "An earlier run was interrupted", detail };
+}
+
+function ofOtherBackend(operations: readonly OpenOperation[]): Diagnostic {
+  const detail = `That run used another backend configuration, so its changes have not been added to this state. To save them, initialize that configuration again and run a plan. Applying changes here first discards the record of these operations:\n${list(operations)}`;
   return { severity: "warning", summary: "An earlier run was interrupted", detail };
 }
 

@@ -21,13 +21,14 @@ import {
   type StateUse,
 } from "@landform/state";
 import { backendBlock } from "../backend/backend-block.js";
-import { createBackend, defaultSettings, openBackend } from "../backend/open-backend.js";
+import { backendDigest } from "../backend/backend-digest.js";
+import { createBackend, defaultSettings, openBackend, settingsInUse } from "../backend/open-backend.js";
 import type { Encryption } from "../encryption/encryption.js";
 import type { JournalCipher } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
 import { type JournalStatus, journalPath, journalStatus } from "./find-journal.js";
 import { JournalFile } from "./journal-file.js";
-import { recoverJournal, unreadJournal } from "./recover-journal.js";
+import { type JournalTarget, recoverJournal, unreadJournal } from "./recover-journal.js";
 
 export interface StateOptions {
   /** `-state`, `-state-out`, `-backup`. */
@@ -87,7 +88,7 @@ export class StateSession {
   readonly #dialect: Dialect;
   readonly #directory: string;
   readonly #onSlowLock: (() => void) | undefined;
-  readonly #journalFile: string;
+  readonly #journalTarget: JournalTarget;
   #journalCipher: JournalCipher | undefined;
   #journal: JournalFile | undefined;
   #hasRecovered = false;
@@ -109,7 +110,7 @@ export class StateSession {
 
   private constructor(
     store: StateStore,
-    journalFile: string,
+    journalTarget: JournalTarget,
     encryption: Encryption,
     project: Project,
     options: StateOptions,
@@ -123,7 +124,7 @@ export class StateSession {
     this.#lastWriteEnd = store.writesUnchanged ? Number.NEGATIVE_INFINITY : performance.now();
     this.#signal = options.signal;
     options.signal?.addEventListener("abort", () => this.#hurry(), { once: true });
-    this.#journalFile = journalFile;
+    this.#journalTarget = journalTarget;
     this.manager = new StateManager(store, project.dialect, project.log, encryption.state);
   }
 
@@ -131,15 +132,15 @@ export class StateSession {
     const encryption = await usableEncryption(project, options);
     if (encryption.value === undefined) return { value: undefined, diagnostics: encryption.diagnostics };
     const isDetached = options.bypassesBackend === true && (backendBlock(project)?.type ?? "local") !== "local";
-    const backend = await (isDetached
-      ? createBackend(defaultSettings(), project, options.local)
-      : openBackend(project, options.local));
+    const settings = isDetached ? { value: defaultSettings(), diagnostics: [] } : await settingsInUse(project);
+    if (settings.value === undefined) return { value: undefined, diagnostics: settings.diagnostics };
+    const backend = await createBackend(settings.value, project, options.local);
     if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics };
     const store = await backend.value.open(isDetached ? defaultWorkspace : project.workspace);
     if (store.value === undefined)
       return { value: undefined, diagnostics: [...backend.diagnostics, ...store.diagnostics] };
-    const journalFile = await journalPath(project, backend.value);
-    const session = new StateSession(store.value, journalFile, encryption.value, project, options);
+    const journal = { file: await journalPath(project, backend.value), backend: await backendDigest(settings.value) };
+    const session = new StateSession(store.value, journal, encryption.value, project, options);
     const opening = [...store.diagnostics, ...(options.uses ?? []).flatMap((use) => session.checkUse(use))];
     if (hasErrors(opening)) return { value: undefined, diagnostics: opening };
     if (options.lock !== undefined)
@@ -165,13 +166,18 @@ export class StateSession {
   }
 
   async #recover({ lock, writesUnlocked }: StateOptions): Promise<readonly Diagnostic[]> {
-    const status = journalStatus(this.#journalFile, this.#dialect);
+    const status = journalStatus(this.#journalTarget.file, this.#dialect);
     if (status !== "abandoned" || (lock === undefined && writesUnlocked !== true)) {
       this.#unreadJournal = status;
       return [];
     }
     const before = this.manager.serial;
-    const diagnostics = await recoverJournal(this.#journalFile, this.manager, this.#dialect, this.#encryption.journal);
+    const diagnostics = await recoverJournal(
+      this.#journalTarget,
+      this.manager,
+      this.#dialect,
+      this.#encryption.journal,
+    );
     this.#hasRecovered = this.manager.serial !== before;
     return diagnostics;
   }
@@ -211,8 +217,12 @@ export class StateSession {
     this.#changes = 0;
     this.#saving = undefined;
     if (this.#unreadJournal === "active") return undefined;
-    const header = [{ kind: "start", lineage, serial, pid: process.pid } as const, ...moveRecords(state, priorState)];
-    this.#journal = new JournalFile(this.#journalFile, header, this.#journalCipher);
+    const { file, backend } = this.#journalTarget;
+    const header = [
+      { kind: "start", lineage, serial, pid: process.pid, backend } as const,
+      ...moveRecords(state, priorState),
+    ];
+    this.#journal = new JournalFile(file, header, this.#journalCipher);
     return this.#journal;
   }
 

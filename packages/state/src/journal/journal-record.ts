@@ -12,7 +12,14 @@ export interface JournaledObject {
 /** One line of a journal. The first is always a `start`. */
 export type JournalRecord =
   /** The snapshot that everything after this line changes, and the process that writes the journal. */
-  | { readonly kind: "start"; readonly lineage: string; readonly serial: number; readonly pid?: number }
+  | {
+      readonly kind: "start";
+      readonly lineage: string;
+      readonly serial: number;
+      readonly pid?: number;
+      /** A digest of the backend configuration, unless the state is a local file. */
+      readonly backend?: string | undefined;
+    }
   /** A provider is about to be asked. */
   | ({ readonly kind: "begin"; readonly action: string } & JournaledObject)
   | ({ readonly kind: "object"; readonly object: StoredObject; readonly provider: ManagingProvider } & JournaledObject)

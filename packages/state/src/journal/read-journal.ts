@@ -23,9 +23,15 @@ function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {
   const fields = parseLine(line);
   switch (fields?.kind) {
     case "start": {
-      const { lineage, serial, pid } = fields;
+      const { lineage, serial, pid, backend } = fields;
       if (typeof lineage !== "string" || typeof serial !== "number") return undefined;
-      return { kind: "start", lineage, serial, ...(typeof pid === "number" && { pid }) };
+      return {
+        kind: "start",
+        lineage,
+        serial,
+        ...(typeof pid === "number" && { pid }),
+        ...(typeof backend === "string" && { backend }),
+      };
     }
     case "saving":
       return typeof fields.serial === "number" ? { kind: "saving", serial: fields.serial } : undefined;
