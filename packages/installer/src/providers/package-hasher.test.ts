@@ -1,9 +1,11 @@
 import {
+  chmodSync,
   createWriteStream,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   rmSync,
+  statSync,
   symlinkSync,
   utimesSync,
   writeFileSync,
@@ -56,6 +58,25 @@ describe("packageHash", () => {
 });
 
 describe("placePackage", () => {
+  it.each<[string, (file: string) => void, boolean]>([
+    ["keeps an identical package, which may be in use", () => {}, true],
+    ["replaces a modified package", (file) => writeFileSync(file, "2"), false],
+    ["replaces a package that is no longer executable", (file) => chmodSync(file, 0o644), false],
+  ])("%s", async (_, change, isKept) => {
+    write("p/program", "1");
+    chmodSync(path.join(folder, "p/program"), 0o755);
+    const archive = { kind: "archive", path: path.join(folder, "p.zip") } as const;
+    await packPackage({ kind: "directory", path: path.join(folder, "p") }, archive.path);
+    const target = path.join(folder, "target");
+    await Promise.all(Array.from({ length: 8 }, () => placePackage(archive, target)));
+    const program = path.join(target, "program");
+    const { ino } = statSync(program);
+    change(program);
+    await placePackage(archive, target);
+    expect(statSync(program).ino === ino).toBe(isKept);
+    expect(readdirSync(folder).sort()).toEqual(["p", "p.zip", "target"]);
+  });
+
   it("refuses links in archives and leaves what was there", async () => {
     const archive = path.join(folder, "p.zip");
     const zip = new ZipFile();

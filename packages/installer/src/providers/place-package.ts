@@ -1,12 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { createWriteStream } from "node:fs";
-import { chmod, cp, realpath, rename, rm, symlink } from "node:fs/promises";
+import { constants, createWriteStream, existsSync, renameSync } from "node:fs";
+import { chmod, cp, lstat, realpath, rm, stat, symlink } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
-import { codeOf } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import { removingAtExit } from "../temporary-directory.js";
 import { openArchive } from "./archive.js";
+import { filesOf, packageHash } from "./package-hash.js";
 import type { PackageLocation } from "./provider-package.js";
 
 /**
@@ -23,25 +23,57 @@ export async function placePackage(source: PackageLocation, target: string): Pro
       else await linkOrCopy(path.resolve(source.path), staging);
       await replace(target, staging);
     });
-  } catch (error) {
-    await rm(staging, { recursive: true, force: true });
-    throw error;
+  } finally {
+    await remove(staging);
   }
 }
 
 const mostTries = 10;
 
-/** Another process may put the same package into a shared place while we do. */
+/** In a shared cache, other processes may be installing or running the same package, so an identical one is kept. */
 async function replace(target: string, staging: string): Promise<void> {
-  for (let tries = 1; ; tries++) {
-    await rm(target, { recursive: true, force: true });
-    try {
-      return await rename(staging, target);
-    } catch (error) {
-      const code = codeOf(error);
-      if ((code !== "ENOTEMPTY" && code !== "EEXIST") || tries === mostTries) throw error;
-    }
+  for (let tries = 1; tries < mostTries; tries++) {
+    if (tryRename(staging, target) || (await isCopyOf(staging, target).catch(() => false))) return;
+    if (await swap(target, staging)) return;
   }
+  renameSync(staging, target);
+}
+
+/** Move the old package aside before deleting it, so that nobody hashes half of it. */
+async function swap(target: string, staging: string): Promise<boolean> {
+  const old = `${staging}.old`;
+  // A directory in a lower layer of a container image cannot be renamed.
+  if (!tryRename(target, old) && existsSync(target)) await remove(target);
+  const isPlaced = tryRename(staging, target);
+  await remove(old);
+  return isPlaced;
+}
+
+/** Synchronous, to keep the gap between two renames short. */
+function tryRename(from: string, to: string): boolean {
+  try {
+    renameSync(from, to);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function remove(directory: string): Promise<void> {
+  return rm(directory, { recursive: true, force: true });
+}
+
+/** Whether `copy` is a directory, not a link, with the same files as `original`, of which the same are executable. */
+async function isCopyOf(original: string, copy: string): Promise<boolean> {
+  if (!(await lstat(copy)).isDirectory()) return false;
+  const [first, second] = await Promise.all([original, copy].map(fingerprint));
+  return first === second;
+}
+
+async function fingerprint(directory: string): Promise<string> {
+  const files = await Promise.all((await filesOf(directory)).map((name) => stat(path.join(directory, name))));
+  const executable = files.map(({ mode }) => mode & constants.S_IXUSR);
+  return [await packageHash({ kind: "directory", path: directory }), ...executable].join();
 }
 
 async function isSamePlace(a: string, b: string): Promise<boolean> {
