@@ -35,6 +35,16 @@ it("finds packed and unpacked packages and nothing else", async () => {
   expect(await searchMirror(mirror, { ...provider, type: "other" })).toEqual([]);
 });
 
+it("ignores the case of the address", async () => {
+  const mirror = mkdtempSync(path.join(tmpdir(), "landform-mirror-"));
+  onTestFinished(() => rmSync(mirror, { recursive: true, force: true }));
+  const home = path.join(mirror, "Example.COM", "Acme", "Foo");
+  mkdirSync(path.join(home, "1.0.0/linux_amd64"), { recursive: true });
+  writeFileSync(path.join(home, "terraform-provider-Foo_1.1.0_linux_amd64.zip"), "");
+  mkdirSync(path.join(mirror, "example.com/acme/foo/1.2.0/linux_amd64"), { recursive: true });
+  expect(await searchMirror(mirror, provider)).toHaveLength(3);
+});
+
 it("says why a mirror cannot be searched", async () => {
   expect(await searchMirror("/no/mirror", provider)).toEqual({
     kind: "mirrorProblem",

@@ -16,8 +16,8 @@ export interface MirrorProblem {
 
 /**
  * The packages of one provider in a mirror directory: unpacked below `HOST/NAMESPACE/TYPE/VERSION/OS_ARCH`, and packed
- * as `HOST/NAMESPACE/TYPE/terraform-provider-TYPE_VERSION_OS_ARCH.zip`. Links are followed. Nothing else of the mirror is
- * looked at, however large it is.
+ * as `HOST/NAMESPACE/TYPE/terraform-provider-TYPE_VERSION_OS_ARCH.zip`. Links are followed, and names match
+ * in any case, as provider addresses do. The directories of other providers are not read.
  */
 export async function searchMirror(mirror: string, provider: Provider): Promise<MirrorContent> {
   try {
@@ -25,7 +25,19 @@ export async function searchMirror(mirror: string, provider: Provider): Promise<
   } catch (error) {
     return { kind: "mirrorProblem", message: `cannot search ${mirror}: ${searchProblem(mirror, error)}` };
   }
-  const home = path.join(mirror, provider.hostname, provider.namespace, provider.type);
+  let homes = [mirror];
+  for (const name of [provider.hostname, provider.namespace, provider.type])
+    homes = (await Promise.all(homes.map((parent) => spellingsOf(name, parent)))).flat();
+  return (await Promise.all(homes.map((home) => packagesIn(home, provider)))).flat();
+}
+
+/** The paths in `parent` that are called `name` in any case. A parent that cannot be listed may still have `name`. */
+async function spellingsOf(name: string, parent: string): Promise<readonly string[]> {
+  const found = (await entries(parent)).filter((entry) => entry.toLowerCase() === name);
+  return (found.length > 0 ? found : [name]).map((entry) => path.join(parent, entry));
+}
+
+async function packagesIn(home: string, provider: Provider): Promise<readonly LocalPackage[]> {
   const found: LocalPackage[] = [];
   for (const name of await entries(home)) {
     const packed = packedName(name, provider);
@@ -50,7 +62,7 @@ export function isMirrorProblem(content: MirrorContent): content is MirrorProble
 
 function packedName(name: string, provider: Provider): { version: Version; platform: Platform } | undefined {
   const prefix = `terraform-provider-${provider.type}_`;
-  if (!name.startsWith(prefix) || !name.endsWith(".zip")) return undefined;
+  if (!name.toLowerCase().startsWith(prefix) || !name.toLowerCase().endsWith(".zip")) return undefined;
   const [versionText = "", os, arch, ...others] = name.slice(prefix.length, -".zip".length).split("_");
   const version = parseVersion(versionText);
   if (version === undefined || os === undefined || arch === undefined || others.length > 0) return undefined;
