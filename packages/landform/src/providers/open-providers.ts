@@ -1,3 +1,4 @@
+import { createReadStream } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { formatProvider, type Provider } from "@landform/addrs";
@@ -45,7 +46,8 @@ export function openProviders({ answers, packages, schemaDirectory, log }: OpenO
     };
   };
   const schemaStoreOf = async (lock: ProviderLock, directory: string): Promise<SchemaStore> => {
-    if (lock.hashes.length === 0) return createMemorySchemaStore();
+    // The hash of a wrapper script does not cover the program that it starts.
+    if (lock.hashes.length === 0 || (await isScript(directory, lock.provider))) return createMemorySchemaStore();
     const hash = await packages.hasher.hashOf({ kind: "directory", path: directory });
     return createDiskSchemaStore(schemaDirectory, hash);
   };
@@ -75,6 +77,13 @@ export function openProviders({ answers, packages, schemaDirectory, log }: OpenO
       }
     },
   };
+}
+
+async function isScript(directory: string, provider: Provider): Promise<boolean> {
+  const executable = await findExecutable(directory, provider);
+  if (executable.kind === "missing") return false;
+  const start = createReadStream(executable.path, { end: 1, encoding: "latin1" });
+  return (await start.toArray().catch(() => [])).join("") === "#!";
 }
 
 /** A path in the working directory is shown, and used, as relative to it. */

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -23,6 +23,18 @@ describe("createDiskSchemaStore", () => {
     expect(await open(key).load()).toEqual(schemas);
   });
 
+  it.each([
+    [{ HOME: "/h" }, false],
+    [{ HOME: "/h", TOKEN: "" }, false],
+    [{ TOKEN: "t", HOME: "/h", PWD: "/other", TF_VAR_a: "1" }, true],
+  ])("is valid only in an equivalent environment: %j", async (env, isHit) => {
+    const schemas = { schemas: Buffer.from("abc") };
+    await createDiskSchemaStore(directory, "env", { HOME: "/h", TOKEN: "t" }).save(schemas);
+    const store = createDiskSchemaStore(directory, "env", env);
+    expect(await store.isFilled()).toBe(isHit);
+    expect(await store.load()).toEqual(isHit ? schemas : undefined);
+  });
+
   it("leaves no unfinished files", () => {
     expect(readdirSync(directory).every((name) => name.endsWith(".schemas"))).toBe(true);
   });
@@ -30,10 +42,18 @@ describe("createDiskSchemaStore", () => {
   it("takes a damaged file for none", async () => {
     await open("k").save({ schemas: Buffer.from("abc"), identities: Buffer.from("xyz") });
     const file = path.join(directory, "k.schemas");
+    writeFileSync(file, readFileSync(file, "latin1").replace("abcxyz", "abdxyz"), "latin1");
+    expect(await open("k").load()).toBeUndefined();
     truncateSync(file, 30);
     expect(await open("k").load()).toBeUndefined();
     writeFileSync(file, "something else that is long enough");
     expect(await open("k").load()).toBeUndefined();
+  });
+
+  it.runIf(process.platform === "linux")("does not hang where directories cannot be created", async () => {
+    const store = createDiskSchemaStore("/proc/none/cache", "k");
+    await store.save({ schemas: Buffer.from("abc") });
+    expect(await store.isFilled()).toBe(false);
   });
 
   it("says nothing when it can't write", async () => {

@@ -1,30 +1,32 @@
-import { randomUUID } from "node:crypto";
-import { access, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { createHash, randomUUID } from "node:crypto";
+import { open, readFile, rename, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { makeDirectory } from "@landform/diagnostics/node";
 import type { EncodedSchemas } from "../wire/provider-schemas.js";
 import type { SchemaStore } from "./schema-store.js";
 
+type Environment = Readonly<Record<string, string | undefined>>;
+
 /**
- * Keeps schemas in a file of `directory`. `key` names the exact content of the provider's package, such as its hash:
- * the same binary always says the same. The cache is only a gain: what goes wrong with it is not told.
+ * Caches schemas in a file of `directory`. `key` identifies the content of the provider's package, such as its hash.
+ * An entry is valid only for the environment `env` of the provider: the Go SDK reports a required argument as optional
+ * while the variable with its default is set. Errors count as cache misses.
  */
-export function createDiskSchemaStore(directory: string, key: string): SchemaStore {
+export function createDiskSchemaStore(directory: string, key: string, env: Environment = process.env): SchemaStore {
   const file = path.join(directory, `${encodeURIComponent(key)}.schemas`);
+  const prefix = Buffer.concat([magic, environmentDigest(env)]);
   return {
     async load() {
       const content = await readFile(file).catch(() => undefined);
-      return content === undefined ? undefined : parseSchemas(content);
+      if (!content?.subarray(0, prefix.length).equals(prefix)) return undefined;
+      return parseSchemas(content.subarray(prefix.length));
     },
-    isFilled: () =>
-      access(file).then(
-        () => true,
-        () => false,
-      ),
+    isFilled: () => startsWith(file, prefix).catch(() => false),
     async save(schemas) {
       const unfinished = `${file}.${randomUUID()}`;
       try {
-        await mkdir(directory, { recursive: true });
-        await writeFile(unfinished, formatSchemas(schemas));
+        await makeDirectory(directory);
+        await writeFile(unfinished, [prefix, ...formatSchemas(schemas)]);
         await rename(unfinished, file);
       } catch {
         await rm(unfinished, { force: true }).catch(() => {});
@@ -33,27 +35,48 @@ export function createDiskSchemaStore(directory: string, key: string): SchemaSto
   };
 }
 
-/** Says that it is such a file, of a form that this version reads. */
-const magic = Buffer.from("landform-schemas-1\n");
+/** Identifies the file format and its version. */
+const magic = Buffer.from("landform-schemas-2\n");
 const noIdentities = 0xffffffff;
-const headerLength = magic.length + 8;
+const digestLength = 32;
+const headerLength = 8;
 
-/** The magic, the lengths of both responses, and the responses. */
-function formatSchemas({ schemas, identities }: EncodedSchemas): Buffer {
-  const header = Buffer.alloc(headerLength);
-  magic.copy(header);
-  header.writeUInt32LE(schemas.length, magic.length);
-  header.writeUInt32LE(identities?.length ?? noIdentities, magic.length + 4);
-  return Buffer.concat([header, schemas, ...(identities === undefined ? [] : [identities])]);
+/** Variables of the shell and of the command line itself, which often change between commands. */
+const irrelevantVariable = /^(_|PWD|OLDPWD|SHLVL|TF_DATA_DIR|TF_WORKSPACE|TF_(CLI_ARGS|LOG|VAR_).*)$/;
+
+function environmentDigest(env: Environment): Buffer {
+  const names = Object.keys(env).filter((name) => !irrelevantVariable.test(name));
+  return sha256(JSON.stringify(names.sort().map((name) => [name, env[name]])));
 }
 
-/** Undefined for what is cut off, or no such file. */
+function sha256(data: string | Buffer): Buffer {
+  return createHash("sha256").update(data).digest();
+}
+
+async function startsWith(file: string, prefix: Buffer): Promise<boolean> {
+  const handle = await open(file);
+  try {
+    const { buffer } = await handle.read(Buffer.alloc(prefix.length), 0, prefix.length);
+    return buffer.equals(prefix);
+  } finally {
+    await handle.close();
+  }
+}
+
+/** A checksum, the lengths of both responses, and the responses. */
+function formatSchemas({ schemas, identities }: EncodedSchemas): readonly Buffer[] {
+  const header = Buffer.alloc(headerLength);
+  header.writeUInt32LE(schemas.length, 0);
+  header.writeUInt32LE(identities?.length ?? noIdentities, 4);
+  const body = Buffer.concat([header, schemas, ...(identities === undefined ? [] : [identities])]);
+  return [sha256(body), body];
+}
+
+/** Undefined if the content is truncated or corrupt. */
 function parseSchemas(content: Buffer): EncodedSchemas | undefined {
-  if (content.length < headerLength || !content.subarray(0, magic.length).equals(magic)) return undefined;
-  const end = headerLength + content.readUInt32LE(magic.length);
-  const identitiesLength = content.readUInt32LE(magic.length + 4);
-  const total = identitiesLength === noIdentities ? end : end + identitiesLength;
-  if (content.length !== total) return undefined;
-  const schemas = content.subarray(headerLength, end);
-  return identitiesLength === noIdentities ? { schemas } : { schemas, identities: content.subarray(end) };
+  const body = content.subarray(digestLength);
+  if (body.length < headerLength || !sha256(body).equals(content.subarray(0, digestLength))) return undefined;
+  const end = headerLength + body.readUInt32LE(0);
+  const schemas = body.subarray(headerLength, end);
+  return body.readUInt32LE(4) === noIdentities ? { schemas } : { schemas, identities: body.subarray(end) };
 }
