@@ -125,7 +125,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     ownProviders: options.providers ?? [],
     embeddedProviders: embeddedProviders({ dialect, env, log, directory, encryption, findService }),
     reattached: reattached.value,
-    packages: selectedPackages(dataDirectory, dialect, env),
+    packages: selectedPackages(dataDirectory, env),
     cliConfig,
   };
   const answers = await createProviderResolver({ ...providers, locks: lockFile.value });
@@ -168,9 +168,8 @@ export const functionAccess = { files: nodeFiles, crypto: nodeCrypto, charsets: 
 
 function selectedPackages(
   dataDirectory: DataDirectory,
-  dialect: Dialect,
   env: Readonly<Record<string, string | undefined>>,
 ): SelectedPackages {
   const hasher = new PackageHasher(path.join(userCacheDirectory(env), "package-hashes"));
-  return { dataDirectory, platform: platformOf(process), hasher, dialect };
+  return { dataDirectory, platform: platformOf(process), hasher };
 }

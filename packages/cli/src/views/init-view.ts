@@ -215,6 +215,8 @@ function providerLine(event: ProviderEvent, { dialect }: CommandContext): string
       return `Using ${name} v${event.version} from the shared cache directory`;
     case "install":
       return `Installing ${name} v${event.version}...`;
+    case "installShared":
+      return `Installing ${name} v${event.version} to the shared cache directory...`;
     case "installed":
       return event.authenticity.kind === "signingSkipped"
         ? `Installed ${name} v${event.version}. Signature validation was skipped due to the registry not containing GPG keys for this provider`
@@ -227,6 +229,7 @@ function providerMessage(event: ProviderEvent, context: CommandContext): string 
   switch (event.kind) {
     case "builtIn":
     case "embedded":
+    case "installShared":
       return providerLine(event, context);
     case "reuseLocked":
       return `${name}: Reusing previous version from the dependency lock file`;

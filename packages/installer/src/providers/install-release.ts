@@ -1,5 +1,5 @@
 import path from "node:path";
-import { type Dialect, formatProviderForDisplay, formatVersion } from "@landform/addrs";
+import { type Dialect, formatProvider, formatVersion } from "@landform/addrs";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import type { Authentication } from "./authenticity/authenticate-archive.js";
@@ -57,11 +57,13 @@ export async function installRelease(
       diags.add(releaseProblem(release, source, request.dialect));
       return undefined;
     }
-    request.onEvent?.({ kind: "install", provider, version });
+    const namesCache = shared !== undefined && request.dialect.name === "tofu";
+    request.onEvent?.({ kind: namesCache ? "installShared" : "install", provider, version });
     const authentication = await fetchInto(shared ?? target, source, release, request);
     if (shared !== undefined) await placePackage({ kind: "directory", path: shared }, target);
     const result = await installed(target, authentication, release, request);
     request.onEvent?.({ kind: "installed", provider, version, authenticity: authentication.authenticity });
+    if (namesCache) request.onEvent?.({ kind: "useShared", provider, version });
     return result;
   } catch (error) {
     diags.add(installProblem(release, fileProblem(error), request.dialect));
@@ -94,13 +96,13 @@ async function isIntact(directory: string, hashes: readonly string[], { hasher }
 async function checkAgainstLock(location: PackageLocation, release: Release, request: InstallRequest): Promise<void> {
   const hashes = release.lock?.hashes ?? [];
   if (hashes.length === 0 || (await matchesHashes(location, hashes, request.hasher))) return;
-  const { registryHost, name } = request.dialect;
+  const { name } = request.dialect;
   const [kind, hint] =
     location.kind === "directory"
       ? ["local", " (this might be because the available checksums are for packages targeting different platforms)"]
       : ["current", ""];
   throw new Error(
-    `the ${kind} package for ${formatProviderForDisplay(release.provider, registryHost)} ${formatVersion(release.version)} doesn't match any of the checksums previously recorded in the dependency lock file${hint}; for more information: ${checksumHelp[name]}`,
+    `the ${kind} package for ${formatProvider(release.provider)} ${formatVersion(release.version)} doesn't match any of the checksums previously recorded in the dependency lock file${hint}; for more information: ${checksumHelp[name]}`,
   );
 }
 

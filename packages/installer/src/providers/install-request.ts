@@ -41,7 +41,7 @@ export type InstallEvent =
   | { readonly kind: "find"; readonly provider: Provider; readonly constraints: string }
   | { readonly kind: "reuseLocked"; readonly provider: Provider }
   | {
-      readonly kind: "alreadyInstalled" | "useShared" | "install";
+      readonly kind: "alreadyInstalled" | "useShared" | "install" | "installShared";
       readonly provider: Provider;
       readonly version: string;
     }

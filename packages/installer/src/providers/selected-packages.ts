@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import path from "node:path";
-import { type Dialect, formatProvider, formatProviderForDisplay } from "@landform/addrs";
+import { formatProvider } from "@landform/addrs";
 import { fileProblem } from "@landform/diagnostics";
 import type { DataDirectory } from "../data-directory.js";
 import { matchesHashes } from "./matches-hashes.js";
@@ -14,7 +14,6 @@ export interface SelectedPackages {
   readonly dataDirectory: DataDirectory;
   readonly platform: Platform;
   readonly hasher: PackageHasher;
-  readonly dialect: Dialect;
 }
 
 /** The directory of the package that a lock selects, whether it is there or not. */
@@ -33,7 +32,7 @@ export async function isSelectedInstalled(lock: ProviderLock, selected: Selected
  */
 export async function selectedProblem(lock: ProviderLock, selected: SelectedPackages): Promise<string | undefined> {
   const place = `${selected.dataDirectory.name}/providers`;
-  const release = `${formatProviderForDisplay(lock.provider, selected.dialect.registryHost)} ${lock.version}`;
+  const release = `${formatProvider(lock.provider)} ${lock.version}`;
   const reason = (text: string): string => `${formatProvider(lock.provider)}: ${text}`;
   if (!(await isSelectedInstalled(lock, selected)))
     return reason(`there is no package for ${release} cached in ${place}`);

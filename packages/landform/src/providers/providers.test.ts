@@ -120,7 +120,7 @@ describe("providers that are part of landform", () => {
     const { locks, problems } = await init(project);
     expect(locks).toEqual([randomName]);
     expect(problems).toContain("To give up the locked version for it, run:\n    terraform init -upgrade");
-    const notCached = `${randomName}: there is no package for hashicorp/random 3.1.0 cached in .terraform/providers`;
+    const notCached = `${randomName}: there is no package for ${randomName} 3.1.0 cached in .terraform/providers`;
     expect(rendered(await selectionProblems(project))).toContain(notCached);
     expect(rendered(await validationProblems(project))).toContain(notCached);
   });
