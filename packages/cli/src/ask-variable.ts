@@ -1,4 +1,4 @@
-import type { AskVariable } from "landform";
+import type { AskProviderArgument, AskVariable } from "landform";
 import type { CommandContext } from "./command.js";
 import { mayPrompt } from "./views/output-mode.js";
 import { ask } from "./views/prompt.js";
@@ -16,4 +16,12 @@ export function withVariablePrompts(context: CommandContext, input: boolean, sig
     return answers.get(name);
   };
   return { ...context, askVariable };
+}
+
+/** `context` with prompts for required provider arguments too, if it may prompt for variables. */
+export function withProviderPrompts(context: CommandContext, signal: AbortSignal): CommandContext {
+  if (context.askVariable === undefined) return context;
+  const askProviderArgument: AskProviderArgument = ({ name, description = "", sensitive = false }) =>
+    ask({ query: `provider.${name}`, description, secret: sensitive, isSpaced: false }, context, signal);
+  return { ...context, askProviderArgument };
 }

@@ -1,7 +1,7 @@
 import type { Dialect } from "@landform/addrs";
 import type { Diagnostic, Log, TextStyle } from "@landform/diagnostics";
 import type { CliConfig, EmbeddedProvider } from "@landform/installer";
-import type { AskVariable, VariableOption } from "landform";
+import type { AskProviderArgument, AskVariable, VariableOption } from "landform";
 import type { DeprecationLevel } from "./arguments/view-flags.js";
 import type { Logging } from "./logging.js";
 import type { Terminal } from "./terminal.js";
@@ -47,6 +47,7 @@ export interface CommandContext {
   readonly variables?: readonly VariableOption[];
   /** Set where the user may be asked for variables. */
   readonly askVariable?: AskVariable;
+  readonly askProviderArgument?: AskProviderArgument;
   /** Where we were started, before `-chdir`: `path.cwd`. */
   readonly originalDirectory: string;
 }

@@ -17,6 +17,7 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
     ...(cliConfig && { cliConfig }),
     ...(variables && { variables }),
     ...(askVariable && { askVariable }),
+    ...(context.askProviderArgument && { askProviderArgument: context.askProviderArgument }),
   };
 }
 

@@ -23,6 +23,7 @@ export { plan } from "./operations/plan.js";
 export { type QueryRequest, query } from "./operations/query.js";
 export { type TestRequest, test } from "./operations/test.js";
 export { validate } from "./operations/validate.js";
+export { type AskProviderArgument, ProviderInputs } from "./providers/provider-inputs.js";
 export type { ProvisionerSource } from "./provisioners/provisioner-instances.js";
 export { formatIdentity } from "./resource/format-identity.js";
 export { rangeAtPath } from "./resource/range-at-path.js";

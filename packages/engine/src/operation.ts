@@ -9,12 +9,15 @@ import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protoc
 import type { State } from "@landform/state";
 import type { ApplyJournal } from "./journal.js";
 import type { Mocks } from "./mocks/mocks.js";
+import type { ProviderInputs } from "./providers/provider-inputs.js";
 import type { ProvisionerSource } from "./provisioners/provisioner-instances.js";
 
 /** The inputs shared by all operations. Nothing is process-wide, so operations can run concurrently. */
 export interface OperationContext {
   readonly config: ModuleNode;
   readonly providers: ProviderSource;
+  /** Set if a plan may prompt for provider arguments. Its apply needs the same object. */
+  readonly providerInputs?: ProviderInputs | undefined;
   readonly dialect: Dialect;
   readonly workspace: string;
   /** For `path.cwd` and `path.root`, and what file functions are relative to. */

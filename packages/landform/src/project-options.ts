@@ -2,6 +2,7 @@ import type { Dialect } from "@landform/addrs";
 import type { ConfigFiles, ResolveModule } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Log } from "@landform/diagnostics";
+import type { AskProviderArgument } from "@landform/engine";
 import type { CliConfig, EmbeddedProvider, ModuleInstaller } from "@landform/installer";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { FindEncryption } from "./encryption/find-encryption.js";
@@ -35,6 +36,8 @@ export interface ProjectOptions {
   readonly variables?: readonly VariableOption[];
   /** Called for a required variable without a value that a module source, the backend or the encryption needs. */
   readonly askVariable?: AskVariable;
+  /** Called before planning for a required provider argument that the root module omits. */
+  readonly askProviderArgument?: AskProviderArgument;
   /** The values in the saved plan that the configuration comes from. Only ephemeral variables are then read from elsewhere. */
   readonly plannedVariables?: ReadonlyMap<string, Value>;
   /** In-process providers. They take precedence over installed and embedded ones. */

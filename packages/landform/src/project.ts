@@ -11,7 +11,7 @@ import {
 } from "@landform/config";
 import { type Diagnostic, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
-import type { ProviderSource } from "@landform/engine";
+import { ProviderInputs, type ProviderSource } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import {
   type CliConfig,
@@ -69,6 +69,7 @@ export interface Project extends LoadedConfig {
   readonly encryption: FindEncryption;
   /** For what is evaluated with `evaluator`. */
   readonly askForInputs: AskForInputs;
+  readonly providerInputs: ProviderInputs | undefined;
   /** Of all operations on this project. */
   readonly log: Log;
   readonly pluginLog: PluginLog | undefined;
@@ -138,6 +139,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     lockFile: lockFile.value,
     ...providers,
     answers,
+    providerInputs: options.askProviderArgument && new ProviderInputs(options.askProviderArgument),
     providers: openProviders({
       answers,
       packages: providers.packages,

@@ -205,6 +205,7 @@ export function operationContext(project: Project, options: RunOptions): Operati
   return {
     config: project.root,
     providers: project.providers,
+    providerInputs: project.providerInputs,
     dialect: project.dialect,
     workspace: project.workspace,
     directories: {

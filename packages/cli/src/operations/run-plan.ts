@@ -14,7 +14,7 @@ import {
 import type { FlagValues } from "../arguments/flags.js";
 import type { planFlags } from "../arguments/operation-flags.js";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
-import { withVariablePrompts } from "../ask-variable.js";
+import { withProviderPrompts, withVariablePrompts } from "../ask-variable.js";
 import type { CommandContext } from "../command.js";
 import { type Interrupts, operationCanceled } from "../interrupts.js";
 import {
@@ -64,7 +64,8 @@ export type UsePlan = (project: Project, session: StateSession, planned: Planned
 /** Load, plan and show the plan, and what is wrong; then go on with `use` if there were no errors. */
 export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> {
   const { flags, args, interrupts, generateConfigPath } = job;
-  const context = withVariablePrompts(job.context, flags.input, interrupts.graceful);
+  const signal = interrupts.graceful;
+  const context = withProviderPrompts(withVariablePrompts(job.context, flags.input, signal), signal);
   if (job.operation === "OperationTypePlan") warnOfDevOverrides(context);
   const { value: project, diagnostics } = await openForOperation({ ...context, variables: args.variables });
   // Warnings about the configuration follow the plan, or the error that prevents one.
@@ -78,7 +79,6 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
     return fail(job.noConfiguration);
   const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath, context.dialect);
   if (cannotGenerate) return fail(cannotGenerate);
-  const signal = interrupts.graceful;
   const inputs = await readInputs(context, project, { options: args.variables, missing: "require" });
   if (inputs === undefined) return fail();
   const session = await openState(context, project, flags, job.operation, signal);

@@ -57,6 +57,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     const constants = new ConstantLocals();
     const planned = withGeneratedConfig(context, request);
     const schemas = await loadSchemas(planned.context, request.priorState, providers, diags);
+    if (!diags.hasErrors) await context.providerInputs?.collect(context.config.module, schemas, context.dialect);
     if (!diags.hasErrors) await validateConfig(context, providers, schemas, diags, constants);
     if (!diags.hasErrors && request.mode !== "normal" && request.forceReplace.length > 0) diags.add(unsupportedMode);
     const invoke = parseInvoke(request, context.dialect, diags);

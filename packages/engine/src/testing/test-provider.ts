@@ -103,11 +103,11 @@ const shout = defineFunction({
 });
 
 /** A provider with `test_object`, whose `result` is its `value` once applied, `data.test_data`, `action.test_notify` and the function `shout`. */
-export function testProvider(cloud: TestCloud): ProviderFactory {
+export function testProvider(cloud: TestCloud, { requiresRegion = false } = {}): ProviderFactory {
   const definition = defineProvider({
     name: "test",
     version: "1.0.0",
-    schema: { region: attr.string({ optional: true }) },
+    schema: { region: requiresRegion ? attr.string({ required: true }) : attr.string({ optional: true }) },
     configure({ config }) {
       if (config.region !== null) cloud.log.push(`configure ${isUnknown(config.region) ? "(unknown)" : config.region}`);
       return cloud;

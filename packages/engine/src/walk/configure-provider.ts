@@ -118,13 +118,14 @@ export function providerConfigValue(
   const [module] = run.modules.instancesOf(vertex.module);
   if (block === undefined || module === undefined) return undefined;
   const { config } = vertex;
-  if (config === undefined) return emptyValue(block);
-  const scope = run.context.test?.providerScope(config) ?? run.scopes.in(module, data);
-  const value = evaluateBody(config.body, block, scope, diags);
+  const body = run.context.providerInputs?.complete(vertex.address, config?.body) ?? config?.body;
+  if (body === undefined) return emptyValue(block);
+  const scope = (config && run.context.test?.providerScope(config)) ?? run.scopes.in(module, data);
+  const value = evaluateBody(body, block, scope, diags);
   if (value === undefined) return undefined;
   if (run.needsKnownProviders !== true || isWhollyKnown(value)) return withoutMarksDeep(value).value;
   const detail = `The configuration for ${formatAbsProviderConfig(vertex.address)} depends on values that cannot be determined until apply.`;
-  diags.add(errorAt(config.range, "Invalid provider configuration", detail));
+  diags.add(errorAt(config?.range, "Invalid provider configuration", detail));
   return undefined;
 }
 
