@@ -6,7 +6,7 @@ import type { DecodedFile } from "../decode/decode-file.js";
 import type { ModuleCallBlock } from "../decode/decode-module-call.js";
 import type { OutputBlock } from "../decode/decode-output.js";
 import type { ProviderBlock } from "../decode/decode-provider.js";
-import type { ResourceBlock } from "../decode/resource-block.js";
+import type { LifecycleBlock, ResourceBlock } from "../decode/resource-block.js";
 import { mergeEncryption } from "../encryption/merge-encryption.js";
 import { duplicateCloud } from "./add-file.js";
 import { overrideAction } from "./merge-actions.js";
@@ -143,7 +143,7 @@ function overrideOutput(base: OutputBlock, override: OutputBlock, diags: Diagnos
 
 function overrideModuleCall(base: ModuleCallBlock, override: ModuleCallBlock, diags: DiagnosticSink): ModuleCallBlock {
   reportDependsOn(override.dependsOn, diags);
-  const { range: _range, dependsOn: _dependsOn, body, ...changes } = override;
+  const { range: _range, dependsOn: _dependsOn, enabled: _enabled, body, ...changes } = override;
   return { ...base, ...changes, body: overrideBody(base.body, body) };
 }
 
@@ -180,9 +180,15 @@ function overrideResource(
   draft.resources.set(key, {
     ...base,
     ...changes,
-    lifecycle: { ...base.lifecycle, ...lifecycle },
+    lifecycle: overrideLifecycle(base.lifecycle, lifecycle),
     body: overrideBody(base.body, body),
   });
+}
+
+/** Terraform and OpenTofu ignore overrides of `enabled`, `replace_triggered_by` and `ignore_changes = all`. */
+function overrideLifecycle(base: LifecycleBlock, override: LifecycleBlock): LifecycleBlock {
+  const { enabled: _enabled, replaceTriggeredBy: _replaceTriggeredBy, ...changes } = override;
+  return { ...base, ...changes, ...(base.ignoreChanges === "all" && { ignoreChanges: "all" }) };
 }
 
 function reportDependsOn(dependsOn: readonly Reference[] | undefined, diags: DiagnosticSink): void {

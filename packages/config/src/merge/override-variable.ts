@@ -2,6 +2,7 @@ import { convert, isConversionError } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { VariableBlock } from "../decode/decode-variable.js";
+import type { VariableType } from "../decode/decode-variable-type.js";
 import { conversionMessage } from "../evaluate/conversion-message.js";
 
 /** Change a variable as an override file says, and fit its default to its type again. */
@@ -11,8 +12,8 @@ export function overrideVariable(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): VariableBlock {
-  const { range: _range, validations: _validations, ...changes } = override;
-  const merged: VariableBlock = { ...base, ...changes };
+  const { range: _range, validations: _validations, type, ...changes } = override;
+  const merged: VariableBlock = { ...base, ...changes, ...(type && { type: overrideType(base.type, type) }) };
   const summary = "Invalid default value for variable";
   const subject = override.range;
   if (merged.default === undefined) return merged;
@@ -27,6 +28,11 @@ export function overrideVariable(
     diags.add({ severity: "error", summary, detail, subject });
   }
   return { ...merged, default: converted };
+}
+
+/** As in Terraform and OpenTofu, the defaults of optional attributes remain those of the original type. */
+function overrideType(base: VariableType | undefined, { constraint, parsing }: VariableType): VariableType {
+  return { ...base, constraint, parsing };
 }
 
 function reasonFor(override: VariableBlock): string {
