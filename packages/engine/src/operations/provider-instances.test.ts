@@ -57,6 +57,15 @@ describe("provider configurations with for_each", () => {
     expect(managers(gone.state)).toEqual([]);
   });
 
+  it("are inherited by nested modules", async () => {
+    const { state } = await applied({
+      ...files('["a", "b"]'),
+      "m/nested.tf": 'module "n" { source = "./n" }',
+      "m/n/main.tf": 'resource "test_object" "z" {}',
+    });
+    expect(managers(state)).toContain('module.m["b"].module.n.test_object.z : by[b]');
+  });
+
   it("must outlive their objects", async () => {
     const cloud = new TestCloud();
     const { state } = await applied(files('["a", "b"]'), { cloud });

@@ -11,6 +11,7 @@ import {
 } from "@landform/addrs";
 import type { ActionConfig, Module, ModuleNode, ProviderConfig, ResourceConfig } from "@landform/config";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import type { Expression } from "@landform/hcl";
 import { callerOf, moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 import { formatActionBlock } from "../graph/vertex.js";
@@ -58,15 +59,30 @@ export function findProvider(
   local: LocalProviderConfig,
   provider: Provider,
 ): AbsProviderConfig | undefined {
-  const passed = passedAs(module, local);
   const caller = callerOf(lookup.config, module);
-  if (passed !== undefined && caller !== undefined) return findProvider(lookup, caller, passed.inParent, provider);
-  if (caller === undefined || module.module.providerConfigs.has(formatLocalProviderConfig(local))) {
-    const isDeclared = caller !== undefined || local.alias === undefined || isInRoot(local, lookup);
-    return isDeclared ? absConfig(module, provider, local.alias) : undefined;
+  if (caller === undefined) {
+    return local.alias === undefined || isInRoot(local, lookup) ? absConfig(module, provider, local.alias) : undefined;
   }
-  if (local.alias !== undefined) return undefined;
-  return findProvider(lookup, caller, { localName: localNameFor(caller.module, provider) }, provider);
+  const inCaller = configInCaller(module, caller, local, provider);
+  if (inCaller !== undefined) return findProvider(lookup, caller, inCaller, provider);
+  return declares(module, local) ? absConfig(module, provider, local.alias) : undefined;
+}
+
+/** How `caller` refers to the configuration that `module` knows as `local`, if it is passed or inherited. */
+export function configInCaller(
+  module: ModuleNode,
+  caller: ModuleNode,
+  local: LocalProviderConfig,
+  provider: Provider,
+): (LocalProviderConfig & { readonly key?: Expression }) | undefined {
+  const passed = passedAs(module, local);
+  if (passed !== undefined) return passed.inParent;
+  if (local.alias !== undefined || declares(module, local)) return undefined;
+  return { localName: localNameFor(caller.module, provider) };
+}
+
+function declares({ module }: ModuleNode, local: LocalProviderConfig): boolean {
+  return module.providerConfigs.has(formatLocalProviderConfig(local));
 }
 
 function passedAs({ call }: ModuleNode, { localName, alias }: LocalProviderConfig) {

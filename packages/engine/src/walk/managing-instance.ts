@@ -17,6 +17,7 @@ import { evaluateValue } from "../evaluate/evaluate-value.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
 import type { InstanceData } from "../evaluate/repetition.js";
+import { configInCaller } from "../providers/provider-for.js";
 import type { ConfiguredProvider } from "../providers/provider-instances.js";
 import type { Run } from "./run.js";
 
@@ -65,15 +66,13 @@ function declaredKey(
   for (;;) {
     const scope = run.scopes.in(place.module, place.data);
     if (local.key !== undefined) return evaluateKey(local.key, scope, formatAbsResourceInstance(address), diags);
-    const passed = place.module.node.call?.providers.find(({ inChild }) => isSame(inChild, local));
-    if (passed === undefined || place.module.parent === undefined) return undefined;
-    local = passed.inParent;
-    place = { module: place.module.parent, data: place.module.callData };
+    const { node, parent, callData } = place.module;
+    if (parent === undefined) return undefined;
+    const inCaller = configInCaller(node, parent.node, local, config.provider);
+    if (inCaller === undefined) return undefined;
+    local = inCaller;
+    place = { module: parent, data: callData };
   }
-}
-
-function isSame(a: LocalProviderConfig, b: LocalProviderConfig): boolean {
-  return a.localName === b.localName && a.alias === b.alias;
 }
 
 function evaluateKey(
