@@ -1,7 +1,7 @@
 import { dynamicNull } from "@landform/cty";
 import { emptyState } from "@landform/state";
 import { expect, it } from "vitest";
-import { contextFor } from "../testing/engine-fixture.js";
+import { contextFor, planned } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { importObject } from "./import.js";
 
@@ -26,4 +26,19 @@ it.each([
   });
   expect(diagnostics.map(({ summary }) => summary)).toEqual(errors);
   expect([...state.resources.keys()]).toEqual(errors.length === 0 ? ["test_object.a"] : []);
+});
+
+it("hides an imported value whose argument is sensitive but ignored", async () => {
+  const cloud = new TestCloud();
+  cloud.objects.set("x", { name: "secret", value: dynamicNull });
+  const source = `import {
+  to = test_object.a
+  id = "x"
+}
+resource "test_object" "a" {
+  name = sensitive("other")
+  lifecycle { ignore_changes = [name] }
+}
+resource "test_object" "b" { name = test_object.a.name }`;
+  expect(await planned(source, { cloud })).toContain("name = (sensitive)");
 });

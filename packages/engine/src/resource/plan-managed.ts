@@ -1,7 +1,7 @@
 import type { AbsResourceInstance, Provider } from "@landform/addrs";
 import { hasFeature } from "@landform/addrs";
-import { unknownValue, type Value } from "@landform/cty";
-import type { DiagnosticSink, Severity } from "@landform/diagnostics";
+import { unknownValue, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
+import { DiagnosticList, type DiagnosticSink, type Severity } from "@landform/diagnostics";
 import type { StepProblem } from "@landform/hcl";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
@@ -11,6 +11,7 @@ import type { ResolvedImport } from "../refactoring/resolve-imports.js";
 import type { Effect } from "../walk/findings.js";
 import { evaluateConfig, validateConfig } from "./evaluate-config.js";
 import { importObjects } from "./import-object.js";
+import { withConfigMarks } from "./marks.js";
 import { type ForcedReplacement, type PlannedChange, planChange } from "./plan-change.js";
 import { mergeAddresses, type PresentObject, presentEffects, presentObject } from "./present-object.js";
 import { preventsDestroy } from "./prevent-destroy.js";
@@ -90,7 +91,18 @@ async function findObject(
   const additional = others.flatMap(({ instance: other, object }) =>
     presentEffects(other, { recorded: object, current: object }, other.address, undefined, diags),
   );
-  return imported && { recorded: imported.object, current: imported.object, additional };
+  if (imported === undefined) return undefined;
+  const takesMarks = block.dialect.name === "tofu" && !options.refreshOnly && history.isPlaceholder !== true;
+  const object = takesMarks ? await markedAsConfigured(instance, imported.object) : imported.object;
+  return { recorded: object, current: object, additional };
+}
+
+/** Make an imported object sensitive where its arguments are. Errors in them are reported when its change is planned. */
+async function markedAsConfigured(instance: ConfiguredInstance, object: DecodedObject): Promise<DecodedObject> {
+  const config = await evaluateConfig(instance, new DiagnosticList());
+  if (config === undefined) return object;
+  const { paths } = withoutMarksDeepWithPaths(config);
+  return { ...object, value: withConfigMarks(object.value, paths, instance.block.schema.block) };
 }
 
 /** Take the object as it is for what the instance is. Others see nothing of an instance that has none. */
