@@ -25,6 +25,13 @@ describe("moved objects", () => {
     );
   });
 
+  it("implies no move where the nested modules of a module that gains count are moved explicitly", async () => {
+    const nested = { "m/main.tf": module("n"), "m/m/main.tf": object("x") };
+    const after = module("a", "count = 1") + moved("module.a.module.n", "module.a[0].module.n");
+    const move = "= module.a[0].module.n.test_object.x (was module.a.module.n.test_object.x)";
+    expect(await replanned(module("a"), after, nested)).toBe(`${move}\ndrift ${move}`);
+  });
+
   it.each([
     {
       name: "a resource gets another name",
@@ -52,6 +59,22 @@ describe("moved objects", () => {
         moved("test_object.a", `test_object.a["k"]`) +
         moved("test_object.a", "test_object.b"),
       want: `= test_object.b["k"] (was test_object.a)`,
+    },
+    {
+      name: "an instance leaves a resource that is renamed",
+      before: object("a", "count = 2"),
+      after:
+        object("b", "count = 1") +
+        object("c") +
+        moved("test_object.a", "test_object.b") +
+        moved("test_object.a[1]", "test_object.c"),
+      want: "= test_object.b[0] (was test_object.a[0])\n= test_object.c (was test_object.a[1])",
+    },
+    {
+      name: "an instance leaves a module call that is renamed",
+      before: module("a", "count = 2"),
+      after: module("b", "count = 1") + module("c") + moved("module.a", "module.b") + moved("module.a[1]", "module.c"),
+      want: "= module.b[0].test_object.x (was module.a[0].test_object.x)\n= module.c.test_object.x (was module.a[1].test_object.x)",
     },
     {
       name: "a module gets another name",

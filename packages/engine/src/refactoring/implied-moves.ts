@@ -1,6 +1,7 @@
 import {
   type Dialect,
   formatModuleInstance,
+  formatMoveEndpoint,
   hasFeature,
   type InstanceKey,
   type ModuleInstance,
@@ -24,10 +25,9 @@ export function impliedMoves(
   explicit: readonly MoveStatement[],
   dialect: Dialect,
 ): readonly MoveStatement[] {
-  const modules = hasFeature(dialect, "impliedModuleMoves") ? moduleInstancesIn(state) : [];
   const candidates = [
     ...[...state.resources.values()].flatMap((resource) => resourceMove(config, resource) ?? []),
-    ...modules.flatMap((module) => moduleMove(config, module) ?? []),
+    ...(hasFeature(dialect, "impliedModuleMoves") ? moduleMoves(config, state, explicit) : []),
   ];
   if (candidates.length === 0) return candidates;
   const named = new PatternIndex<MovePattern>();
@@ -54,6 +54,23 @@ function resourceMove(config: ModuleNode, { module, resource, instances }: Resou
   const end = (key: InstanceKey) => ({ kind: "resource", address: { module, resource, key } }) as const;
   const { range } = block.count ?? block;
   return { module: [], from: end(keys.from), to: end(keys.to), scope: "resourceInstance", range };
+}
+
+/**
+ * OpenTofu implies no move for a module without resources of its own, so configurations move its contents explicitly.
+ * An implied move would conflict with those statements.
+ */
+function moduleMoves(config: ModuleNode, state: State, explicit: readonly MoveStatement[]): readonly MoveStatement[] {
+  const moves = moduleInstancesIn(state).flatMap((module) => moduleMove(config, module) ?? []);
+  if (moves.length === 0) return moves;
+  const withResources = new Set(Array.from(state.resources.values(), ({ module }) => formatModuleInstance(module)));
+  const destinations = new PatternIndex<MoveStatement>();
+  for (const statement of explicit) destinations.add(patternOf(statement, statement.to), statement);
+  return moves.filter((move) => {
+    if (withResources.has(formatMoveEndpoint(move.from))) return true;
+    const to = patternOf(move, move.to);
+    return !destinations.overlapping(to).some((other) => patternOf(other, other.to)[to.length - 1]?.anyKey === false);
+  });
 }
 
 function moduleMove(config: ModuleNode, module: ModuleInstance): MoveStatement | undefined {

@@ -48,9 +48,10 @@ export function mayBeSame(a: MovePattern, b: MovePattern): boolean {
   return a.length === b.length && startsLike(a, b);
 }
 
-/** Can `inner` mean something inside what `outer` means? */
+/** Can `inner` mean something inside what `outer` means? An instance is inside its resource or module call. */
 export function mayBeWithin(inner: MovePattern, outer: MovePattern): boolean {
-  return inner.length > outer.length && startsLike(inner, outer);
+  const isNarrower = inner.length > outer.length || (inner.at(-1)?.anyKey === false && outer.at(-1)?.anyKey === true);
+  return isNarrower && startsLike(inner, outer);
 }
 
 function startsLike(address: MovePattern, start: MovePattern): boolean {
