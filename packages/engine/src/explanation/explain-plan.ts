@@ -42,7 +42,7 @@ export function createExplainer(input: ExplainInput): Explainer {
     sources: new ReferenceSources(config, schemas),
     changes: new PlannedChanges(plan),
   };
-  const statements: Statements = { moves: explicitMoves(config), removed: removedBlocks(config, dialect) };
+  const statements: Statements = { moves: explicitMoves(config), removed: removedBlocks(config, dialect), dialect };
   return {
     resource(change) {
       const place = placeOf(change, config);
@@ -59,6 +59,7 @@ export function createExplainer(input: ExplainInput): Explainer {
 interface Statements {
   readonly moves: readonly MoveStatement[];
   readonly removed: readonly RemovedBlock[];
+  readonly dialect: Dialect;
 }
 
 function placeOf({ address }: ResourceInstanceChange, config: ModuleNode): Explaining["place"] {
@@ -151,11 +152,11 @@ function whyLater(explaining: Explaining): Cause {
   return { kind: "readLater", reason, waitsFor };
 }
 
-function whyWithoutPlace(explaining: Explaining, { mode }: Plan, { removed }: Statements): Cause {
+function whyWithoutPlace(explaining: Explaining, { mode }: Plan, { removed, dialect }: Statements): Cause {
   const { change, place } = explaining;
   if (mode === "destroy") return { kind: "destroyAll" };
   if (change.deposedKey !== undefined) return { kind: "leftOver" };
-  const removal = place === undefined ? removalOf(removed, configResourceOf(change.address)) : undefined;
+  const removal = place === undefined ? removalOf(removed, configResourceOf(change.address), dialect) : undefined;
   const statement: Written | undefined = removal && { range: removal.range, origins: [] };
   const said =
     statement ?? (place && (writtenRepetition(place, explaining) ?? { range: place.block.range, origins: [] }));

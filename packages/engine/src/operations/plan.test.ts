@@ -346,6 +346,14 @@ describe("plan of a selection", () => {
     expect(changes.split("\n").filter((line) => !line.startsWith(" "))).toEqual(want);
     expect(warning.split(";")[0]).toBe("Resource targeting is in effect");
   });
+
+  it("excludes what depends on an excluded instance", async () => {
+    const plan = await planned(config + object("d", "depends_on = [test_object.c[0]]"), {
+      excludes: ["test_object.c[0]"],
+    });
+    expect(plan).toContain("+ test_object.c[1]");
+    expect(plan).not.toContain("test_object.d");
+  });
 });
 
 describe("plan to destroy a selection", () => {
@@ -450,7 +458,7 @@ describe("plan with imports and removals", () => {
   it("forgets what is removed without destroying it", async () => {
     const removed = "removed {\n  from = test_object.a\n  lifecycle { destroy = false }\n}\n";
     expect(await replanned(object("a"), removed)).toMatchInlineSnapshot(`
-      ". test_object.a
+      ". test_object.a delete_because_no_resource_config
           id = "id1" -> null
           name = "a" -> null
       warning: Resource will be removed from the state; After this plan is applied, the resource test_object.a will not be managed anymore by OpenTofu.

@@ -7,7 +7,7 @@ import {
   type RemoveEndpoint,
 } from "@landform/addrs";
 import type { ModuleNode, ProvisionerConfig } from "@landform/config";
-import { type Diagnostic, memoize, type SourceRange } from "@landform/diagnostics";
+import { type Diagnostic, groupBy, memoize, type SourceRange } from "@landform/diagnostics";
 import type { Block } from "@landform/hcl";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { moduleAt, modulesIn } from "../config-tree.js";
@@ -16,6 +16,8 @@ import { resourceConfig } from "../evaluate/resource-config.js";
 
 /** What a `removed` block says of everything that it names. */
 export interface RemovedBlock {
+  /** How deeply the module that declares the block is nested. */
+  readonly depth: number;
   /** Absolute. */
   readonly from: RemoveEndpoint;
   /** Destroy what is removed, or only forget it? */
@@ -30,6 +32,7 @@ export function removedBlocks(config: ModuleNode, dialect: Dialect): readonly Re
   return [...modulesIn(config)].flatMap(({ path, module }) =>
     module.removed.map((removed) => ({
       ...removed,
+      depth: path.length,
       from: absolute(path, removed.from),
       destroy: removed.destroy ?? dialect.name === "terraform",
     })),
@@ -42,20 +45,54 @@ function absolute(path: readonly string[], from: RemoveEndpoint): RemoveEndpoint
   return { kind: "resource", address: { module: [...path, ...module], resource } };
 }
 
-/** The first block that speaks of a resource. */
-export function removalOf(blocks: readonly RemovedBlock[], address: ConfigResource): RemovedBlock | undefined {
-  const positions = positionsByAddress(blocks);
-  const modules = address.module.map((_, index) => formatModule(address.module.slice(0, index + 1)));
-  const names = [...modules, formatConfigResource(address)];
-  return blocks[Math.min(...names.map((name) => positions.get(name) ?? blocks.length))];
+/**
+ * The block that decides whether a resource is destroyed or forgotten. OpenTofu takes the last that covers it.
+ * Terraform forgets it if the block for it or for any module around it says so.
+ */
+export function removalOf(
+  blocks: readonly RemovedBlock[],
+  address: ConfigResource,
+  dialect: Dialect,
+): RemovedBlock | undefined {
+  const covering = blocksCovering(blocks, address);
+  if (dialect.name === "tofu") return covering.at(-1);
+  const effective = [...groupBy(covering, addressOf).values()].map((duplicates) =>
+    duplicates.reduce(preferredDuplicate),
+  );
+  return effective.find(({ destroy }) => !destroy) ?? effective[0];
 }
 
-const positionsByAddress = memoize((blocks: readonly RemovedBlock[]): ReadonlyMap<string, number> => {
-  const names = blocks.map(({ from }) =>
-    from.kind === "module" ? formatModule(from.module) : formatConfigResource(from.address),
-  );
-  return new Map(names.map((name, position) => [name, position] as const).reverse());
-});
+/** Of two blocks for one address Terraform takes the first, except that a child module decides about a module. */
+function preferredDuplicate(first: RemovedBlock, second: RemovedBlock): RemovedBlock {
+  return first.from.kind === "module" && second.depth > first.depth ? second : first;
+}
+
+/** The block whose provisioners run for a resource. In OpenTofu, an earlier block for its module hides its own. */
+export function provisioningRemovalOf(
+  blocks: readonly RemovedBlock[],
+  address: ConfigResource,
+  dialect: Dialect,
+): RemovedBlock | undefined {
+  return blocksCovering(blocks, address).find(({ from }) => dialect.name === "tofu" || from.kind === "resource");
+}
+
+/** The blocks for a resource and the modules around it, in the order of `blocks`. */
+function blocksCovering(blocks: readonly RemovedBlock[], address: ConfigResource): readonly RemovedBlock[] {
+  const entries = entriesByAddress(blocks);
+  const modules = address.module.map((_, index) => formatModule(address.module.slice(0, index + 1)));
+  return [...modules, formatConfigResource(address)]
+    .flatMap((name) => entries.get(name) ?? [])
+    .sort(([a], [b]) => a - b)
+    .map(([, block]) => block);
+}
+
+const entriesByAddress = memoize((blocks: readonly RemovedBlock[]) =>
+  groupBy(blocks.entries(), ([, block]) => addressOf(block)),
+);
+
+function addressOf({ from }: RemovedBlock): string {
+  return from.kind === "module" ? formatModule(from.module) : formatConfigResource(from.address);
+}
 
 /** Report blocks about what is still declared. */
 export function stillDeclared(

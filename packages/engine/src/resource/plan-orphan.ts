@@ -46,7 +46,7 @@ export async function planOrphan(
     : { ...planForget(instance, object), ...forgetReason(orphan, object) };
   if (planned === undefined) return effects;
   if (!destroys && !isTerraform) diags.add(willBeForgotten(instance));
-  const reason = planned.reason ?? ((destroys || isTerraform) && deposedKey === undefined ? orphan.reason : undefined);
+  const reason = planned.reason ?? (deposedKey === undefined ? orphan.reason : undefined);
   const change = placed(instance, previousAddress, planned, deposedKey);
   return [...effects, { kind: "change", change: reason === undefined ? change : { ...change, reason } }];
 }

@@ -140,6 +140,7 @@ function replaceVerdict(change: ResourceChangeDocument, options: HeaderOptions):
 
 /** Why an object is destroyed or a data source read late, in brackets. */
 function reasonNote(change: ResourceChangeDocument): string | undefined {
+  if (resourceAction(change.change.actions) === "forget") return undefined;
   const resource = `${change.type}.${change.name}`;
   switch (change.action_reason) {
     case "delete_because_no_resource_config":

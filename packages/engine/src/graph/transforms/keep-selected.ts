@@ -1,3 +1,4 @@
+import type { Target } from "@landform/addrs";
 import { GraphDraft, reachable } from "@landform/dag";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import { concerns, type Selection } from "../selection.js";
@@ -27,7 +28,7 @@ type ConfigGraph = ReturnType<GraphDraft<ConfigVertex>["finish"]>;
 
 function chosen(graph: ConfigGraph, selection: Selection | undefined): readonly ConfigVertex[] {
   if (selection === undefined) return graph.vertices.filter(({ kind }) => kind === "directInvocation");
-  return selection.targets.length > 0 ? targeted(graph, selection) : notExcluded(graph, selection);
+  return selection.targets.length > 0 ? targeted(graph, selection.targets) : notExcluded(graph, selection);
 }
 
 /** A resource is never changed without its triggers. The result has cycles and only serves to find what is needed. */
@@ -39,22 +40,23 @@ function withTriggersNeeded(graph: ConfigGraph): ConfigGraph {
   return draft.finish();
 }
 
-function targeted({ vertices }: ConfigGraph, { targets }: Selection): readonly ConfigVertex[] {
+function targeted({ vertices }: ConfigGraph, targets: readonly Target[]): readonly ConfigVertex[] {
   return vertices.filter(
     (vertex) => isOfResource(vertex) && targets.some((target) => concerns(target, vertex.address)),
   );
 }
 
-/** Only what is excluded as a whole goes; single instances are left out when their block is expanded. */
+/** A block with excluded instances stays, and omits them when it is expanded. Everything that depends on the block goes. */
 function notExcluded(graph: ConfigGraph, { excludes }: Selection): readonly ConfigVertex[] {
-  const excluded = graph.vertices.filter(
-    (vertex) => isOfResource(vertex) && excludes.some((target) => isWhole(target) && concerns(target, vertex.address)),
-  );
-  const dropped = reachable(graph, excluded, "dependents");
+  const affected = new Set(targeted(graph, excludes));
+  const dependents = graph.vertices
+    .flatMap((vertex, index) => (affected.has(vertex) ? (graph.dependents[index] ?? []) : []))
+    .flatMap((index) => graph.vertices[index] ?? []);
+  const dropped = reachable(graph, [...targeted(graph, excludes.filter(isWhole)), ...dependents], "dependents");
   return graph.vertices.filter((vertex) => isOfResource(vertex) && !dropped.has(vertex));
 }
 
-function isWhole(target: Selection["excludes"][number]): boolean {
+function isWhole(target: Target): boolean {
   return target.kind !== "resourceInstance" && target.module.every(({ key }) => key === undefined);
 }
 

@@ -94,7 +94,8 @@ function orphanTask(
       ...(declared && { config: declared.config }),
     };
     const previousAddress = run.previousAddress(address);
-    const removal = declared === undefined ? removalOf(run.removed, configResourceOf(address)) : undefined;
+    const removal =
+      declared === undefined ? removalOf(run.removed, configResourceOf(address), block.dialect) : undefined;
     const destroy = removal?.destroy ?? declared?.config.lifecycle.destroy;
     const hasMoved = previousAddress !== address && reason === "delete_because_no_resource_config";
     const effects = await planOrphan(
