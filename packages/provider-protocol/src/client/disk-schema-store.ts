@@ -26,7 +26,7 @@ export function createDiskSchemaStore(directory: string, key: string, env: Envir
       const unfinished = `${file}.${randomUUID()}`;
       try {
         await makeDirectory(directory);
-        await writeFile(unfinished, [prefix, ...formatSchemas(schemas)]);
+        await writeFile(unfinished, Buffer.concat([prefix, ...formatSchemas(schemas)]));
         await rename(unfinished, file);
       } catch {
         await rm(unfinished, { force: true }).catch(() => {});
