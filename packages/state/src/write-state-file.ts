@@ -6,7 +6,7 @@ import {
   formatModuleInstance,
 } from "@landform/addrs";
 import { compareStrings, jsonString, typeToJsonText, type Value, valueToJson } from "@landform/cty";
-import { type Diagnostic, quoted } from "@landform/diagnostics";
+import { type Diagnostic, memoize, quoted } from "@landform/diagnostics";
 import { formatObject } from "./format-object.js";
 import { compact, indented, type Layout } from "./layout.js";
 import type {
@@ -112,6 +112,8 @@ function compareForFile(a: SortedResource, b: SortedResource): number {
   );
 }
 
+const providerJson = memoize((provider: ResourceState["provider"]) => jsonString(formatAbsProviderConfig(provider)));
+
 function formatResource({ module, state }: SortedResource, layout: Layout, dialect: Dialect | undefined): string {
   const { mode, type, name } = state.resource;
   const hasProviderKeys = [...state.instances.values()].some((instance) => instance.providerKey !== undefined);
@@ -121,7 +123,7 @@ function formatResource({ module, state }: SortedResource, layout: Layout, diale
     layout.member("type", jsonString(type)),
     layout.member("name", jsonString(name)),
   );
-  if (!hasProviderKeys) members.push(layout.member("provider", jsonString(formatAbsProviderConfig(state.provider))));
+  if (!hasProviderKeys) members.push(layout.member("provider", providerJson(state.provider)));
   const objects: string[] = [];
   const instances = [...state.instances].sort(([a], [b]) => compareInstanceKeys(a, b));
   for (const [key, instance] of instances) {

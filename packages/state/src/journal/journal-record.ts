@@ -35,8 +35,9 @@ export const objectPrefix = '{"kind":"object","state":';
 export function formatJournalRecord(record: JournalRecord): string {
   if (record.kind === "object") return `${objectPrefix}${stateOf(record).trimEnd()}}\n`;
   if (!("address" in record)) return `${JSON.stringify(record)}\n`;
-  const { address, deposedKey: deposed, ...rest } = record;
-  return `${JSON.stringify(Object.assign(rest, { address: formatAbsResourceInstance(address), deposed }))}\n`;
+  const { kind, address, deposedKey: deposed } = record;
+  const action = kind === "begin" ? record.action : undefined;
+  return `${JSON.stringify({ kind, action, address: formatAbsResourceInstance(address), deposed })}\n`;
 }
 
 function stateOf({ address, deposedKey, object, provider }: Extract<JournalRecord, { kind: "object" }>): string {
