@@ -1,7 +1,6 @@
 import {
   asNumber,
-  type CtyNumber,
-  formatNumber,
+  formatNumberBriefly,
   friendlyName,
   type KnownValue,
   lengthOf,
@@ -19,7 +18,7 @@ export function describeValue(value: KnownValue | NullValue): string {
     case "bool":
       return String(raw);
     case "number":
-      return formatBriefly(asNumber(value));
+      return formatNumberBriefly(asNumber(value));
     case "string":
       return quoted(String(raw));
     case "list":
@@ -63,35 +62,4 @@ function lengthInWords(value: UnknownValue): string {
     return bounded ? ` with between ${lengthMin} and ${lengthMax} elements` : ` with at least ${lengthMin} elements`;
   }
   return bounded ? ` with up to ${lengthMax} elements` : "";
-}
-
-const significantDigits = 10;
-
-/** At most ten significant digits; with an exponent where the number is very large or very small. */
-function formatBriefly(number: CtyNumber): string {
-  const match = /^(-?)(\d+)(?:\.(\d+))?$/.exec(formatNumber(number));
-  if (match === null) return formatNumber(number);
-  const [, sign = "", whole = "", fraction = ""] = match;
-  const all = `${whole}${fraction}`;
-  const firstDigit = all.search(/[1-9]/);
-  if (firstDigit < 0) return `${sign}0`;
-  const rounded = roundDigits(all.slice(firstDigit));
-  const exponent = whole.length - firstDigit - 1 + rounded.carry;
-  const { digits } = rounded;
-  if (exponent < -4 || exponent >= significantDigits) {
-    const mantissa = digits.length > 1 ? `${digits[0]}.${digits.slice(1)}` : digits;
-    return `${sign}${mantissa}e${exponent < 0 ? "-" : "+"}${String(Math.abs(exponent)).padStart(2, "0")}`;
-  }
-  if (exponent < 0) return `${sign}0.${"0".repeat(-exponent - 1)}${digits}`;
-  const padded = digits.padEnd(exponent + 1, "0");
-  const rest = padded.slice(exponent + 1);
-  return `${sign}${padded.slice(0, exponent + 1)}${rest === "" ? "" : `.${rest}`}`;
-}
-
-/** The first digits, rounded half up, without zeros at the end; `carry` is 1 where 9.99 became 10. */
-function roundDigits(digits: string): { readonly digits: string; readonly carry: number } {
-  if (digits.length <= significantDigits) return { digits: digits.replace(/0+$/, ""), carry: 0 };
-  const kept = BigInt(digits.slice(0, significantDigits)) + (Number(digits[significantDigits]) >= 5 ? 1n : 0n);
-  const text = kept.toString();
-  return { digits: text.replace(/0+$/, ""), carry: text.length - significantDigits };
 }

@@ -14,6 +14,7 @@ import {
   type Value,
   withMarks,
 } from "@landform/cty";
+import { byteLength } from "../scan/source-input.js";
 import type { Expression, TemplateExpression, TemplateForExpression } from "../syntax/expression.js";
 import { conversionMessage } from "./conversion-message.js";
 import { elementsOfCollection } from "./elements.js";
@@ -89,18 +90,11 @@ function leadingBytes(texts: readonly string[]): string {
   let bytes = 0;
   let length = 0;
   for (const character of text) {
-    bytes += byteLength(character);
+    bytes += byteLength(character, 0, character.length);
     if (bytes > longestPrefix) break;
     length += character.length;
   }
   return text.slice(0, length);
-}
-
-function byteLength(character: string): number {
-  const point = character.codePointAt(0) ?? 0;
-  if (point < 0x80) return 1;
-  if (point < 0x800) return 2;
-  return point < 0x10000 ? 3 : 4;
 }
 
 /** `%{for}`: the results joined. */

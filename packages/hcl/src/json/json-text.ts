@@ -1,4 +1,4 @@
-import { byteLength } from "../scan/source-input.js";
+import { byteLength, wellFormed } from "../scan/source-input.js";
 
 /** The text that a JSON string token stands for, or how many bytes into the token it goes wrong. */
 export type JsonText =
@@ -67,9 +67,4 @@ function nextSpecial(token: string, from: number): number {
     if (character === "\\" || character === '"') return index;
   }
   return token.length;
-}
-
-/** Half surrogate pairs become U+FFFD. */
-export function wellFormed(text: string): string {
-  return text.replace(/[\ud800-\udfff]/gu, "\ufffd");
 }

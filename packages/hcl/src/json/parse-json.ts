@@ -8,11 +8,12 @@ import {
   type SourceRange,
   type WithDiagnostics,
 } from "@landform/diagnostics";
+import { wellFormed } from "../scan/source-input.js";
 import { didYouMean } from "../suggestions.js";
 import type { JsonBody } from "../syntax/body.js";
 import type { JsonExpression, JsonMember, JsonNode } from "../syntax/expression.js";
 import { startOfNode } from "../syntax/start-range.js";
-import { decodeJsonString, wellFormed } from "./json-text.js";
+import { decodeJsonString } from "./json-text.js";
 import { type JsonToken, type JsonTokenKind, JsonTokens } from "./json-tokens.js";
 
 const startOfFile: SourcePosition = { line: 1, column: 1, byte: 0 };

@@ -36,7 +36,7 @@ function isAscii(text: string): boolean {
 }
 
 /** Half surrogate pairs can't be told in UTF-8: they become U+FFFD, as when the text is written to a file. */
-function wellFormed(text: string): string {
+export function wellFormed(text: string): string {
   return text.replace(/[\ud800-\udfff]/gu, "\ufffd");
 }
 
