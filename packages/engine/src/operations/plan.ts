@@ -22,7 +22,6 @@ import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
 import { concerns, parseSelection, type Selection, selectionWarning } from "../graph/selection.js";
 import type { ConfigVertex } from "../graph/vertex.js";
-import { checkTriggerOrder } from "../invocations/check-trigger-order.js";
 import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
@@ -44,6 +43,7 @@ import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { PlanRun } from "../walk/plan/plan-run.js";
 import { planVertex, recordPlanEffect } from "../walk/plan/plan-vertex.js";
 import { walk } from "../walk/walk.js";
+import { checkApplyOrder } from "./check-apply-order.js";
 import { validateConfig } from "./validate.js";
 
 /**
@@ -93,7 +93,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     const value =
       results &&
       assemblePlan({ context, request, results, schemas, startedAt, functionResults, errored: diags.hasErrors });
-    if (value !== undefined) checkTriggerOrder(planned.context, value, schemas, diags);
+    if (value !== undefined) checkApplyOrder(planned.context, value, schemas, diags);
     return { value, diagnostics: diags.items };
   });
 }

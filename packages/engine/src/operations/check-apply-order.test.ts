@@ -1,0 +1,19 @@
+import { expect, it } from "vitest";
+import { applied, planned } from "../testing/engine-fixture.js";
+
+/** The state of `name` alone, recorded while it depended on `other`. */
+async function dependent(name: string, other: string) {
+  const { state } = await applied(`
+    resource "test_object" "${other}" { name = "${other}" }
+    resource "test_object" "${name}" { name = "\${test_object.${other}.name}${name}" }
+  `);
+  return { ...state, resources: [...state.resources].filter(([address]) => address === `test_object.${name}`) };
+}
+
+it.each(["normal", "destroy"] as const)("reports a cycle among destructions in a %s plan", async (mode) => {
+  const [a, b] = [await dependent("a", "b"), await dependent("b", "a")];
+  const priorState = { ...a, resources: new Map([...a.resources, ...b.resources]) };
+  expect(await planned("", { mode, priorState, refresh: false })).toContain(
+    "Cycle: test_object.a (destroy), test_object.b (destroy)",
+  );
+});
