@@ -1,9 +1,16 @@
-/** Lets so many tasks run at once; the others wait in line. */
+const tasksPerTurn = 50;
+
+/**
+ * Limits how many tasks run at once; the others wait in order. It regularly yields to the event loop, because tasks
+ * without I/O would otherwise hold up signals, timers and the I/O of other tasks until the last of them is done.
+ */
 export class Limiter {
   readonly #limit: number;
   #free: number;
   readonly #line: (() => void)[] = [];
   #served = 0;
+  #started = 0;
+  #nextTurn: Promise<void> | undefined;
 
   constructor(limit: number) {
     this.#limit = Math.max(1, limit);
@@ -13,6 +20,8 @@ export class Limiter {
   async run<T>(task: () => Promise<T>): Promise<T> {
     if (this.#free > 0) this.#free--;
     else await new Promise<void>((resolve) => this.#line.push(resolve));
+    if (++this.#started % tasksPerTurn === 0) this.#nextTurn ??= this.#yield();
+    if (this.#nextTurn !== undefined) await this.#nextTurn;
     try {
       return await task();
     } finally {
@@ -37,6 +46,11 @@ export class Limiter {
     };
     await Promise.all(Array.from({ length: Math.min(items.length, this.#limit) }, worker));
     return results;
+  }
+
+  async #yield(): Promise<void> {
+    await new Promise((resolve) => setImmediate(resolve));
+    this.#nextTurn = undefined;
   }
 
   /** The place goes to the next in line, if any. */

@@ -35,3 +35,24 @@ it.each(["normal", "destroy"] as const)(
     expect(resource?.instances.size).toBe(mode === "normal" ? done : 8 - done);
   },
 );
+
+/** Interrupts as a signal does, on a later turn of the event loop. */
+class SignalledCloud extends TestCloud {
+  readonly interrupt = new AbortController();
+
+  override does(what: string): boolean {
+    setImmediate(() => this.interrupt.abort());
+    return super.does(what);
+  }
+}
+
+it("notices an interrupt although the provider never waits for I/O", async () => {
+  const cloud = new SignalledCloud();
+  const context = await contextFor({ "main.tf": many["main.tf"].replace("8", "200") }, cloud);
+  const { value } = await plan(context, planRequest);
+  if (value === undefined) return expect.unreachable();
+  const { state } = await apply({ ...context, signal: cloud.interrupt.signal }, { plan: value, variables: new Map() });
+  const [resource] = state.resources.values();
+  expect(resource?.instances.size).toBe(cloud.log.length);
+  expect(cloud.log.length).toBeLessThan(200);
+});
