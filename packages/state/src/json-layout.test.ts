@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compactJson, indentJson } from "./json-layout.js";
 
@@ -22,11 +23,17 @@ describe("indentJson", () => {
     { json: `{\n    "a": 1\n  }`, want: `{\n    "a": 1\n  }` },
     { json: `["a,{\\"b", "<"]`, want: `[\n    "a,{\\"b",\n    "\\u003c"\n  ]` },
   ])("$json", ({ json, want }) => {
-    expect(indentJson(json, "  ")).toBe(want);
+    expect(indentJson(json, 1)).toBe(want);
   });
 
-  it("gives what JSON.stringify gives", () => {
-    const value = { a: [{ b: [] }, [1, [2, {}]], "x"], c: { d: { e: null } } };
-    expect(indentJson(JSON.stringify(value), "")).toBe(JSON.stringify(value, null, 2));
+  it("agrees with JSON.stringify, whatever the layout of its input", () => {
+    fc.assert(
+      fc.property(fc.jsonValue(), fc.constantFrom("", " ", "  ", "\t"), (value, indent) => {
+        const format = (space: string) => JSON.stringify(value, null, space).replace(/[<>&\u2028\u2029]/g, "x");
+        expect(indentJson(`${indent}${format(indent)}${indent}`, 0)).toBe(format("  "));
+        expect(compactJson(`${format(indent)}${indent}`)).toBe(format(""));
+      }),
+      { numRuns: 500 },
+    );
   });
 });

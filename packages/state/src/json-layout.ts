@@ -10,8 +10,9 @@ function unicodeEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
 
-/** `json` (valid) without blanks between its parts; its literals stay as they are written, but for HTML escapes. */
+/** Valid `json` without whitespace between its tokens. Literals keep their form, apart from HTML escapes. */
 export function compactJson(json: string): string {
+  if (!looseWhitespace.test(json)) return escapeHtml(json);
   let done = "";
   let copiedTo = 0;
   for (let position = 0; position < json.length; ) {
@@ -29,106 +30,54 @@ export function compactJson(json: string): string {
   return escapeHtml(done + json.slice(copiedTo));
 }
 
+/** Whitespace outside a string is always next to punctuation, or at an end of the text. */
+const looseWhitespace = /(?:^|[[{,:])\s|\s(?:[\]},:]|$)/;
+
 /**
- * `json` (valid) laid out over lines, two spaces a level, as Go's encoder does; every line but the first starts with
- * `indent` (a run of spaces). Empty objects and arrays stay on one line. Text that is laid out so already is not
- * copied, which keeps writing back a state that was read cheap.
+ * Valid `json` laid out as Go's encoder does, with two spaces for each level. Every line but the first is indented by
+ * `depth` more levels. Empty objects and arrays stay on one line. Text that already has this layout is not copied.
  */
-export function indentJson(json: string, indent: string): string {
-  return escapeHtml(new JsonIndenter(json, indent).run());
+export function indentJson(json: string, depth: number): string {
+  let done = "";
+  let copiedTo = 0;
+  let level = depth;
+  let previous = 0;
+  let end = 0;
+  for (let start = endOfBlanks(json, 0); start < json.length; start = endOfBlanks(json, end)) {
+    const code = json.charCodeAt(start);
+    const isFirst = previous === 0x7b || previous === 0x5b;
+    const closes = code === 0x7d || code === 0x5d;
+    if (isFirst) level++;
+    if (closes) level--;
+    const gap = isFirst !== closes || previous === 0x2c ? lineBreak(level) : previous === 0x3a ? " " : "";
+    if (start - end !== gap.length || (start > end && !json.startsWith(gap, end))) {
+      done += json.slice(copiedTo, end) + gap;
+      copiedTo = start;
+    }
+    end = code === 0x22 ? endOfString(json, start) : start + 1;
+    previous = code;
+  }
+  return escapeHtml(done + json.slice(copiedTo, end));
 }
 
-/** Goes through a text once and copies only where the blanks between two tokens are not what they should be. */
-class JsonIndenter {
-  readonly #json: string;
-  #lineBreak: string;
-  #position = 0;
-  #done = "";
-  #copiedTo = 0;
+const lineBreaks = Array.from({ length: 16 }, (_, depth) => "\n".padEnd(1 + 2 * depth));
 
-  constructor(json: string, indent: string) {
-    this.#json = json;
-    this.#lineBreak = `\n${indent}`;
-  }
-
-  run(): string {
-    const json = this.#json;
-    this.#blanks("");
-    while (this.#position < json.length) {
-      const code = json.charCodeAt(this.#position);
-      if (code === 0x22) this.#position = endOfString(json, this.#position);
-      else if (code === 0x7b || code === 0x5b) {
-        if (this.#open(code + 2)) continue;
-      } else this.#position = endOfScalar(json, this.#position);
-      this.#afterValue();
-    }
-    return this.#done + json.slice(this.#copiedTo);
-  }
-
-  /** Past an opening bracket; false for an empty object or array, which is passed whole. */
-  #open(close: number): boolean {
-    this.#position++;
-    if (this.#nextCode() === close) {
-      this.#blanks("");
-      this.#position++;
-      return false;
-    }
-    this.#lineBreak += "  ";
-    this.#blanks(this.#lineBreak);
-    return true;
-  }
-
-  #afterValue(): void {
-    for (;;) {
-      const code = this.#nextCode();
-      if (code === 0x7d || code === 0x5d) {
-        this.#lineBreak = this.#lineBreak.slice(0, -2);
-        this.#blanks(this.#lineBreak);
-        this.#position++;
-        continue;
-      }
-      this.#blanks("");
-      this.#position++;
-      if (code === 0x2c) this.#blanks(this.#lineBreak);
-      else if (code === 0x3a) this.#blanks(" ");
-      return;
-    }
-  }
-
-  #nextCode(): number {
-    return this.#json.charCodeAt(endOfBlanks(this.#json, this.#position));
-  }
-
-  /** Goes past the blanks that are here and sees to it that the result has `wanted` instead. */
-  #blanks(wanted: string): void {
-    const end = endOfBlanks(this.#json, this.#position);
-    if (end - this.#position !== wanted.length || !this.#json.startsWith(wanted, this.#position)) {
-      this.#done += this.#json.slice(this.#copiedTo, this.#position) + wanted;
-      this.#copiedTo = end;
-    }
-    this.#position = end;
-  }
+/** A line break followed by the indentation of `depth` levels. */
+export function lineBreak(depth: number): string {
+  return lineBreaks[depth] ?? "\n".padEnd(1 + 2 * depth);
 }
 
 function endOfBlanks(json: string, start: number): number {
   let position = start;
-  while (json.charCodeAt(position) <= 0x20) position++;
+  while (position < json.length && json.charCodeAt(position) <= 0x20) position++;
   return position;
 }
 
 function endOfString(json: string, start: number): number {
-  let position = start + 1;
-  for (let code = json.charCodeAt(position); code !== 0x22; code = json.charCodeAt(position)) {
-    position += code === 0x5c ? 2 : 1;
+  for (let quote = json.indexOf('"', start + 1); quote >= 0; quote = json.indexOf('"', quote + 1)) {
+    let backslashes = 0;
+    while (json.charCodeAt(quote - backslashes - 1) === 0x5c) backslashes++;
+    if (backslashes % 2 === 0) return quote + 1;
   }
-  return position + 1;
-}
-
-function endOfScalar(json: string, start: number): number {
-  let position = start;
-  for (let code = json.charCodeAt(position); code > 0x20; code = json.charCodeAt(position)) {
-    if (code === 0x2c || code === 0x7d || code === 0x5d || code === 0x3a) break;
-    position++;
-  }
-  return position;
+  return json.length;
 }

@@ -36,6 +36,8 @@ export class StateManager {
   #current: StateFile | undefined;
   /** What was there first, until it is backed up. */
   #unsaved: StateFile | undefined;
+  /** The bytes of `#unsaved`, if they can serve as its backup: unencrypted, and written by this version. */
+  #unsavedBytes: Uint8Array | undefined;
 
   /** Without `encryption`, what is stored is in the clear. */
   constructor(store: StateStore, dialect: Dialect, log: Log = silentLog, encryption?: StateEncryption) {
@@ -55,6 +57,8 @@ export class StateManager {
     this.#isForced = false;
     this.#current = this.#stored;
     this.#unsaved = this.#stored;
+    const isCurrent = this.#encryption === undefined && this.#stored?.terraformVersion === this.#dialect.version;
+    this.#unsavedBytes = isCurrent && this.#store.writeBackup !== undefined ? stored : undefined;
     return [...diagnostics, ...(decrypted?.diagnostics ?? []), ...(read?.diagnostics ?? [])];
   }
 
@@ -172,11 +176,13 @@ export class StateManager {
     if (previous === undefined || this.#store.writeBackup === undefined) return [];
     if (statesEqual(file.state, previous.state)) return [];
     const backup = { ...previous, terraformVersion: this.#dialect.version };
-    const encrypted = await this.#encrypt(backup);
+    const encrypted = this.#unsavedBytes ?? (await this.#encrypt(backup));
     const diagnostics = isEncryptionProblem(encrypted)
       ? encryptionErrors(encrypted)
       : await this.#store.writeBackup(encrypted);
-    if (!hasErrors(diagnostics)) this.#unsaved = undefined;
+    if (hasErrors(diagnostics)) return diagnostics;
+    this.#unsaved = undefined;
+    this.#unsavedBytes = undefined;
     return diagnostics;
   }
 }

@@ -60,14 +60,13 @@ export class WorkingState {
   removeObject(address: AbsResourceInstance, deposedKey?: string): void {
     const instance = this.getInstance(address);
     if (instance === undefined) return;
-    const { current, deposed, ...rest } = instance;
     if (deposedKey === undefined) {
-      this.#replaceInstance(address, { ...rest, deposed });
+      this.#replaceInstance(address, instance.deposed.size === 0 ? undefined : withoutCurrent(instance));
       return;
     }
-    const left = new Map(deposed);
+    const left = new Map(instance.deposed);
     left.delete(deposedKey);
-    this.#replaceInstance(address, { ...rest, ...(current !== undefined && { current }), deposed: left });
+    this.#replaceInstance(address, { ...instance, deposed: left });
   }
 
   /** Make the current object a deposed one, so that another can take its place; its new key, if there was one. */
@@ -157,7 +156,7 @@ export class WorkingState {
     if (isEmpty) instances.delete(address.key);
     else instances.set(address.key, instance);
     if (instances.size === 0) this.#resources.delete(key);
-    else this.#resources.set(key, { ...resource, instances });
+    else if (instances !== resource.instances) this.#resources.set(key, { ...resource, instances });
   }
 
   #ownInstances(instances: ReadonlyMap<InstanceKey, InstanceState> | undefined): Map<InstanceKey, InstanceState> {
@@ -183,6 +182,10 @@ export function isEmptyState({ outputs, resources }: State): boolean {
 }
 
 const noDeposed: ReadonlyMap<string, StoredObject> = new Map();
+
+function withoutCurrent({ current: _, ...rest }: InstanceState): InstanceState {
+  return rest;
+}
 
 function withDeposed(
   current: StoredObject | undefined,

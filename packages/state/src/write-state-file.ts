@@ -1,4 +1,6 @@
 import {
+  type AbsProviderConfig,
+  type AbsResource,
   compareInstanceKeys,
   type Dialect,
   formatAbsProviderConfig,
@@ -95,7 +97,7 @@ function formatResources(state: State, layout: Layout, dialect: Dialect | undefi
   }
   resources.sort(compareForFile);
   return layout.array(
-    resources.map((each) => formatResource(each, layout, dialect)),
+    resources.map((each) => formatResource(each.state, layout, dialect)),
     2,
   );
 }
@@ -112,18 +114,27 @@ function compareForFile(a: SortedResource, b: SortedResource): number {
   );
 }
 
-const providerJson = memoize((provider: ResourceState["provider"]) => jsonString(formatAbsProviderConfig(provider)));
+const providerJson = memoize((provider: AbsProviderConfig) => jsonString(formatAbsProviderConfig(provider)));
 
-function formatResource({ module, state }: SortedResource, layout: Layout, dialect: Dialect | undefined): string {
-  const { mode, type, name } = state.resource;
-  const hasProviderKeys = [...state.instances.values()].some((instance) => instance.providerKey !== undefined);
-  const members = module === "" ? [] : [layout.member("module", jsonString(module))];
+/** The members of a resource that precede its instances. `provider` is undefined if each instance names its own. */
+export function resourceHeader(
+  { module, resource }: AbsResource,
+  provider: AbsProviderConfig | undefined,
+  layout: Layout,
+): readonly string[] {
+  const members = module.length === 0 ? [] : [layout.member("module", jsonString(formatModuleInstance(module)))];
   members.push(
-    layout.member("mode", jsonString(mode)),
-    layout.member("type", jsonString(type)),
-    layout.member("name", jsonString(name)),
+    layout.member("mode", jsonString(resource.mode)),
+    layout.member("type", jsonString(resource.type)),
+    layout.member("name", jsonString(resource.name)),
   );
-  if (!hasProviderKeys) members.push(layout.member("provider", providerJson(state.provider)));
+  if (provider !== undefined) members.push(layout.member("provider", providerJson(provider)));
+  return members;
+}
+
+function formatResource(state: ResourceState, layout: Layout, dialect: Dialect | undefined): string {
+  const hasProviderKeys = [...state.instances.values()].some((instance) => instance.providerKey !== undefined);
+  const header = resourceHeader(state, hasProviderKeys ? undefined : state.provider, layout);
   const objects: string[] = [];
   const instances = [...state.instances].sort(([a], [b]) => compareInstanceKeys(a, b));
   for (const [key, instance] of instances) {
@@ -134,8 +145,7 @@ function formatResource({ module, state }: SortedResource, layout: Layout, diale
     if (instance.current !== undefined) add(instance.current);
     for (const [deposed, object] of sortedByKey(instance.deposed)) add(object, deposed);
   }
-  members.push(layout.member("instances", layout.array(objects, 4)));
-  return layout.object(members, 3);
+  return layout.object([...header, layout.member("instances", layout.array(objects, 4))], 3);
 }
 
 function sortedByKey<T>(map: ReadonlyMap<string, T>): readonly (readonly [string, T])[] {

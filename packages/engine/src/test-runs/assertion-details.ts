@@ -29,7 +29,7 @@ export function assertionDetails(
 }
 
 function redactedJson(value: Value): string {
-  return indentJson(compactJson(value), "");
+  return indentJson(compactJson(value), 0);
 }
 
 function compactJson(value: Value): string {

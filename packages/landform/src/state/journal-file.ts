@@ -10,7 +10,7 @@ import {
   writeSync,
 } from "node:fs";
 import path from "node:path";
-import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import type { ApplyJournal, ObjectChange, ProviderOperation } from "@landform/engine";
 import type { JournalRecord } from "@landform/state";
 import type { JournalCipher } from "../encryption/journal-cipher.js";
@@ -46,15 +46,16 @@ export class JournalFile implements ApplyJournal {
   }
 
   change({ address, deposedKey, object, provider, providerKey }: ObjectChange): void {
-    const place = { address, ...(deposedKey !== undefined && { deposedKey }) };
-    const manager = { config: provider, ...(providerKey !== undefined && { key: providerKey }) };
     this.#write(
-      object === undefined ? { kind: "gone", ...place } : { kind: "object", ...place, object, provider: manager },
+      object === undefined
+        ? { kind: "gone", address, deposedKey }
+        : { kind: "object", address, deposedKey, object, provider: { config: provider, key: providerKey } },
     );
   }
 
-  end({ action: _, ...object }: ProviderOperation): void {
-    if (this.#open.delete(nameOf(object))) this.#write({ kind: "end", ...object });
+  end(operation: ProviderOperation): void {
+    const { address, deposedKey } = operation;
+    if (this.#open.delete(nameOf(operation))) this.#write({ kind: "end", address, deposedKey });
   }
 
   /** A snapshot with this serial is about to be written. */
@@ -108,17 +109,10 @@ export class JournalFile implements ApplyJournal {
 
 /** A record cut short ends what can be read of the journal, so nothing may follow it. */
 function writeWhole(descriptor: number, lines: string): void {
-  const bytes = Buffer.from(lines);
-  if (writeSync(descriptor, bytes) < bytes.length) throw new Error("the disk is full");
+  if (writeSync(descriptor, lines) < Buffer.byteLength(lines)) throw new Error("the disk is full");
 }
 
-function nameOf({
-  address,
-  deposedKey,
-}: {
-  readonly address: AbsResourceInstance;
-  readonly deposedKey?: string;
-}): string {
+function nameOf({ address, deposedKey }: ProviderOperation): string {
   return `${formatAbsResourceInstance(address)} ${deposedKey ?? ""}`;
 }
 

@@ -37,7 +37,7 @@ export function formatEnvelope(
     encryption_version: version,
   };
   const json = compactJson(JSON.stringify(document));
-  return layout === "compact" ? json : `${indentJson(json, "")}\n`;
+  return layout === "compact" ? json : `${indentJson(json, 0)}\n`;
 }
 
 /** The text is no envelope; `message` if it is not even JSON, or its members are no text. */

@@ -1,12 +1,14 @@
-import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsProviderInstance, formatAbsResourceInstance } from "@landform/addrs";
+import { formatObject } from "../format-object.js";
+import { compact } from "../layout.js";
 import type { StoredObject } from "../state.js";
-import { emptyState, type ManagingProvider, WorkingState } from "../working-state.js";
-import { formatStateFile } from "../write-state-file.js";
+import type { ManagingProvider } from "../working-state.js";
+import { resourceHeader } from "../write-state-file.js";
 
 /** Which object a record is about. */
 export interface JournaledObject {
   readonly address: AbsResourceInstance;
-  readonly deposedKey?: string;
+  readonly deposedKey?: string | undefined;
 }
 
 /** One line of a journal. The first is always a `start`. */
@@ -33,7 +35,7 @@ export const objectPrefix = '{"kind":"object","state":';
 
 /** A record as a line of JSON. An object stands in a state file of its own, so that it is read as all others are. */
 export function formatJournalRecord(record: JournalRecord): string {
-  if (record.kind === "object") return `${objectPrefix}${stateOf(record).trimEnd()}}\n`;
+  if (record.kind === "object") return `${objectPrefix}${stateOf(record)}}\n`;
   if (!("address" in record)) return `${JSON.stringify(record)}\n`;
   const { kind, address, deposedKey: deposed } = record;
   const action = kind === "begin" ? record.action : undefined;
@@ -41,7 +43,9 @@ export function formatJournalRecord(record: JournalRecord): string {
 }
 
 function stateOf({ address, deposedKey, object, provider }: Extract<JournalRecord, { kind: "object" }>): string {
-  const state = new WorkingState(emptyState);
-  state.setObject(address, object, provider, deposedKey);
-  return formatStateFile({ terraformVersion: "", serial: 0, lineage: "", state: state.snapshot() }, "compact");
+  const providerInstance =
+    provider.key === undefined ? undefined : formatAbsProviderInstance({ config: provider.config, key: provider.key });
+  const entry = formatObject({ key: address.key, object, deposed: deposedKey, provider: providerInstance }, compact);
+  const header = resourceHeader(address, providerInstance === undefined ? provider.config : undefined, compact);
+  return `{"version":4,"resources":[{${header.join(",")},"instances":[${entry}]}]}`;
 }
