@@ -1,4 +1,5 @@
 import { compareStrings } from "@landform/cty";
+import { memoize } from "@landform/diagnostics";
 import { compareInstanceKeys, formatInstanceKey, type InstanceKey } from "./instance-key.js";
 import {
   compareModuleInstances,
@@ -43,8 +44,11 @@ const modePrefix: Readonly<Record<ResourceMode, string>> = {
 
 /** `aws_instance.web`, `data.aws_ami.web`, `ephemeral.x.y`. */
 export function formatResource(resource: Resource): string {
-  return `${modePrefix[resource.mode]}${resource.type}.${resource.name}`;
+  return resourceText(resource);
 }
+
+/** The text is a map key for every instance of the resource, and V8 hashes each string only once. */
+const resourceText = memoize(({ mode, type, name }: Resource) => `${modePrefix[mode]}${type}.${name}`);
 
 /** `module.a.aws_instance.web`. */
 export function formatConfigResource(address: ConfigResource): string {

@@ -13,7 +13,7 @@ export function directWriter(fd: number): DirectWriter | undefined {
   if (process.platform === "win32" || !canBeWrittenTo(fd)) return undefined;
   return (text) => {
     try {
-      writeAll(fd, Buffer.from(text));
+      writeAll(fd, text);
       return true;
     } catch (error) {
       if (fd === 1 && ["ENOSPC", "EDQUOT", "EFBIG", "EIO"].includes(codeOf(error))) {
@@ -46,10 +46,17 @@ function isNullDevice(about: { isCharacterDevice(): boolean; readonly rdev: numb
   return about.isCharacterDevice() && about.rdev === statSync("/dev/null").rdev;
 }
 
-function writeAll(fd: number, bytes: Uint8Array): void {
-  for (let at = 0; at < bytes.length; ) {
+function writeAll(fd: number, text: string): void {
+  let written = whenReady(() => writeSync(fd, text));
+  if (written === Buffer.byteLength(text)) return;
+  const bytes = Buffer.from(text);
+  while (written < bytes.length) written += whenReady(() => writeSync(fd, bytes, written));
+}
+
+function whenReady(write: () => number): number {
+  for (;;) {
     try {
-      at += writeSync(fd, bytes, at);
+      return write();
     } catch (error) {
       // A pipe that somebody else made non-blocking is full.
       if (!isBusy(error)) throw error;

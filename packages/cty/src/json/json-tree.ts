@@ -60,8 +60,12 @@ class JsonParser {
 
   /** The next character that is no blank; "" at the end. */
   peek(): string {
-    while (isBlank(this.#text.charCodeAt(this.#position))) this.#position++;
-    return this.#text.charAt(this.#position);
+    const text = this.#text;
+    // A read past the end would make V8 discard the optimized code.
+    for (; this.#position < text.length; this.#position++) {
+      if (!isBlank(text.charCodeAt(this.#position))) return text.charAt(this.#position);
+    }
+    return "";
   }
 
   #take(pattern: RegExp): string {

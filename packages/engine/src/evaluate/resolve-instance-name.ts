@@ -23,7 +23,7 @@ export function resolveInstanceName(
       const name = attributeName(reference, 0);
       if (name === undefined) return malformed(reference, diags);
       const attribute = reference.root === "count" ? countAttribute : eachAttribute;
-      const value = attribute(data, name, referenceRange(reference, 1), diags);
+      const value = attribute(data, name, reference, diags);
       return value === undefined ? unresolved(reference) : { value, stepsTaken: 1 };
     }
     default:
@@ -31,28 +31,29 @@ export function resolveInstanceName(
   }
 }
 
-function countAttribute(data: InstanceData, name: string, range: SourceRange, diags: DiagnosticSink) {
+function countAttribute(data: InstanceData, name: string, reference: ScopeReference, diags: DiagnosticSink) {
   if (name !== "index") {
     const detail = `The "count" object does not have an attribute named "${name}". The only supported attribute is count.index, which is the index of each instance of a resource block that has the "count" argument set.`;
-    diags.add(errorAt(range, 'Invalid "count" attribute', detail));
+    diags.add(errorAt(referenceRange(reference, 1), 'Invalid "count" attribute', detail));
     return undefined;
   }
   if (data.countIndex === undefined) {
     const detail =
       'The "count" object can only be used in "module", "resource", and "data" blocks, and only when the "count" argument is set.';
-    diags.add(errorAt(range, 'Reference to "count" in non-counted context', detail));
+    diags.add(errorAt(referenceRange(reference, 1), 'Reference to "count" in non-counted context', detail));
   }
   return data.countIndex;
 }
 
-function eachAttribute(data: InstanceData, name: string, range: SourceRange, diags: DiagnosticSink) {
+function eachAttribute(data: InstanceData, name: string, reference: ScopeReference, diags: DiagnosticSink) {
   if (name !== "key" && name !== "value") {
     const detail = `The "each" object does not have an attribute named "${name}". The supported attributes are each.key and each.value, the current key and value pair of the "for_each" attribute set.`;
-    diags.add(errorAt(range, 'Invalid "each" attribute', detail));
+    diags.add(errorAt(referenceRange(reference, 1), 'Invalid "each" attribute', detail));
     return undefined;
   }
   const value = name === "key" ? data.eachKey : data.eachValue;
   if (value !== undefined) return value;
+  const range = referenceRange(reference, 1);
   diags.add(name === "key" ? noForEach(range) : errorAt(range, "each.value cannot be used in this context", lostValue));
   return undefined;
 }

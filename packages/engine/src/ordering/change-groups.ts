@@ -8,7 +8,7 @@ import {
 } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
 import type { State } from "@landform/state";
-import type { ApplyVertex, DestroyVertex, Vertex } from "../graph/vertex.js";
+import type { ApplyVertex, DestroyVertex } from "../graph/vertex.js";
 import { isDestroyedLate } from "./object-before.js";
 
 /** What happens to objects of one resource: they are made or changed, or destroyed before or after that. */
@@ -18,23 +18,21 @@ export type Stage = "changed" | "destroyed early" | "destroyed late";
 export interface ChangeGroup {
   /** Tells groups apart. */
   readonly name: string;
-  readonly members: readonly (ApplyVertex | DestroyVertex)[];
+  readonly members: readonly Member[];
 }
+
+type Member = ApplyVertex | DestroyVertex;
 
 /** Finds what is going to happen to a resource. */
 export class ChangeGroups {
-  readonly #byResource = new Map<string, (ApplyVertex | DestroyVertex)[]>();
-  readonly #byModuleInstance = new Map<string, (ApplyVertex | DestroyVertex)[]>();
+  readonly #vertices: readonly Member[];
+  readonly #state: State;
+  /** Built on first use: objects without dependencies never ask. */
+  #groups: ReadonlyMap<string, readonly Member[]> | undefined;
 
-  constructor(vertices: Iterable<Vertex>, state: State) {
-    for (const vertex of vertices) {
-      const stage = stageOf(vertex, state);
-      if (stage === undefined || (vertex.kind !== "apply" && vertex.kind !== "destroy")) continue;
-      const { address } = vertex.change;
-      const name = groupName(stage, formatConfigResource(configResourceOf(address)));
-      addToGroup(this.#byResource, name, vertex);
-      addToGroup(this.#byModuleInstance, nameInModule(name, address), vertex);
-    }
+  constructor(vertices: readonly Member[], state: State) {
+    this.#vertices = vertices;
+    this.#state = state;
   }
 
   /**
@@ -43,19 +41,33 @@ export class ChangeGroups {
    */
   find(stage: Stage, resource: string, address: AbsResourceInstance): ChangeGroup | undefined {
     const name = groupName(stage, resource);
-    const members = this.#byResource.get(name);
+    this.#groups ??= groupChanges(this.#vertices, this.#state);
+    const members = this.#groups.get(name);
     const first = members?.[0];
     if (members === undefined || first === undefined) return undefined;
     if (!modulesEqual(moduleOf(first.change.address.module), moduleOf(address.module))) return { name, members };
     const narrowName = nameInModule(name, address);
-    const narrow = this.#byModuleInstance.get(narrowName);
+    const narrow = this.#groups.get(narrowName);
     return narrow && { name: narrowName, members: narrow };
   }
 }
 
-function stageOf(vertex: Vertex, state: State): Stage | undefined {
+/** Each vertex is in the group of its resource, and in that of its resource in one module instance. */
+function groupChanges(vertices: readonly Member[], state: State): ReadonlyMap<string, readonly Member[]> {
+  const groups = new Map<string, Member[]>();
+  for (const vertex of vertices) {
+    const stage = stageOf(vertex, state);
+    if (stage === undefined) continue;
+    const { address } = vertex.change;
+    const name = groupName(stage, formatConfigResource(configResourceOf(address)));
+    addToGroup(groups, name, vertex);
+    addToGroup(groups, nameInModule(name, address), vertex);
+  }
+  return groups;
+}
+
+function stageOf(vertex: Member, state: State): Stage | undefined {
   if (vertex.kind === "apply") return vertex.change.change.action === "no-op" ? undefined : "changed";
-  if (vertex.kind !== "destroy") return undefined;
   return isDestroyedLate(vertex, state) ? "destroyed late" : "destroyed early";
 }
 

@@ -20,7 +20,7 @@ import { isDestroyedLate, objectBefore } from "./object-before.js";
 export function connectDestroys(draft: GraphDraft<Vertex>, { plan, facts }: ApplyGraphInput): void {
   const actions = [...draft.vertices()].filter((vertex) => vertex.kind === "destroy" || vertex.kind === "apply");
   if (!actions.some(({ kind }) => kind === "destroy")) return;
-  const groups = new ChangeGroups(draft.vertices(), plan.priorState);
+  const groups = new ChangeGroups(actions, plan.priorState);
   const edges = new GroupEdges(draft);
   for (const vertex of actions) {
     const { change } = vertex;

@@ -2,7 +2,7 @@ import { type AbsResourceInstance, providersEqual } from "@landform/addrs";
 import { compareStrings, nullValue, rawEquals, type Value } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
-import type { DecodedObject, StoredObject } from "@landform/state";
+import type { DecodedObject } from "@landform/state";
 import type { Effect } from "../walk/findings.js";
 import type { FoundObject } from "./found-object.js";
 import { managerOf } from "./manager-of.js";
@@ -10,7 +10,7 @@ import { moveStored } from "./move-stored.js";
 import { readStored } from "./read-stored.js";
 import { refreshObject } from "./refresh.js";
 import type { ResourceInstance } from "./resource-block.js";
-import { storedForm } from "./stored-form.js";
+import { storedForm, withMetadataOf } from "./stored-form.js";
 
 /** An object of the state before anything is planned for it. */
 export interface PresentObject {
@@ -65,7 +65,7 @@ export function presentEffects(
     current === undefined
       ? undefined
       : keepsForm
-        ? withoutValue(before, current)
+        ? withMetadataOf(instance, current, before)
         : storedForm(instance, current, diags);
   const effects: Effect[] = [
     { kind: "object", in: "previousRun", object: before, ...place },
@@ -86,18 +86,6 @@ export function presentEffects(
 
 function isSameIdentity(a: Value | undefined, b: Value | undefined): boolean {
   return a === undefined || b === undefined ? a === b : rawEquals(a, b);
-}
-
-/** `stored` with everything else of `object`, whose value is the same: no need to encode it again. */
-function withoutValue(stored: StoredObject, object: DecodedObject): StoredObject {
-  const { skipDestroy: _, ...rest } = stored;
-  return {
-    ...rest,
-    private: object.private,
-    dependencies: object.dependencies,
-    createBeforeDestroy: object.createBeforeDestroy,
-    ...(object.skipDestroy === true ? { skipDestroy: true } : {}),
-  };
 }
 
 /** Two sorted lists of addresses as one. */

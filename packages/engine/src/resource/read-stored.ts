@@ -1,5 +1,5 @@
 import { formatProvider, impliedLocalName } from "@landform/addrs";
-import { conforms, markAtPaths, type Path, type Type, type Value } from "@landform/cty";
+import { conforms, markAtPaths, type Path, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject, StoredObject } from "@landform/state";
@@ -9,6 +9,7 @@ import { keepsToItself } from "./check-write-only.js";
 import { readIdentity } from "./identity.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import type { ResourceInstance } from "./resource-block.js";
+import { isEncodedAs } from "./stored-form.js";
 import { withoutRemovedAttributes } from "./without-removed-attributes.js";
 
 /** Decode an object of the state. Its provider is always asked to bring it up to the present schema. */
@@ -50,15 +51,10 @@ export async function readStored(
   });
 }
 
-/** Objects that have nothing but what the type has: an operation may read each several times. */
-const complete = new WeakMap<StoredObject, Type>();
-
 /** What an older schema had is for the provider to see, which may make something of it. */
 function presentAttributes(json: string, stored: StoredObject, { block: { schema, type } }: ResourceInstance): string {
-  if (stored.schemaVersion !== schema.version || complete.get(stored) === type) return json;
-  const present = withoutRemovedAttributes(json, type);
-  if (present === json) complete.set(stored, type);
-  return present;
+  if (stored.schemaVersion !== schema.version || isEncodedAs(stored, type)) return json;
+  return withoutRemovedAttributes(json, type);
 }
 
 const invalidUpgrade = "Invalid resource state upgrade";

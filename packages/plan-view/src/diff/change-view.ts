@@ -30,6 +30,7 @@ export function viewOf(change: ChangeDocument): ChangeView {
 
 /** Where null means that nothing is there: outputs, arguments of blocks, and attributes that a schema lists. */
 export function withoutNull(view: ChangeView): ChangeView {
+  if (view.before !== null && view.after !== null) return view;
   return { ...view, before: view.before ?? undefined, after: view.after ?? undefined };
 }
 

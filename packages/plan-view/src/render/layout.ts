@@ -70,6 +70,8 @@ export function hiddenNote(count: number, noun: string, context: RenderContext):
 
 /** An attribute name as it would be written in configuration. */
 export function attributeName(name: string): string {
+  // The Unicode pattern takes milliseconds to compile.
+  if (/^[a-z_][a-z0-9_]*$/.test(name)) return name;
   return /^[\p{ID_Start}_][\p{ID_Continue}-]*$/u.test(name) ? name : JSON.stringify(name);
 }
 
