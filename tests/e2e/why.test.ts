@@ -80,9 +80,9 @@ data "local_file" "later" {
     expect((await box.run(["why", "terraform_data.read"])).stdout).toMatchInlineSnapshot(`
       "terraform_data.read[0] will be updated in-place:
         - input.changing is to change
-              main.tf:12  input = { fixed = [terraform_data.other.id], changing = "\${local.settings.text} \${count.index}" }
+              main.tf:12  changing = "\${local.settings.text} \${count.index}"
               local.settings.text
-                main.tf:5  settings = { text = data.local_file.conf.content, other = terraform_data.other.id }
+                main.tf:5  text = data.local_file.conf.content
                 data.local_file.conf.content
                   main.tf:1  data "local_file" "conf" {
         - the provider sets output anew
@@ -157,10 +157,12 @@ output "id" {
     expect(await why("output.ids")).toMatchInlineSnapshot(`
       "output.ids will change:
             main.tf:10  value = [for one in module.m : one.id]
-            module.m
-              main.tf:1  module "m" {
+            module.m.id
+              m/main.tf:6  value = terraform_data.a.id
               module.m.terraform_data.a.id
                 module.m["a"].terraform_data.a must be replaced
+            module.m
+              main.tf:3
 
       module.m["a"].terraform_data.a must be replaced:
         - triggers_replace can't be changed in place
@@ -168,6 +170,7 @@ output "id" {
               module.m["a"].var.size
                 main.tf:4  size     = each.value
                 each.value
+                  main.tf:3
       "
     `);
     expect(await why("data.local_file.conf")).toBe(
@@ -194,6 +197,35 @@ output "id" {
     const { stdout } = await box.run(["why", "terraform_data.s"]);
     expect(stdout).toContain("  - input is to change\n        main.tf:2\n");
     expect(stdout).not.toContain("hush");
+  });
+
+  it("shows no secret that is written beside or behind an ordinary value", async () => {
+    const files = (n: number) => ({
+      "main.tf": `locals { password = "hush-${n}" }
+resource "terraform_data" "a" {
+  input            = { "é" = sensitive("hush"), user = "user-${n}" } # hush
+  triggers_replace = md5(local.password)
+}
+resource "terraform_data" "b" {
+  for_each = { k${n} = "hush" }
+  input    = sensitive(each.value)
+}
+output "o" {
+  value     = "hush-${n}"
+  sensitive = true
+}`,
+      "more.tf.json": JSON.stringify({
+        resource: { terraform_data: { [`c${n}`]: { input: `\${sensitive("hush")}` } } },
+      }),
+    });
+    const box = sandbox(files(1));
+    await box.run(["apply", "-auto-approve"]);
+    box.write(files(2));
+    const { stdout } = await box.run(["plan", "-explain", "-no-color"]);
+    const explanation = stdout.slice(stdout.indexOf("Changes to Outputs"));
+    expect(explanation).toContain('main.tf:3  user = "user-2"\n');
+    expect(explanation).toContain("output.o will change:\n      main.tf:11\n");
+    expect(explanation).not.toContain("hush");
   });
 
   it.each([

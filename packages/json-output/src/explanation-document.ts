@@ -41,6 +41,7 @@ export interface CauseDocument {
 export interface OriginDocument {
   readonly name: string;
   readonly range?: RangeDocument;
+  readonly changed_outside?: boolean;
   /** The addresses of the planned changes that it is. */
   readonly changes?: readonly string[];
   readonly origins?: readonly OriginDocument[];
@@ -108,10 +109,11 @@ function writtenMembers(written: Written | undefined): Pick<CauseDocument, "rang
   return { range: rangeDocument(range), ...(origins.length > 0 && { origins: origins.map(originDocument) }) };
 }
 
-function originDocument({ name, range, changes, from }: Origin): OriginDocument {
+function originDocument({ name, range, changes, changedOutside, from }: Origin): OriginDocument {
   return {
     name,
     ...(range && { range: rangeDocument(range) }),
+    ...(changedOutside && { changed_outside: true }),
     ...(changes.length > 0 && { changes: changes.map(addressOf) }),
     ...(from.length > 0 && { origins: from.map(originDocument) }),
   };

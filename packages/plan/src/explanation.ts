@@ -2,7 +2,7 @@ import type { Path } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 import type { ActionReason, OutputChange, ResourceInstanceChange } from "./plan.js";
 
-/** Why something is planned for one object. It names attributes and places but no values, so no secret is in it. */
+/** Why something is planned for one object. Causes name attributes and places; only the changes hold values. */
 export interface Explanation {
   readonly change: ResourceInstanceChange;
   /** The most important first; none when there is nothing to do. */
@@ -62,17 +62,23 @@ export interface AttributeCause {
 export interface Written {
   readonly range: SourceRange;
   readonly origins: readonly Origin[];
+  /** Show only the location, not the source text, of this and its origins. */
+  readonly mayBeSecret?: boolean;
 }
 
 /**
- * Something that a value is made from: a variable of the root module, an object that is going to change, or what leads
- * to such.
+ * Something that a value is made from: a variable, a constant, a data source, an object that changes, or what leads to
+ * one of these.
  */
 export interface Origin {
   /** In full: `module.a.local.size`. */
   readonly name: string;
   /** Where its own value is written. */
   readonly range?: SourceRange;
+  /** Show only the location, not the source text, of this and of `from`. */
+  readonly mayBeSecret?: boolean;
+  /** Of a resource: no change is planned for it, but the refresh found another value. */
+  readonly changedOutside?: boolean;
   /** Of a resource: those of its planned changes that matter. */
   readonly changes: readonly ResourceInstanceChange[];
   readonly from: readonly Origin[];

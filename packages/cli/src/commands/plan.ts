@@ -102,9 +102,9 @@ function planHere(
 /** Of everything that is going to change or has moved. */
 async function explanationsOf(project: Project, made: Plan): Promise<string> {
   const explainer = await explainPlan(project, made);
-  const explanations = made.changes
-    .map((change) => explainer.resource(change))
-    .filter(({ causes }) => causes.length > 0);
+  const resources = made.changes.map((change) => explainer.resource(change)).filter(({ causes }) => causes.length > 0);
+  const outputs = made.outputChanges.filter(({ action }) => action !== "no-op");
+  const explanations = [...resources, ...outputs.map((change) => explainer.output(change))];
   return explanations.length === 0 ? "" : `\n${explanationText(explanations, project.lookup)}`;
 }
 

@@ -97,7 +97,7 @@ async function showExplanation(
   const explainer = await explainPlan(project, plan);
   const explanations =
     address.kind === "output" ? explainOutput(plan, address.name, explainer) : explainObjects(plan, address, explainer);
-  if (explanations.length === 0) return report(context, [notPlanned(address)]) ? 1 : 0;
+  if (explanations.length === 0) return report(context, [notPlanned(address, plan)]) ? 1 : 0;
   if (!isJson) {
     context.terminal.out(explanationText(explanations, project.lookup));
     return 0;
@@ -156,11 +156,15 @@ async function showAsJson(
   context.terminal.out(formatDocument({ ...explanationsDocument(explanations) }));
 }
 
-function notPlanned(subject: Subject): Diagnostic {
+function notPlanned(subject: Subject, { mode }: Plan): Diagnostic {
+  const advice =
+    mode === "refresh-only"
+      ? "A refresh-only plan changes no objects; it lists those that changed outside."
+      : "The plan and state list commands show which addresses there are.";
   return {
     severity: "error",
     summary: "Nothing planned for this address",
-    detail: `The plan does not have ${formatSubject(subject)}. The plan and state list commands show which addresses there are.`,
+    detail: `The plan does not have ${formatSubject(subject)}. ${advice}`,
   };
 }
 

@@ -13,6 +13,7 @@ import type {
   ResourceInstanceChange,
   Written,
 } from "@landform/plan";
+import { sourceExcerpt } from "./source-excerpt.js";
 
 /** Why changes are planned, as people read it: one paragraph a change, with the lines that ask for it. */
 export function explanationText(
@@ -138,24 +139,31 @@ const reasonWords: Readonly<Record<ActionReason, string>> = {
   forgot_because_lifecycle_destroy_in_config: "the configuration says lifecycle { destroy = false }",
 };
 
-function writtenLines(written: Written | undefined, sources: SourceLookup): readonly string[] {
+function writtenLines(written: Written | undefined, lookup: SourceLookup): readonly string[] {
   if (written === undefined) return [];
+  const sources = written.mayBeSecret ? noSources : lookup;
   return [lineAt(written.range, sources), ...written.origins.flatMap((origin) => originLines(origin, sources))];
 }
 
+const maxListedChanges = 10;
+
 /** What a value is made from, each step further in. */
-function originLines({ name, range, changes, from }: Origin, sources: SourceLookup): readonly string[] {
+function originLines(
+  { name, range, changes, from, mayBeSecret, changedOutside }: Origin,
+  lookup: SourceLookup,
+): readonly string[] {
+  const sources = mayBeSecret ? noSources : lookup;
   return [
-    `    ${name}`,
+    `    ${name}${changedOutside ? " (changed outside since the last run)" : ""}`,
     ...(range === undefined ? [] : [`  ${lineAt(range, sources)}`]),
-    ...changes.map((change) => `      ${nameOf(change)} ${actionWords[change.change.action]}`),
+    ...changes
+      .slice(0, maxListedChanges)
+      .map((change) => `      ${nameOf(change)} ${actionWords[change.change.action]}`),
+    ...(changes.length > maxListedChanges ? [`      and ${changes.length - maxListedChanges} more`] : []),
     ...from.flatMap((origin) => originLines(origin, sources).map((line) => `  ${line}`)),
   ];
 }
 
-/** The place with the first of its lines. */
-function lineAt({ filename, start, end }: SourceRange, sources: SourceLookup): string {
-  const code = sources.source(filename)?.linesAround(start.byte, end.byte).code ?? "";
-  const [line = ""] = code.split("\n");
-  return `    ${filename}:${start.line}${line === "" ? "" : `  ${line.trim()}`}`;
+function lineAt(range: SourceRange, sources: SourceLookup): string {
+  return `    ${range.filename}:${range.start.line}  ${sourceExcerpt(range, sources)}`.trimEnd();
 }

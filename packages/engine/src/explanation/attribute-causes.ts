@@ -1,10 +1,10 @@
 import { containsMark, hasMark, isWhollyKnown, type Path, type Value } from "@landform/cty";
-import { type AttributeCause, type Cause, isReplace } from "@landform/plan";
-import { inExpression } from "../relevance/reference-sources.js";
+import { type AttributeCause, type Cause, isReplace, type Written } from "@landform/plan";
+import { attributeAtPath } from "@landform/schema";
 import { valueAt } from "../resource/value-at.js";
 import { differingPaths, overlap } from "./differing-paths.js";
 import type { Explaining } from "./explaining.js";
-import { findOrigins } from "./find-origins.js";
+import { findOrigins, traceExpression } from "./find-origins.js";
 import { writtenAt } from "./written-argument.js";
 
 /**
@@ -28,25 +28,40 @@ export function attributeCauses(explaining: Explaining): readonly Cause[] {
 }
 
 function attributeCause(path: Path, explaining: Explaining): AttributeCause {
-  const { change, place, sources, changes } = explaining;
-  const [first] = path;
+  const { change, changes } = explaining;
   const outside = changes.driftOf(change)?.change;
   const drifted = outside === undefined ? [] : differingPaths(outside.before, outside.after);
-  const written = place && writtenAt(place.block.body, path);
-  const references = () => {
-    if (place === undefined) return [];
-    if (written?.expression !== undefined) return inExpression(place, written.expression);
-    return sources.ofResource(place, change.address.resource, first?.kind === "attribute" ? first.name : undefined);
-  };
+  const written = traceAttribute(path, explaining);
   return {
     kind: "attribute",
     path,
-    isSensitive: isSecretAt(change.change.before, path) || isSecretAt(change.change.after, path),
+    isSensitive:
+      isSecretInSchema(path, explaining) ||
+      isSecretAt(change.change.before, path) ||
+      isSecretAt(change.change.after, path),
     forcesReplacement: change.requiredReplace.some((other) => overlap(path, other)),
     isUnknown: isUnknownAt(change.change.after, path),
     changedOutside: drifted.some((other) => overlap(path, other)),
-    ...(written && { written: { range: written.range, origins: findOrigins(references(), explaining) } }),
+    ...(written && { written }),
   };
+}
+
+function traceAttribute(path: Path, explaining: Explaining): Written | undefined {
+  const { change, place, sources } = explaining;
+  const [first] = path;
+  const found = place && writtenAt(place.block.body, path);
+  if (place === undefined || found === undefined || first?.kind !== "attribute") return undefined;
+  if (found.part !== undefined) return traceExpression(found.part, place, explaining);
+  const references = sources.ofResource(place, change.address.resource, first.name);
+  return { range: found.range, origins: findOrigins(references, explaining) };
+}
+
+/** A write-only argument has no value in a plan that could be marked. */
+function isSecretInSchema(path: Path, { schema }: Explaining): boolean {
+  return path.some((_, index) => {
+    const attribute = schema && attributeAtPath(schema, path.slice(0, index + 1));
+    return attribute?.sensitive === true || attribute?.writeOnly === true;
+  });
 }
 
 /** Is any of it marked, or what it is a part of? */

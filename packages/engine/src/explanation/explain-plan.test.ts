@@ -28,6 +28,13 @@ output "out" { value = test_object.c.result }
 `,
 };
 
+const caller = (body: string, more = "") => ({
+  "main.tf": `module "m" {\nsource = "./m"\n${body}\n}\n${more}`,
+  ...child,
+});
+const moved = (from: string, to: string) => `moved {\nfrom = test_object.${from}\nto = test_object.${to}\n}\n`;
+const edited = (source: (version: number) => string | Files) => ({ before: source(1), after: source(2) });
+
 describe("why something is planned", () => {
   it.each([
     { name: "a new object", after: object("a"), want: "test_object.a: new 1" },
@@ -163,8 +170,60 @@ describe("why something is planned", () => {
       after: object("a", `secret = "y"`),
       want: "test_object.a: secret(sensitive) 3",
     },
+    {
+      name: "a constant in a local value",
+      ...edited((n) => `${object("a", "value = local.l")}locals { l = ${n} }`),
+      want: "test_object.a: value 3 (local.l 5); computed result",
+    },
+    {
+      name: "a chain of moves",
+      before: object("a"),
+      after: object("c", "", `name = "a"`) + moved("b", "c") + moved("a", "b"),
+      want: "test_object.c: moved from test_object.a 9; moved from test_object.b 5",
+    },
+    {
+      name: "a module instance that comes or goes",
+      ...edited((n) => caller(`for_each = toset(["k${n}"])\nin = 1`)),
+      want: `module.m["k1"].test_object.c: delete_because_no_module 3\nmodule.m["k2"].test_object.c: new m:2 3`,
+    },
+    {
+      name: "each.value of a module call, and an output of an unchanged instance",
+      ...edited((n) =>
+        caller(`for_each = { k = ${n}, l = 0 }\nin = each.value`, `output "o" { value = [${n}, module.m["l"].out] }`),
+      ),
+      want: `module.m["k"].test_object.c: value m:4 (module.m["k"].var.in 4 (each.value 3)); computed result\noutput.o: 6 (module.m["l"].out m:6)`,
+    },
+    {
+      name: "depends_on of a module call",
+      after: {
+        ...caller("depends_on = [test_object.a]", object("a")),
+        "m/main.tf": `data "test_data" "d" { name = "d" }`,
+      },
+      want: "test_object.a: new 5\nmodule.m.data.test_data.d: readLater (test_object.a 3 = test_object.a)",
+    },
   ] satisfies readonly Case[])("$name", async ({ before, after, options, want }: Case) => {
     expect(await explained(before, after, options)).toBe(want);
+  });
+
+  it.each([
+    { value: "test_object.a[each.key].id", want: `["k"].id = test_object.a["k"]` },
+    { value: "{ for k, a in test_object.a : k => a.result }[each.key]", want: `["k"].result = test_object.a["k"]` },
+    { value: `lookup(merge(test_object.a, {}), "l").result`, want: `["l"].result = test_object.a["l"]` },
+    { value: "element(values(test_object.a)[*].id, 2)", want: `[*].id = test_object.a["k"]` },
+    { value: `test_object.a[lower("K")].result`, want: `[*].result = test_object.a["k"] = test_object.a["l"]` },
+  ])("finds the instances behind $value", async ({ value, want }) => {
+    const { before, after } = edited(
+      (n) =>
+        object("a", `for_each = { k = ${n}, l = 0 }\nfixed = each.value\nvalue = ${n}`) +
+        object("b", `for_each = toset(["k"])\nvalue = ${value}`),
+    );
+    expect(await explained(before, after)).toContain(`test_object.b["k"]: value? 10 (test_object.a${want});`);
+  });
+
+  it("cuts off a very long chain", async () => {
+    const locals = Array.from({ length: 200 }, (_, index) => `l${index} = local.l${index + 1}\n`).join("");
+    const source = `locals {\n${locals}l200 = 1\n}\noutput "o" { value = local.l0 }`;
+    expect(await explained(undefined, source)).toContain("(local.l100)");
   });
 });
 
@@ -221,6 +280,8 @@ function formatCause(cause: Cause): string {
       return `computed ${cause.paths.map((path) => formatPath(path).slice(1)).join(", ")}`;
     case "noPlace":
       return `${cause.reason}${formatWritten(cause.written)}`;
+    case "readLater":
+      return `readLater${formatOrigins(cause.waitsFor)}`;
     default:
       return cause.kind;
   }

@@ -1,7 +1,7 @@
-import { configResourceOf, type Dialect, formatAbsResourceInstance } from "@landform/addrs";
+import { childModuleInstance, configResourceOf, type Dialect, formatAbsResourceInstance } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import type { Expression } from "@landform/hcl";
 import type {
+  Action,
   Cause,
   Explanation,
   OutputChange,
@@ -12,14 +12,16 @@ import type {
 } from "@landform/plan";
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
-import type { SchemaSource } from "../providers/schemas.js";
+import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import { destinationOf, explicitMoves, type MoveStatement } from "../refactoring/move-statement.js";
 import { type RemovedBlock, removalOf, removedBlocks } from "../refactoring/removed-blocks.js";
-import { inExpression, type Place, ReferenceSources } from "../relevance/reference-sources.js";
+import { type Place, ReferenceSources } from "../relevance/reference-sources.js";
 import { attributeCauses } from "./attribute-causes.js";
 import type { Explaining } from "./explaining.js";
-import { findOrigins, type OriginInput } from "./find-origins.js";
+import { type OriginInput, traceExpression } from "./find-origins.js";
+import { leadsToChange, pendingDependencies } from "./pending-dependencies.js";
 import { PlannedChanges } from "./planned-changes.js";
+import { anyKey, existence, type Selector } from "./selector.js";
 
 /** What a plan was made from. It can be one that was read from a file, whichever program wrote it. */
 export interface ExplainInput {
@@ -46,12 +48,16 @@ export function createExplainer(input: ExplainInput): Explainer {
   return {
     resource(change) {
       const place = placeOf(change, config);
-      const explaining: Explaining = { ...origins, change, ...(place && { place }) };
+      const schema = place && resourceSchema(schemas, place.block.provider, place.block)?.block;
+      const explaining: Explaining = { ...origins, change, schema, ...(place && { place }) };
       return { change, causes: [...placeCauses(change, statements), ...causesOf(explaining, plan, statements)] };
     },
     output(change) {
       const output = config.module.outputs.get(change.name);
-      return { change, ...(output && { written: written(output.expression, { node: config, module: [] }, origins) }) };
+      if (output === undefined) return { change };
+      const root = { node: config, module: [] };
+      const written = traceExpression({ expression: output.expression, selector: [] }, root, origins);
+      return { change, written: { ...written, ...((change.sensitive || output.sensitive) && { mayBeSecret: true }) } };
     },
   };
 }
@@ -69,21 +75,25 @@ function placeOf({ address }: ResourceInstanceChange, config: ModuleNode): Expla
 }
 
 /** Why the object has this address. */
-function placeCauses(
-  { address, previousAddress, change }: ResourceInstanceChange,
-  { moves }: Statements,
+function placeCauses(change: ResourceInstanceChange, { moves }: Statements): readonly Cause[] {
+  const moved = moveCauses(change, moves);
+  return change.change.importing === undefined ? moved : [...moved, { kind: "imported" }];
+}
+
+/** One cause for each `moved` block of a chain, and one without a statement for a move that `count` implies. */
+function moveCauses(
+  { address, previousAddress }: Pick<ResourceInstanceChange, "address" | "previousAddress">,
+  moves: readonly MoveStatement[],
 ): readonly Cause[] {
-  const causes: Cause[] = [];
-  const [from, to] = [formatAbsResourceInstance(previousAddress), formatAbsResourceInstance(address)];
-  if (from !== to) {
-    const statement = moves.find((move) => {
-      const destination = destinationOf(move, previousAddress);
-      return destination !== undefined && formatAbsResourceInstance(destination) === to;
-    });
-    causes.push({ kind: "moved", from, ...(statement && { statement: statement.range }) });
+  const from = formatAbsResourceInstance(previousAddress);
+  if (from === formatAbsResourceInstance(address)) return [];
+  for (const move of moves) {
+    const next = destinationOf(move, previousAddress);
+    if (next === undefined) continue;
+    const others = moves.filter((other) => other !== move);
+    return [{ kind: "moved", from, statement: move.range }, ...moveCauses({ address, previousAddress: next }, others)];
   }
-  if (change.importing !== undefined) causes.push({ kind: "imported" });
-  return causes;
+  return [{ kind: "moved", from }];
 }
 
 function causesOf(explaining: Explaining, plan: Plan, statements: Statements): readonly Cause[] {
@@ -94,7 +104,13 @@ function causesOf(explaining: Explaining, plan: Plan, statements: Statements): r
     case "create":
       return [whyMissing(explaining)];
     case "read":
-      return [whyLater(explaining)];
+      return [
+        {
+          kind: "readLater",
+          reason: change.reason ?? "read_because_config_unknown",
+          waitsFor: pendingDependencies(explaining),
+        },
+      ];
     case "update":
       return attributeCauses(explaining);
     case "delete":
@@ -108,9 +124,11 @@ function causesOf(explaining: Explaining, plan: Plan, statements: Statements): r
   }
 }
 
-function whyMissing({ changes, change, place, ...origins }: Explaining): Cause {
+function whyMissing(explaining: Explaining): Cause {
+  const { changes, change, place } = explaining;
   if (changes.driftOf(change)?.change.action === "delete") return { kind: "vanished" };
-  const repetition = place && writtenRepetition(place, { changes, ...origins });
+  const repetition =
+    place && (moduleRepetition(place, ["create", "read"], explaining) ?? writtenRepetition(place, explaining));
   return {
     kind: "new",
     ...(place && { declared: { range: place.block.range, origins: [] } }),
@@ -119,37 +137,24 @@ function whyMissing({ changes, change, place, ...origins }: Explaining): Cause {
 }
 
 function whyReplaced(explaining: Explaining): readonly Cause[] {
-  const { change, place } = explaining;
-  switch (change.reason) {
+  switch (explaining.change.reason) {
     case "replace_because_tainted":
       return [{ kind: "tainted" }];
     case "replace_by_request":
       return [{ kind: "requested" }, ...attributeCauses(explaining)];
     case "replace_by_triggers":
-      return [
-        ...(place?.block.lifecycle.replaceTriggeredBy ?? []).flatMap((expression): readonly Cause[] => {
-          const trigger = written(expression, place, explaining);
-          return trigger.origins.length === 0 ? [] : [{ kind: "triggered", trigger }];
-        }),
-        ...attributeCauses(explaining),
-      ];
+      return [...triggerCauses(explaining), ...attributeCauses(explaining)];
     default:
       return attributeCauses(explaining);
   }
 }
 
-function whyLater(explaining: Explaining): Cause {
-  const { change, place, sources } = explaining;
-  const reason = change.reason ?? "read_because_config_unknown";
-  if (place === undefined) return { kind: "readLater", reason, waitsFor: [] };
-  const named = place.block.dependsOn.map((reference) => ({ place, reference }));
-  const references = [...named, ...sources.ofResource(place, change.address.resource)];
-  const seen = new Set<string>();
-  // Where a resource is named says more here than nothing.
-  const waitsFor = references.flatMap((placed) =>
-    findOrigins([placed], explaining, seen).map((origin) => ({ range: placed.reference.range, ...origin })),
-  );
-  return { kind: "readLater", reason, waitsFor };
+function triggerCauses({ place, ...input }: Explaining): readonly Cause[] {
+  if (place === undefined) return [];
+  return place.block.lifecycle.replaceTriggeredBy
+    .map((expression) => traceExpression({ expression, selector: [] }, place, input))
+    .filter(({ origins }) => origins.some(leadsToChange))
+    .map((trigger) => ({ kind: "triggered", trigger }));
 }
 
 function whyWithoutPlace(explaining: Explaining, { mode }: Plan, { removed, dialect }: Statements): Cause {
@@ -158,19 +163,32 @@ function whyWithoutPlace(explaining: Explaining, { mode }: Plan, { removed, dial
   if (change.deposedKey !== undefined) return { kind: "leftOver" };
   const removal = place === undefined ? removalOf(removed, configResourceOf(change.address), dialect) : undefined;
   const statement: Written | undefined = removal && { range: removal.range, origins: [] };
-  const said =
-    statement ?? (place && (writtenRepetition(place, explaining) ?? { range: place.block.range, origins: [] }));
+  const said = statement ?? excludingExpression(explaining);
   return { kind: "noPlace", ...(change.reason && { reason: change.reason }), ...(said && { written: said }) };
 }
 
-/** The block's `count` or `for_each`. */
-function writtenRepetition(place: NonNullable<Explaining["place"]>, input: OriginInput): Written | undefined {
-  const { count, forEach, lifecycle } = place.block;
-  const expression = count ?? forEach ?? lifecycle.enabled;
-  return expression && written(expression, place, input);
+/** What leaves an instance out although its block is in the configuration. */
+function excludingExpression({ change, place, ...input }: Explaining): Written | undefined {
+  if (place === undefined) return undefined;
+  if (change.reason === "delete_because_no_module") return moduleRepetition(place, ["delete", "forget"], input);
+  return writtenRepetition(place, input) ?? { range: place.block.range, origins: [] };
 }
 
-function written(expression: Expression, place: Place | undefined, input: OriginInput): Written {
-  const references = place === undefined ? [] : inExpression(place, expression);
-  return { range: expression.range, origins: findOrigins(references, input) };
+/** The repetition of the outermost module instance around `place` that has only `actions`: it comes or goes as a whole. */
+function moduleRepetition(place: Place, actions: readonly Action[], input: OriginInput): Written | undefined {
+  const caller = input.sources.callsAround(place).find(({ module, call, key }) => {
+    if (call === undefined || (key === undefined && call.enabled === undefined)) return false;
+    const inside = input.changes.actionsIn(childModuleInstance(module, call.name, key));
+    return inside.every((action) => actions.includes(action));
+  });
+  return caller && writtenRepetition(caller, input);
+}
+
+/** The `count`, `for_each` or `enabled` of a resource block or module call. */
+function writtenRepetition(place: Place, input: OriginInput): Written | undefined {
+  const { call, block } = place;
+  const { count, forEach } = call ?? block ?? {};
+  const expression = count ?? forEach ?? (call ?? block?.lifecycle)?.enabled;
+  const selector: Selector = forEach === undefined ? [] : [place.key ?? anyKey, existence];
+  return expression && traceExpression({ expression, selector }, place, input);
 }

@@ -1,118 +1,192 @@
-import { formatModuleInstance, formatReferenceable, type InstanceKey } from "@landform/addrs";
-import { indexStep } from "@landform/cty";
-import type { SourceRange } from "@landform/diagnostics";
-import type { Expression } from "@landform/hcl";
-import type { Origin } from "@landform/plan";
+import {
+  childModuleInstance,
+  formatModuleInstance,
+  formatReferenceable,
+  type InstanceKey,
+  type Referenceable,
+  type Resource,
+} from "@landform/addrs";
+import type { Type } from "@landform/cty";
+import { type Expression, functionCallsIn, traversalsIn } from "@landform/hcl";
+import type { Origin, Written } from "@landform/plan";
 import { resourceConfig } from "../evaluate/resource-config.js";
-import { inExpression, type PlacedReference, type ReferenceSources } from "../relevance/reference-sources.js";
-import { pathOf } from "../relevance/relevant-attributes.js";
-import { partAt } from "./part-at.js";
+import type { Place, PlacedReference, ReferenceSources } from "../relevance/reference-sources.js";
+import { findUses, type Use, useOf } from "./find-uses.js";
+import { type Part, partAt } from "./part-at.js";
 import type { PlannedChanges } from "./planned-changes.js";
+import { anyKey, existence, formatSelector, keyOf, type Selector } from "./selector.js";
 
 export interface OriginInput {
   readonly sources: ReferenceSources;
   readonly changes: PlannedChanges;
 }
 
-/**
- * What of the things that are referred to is going to change, or comes from outside: is given, or was read while
- * planning. Each is told once.
- */
+/** Trace a part of an expression back to planned changes, drift, data sources, variables and constants, each listed once. */
+export function traceExpression(part: Part, place: Place, { sources, changes }: OriginInput): Written {
+  return follow(part, place, { sources, changes, seen: new Set(), depth: 0 });
+}
+
+/** As `traceExpression`, for whole references. Calls that share `seen` do not repeat each other's origins. */
 export function findOrigins(
   references: readonly PlacedReference[],
-  input: OriginInput,
+  { sources, changes }: OriginInput,
   seen: Set<string> = new Set(),
 ): readonly Origin[] {
-  return references.flatMap((placed) => {
-    const name = nameOf(placed);
-    if (seen.has(name)) return [];
-    seen.add(name);
-    const origin = originOf(placed, name, input, seen);
-    return origin === undefined ? [] : [origin];
-  });
+  return followAll(references, { sources, changes, seen, depth: 0 });
 }
 
-function originOf(placed: PlacedReference, name: string, input: OriginInput, seen: Set<string>): Origin | undefined {
-  const { place, reference } = placed;
-  const { subject, remaining } = reference;
-  if (subject.kind === "resource" || subject.kind === "resourceInstance") {
-    const key: InstanceKey = subject.kind === "resource" ? undefined : subject.key;
-    const changes = input.changes.at(place.module, subject.resource, key, pathOf(remaining));
-    if (changes.length > 0) return { name, changes, from: [] };
-    const block = subject.resource.mode === "data" ? resourceConfig(place.node.module, subject.resource) : undefined;
-    return block && { name, range: block.range, changes, from: findOrigins(input.sources.of(placed), input, seen) };
-  }
-  if (isFixed(placed)) return undefined;
-  const range = rangeOf(placed, input);
-  // What is written there is told even if it is made from nothing: it is elsewhere than where it is used.
-  const isGiven = (subject.kind === "variable" && place.module.length === 0) || subject.kind === "each";
-  const from = findOrigins(sourcesOf(placed, input), input, seen);
-  if (from.length === 0 && !isGiven) return undefined;
-  return { name, ...(range && { range }), changes: [], from };
+/** The full name of a part of `subject`, such as `module.a.local.sizes.small`. */
+export function originName({ module }: Place, subject: Referenceable, selector: Selector = []): string {
+  const name = `${formatReferenceable(subject)}${formatSelector(selector)}`;
+  return module.length === 0 ? name : `${formatModuleInstance(module)}.${name}`;
 }
 
-/** An instance has the same index or key as long as there is one. */
-function isFixed({ reference: { subject } }: PlacedReference): boolean {
-  return subject.kind === "count" || (subject.kind === "each" && subject.attribute === "key");
+interface Trace extends OriginInput {
+  readonly seen: Set<string>;
+  readonly depth: number;
 }
 
-/** As all sources, but of a local value and of a `for_each` only those of the part that is named. */
-function sourcesOf(placed: PlacedReference, { sources }: OriginInput): readonly PlacedReference[] {
-  const { node, module } = placed.place;
-  const part = namedPart(placed);
-  return part === undefined ? sources.of(placed) : inExpression({ node, module }, part);
+/** A longer chain of references is cut off: it would be unreadable, and could overflow the stack. */
+const maxDepth = 100;
+
+function followAll(references: readonly PlacedReference[], trace: Trace): readonly Origin[] {
+  return references.flatMap(({ place, reference }) => originsOf(useOf(reference), place, trace));
 }
 
-function namedPart({ place, reference: { subject, remaining } }: PlacedReference): Expression | undefined {
-  if (subject.kind === "each") {
-    const { block, key } = place;
-    if (block?.forEach === undefined || typeof key !== "string") return undefined;
-    return partAt(block.forEach, [indexStep(key), ...pathOf(remaining)]);
-  }
-  const local = subject.kind === "local" ? place.node.module.locals.get(subject.name) : undefined;
-  return local && partAt(local.expression, pathOf(remaining));
+function follow(part: Part, place: Place, trace: Trace): Written {
+  const origins = findUses(part, place.key).flatMap((use) => originsOf(use, place, trace));
+  const mayBeSecret = functionCallsIn(part.expression).some(({ name }) => name.endsWith("sensitive"));
+  return { range: part.expression.range, origins, ...(mayBeSecret && { mayBeSecret }) };
 }
 
-const withSteps: ReadonlySet<PlacedReference["reference"]["subject"]["kind"]> = new Set([
-  "resource",
-  "resourceInstance",
-  "local",
-]);
-
-function nameOf({ place, reference }: PlacedReference): string {
-  const { subject, remaining } = reference;
-  const steps = withSteps.has(subject.kind) ? stepsText(remaining) : "";
-  const name = `${formatReferenceable(subject)}${steps}`;
-  const module = formatModuleInstance(place.module);
-  return module === "" ? name : `${module}.${name}`;
-}
-
-function stepsText(steps: PlacedReference["reference"]["remaining"]): string {
-  const names: string[] = [];
-  for (const step of steps) {
-    if (step.kind !== "attribute") break;
-    names.push(`.${step.name}`);
-  }
-  return names.join("");
-}
-
-/** Where what is named gets its value. */
-function rangeOf(placed: PlacedReference, { sources }: OriginInput): SourceRange | undefined {
-  const { node, block } = placed.place;
-  const { subject, remaining } = placed.reference;
+function originsOf({ reference: { subject }, selector }: Use, place: Place, outer: Trace): readonly Origin[] {
+  const name = originName(place, subject, selector);
+  if (outer.depth === maxDepth) return [{ name, changes: [], from: [] }];
+  const trace = { ...outer, depth: outer.depth + 1 };
+  const owner = subject.kind === "each" ? (place.call ?? place.block)?.name : "";
+  const id = `${name} ${owner} ${selector.includes(existence)}`;
+  if (trace.seen.has(id)) return [];
+  trace.seen.add(id);
+  const { node, module } = place;
   switch (subject.kind) {
-    case "local":
-      return (remaining.length === 0 ? node.module.locals.get(subject.name) : namedPart(placed))?.range;
-    case "variable":
-      return sources.inputRange(node, subject.name) ?? node.module.variables.get(subject.name)?.range;
-    case "moduleCallOutput":
-      return node.children.get(subject.name)?.module.outputs.get(subject.output)?.expression.range;
+    case "resource":
+      return resourceOrigins(subject.resource, selector, place, trace);
+    case "resourceInstance":
+      return resourceOrigins(subject.resource, withKey(subject.key, selector), place, trace);
     case "moduleCall":
+      return outputOrigins(subject.name, selector, place, trace);
     case "moduleCallInstance":
-      return node.module.moduleCalls.get(subject.name)?.range;
-    case "each":
-      return (namedPart(placed) ?? block?.forEach)?.range;
+      return outputOrigins(subject.name, withKey(subject.key, selector), place, trace);
+    case "moduleCallOutput":
+      return outputOrigins(subject.name, withKey(subject.key, [subject.output, ...selector]), place, trace);
+    case "variable":
+      return variableOrigins(subject.name, selector, place, trace);
+    case "local":
+      return definedBy(name, node.module.locals.get(subject.name)?.expression, selector, { node, module }, trace);
+    case "each": {
+      // The key of an instance never changes.
+      const forEach = subject.attribute === "value" ? (place.call ?? place.block)?.forEach : undefined;
+      return definedBy(name, forEach, [place.key ?? anyKey, ...selector], { node, module }, trace);
+    }
     default:
-      return undefined;
+      return [];
   }
+}
+
+function definedBy(
+  name: string,
+  expression: Expression | undefined,
+  selector: Selector,
+  place: Place,
+  trace: Trace,
+): readonly Origin[] {
+  if (expression === undefined) return [];
+  const part = partAt(expression, selector);
+  const { origins, ...source } = follow(part, place, trace);
+  // A constant can be a password that reaches this attribute only as a digest, and a write-only argument as it is.
+  const isConstant = traversalsIn(part.expression).length === 0;
+  return [{ name, ...source, ...(isConstant && { mayBeSecret: true }), changes: [], from: origins }];
+}
+
+function variableOrigins(name: string, selector: Selector, place: Place, trace: Trace): readonly Origin[] {
+  const variable = place.node.module.variables.get(name);
+  if (variable === undefined) return [];
+  const fullName = originName(place, { kind: "variable", name }, selector);
+  const argument = trace.sources.inputOf(place.node, name);
+  const caller = trace.sources.callOf(place);
+  if (argument === undefined || caller === undefined) {
+    return [{ name: fullName, range: variable.range, changes: [], from: [] }];
+  }
+  return hiddenIfSecret(variable, definedBy(fullName, argument, upToSet(selector, variable.type), caller, trace));
+}
+
+/** The elements of a set do not have the keys that they had before their conversion. */
+function upToSet(selector: Selector, type: Type | undefined): Selector {
+  const [step, ...rest] = selector;
+  if (step === undefined || type === undefined) return selector;
+  if (type.kind === "set") return [];
+  if (type.kind === "object") return [step, ...upToSet(rest, type.attributes.get(String(step)))];
+  return type.kind === "list" || type.kind === "map" ? [step, ...upToSet(rest, type.element)] : selector;
+}
+
+function outputOrigins(name: string, selector: Selector, place: Place, trace: Trace): readonly Origin[] {
+  const node = place.node.children.get(name);
+  if (node?.call === undefined) return [];
+  const { key, inner } = splitKey(node.call, selector);
+  const [wanted = anyKey, ...rest] = inner;
+  const called = { node, module: childModuleInstance(place.module, name, key) };
+  const outputs = [...node.module.outputs.values()].filter((output) => wanted === anyKey || wanted === output.name);
+  const values = outputs.flatMap((output) => {
+    const fullName = originName(place, { kind: "moduleCallOutput", name, key, output: output.name }, rest);
+    return hiddenIfSecret(output, definedBy(fullName, output.expression, rest, called, trace));
+  });
+  if (key !== undefined && wanted !== existence) return values;
+  const callName = originName(place, { kind: "moduleCall", name });
+  return [...values, ...definedBy(callName, node.call.count ?? node.call.forEach, [anyKey, existence], place, trace)];
+}
+
+function resourceOrigins(resource: Resource, selector: Selector, place: Place, trace: Trace): readonly Origin[] {
+  const { node, module } = place;
+  const block = resourceConfig(node.module, resource);
+  if (block === undefined) return [];
+  const { key, inner } = splitKey(block, selector);
+  const steps = key === undefined && isRepeated(block) ? selector : inner;
+  const name = originName(place, { kind: "resourceInstance", resource, key }, steps);
+  const changes = trace.changes.at({ module, resource, key }, inner);
+  if (changes.length > 0) return [{ name, changes, from: [] }];
+  if (resource.mode === "data") {
+    const from = followAll(trace.sources.ofResource({ node, module, key }, resource), trace);
+    return [{ name, range: block.range, changes, from }];
+  }
+  const changedOutside = trace.changes.hasDrift({ module, resource, key }, inner);
+  return changedOutside ? [{ name, changedOutside, changes, from: [] }] : [];
+}
+
+interface Repeatable {
+  readonly count?: Expression;
+  readonly forEach?: Expression;
+}
+
+function isRepeated({ count, forEach }: Repeatable): boolean {
+  return count !== undefined || forEach !== undefined;
+}
+
+/** Separate the instance key from the steps into the instance. A splat also indexes a block that is not repeated. */
+function splitKey(block: Repeatable, selector: Selector): { readonly key: InstanceKey; readonly inner: Selector } {
+  const [first, ...inner] = selector;
+  if (!isRepeated(block)) return { key: undefined, inner: typeof first === "string" ? selector : inner };
+  const key = keyOf(first);
+  if (key === undefined) return { key, inner };
+  return { key: block.count === undefined ? String(key) : Number(key), inner };
+}
+
+function withKey(key: InstanceKey, selector: Selector): Selector {
+  return key === undefined ? selector : [key, ...selector];
+}
+
+function hiddenIfSecret(
+  { sensitive, ephemeral }: { readonly sensitive: boolean; readonly ephemeral: boolean },
+  origins: readonly Origin[],
+): readonly Origin[] {
+  return sensitive || ephemeral ? origins.map((origin) => ({ ...origin, mayBeSecret: true })) : origins;
 }

@@ -1,22 +1,21 @@
-import { asNumber, asString, type Path, type PathStep, toSafeInteger } from "@landform/cty";
 import { type Expression, staticList, staticMap } from "@landform/hcl";
 import { itemNamed } from "../resource/range-at-path.js";
+import type { Selector, SelectorStep } from "./selector.js";
 
-/** The part of `expression` that makes what `path` leads to, as far in as lists and objects are written out. */
-export function partAt(expression: Expression, path: Path): Expression {
-  let part = expression;
-  for (const step of path) {
-    const inner = itemAt(part, step);
-    if (inner === undefined) break;
-    part = inner;
-  }
-  return part;
+/** An expression, and the part of its value that is meant. */
+export interface Part {
+  readonly expression: Expression;
+  readonly selector: Selector;
 }
 
-function itemAt(expression: Expression, step: PathStep): Expression | undefined {
-  if (step.kind === "attribute") return itemNamed(staticMap(expression) ?? [], step.name);
-  const { key } = step;
-  if (key.kind !== "known") return undefined;
-  if (key.type.kind === "string") return itemNamed(staticMap(expression) ?? [], asString(key));
-  return key.type.kind === "number" ? staticList(expression)?.[toSafeInteger(asNumber(key)) ?? -1] : undefined;
+/** Follow `selector` into `expression` as far as lists and objects are written out. */
+export function partAt(expression: Expression, selector: Selector): Part {
+  const [step, ...rest] = selector;
+  const item = itemAt(expression, step);
+  return item === undefined ? { expression, selector } : partAt(item, rest);
+}
+
+function itemAt(expression: Expression, step: SelectorStep | undefined): Expression | undefined {
+  if (typeof step === "string") return itemNamed(staticMap(expression) ?? [], step);
+  return typeof step === "number" ? staticList(expression)?.[step] : undefined;
 }

@@ -1,52 +1,97 @@
 import {
-  absResourceOf,
-  configResourceOf,
+  type AbsResourceInstance,
   formatAbsResource,
   formatAbsResourceInstance,
-  formatConfigResource,
-  type InstanceKey,
+  formatModuleInstance,
   type ModuleInstance,
-  type Resource,
 } from "@landform/addrs";
-import type { Path } from "@landform/cty";
 import { addToGroup } from "@landform/diagnostics";
-import { isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
-import { differingPaths, overlap } from "./differing-paths.js";
+import { type Action, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { differingPaths } from "./differing-paths.js";
+import { type Selector, selects } from "./selector.js";
 
-/** Finds what a plan is going to do to resources. */
+/** Looks up the changes and the drift of a plan. In an address, an omitted key stands for all instances. */
 export class PlannedChanges {
-  readonly #byResource = new Map<string, ResourceInstanceChange[]>();
-  readonly #byBlock = new Map<string, ResourceInstanceChange[]>();
-  readonly #drift: ReadonlyMap<string, ResourceInstanceChange>;
+  readonly #changes: ChangeIndex;
+  readonly #drift: ChangeIndex;
+  readonly #actions = new WeakMap<readonly ResourceInstanceChange[], readonly Action[]>();
 
   constructor({ changes, drift }: Plan) {
-    for (const change of changes) {
-      if (change.change.action === "no-op" || change.deposedKey !== undefined) continue;
-      addToGroup(this.#byResource, formatAbsResource(absResourceOf(change.address)), change);
-      addToGroup(this.#byBlock, formatConfigResource(configResourceOf(change.address)), change);
-    }
-    this.#drift = new Map(drift.map((change) => [formatAbsResourceInstance(change.address), change]));
+    this.#changes = new ChangeIndex(changes);
+    this.#drift = new ChangeIndex(drift);
   }
 
   /** What was found to have changed outside. */
   driftOf({ address }: ResourceInstanceChange): ResourceInstanceChange | undefined {
-    return this.#drift.get(formatAbsResourceInstance(address));
+    const name = formatAbsResourceInstance(address);
+    return this.#drift.named(name).find((drift) => formatAbsResourceInstance(drift.address) === name);
   }
 
-  /**
-   * The changes that make what `path` leads to another value. A module of several instances may be named without a key,
-   * and a resource too: all are meant then.
-   */
-  at(module: ModuleInstance, resource: Resource, key: InstanceKey, path: Path): readonly ResourceInstanceChange[] {
-    const exact = this.#byResource.get(formatAbsResource({ module, resource }));
-    const names = module.map(({ name }) => name);
-    const found = exact ?? this.#byBlock.get(formatConfigResource({ module: names, resource })) ?? [];
-    return found.filter((change) => (key === undefined || change.address.key === key) && changesAt(change, path));
+  /** The changes that affect the selected part of the objects at `address`. */
+  at(address: AbsResourceInstance, selector: Selector): readonly ResourceInstanceChange[] {
+    return this.#changes.affecting(address, selector);
+  }
+
+  hasDrift(address: AbsResourceInstance, selector: Selector): boolean {
+    return this.#drift.affecting(address, selector).length > 0;
+  }
+
+  /** The distinct actions of `inModule`. */
+  actionsIn(module: ModuleInstance): readonly Action[] {
+    const changes = this.inModule(module);
+    const actions = this.#actions.get(changes) ?? [...new Set(changes.map(({ change }) => change.action))];
+    this.#actions.set(changes, actions);
+    return actions;
+  }
+
+  /** The changes in a module and its descendants, including no-ops. */
+  inModule(module: ModuleInstance): readonly ResourceInstanceChange[] {
+    return this.#changes.named(formatModuleInstance(module));
   }
 }
 
-function changesAt({ change }: ResourceInstanceChange, path: Path): boolean {
-  const { action, before, after } = change;
-  if (path.length === 0 || (action !== "update" && !isReplace(action))) return true;
-  return differingPaths(before, after).some((different) => overlap(different, path));
+/** Changes by the address of their instance, their resource and each enclosing module, with and without module keys. */
+class ChangeIndex {
+  readonly #byName = new Map<string, ResourceInstanceChange[]>();
+  /** Every instance of a block that uses a splat asks the same question. */
+  readonly #answers = new Map<string, readonly ResourceInstanceChange[]>();
+
+  constructor(changes: readonly ResourceInstanceChange[]) {
+    for (const change of changes) {
+      if (change.deposedKey !== undefined) continue;
+      for (const name of namesOf(change.address)) addToGroup(this.#byName, name, change);
+    }
+  }
+
+  named(name: string): readonly ResourceInstanceChange[] {
+    return this.#byName.get(name) ?? [];
+  }
+
+  affecting(address: AbsResourceInstance, selector: Selector): readonly ResourceInstanceChange[] {
+    const name = formatAbsResourceInstance(address);
+    const question = JSON.stringify([name, ...selector.map(String)]);
+    const answer = this.#answers.get(question) ?? this.named(name).filter((change) => affects(change, selector));
+    this.#answers.set(question, answer);
+    return answer;
+  }
+}
+
+function namesOf(address: AbsResourceInstance): ReadonlySet<string> {
+  const names = new Set<string>();
+  let modules: readonly ModuleInstance[] = [[]];
+  for (const step of address.module) {
+    const steps = step.key === undefined ? [step] : [step, { ...step, key: undefined }];
+    modules = modules.flatMap((parent) => steps.map((last) => [...parent, last]));
+    for (const module of modules) names.add(formatModuleInstance(module));
+  }
+  for (const module of modules) {
+    names.add(formatAbsResource({ ...address, module })).add(formatAbsResourceInstance({ ...address, module }));
+  }
+  return names;
+}
+
+function affects({ change: { action, before, after } }: ResourceInstanceChange, selector: Selector): boolean {
+  if (action === "no-op") return false;
+  if (selector.length === 0 || (action !== "update" && !isReplace(action))) return true;
+  return differingPaths(before, after).some((path) => selects(selector, path));
 }

@@ -1,14 +1,11 @@
 import type { Path } from "@landform/cty";
 import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
-import { type Body, type Expression, partialContentOf } from "@landform/hcl";
-import { rangeAtPath } from "../resource/range-at-path.js";
-import { partAt } from "./part-at.js";
+import { type Body, partialContentOf } from "@landform/hcl";
+import { type Part, partAt } from "./part-at.js";
+import { selectorOf } from "./selector.js";
 
 /** Where a block says what is at `path`, with the expression if it is an argument; `undefined` where it says nothing of it. */
-export function writtenAt(
-  body: Body,
-  path: Path,
-): { readonly range: SourceRange; readonly expression?: Expression } | undefined {
+export function writtenAt(body: Body, path: Path): { readonly range: SourceRange; readonly part?: Part } | undefined {
   const [first, ...inner] = path;
   if (first?.kind !== "attribute") return undefined;
   const schema = {
@@ -21,16 +18,16 @@ export function writtenAt(
   const { attributes, blocks } = partialContentOf(body, schema, new DiagnosticList()).content;
   const attribute = attributes.get(first.name);
   if (attribute !== undefined) {
-    const expression = partAt(attribute.expression, inner);
-    return { range: expression.range, expression };
+    const part = partAt(attribute.expression, selectorOf(inner));
+    return { range: part.expression.range, part };
   }
-  const block = blocks.find(({ type, labels }) => type === first.name || labels[0] === first.name);
+  const candidates = blocks.filter(({ type, labels }) => type === first.name || labels[0] === first.name);
+  const [block] = candidates;
   if (block === undefined) return undefined;
-  const isDynamic = block.type === "dynamic";
-  return { range: isDynamic ? block.headerRange : innermost(rangeAtPath(body, path), block.headerRange) };
-}
-
-/** The place in the block, if there is one that says more. */
-function innermost(found: SourceRange, header: SourceRange): SourceRange {
-  return found.start.byte < header.start.byte ? header : found;
+  const dynamic = candidates.find(({ type }) => type === "dynamic");
+  if (dynamic !== undefined) return { range: dynamic.headerRange };
+  const [index] = selectorOf(inner);
+  if (typeof index !== "number") return writtenAt(block.body, inner) ?? { range: block.headerRange };
+  const element = candidates[index] ?? block;
+  return writtenAt(element.body, inner.slice(1)) ?? { range: element.headerRange };
 }

@@ -5,8 +5,8 @@ import {
   type Reference,
   type Resource,
 } from "@landform/addrs";
-import type { ModuleNode, ResourceConfig } from "@landform/config";
-import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import type { ModuleCall, ModuleNode, ResourceConfig } from "@landform/config";
+import { DiagnosticList } from "@landform/diagnostics";
 import { type Expression, justAttributes, type TraversalStep } from "@landform/hcl";
 import { referencesIn, referencesInBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
@@ -16,13 +16,14 @@ import { writtenAt } from "../explanation/written-argument.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 
 /**
- * Where names have their meaning: an instance of a module, the block that `count` and `each` belong to, and, where one is
- * meant, the key of its instance.
+ * Where names have their meaning: an instance of a module, the resource block or module call that `count` and `each`
+ * belong to, and, where one is meant, the key of its instance.
  */
 export interface Place {
   readonly node: ModuleNode;
   readonly module: ModuleInstance;
   readonly block?: ResourceConfig;
+  readonly call?: ModuleCall;
   readonly key?: InstanceKey;
 }
 
@@ -99,8 +100,8 @@ export class ReferenceSources {
     if (name !== undefined && written === undefined && !schema.blockTypes.has(name)) return [];
     const narrowed = name === undefined ? schema : this.#narrow(schema, name);
     const ignored = new DiagnosticList();
-    const references = written?.expression
-      ? referencesIn(written.expression, ignored)
+    const references = written?.part
+      ? referencesIn(written.part.expression, ignored)
       : referencesInBody(block.body, narrowed, ignored);
     return references.map((reference) => ({
       place: isRepetition(reference) ? { ...place, block } : place,
@@ -109,8 +110,21 @@ export class ReferenceSources {
   }
 
   /** The argument of the module call that gives a variable its value. */
-  inputRange(node: ModuleNode, name: string): SourceRange | undefined {
-    return this.#inputsOf(node).get(name)?.expression.range;
+  inputOf(node: ModuleNode, name: string): Expression | undefined {
+    return this.#inputsOf(node).get(name)?.expression;
+  }
+
+  /** The call of the module instance that `place` is in; none for the root module. */
+  callOf({ node, module }: Place): Place | undefined {
+    const caller = callerOf(this.#root, node);
+    const { call } = node;
+    return caller && call && { node: caller, module: module.slice(0, -1), call, key: module.at(-1)?.key };
+  }
+
+  /** The calls of all modules that enclose `place`, outermost first. */
+  callsAround(place: Place): readonly Place[] {
+    const call = this.callOf(place);
+    return call === undefined ? [] : [...this.callsAround(call), call];
   }
 
   #ofInput({ node, module }: Place, name: string): readonly PlacedReference[] {
@@ -159,7 +173,7 @@ function called({ node, module }: Place, name: string, key: string | number | un
   return child && { node: child, module: childModuleInstance(module, name, key) };
 }
 
-export function inExpression(place: Place, expression: Expression | undefined): readonly PlacedReference[] {
+function inExpression(place: Place, expression: Expression | undefined): readonly PlacedReference[] {
   if (expression === undefined) return [];
   return referencesIn(expression, new DiagnosticList()).map((reference) => ({ place, reference }));
 }

@@ -1,0 +1,22 @@
+import type { SourceLookup, SourceRange } from "@landform/diagnostics";
+
+const argumentName = /[\w"-]+\s*[=:]\s*\[?$/;
+const closingBrackets = /^[\s\]{]*$/;
+/** From the brace of an object constructor, as opposed to a template sequence or a `for` expression. */
+const objectItems = /(?<![$%])\{(?!\s*(?:for\s|\}|$)).*/;
+/** Bounds the search for the name in a file that is a single line. */
+const maxNameBytes = 200;
+
+/**
+ * The first line of `range`, after the name that it is assigned to. The rest of that line and the items of objects are
+ * left out: they belong to other attributes, which may be secret.
+ */
+export function sourceExcerpt({ filename, start, end }: SourceRange, sources: SourceLookup): string {
+  const found = sources.source(filename)?.linesAround(start.byte, start.byte);
+  if (found === undefined) return "";
+  const line = Buffer.from(found.code);
+  const [from, to] = [start.byte - found.startByte, end.byte - found.startByte];
+  const name = argumentName.exec(line.toString("utf8", Math.max(0, from - maxNameBytes), from))?.[0] ?? "";
+  const closing = closingBrackets.exec(line.toString("utf8", to))?.[0] ?? "";
+  return `${name}${line.toString("utf8", from, to)}${closing}`.replace(objectItems, "{ ...").trim();
+}
