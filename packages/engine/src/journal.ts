@@ -15,7 +15,8 @@ export interface ApplyJournal {
 export interface ProviderOperation {
   readonly address: AbsResourceInstance;
   readonly deposedKey?: string;
-  readonly action: "create" | "update" | "delete";
+  /** `replace` is a create while the object that it replaces is still the current one. */
+  readonly action: "create" | "replace" | "update" | "delete";
 }
 
 /** That an object in one of the states that a walk keeps is another one now, or gone. */

@@ -139,7 +139,7 @@ async function change(
   }
   const found = new DiagnosticList();
   // On record before anybody is told of it.
-  task.record({ kind: "asking", operation: operationOf(instance, making.action) });
+  task.record({ kind: "asking", operation: operationOf(instance, making.action, task.deposedKey) });
   const outcome = await withProgress(instance, making, undefined, async () => {
     const made = await applyResourceChange(
       instance,
@@ -156,7 +156,12 @@ async function change(
   return { object, failed: found.hasErrors };
 }
 
-export function operationOf({ address }: ConfiguredInstance, action: Action): ProviderOperation {
+export function operationOf(
+  { address }: ConfiguredInstance,
+  action: Action,
+  deposedKey: string | undefined,
+): ProviderOperation {
+  if (deposedKey !== undefined) return { address, action: "replace" };
   return { address, action: action === "update" ? "update" : "create" };
 }
 

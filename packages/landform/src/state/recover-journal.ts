@@ -89,6 +89,7 @@ function removed(file: string): readonly Diagnostic[] {
 
 /** What is in the state will be looked at when it is refreshed. */
 function mayBeUnknown({ action, address, deposedKey }: OpenOperation, state: State): boolean {
+  if (action === "replace") return true;
   const instance = state.resources.get(formatAbsResource(address))?.instances.get(address.key);
   return action === "create" && deposedKey === undefined && instance?.current === undefined;
 }
@@ -102,6 +103,9 @@ function interrupted(wasChanged: boolean, open: readonly OpenOperation[], state:
     parts.push(
       `These objects may have been created, but are not in the state:\n${list(created)}\n\nLook for them before you apply: import those that are there, or delete them by hand. Otherwise they are created again.`,
     );
+  }
+  if (created.some(({ action }) => action === "replace")) {
+    parts.push("For a replacement, the state still has the old object. Look for a second one beside it.");
   }
   if (others.length > 0)
     parts.push(`It is not known how these operations ended; the objects are looked at again:\n${list(others)}`);

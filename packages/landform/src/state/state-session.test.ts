@@ -81,6 +81,24 @@ describe("the journal of an unsaved apply", () => {
     expect(plan.changes.map(({ change }) => change.action)).toEqual(["no-op", "no-op"]);
   });
 
+  it.each([
+    { last: "the request", lines: 2, deposed: 0, says: "may have been created" },
+    { last: "the deposed object", lines: 3, deposed: 0, says: "may have been created" },
+    { last: "the new object", lines: 4, deposed: 1, says: "looked at again" },
+  ])("recovers a create_before_destroy replacement that ends after $last", async ({ lines, deposed, says }) => {
+    const source = (version: number) =>
+      `resource "terraform_data" "a" {\ntriggers_replace = ${version}\nlifecycle { create_before_destroy = true }\n}`;
+    await (await planned(source(1))).apply();
+    const { project } = await open();
+    await (await unsavedApply(source(2))).close();
+    const file = ".terraform/journal/default.jsonl";
+    writeFileSync(file, `${readFileSync(file, "utf8").split("\n", lines).join("\n")}\n`);
+    const { value: session, diagnostics } = await StateSession.open(project, { writesUnlocked: true });
+    expect(diagnostics).toMatchObject([{ detail: expect.stringContaining(says) }]);
+    const instance = session?.manager.state.resources.get("terraform_data.a")?.instances.get(undefined);
+    expect(instance?.deposed.size).toBe(deposed);
+  });
+
   it("is recovered only into its own state file", async () => {
     await (await unsavedApply(resource("a"), { local: { statePath: "dev.tfstate" } })).close();
     expect(await addresses()).toEqual([]);

@@ -30,9 +30,18 @@ export function replayJournal(records: readonly JournalRecord[], stored: StateFi
       case "end":
         open.delete(nameOf(record));
         break;
-      case "object":
+      case "object": {
+        const name = formatAbsResourceInstance(record.address);
+        const operation = open.get(name);
+        if (operation?.action === "replace") {
+          // Once the new object is recorded, only the rest of an ordinary create is open.
+          if (record.deposedKey === undefined) open.set(name, { ...operation, action: "create" });
+          // Without the record of its successor, the old object would be both current and deposed.
+          else if (record === records.at(-1)) break;
+        }
         working.setObject(record.address, record.object, record.provider, record.deposedKey);
         break;
+      }
       case "gone":
         working.removeObject(record.address, record.deposedKey);
         break;

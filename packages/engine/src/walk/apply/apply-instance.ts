@@ -64,7 +64,10 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
     found.value === undefined
       ? []
       : [{ kind: "instanceValue", module, resource: resource.localName, key: address.key, value: found.value }];
-  const answered = { kind: "answered", operation: operationOf(instance, change.change.action) } as const;
+  const answered = {
+    kind: "answered",
+    operation: operationOf(instance, change.change.action, vertex.deposedKey),
+  } as const;
   const ended = resource.config.mode === "managed" ? [answered] : [];
   return { diagnostics: diags.items, effects: [...found.effects, ...value, ...ended] };
 }
