@@ -61,3 +61,15 @@ describe("local-exec", () => {
     expect((await box.run(["show", "-no-color"])).stdout).toContain("(tainted)");
   });
 });
+
+it("keeps an ephemeral value out of the error of a failed command", async () => {
+  const box = sandbox({
+    "main.tf": `variable "token" { ephemeral = true }
+resource "terraform_data" "a" {
+  provisioner "local-exec" { command = "echo \${var.token}; exit 3" }
+}`,
+  });
+  const { stdout, stderr } = await box.run(["apply", "-auto-approve", "-var=token=hush"]);
+  expect(stderr).toContain("exit status 3");
+  expect(stdout + stderr).not.toContain("hush");
+});

@@ -18,7 +18,7 @@ export function createLocalExec(base: string): Provisioner {
   return { provision: (request) => runLocally(request, base) };
 }
 
-async function runLocally({ config, output, signal }: ProvisionRequest, base: string) {
+async function runLocally({ config, output, signal, isEphemeral }: ProvisionRequest, base: string) {
   const command = textArgument(config, "command") ?? "";
   if (command === "") {
     return [problem("Invalid local-exec provisioner command", "The command must be a non-empty string.")];
@@ -32,7 +32,9 @@ async function runLocally({ config, output, signal }: ProvisionRequest, base: st
   const written = new Written(output);
   const failure = program.failure ?? (await run([program.file, ...words.slice(1)], place, config, written, signal));
   if (failure === undefined) return [];
-  const detail = `Error running command '${command}': ${failure}. Output: ${written.end()}`;
+  const detail = isEphemeral
+    ? `Error running command: ${failure}. The command and its output are suppressed due to an ephemeral value in config.`
+    : `Error running command '${command}': ${failure}. Output: ${written.end()}`;
   return [problem("local-exec provisioner error", detail)];
 }
 
