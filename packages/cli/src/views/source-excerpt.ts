@@ -1,7 +1,7 @@
 import type { SourceLookup, SourceRange } from "@landform/diagnostics";
 
 const argumentName = /[\w"-]+\s*[=:]\s*\[?$/;
-const closingBrackets = /^[\s\]{]*$/;
+const blockOpening = /^\s*\{\s*$/;
 /** From the brace of an object constructor, as opposed to a template sequence or a `for` expression. */
 const objectItems = /(?<![$%])\{(?!\s*(?:for\s|\}|$)).*/;
 /** Bounds the search for the name in a file that is a single line. */
@@ -17,6 +17,8 @@ export function sourceExcerpt({ filename, start, end }: SourceRange, sources: So
   const line = Buffer.from(found.code);
   const [from, to] = [start.byte - found.startByte, end.byte - found.startByte];
   const name = argumentName.exec(line.toString("utf8", Math.max(0, from - maxNameBytes), from))?.[0] ?? "";
-  const closing = closingBrackets.exec(line.toString("utf8", to))?.[0] ?? "";
+  const rest = line.toString("utf8", to);
+  const listEnd = rest.startsWith("]") ? "]" : ", ...";
+  const closing = name.endsWith("[") ? listEnd : (blockOpening.exec(rest)?.[0] ?? "");
   return `${name}${line.toString("utf8", from, to)}${closing}`.replace(objectItems, "{ ...").trim();
 }
