@@ -125,6 +125,7 @@ describe("the main job", () => {
     const stale = await box.run(["apply", "-no-color", "p"]);
     expect(stale.code).toBe(1);
     expect(stale.stderr).toContain("Error: Saved plan is stale");
+    expect(stale.stderr).toContain("Create a new plan");
   });
 
   it("takes for a saved plan the ephemeral variables it was made with, and no other values", async () => {

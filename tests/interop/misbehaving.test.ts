@@ -129,6 +129,11 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
     beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
     afterAll(() => rmSync(providers, { recursive: true, force: true }));
 
+    it("dying during a create names the object that may exist", async () => {
+      const { text } = await traceOf("landform", providers, once(thing, "exit-ApplyResourceChange"));
+      expect(text).toContain("A new object for raw_thing.a may have been created");
+    });
+
     it("importing an object of another type is refused", async () => {
       const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));
       expect(text).toContain("Error: Provider produced invalid object");

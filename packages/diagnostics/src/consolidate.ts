@@ -29,10 +29,13 @@ export function withoutRepeatedWarnings(diagnostics: readonly Diagnostic[]): rea
   });
 }
 
-function addIfNew(seen: Set<string>, { severity, summary, detail, address, subject, extra }: Diagnostic): boolean {
+function addIfNew(
+  seen: Set<string>,
+  { severity, summary, detail, note, address, subject, extra }: Diagnostic,
+): boolean {
   const place = subject === undefined ? [] : [subject.filename, subject.start.byte, subject.end.byte];
   const object = extra?.kind === "check" ? extra.address : address;
-  const key = JSON.stringify([severity, summary, detail, object, place]);
+  const key = JSON.stringify([severity, summary, detail, note, object, place]);
   const isNew = !seen.has(key);
   seen.add(key);
   return isNew;

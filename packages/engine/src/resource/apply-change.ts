@@ -10,7 +10,7 @@ import {
 } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
-import type { ApplyResourceResponse } from "@landform/provider-protocol";
+import type { ApplyResourceResponse, ProviderDiagnostic } from "@landform/provider-protocol";
 import { assertObjectCompatible, formatProblem } from "@landform/schema";
 import { unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -51,7 +51,7 @@ export async function applyResourceChange(
     ...providerMetaOf(instance, diags),
   });
   const found = new DiagnosticList();
-  reportFromProvider(response.diagnostics, context, found);
+  reportFromProvider(withAdvice(response, instance, change.action), context, found);
   const identity = knownIdentity(instance, response.newIdentity, found);
   const value = acceptedValue(instance, change.action, change.after, response, found);
   found.addTo(diags);
@@ -61,6 +61,17 @@ export async function applyResourceChange(
     failed: found.hasErrors,
     ...(identity && { identity }),
   };
+}
+
+/** A refresh settles an unanswered update or delete, but cannot find an object that never reached the state. */
+function withAdvice(
+  { diagnostics, isUnanswered }: ApplyResourceResponse,
+  { name }: ResourceInstance,
+  action: Action,
+): readonly ProviderDiagnostic[] {
+  if (isUnanswered !== true || action !== "create") return diagnostics;
+  const note = `A new object for ${name} may have been created, but is not in the state. Look for it before you apply again, and import it or delete it by hand.`;
+  return diagnostics.map((diagnostic) => ({ ...diagnostic, note }));
 }
 
 /** The object that the provider says there is, as far as it can be kept; what is wrong with it is reported. */

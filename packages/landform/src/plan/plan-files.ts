@@ -150,19 +150,23 @@ function staleness({ priorState: { lineage, serial } }: PlanFile, { manager }: S
   const firstPlan = lineage === "" && serial === 0;
   if (!firstPlan && lineage !== current.lineage) {
     const detail = "The given plan file can not be applied because it was created from a different state lineage.";
-    return [problem("Saved plan does not match the given state", detail)];
+    const note = "Apply it in the directory where it was created, or create a new plan here.";
+    return [{ ...problem("Saved plan does not match the given state", detail), note }];
   }
   if (serial === current.serial) return [];
   const detail =
     "The given plan file can no longer be applied because the state was changed by another operation after the plan was created.";
-  return [problem("Saved plan is stale", detail)];
+  return [{ ...problem("Saved plan is stale", detail), note: "Create a new plan and apply that one." }];
 }
 
 const directoryGiven =
   "The specified path is a directory, not a plan file. You can use the global -chdir flag to use this directory as the configuration root.";
 
 function unreadable(file: string, { stage, message, isPlan }: PlanFileError, content: Uint8Array): Diagnostic {
-  if (stage !== "open") return problem("Error reading plan file", `${message}.`);
+  if (stage !== "open") {
+    const note = "Create a new plan, or use -dialect to select the tool and version that saved this one.";
+    return { ...problem("Error reading plan file", `${message}.`), note };
+  }
   if (isPlan) return unusable(file, message);
   return notLoaded(file, `Error: ${planProblem(message, cloudPlanProblem(new TextDecoder().decode(content)))}`);
 }

@@ -29,6 +29,14 @@ export function joinSchemaProblems(found: readonly ProviderDiagnostic[]): readon
   return [joined, ...found.filter((each) => !failed.includes(each))];
 }
 
+const noResponse = "Plugin did not respond";
+const cancelled = "Request cancelled";
+
+/** Whether an `rpcFailure` means that the connection ended during the call, as when the plugin crashes. */
+export function isLostConnection({ summary }: ProviderDiagnostic): boolean {
+  return summary === noResponse || summary === cancelled;
+}
+
 /** Why a call failed, in the reference's words. `callName` as it names calls: `plugin6.(*GRPCProvider).ReadResource`. */
 export function rpcFailure(
   callName: string,
@@ -38,10 +46,10 @@ export function rpcFailure(
   switch (error.code) {
     case "unavailable": {
       const detail = `The plugin encountered an error, and failed to respond to the ${callName} call. The plugin logs may contain more details.`;
-      return problem("Plugin did not respond", crashReport === undefined ? detail : `${detail}\n\n${crashReport}`);
+      return problem(noResponse, crashReport === undefined ? detail : `${detail}\n\n${crashReport}`);
     }
     case "cancelled":
-      return problem("Request cancelled", `The ${callName} request was cancelled.`);
+      return problem(cancelled, `The ${callName} request was cancelled.`);
     case "unimplemented":
       return problem("Unsupported plugin method", `The ${callName} method is not supported by this plugin.`);
     default:
