@@ -13,15 +13,15 @@ export class GroupEdges {
 
   waitForAll(vertex: Vertex, group: ChangeGroup | undefined): void {
     if (group === undefined) return;
-    const [only, ...others] = group.members;
-    const waitsFor = others.length === 0 ? only : this.#after(group);
+    const [only, second] = group.members;
+    const waitsFor = second === undefined ? only : this.#after(group);
     if (waitsFor !== undefined) this.#draft.connect({ vertex, waitsFor });
   }
 
   allWaitFor(group: ChangeGroup | undefined, waitsFor: Vertex): void {
     if (group === undefined) return;
-    const [only, ...others] = group.members;
-    const vertex = others.length === 0 ? only : this.#before(group);
+    const [only, second] = group.members;
+    const vertex = second === undefined ? only : this.#before(group);
     if (vertex !== undefined) this.#draft.connect({ vertex, waitsFor });
   }
 
