@@ -14,6 +14,7 @@ import { reportDeprecated } from "../evaluate/deprecation.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { moduleWords } from "../evaluate/undeclared.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
+import { sameSensitivity } from "./marks.js";
 import { valueAt } from "./value-at.js";
 
 /** Does a planned change of something in `replace_triggered_by` ask for a replacement? */
@@ -82,7 +83,7 @@ function fires({ change }: ResourceInstanceChange, reference: Reference, dialect
   if (!isMade && action !== "update" && !isReplace(action)) return false;
   const path = pathOf(reference);
   if (path.length === 0) return true;
-  return !same(plainAt(change.before, path), plainAt(change.after, path));
+  return !same(valueAt(change.before, path), valueAt(change.after, path), dialect);
 }
 
 function pathOf({ remaining }: Reference): Path {
@@ -92,12 +93,9 @@ function pathOf({ remaining }: Reference): Path {
   });
 }
 
-function plainAt(value: Value, path: Path): Value | undefined {
-  return valueAt(withoutMarksDeep(value).value, path);
-}
-
-/** What is not known yet counts as different. */
-function same(before: Value | undefined, after: Value | undefined): boolean {
+/** An unknown value counts as different. So does another sensitivity in Terraform, but not in OpenTofu. */
+function same(before: Value | undefined, after: Value | undefined, dialect: Dialect): boolean {
   if (before === undefined || after === undefined) return before === after;
-  return after.kind !== "unknown" && rawEquals(before, after);
+  if (dialect.name === "terraform" && !sameSensitivity(before, after)) return false;
+  return after.kind !== "unknown" && rawEquals(withoutMarksDeep(before).value, withoutMarksDeep(after).value);
 }

@@ -21,6 +21,13 @@ export const tofu: Dialect = {
   registryHost: "registry.opentofu.org",
 };
 
+export const terraform: Dialect = {
+  name: "terraform",
+  productName: "Terraform",
+  version: "1.11.4",
+  registryHost: "registry.terraform.io",
+};
+
 /** Load a configuration whose modules are all local folders. */
 export async function loadFiles(files: Files, dialect: Dialect = tofu): Promise<ModuleNode> {
   const { value, diagnostics } = await loadConfig(".", {
@@ -94,13 +101,12 @@ export const planRequest: PlanRequest = {
   backend: { type: "local", config: emptyObjectValue, workspace: "default" },
 };
 
+type RunOptions = Partial<PlanRequest> & { readonly cloud?: TestCloud; readonly dialect?: Dialect };
+
 /** Plan a configuration; the plan and the diagnostics as text. */
-export async function planned(
-  files: Files | string,
-  options: Partial<PlanRequest> & { readonly cloud?: TestCloud } = {},
-): Promise<string> {
-  const { cloud = new TestCloud(), ...request } = options;
-  const context = await contextFor(typeof files === "string" ? { "main.tf": files } : files, cloud);
+export async function planned(files: Files | string, options: RunOptions = {}): Promise<string> {
+  const { cloud = new TestCloud(), dialect, ...request } = options;
+  const context = await contextFor(typeof files === "string" ? { "main.tf": files } : files, cloud, dialect);
   const { value, diagnostics } = await plan(context, { ...planRequest, ...request });
   return [formatPlan(value), ...(diagnostics.length === 0 ? [] : [formatDiagnostics(diagnostics)])].join("\n");
 }
@@ -125,12 +131,9 @@ export interface Applied {
 }
 
 /** Plan and apply a configuration, one step after another on the same state. */
-export async function applied(
-  files: Files | string,
-  options: Partial<PlanRequest> & { readonly cloud?: TestCloud } = {},
-): Promise<Applied> {
-  const { cloud = new TestCloud(), ...request } = options;
-  const context = await contextFor(typeof files === "string" ? { "main.tf": files } : files, cloud);
+export async function applied(files: Files | string, options: RunOptions = {}): Promise<Applied> {
+  const { cloud = new TestCloud(), dialect, ...request } = options;
+  const context = await contextFor(typeof files === "string" ? { "main.tf": files } : files, cloud, dialect);
   const planning = await plan(context, { ...planRequest, ...request });
   if (planning.value === undefined || hasErrors(planning.diagnostics)) {
     throw new Error(formatDiagnostics(planning.diagnostics));
