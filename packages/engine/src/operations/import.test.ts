@@ -1,12 +1,18 @@
-import { dynamicNull } from "@landform/cty";
-import { emptyState } from "@landform/state";
+import { attributeStep, dynamicNull } from "@landform/cty";
+import { emptyState, WorkingState } from "@landform/state";
 import { expect, it } from "vitest";
-import { contextFor, planned } from "../testing/engine-fixture.js";
+import { applied, contextFor, planned, terraform, tofu } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { importObject } from "./import.js";
 
 const address = { module: [], resource: { mode: "managed", type: "test_object", name: "a" }, key: undefined } as const;
 const target = 'resource "test_object" "a" {}\n';
+
+function cloudWith(name: string): TestCloud {
+  const cloud = new TestCloud();
+  cloud.objects.set("x", { name, value: dynamicNull });
+  return cloud;
+}
 
 it.each([
   { source: 'resource "test_object" "a" { unfinished = var.later }', errors: [] },
@@ -15,8 +21,7 @@ it.each([
   { source: `${target}locals { a = local.later }`, errors: ["Reference to undeclared local value"] },
   { source: `${target}provider "test" { region = timestamp() }`, errors: ["Invalid provider configuration"] },
 ])("import checks only what it evaluates: $source", async ({ source, errors }) => {
-  const cloud = new TestCloud();
-  cloud.objects.set("x", { name: "a", value: dynamicNull });
+  const cloud = cloudWith("a");
   const context = await contextFor({ "main.tf": source }, cloud);
   const { state, diagnostics } = await importObject(context, {
     state: emptyState,
@@ -29,8 +34,7 @@ it.each([
 });
 
 it("hides an imported value whose argument is sensitive but ignored", async () => {
-  const cloud = new TestCloud();
-  cloud.objects.set("x", { name: "secret", value: dynamicNull });
+  const cloud = cloudWith("secret");
   const source = `import {
   to = test_object.a
   id = "x"
@@ -42,3 +46,39 @@ resource "test_object" "a" {
 resource "test_object" "b" { name = test_object.a.name }`;
   expect(await planned(source, { cloud })).toContain("name = (sensitive)");
 });
+
+it.each([
+  { dialect: terraform, more: "", want: ["secret"] },
+  { dialect: tofu, more: "", want: ["name", "secret"] },
+  { dialect: tofu, more: "unfinished = 1", want: ["name", "secret"] },
+  { dialect: tofu, more: "fixed = var.later", want: ["name", "secret"] },
+])("the import command of $dialect.name stores $want as sensitive: $more", async ({ dialect, more, want }) => {
+  const source = `resource "test_object" "a" {\n  name = sensitive("a")\n  ${more}\n}`;
+  const context = await contextFor({ "main.tf": source }, cloudWith("a"), dialect);
+  const { state } = await importObject(context, { state: emptyState, variables: new Map(), address, id: "x" });
+  expect(new WorkingState(state).getObject(address)?.sensitivePaths).toEqual(want.map((name) => [attributeStep(name)]));
+});
+
+it.each([
+  { dialect: terraform, refresh: true, dependsOn: "test_object.b", want: true },
+  { dialect: terraform, refresh: false, dependsOn: "", want: false },
+  { dialect: tofu, refresh: true, dependsOn: "test_object.b", want: true },
+  { dialect: tofu, refresh: true, dependsOn: "", want: false },
+  { dialect: tofu, refresh: false, dependsOn: "", want: true },
+])(
+  "create_before_destroy after an import in $dialect.name: refresh $refresh, $dependsOn",
+  async ({ dependsOn, want, ...options }) => {
+    const source = `import {
+  to = test_object.a
+  id = "x"
+}
+resource "test_object" "a" {
+  name       = "a"
+  depends_on = [${dependsOn}]
+  lifecycle { create_before_destroy = true }
+}
+resource "test_object" "b" {}`;
+    const { state } = await applied(source, { ...options, cloud: cloudWith("a") });
+    expect(new WorkingState(state).getObject(address)?.createBeforeDestroy).toBe(want);
+  },
+);

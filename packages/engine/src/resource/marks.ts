@@ -33,6 +33,11 @@ export function sameSensitivity(a: Value, b: Value): boolean {
   return left.length === right.length && left.every((path) => right.some((other) => pathsEqual(path, other)));
 }
 
+/** The places where `value` is sensitive, without its other marks. */
+export function sensitiveMarks(value: Value): readonly PathMarks[] {
+  return sensitivePaths(value).map((path) => ({ path, marks: new Set(["sensitive"]) }));
+}
+
 function sensitivePaths(value: Value) {
   return withoutMarksDeepWithPaths(value)
     .paths.filter(({ marks }) => marks.has("sensitive"))

@@ -1,17 +1,19 @@
 import type { AbsResourceInstance, Provider } from "@landform/addrs";
 import { hasFeature } from "@landform/addrs";
-import { unknownValue, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
+import { unknownValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type Severity } from "@landform/diagnostics";
 import type { StepProblem } from "@landform/hcl";
+import { decodeBody } from "@landform/lang";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
 import { conditionsHold } from "../checks/instance-conditions.js";
+import { settled } from "../evaluate/settled.js";
 import { generateConfig } from "../generated-config/generate-config.js";
 import type { ResolvedImport } from "../refactoring/resolve-imports.js";
 import type { Effect } from "../walk/findings.js";
 import { evaluateConfig, validateConfig } from "./evaluate-config.js";
-import { importObjects } from "./import-object.js";
-import { withConfigMarks } from "./marks.js";
+import { type ImportedInstance, importObjects } from "./import-object.js";
+import { sensitiveMarks, withConfigMarks } from "./marks.js";
 import { type ForcedReplacement, type PlannedChange, planChange } from "./plan-change.js";
 import { mergeAddresses, type PresentObject, presentEffects, presentObject } from "./present-object.js";
 import { preventsDestroy } from "./prevent-destroy.js";
@@ -86,23 +88,31 @@ async function findObject(
   if (stored !== undefined) return presentObject(instance, { ...history, stored }, options, diags);
   if (importing === undefined) return {};
   const { block, address, name } = instance;
-  const [imported, ...others] = await importObjects({ block, address, name }, importing, diags);
+  const found = await importObjects({ block, address, name }, importing, diags);
   if (block.deferrals?.reason !== undefined) return {};
+  const takesMarks = block.dialect.name === "tofu" && history.isPlaceholder !== true;
+  const [imported, ...others] = takesMarks ? await markedAsConfigured(instance, found) : found;
   const additional = others.flatMap(({ instance: other, object }) =>
     presentEffects(other, { recorded: object, current: object }, other.address, undefined, diags),
   );
-  if (imported === undefined) return undefined;
-  const takesMarks = block.dialect.name === "tofu" && !options.refreshOnly && history.isPlaceholder !== true;
-  const object = takesMarks ? await markedAsConfigured(instance, imported.object) : imported.object;
-  return { recorded: object, current: object, additional };
+  return imported && { recorded: imported.object, current: imported.object, additional };
 }
 
-/** Make an imported object sensitive where its arguments are. Errors in them are reported when its change is planned. */
-async function markedAsConfigured(instance: ConfiguredInstance, object: DecodedObject): Promise<DecodedObject> {
-  const config = await evaluateConfig(instance, new DiagnosticList());
-  if (config === undefined) return object;
-  const { paths } = withoutMarksDeepWithPaths(config);
-  return { ...object, value: withConfigMarks(object.value, paths, instance.block.schema.block) };
+/**
+ * Make imported objects sensitive where the arguments are. Errors in the block are ignored: a plan reports them later,
+ * and the `import` command accepts an unfinished block.
+ */
+async function markedAsConfigured(
+  { block, config, scope }: ConfiguredInstance,
+  imported: readonly ImportedInstance[],
+): Promise<readonly ImportedInstance[]> {
+  const schema = block.schema.block;
+  const decode = (diags: DiagnosticSink) => decodeBody(config.body, schema, scope, diags);
+  const paths = sensitiveMarks(await settled(block.functions, decode, new DiagnosticList()));
+  return imported.map(({ instance, object }) => ({
+    instance,
+    object: { ...object, value: withConfigMarks(object.value, paths, schema) },
+  }));
 }
 
 /** Take the object as it is for what the instance is. Others see nothing of an instance that has none. */
@@ -209,11 +219,21 @@ function effectsOf(
       planned?.change.action === "no-op"
         ? block.dependencies
         : dependenciesUntilChanged(current, refresh && stored !== undefined, block),
-    // One that is being imported gets it when its change is carried out.
-    createBeforeDestroy: stored === undefined ? current.createBeforeDestroy : block.createBeforeDestroy,
+    createBeforeDestroy:
+      block.createBeforeDestroy && (stored !== undefined || storesImportLifecycle(block, planned, refresh)),
     skipDestroy: config.lifecycle.destroy === false && hasFeature(block.dialect, "destroyFlagInState"),
   };
   return presentEffects(instance, { recorded, current: refreshed }, previousAddress, undefined, diags);
+}
+
+/**
+ * An imported object normally gets `create_before_destroy` from its first change or the next plan. Terraform and OpenTofu
+ * store it at once if they also store dependencies, and OpenTofu does with `-refresh=false`.
+ */
+function storesImportLifecycle(block: ResourceBlock, planned: PlannedChange | undefined, refresh: boolean): boolean {
+  if (planned === undefined) return false;
+  const storesDependencies = planned.change.action === "no-op" && block.dependencies.length > 0;
+  return storesDependencies || (!refresh && block.dialect.name === "tofu");
 }
 
 /**
