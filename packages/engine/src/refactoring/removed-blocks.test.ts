@@ -1,8 +1,7 @@
 import { expect, it } from "vitest";
-import { loadFiles, tofu } from "../testing/engine-fixture.js";
+import { loadFiles, terraform, tofu } from "../testing/engine-fixture.js";
 import { provisioningRemovalOf, removalOf, removedBlocks } from "./removed-blocks.js";
 
-const terraform = { ...tofu, name: "terraform", version: "1.11.4" } as const;
 const address = { module: ["m", "n"], resource: { mode: "managed", type: "test_object", name: "a" } } as const;
 const module = "module.m.module.n";
 const resource = `${module}.test_object.a`;
@@ -29,6 +28,12 @@ it.each([
 
 it("finds the provisioners of a resource in a removed module", async () => {
   const blocks = await blocksIn(removed(module, true) + removed(resource, true));
+  expect(provisioningRemovalOf(blocks, address, tofu)).toBe(blocks[0]);
+  expect(provisioningRemovalOf(blocks, address, terraform)).toBe(blocks[1]);
+});
+
+it("chooses among duplicate blocks whose provisioners run", async () => {
+  const blocks = await blocksIn(removed(resource, true).repeat(2), removed("module.n.test_object.a", true));
   expect(provisioningRemovalOf(blocks, address, tofu)).toBe(blocks[0]);
   expect(provisioningRemovalOf(blocks, address, terraform)).toBe(blocks[1]);
 });

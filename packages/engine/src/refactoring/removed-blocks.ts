@@ -67,13 +67,19 @@ function preferredDuplicate(first: RemovedBlock, second: RemovedBlock): RemovedB
   return first.from.kind === "module" && second.depth > first.depth ? second : first;
 }
 
-/** The block whose provisioners run for a resource. In OpenTofu, an earlier block for its module hides its own. */
+/**
+ * The block whose provisioners run for a resource. OpenTofu takes the first that covers it, even one for its module.
+ * Terraform takes the last one for the resource itself, in the outermost module that has any.
+ */
 export function provisioningRemovalOf(
   blocks: readonly RemovedBlock[],
   address: ConfigResource,
   dialect: Dialect,
 ): RemovedBlock | undefined {
-  return blocksCovering(blocks, address).find(({ from }) => dialect.name === "tofu" || from.kind === "resource");
+  const covering = blocksCovering(blocks, address);
+  if (dialect.name === "tofu") return covering[0];
+  const own = covering.filter(({ from }) => from.kind === "resource");
+  return own.findLast(({ depth }) => depth === own[0]?.depth);
 }
 
 /** The blocks for a resource and the modules around it, in the order of `blocks`. */
