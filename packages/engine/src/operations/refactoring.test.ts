@@ -32,6 +32,17 @@ describe("moved objects", () => {
     expect(await replanned(module("a"), after, nested)).toBe(`${move}\ndrift ${move}`);
   });
 
+  it("implies no move where an object is moved out of the nested modules of a module that gains count", async () => {
+    const files = { "main.tf": module("top"), "m/m/main.tf": module("inner"), "m/m/m/main.tf": object("a") };
+    const { state: priorState } = await applied({ ...files, "m/main.tf": module("outer") });
+    const from = "module.outer.module.inner.test_object.a";
+    const top = module("outer", "count = 1") + object("b") + moved(from, "test_object.b");
+    const after = { ...files, "m/main.tf": top, "m/m/m/main.tf": "" };
+    expect(await planned(after, { priorState, refresh: false })).toContain(
+      `module.top.test_object.b (was module.top.${from})`,
+    );
+  });
+
   it.each([
     {
       name: "a resource gets another name",

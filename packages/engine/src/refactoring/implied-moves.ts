@@ -11,7 +11,7 @@ import type { ModuleCall, ModuleNode } from "@landform/config";
 import type { ResourceState, State } from "@landform/state";
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
-import { type MovePattern, mayBeSame, patternOf, patternOfResource } from "./move-pattern.js";
+import { endsOf, type MovePattern, mayBeSame, patternOf, patternOfResource } from "./move-pattern.js";
 import type { MoveStatement } from "./move-statement.js";
 import { PatternIndex } from "./pattern-index.js";
 
@@ -58,19 +58,17 @@ function resourceMove(config: ModuleNode, { module, resource, instances }: Resou
 
 /**
  * OpenTofu implies no move for a module without resources of its own, so configurations move its contents explicitly.
- * An implied move would conflict with those statements.
+ * An implied move would conflict with statements that name something in its old or new instance.
  */
 function moduleMoves(config: ModuleNode, state: State, explicit: readonly MoveStatement[]): readonly MoveStatement[] {
   const moves = moduleInstancesIn(state).flatMap((module) => moduleMove(config, module) ?? []);
   if (moves.length === 0) return moves;
   const withResources = new Set(Array.from(state.resources.values(), ({ module }) => formatModuleInstance(module)));
-  const destinations = new PatternIndex<MoveStatement>();
-  for (const statement of explicit) destinations.add(patternOf(statement, statement.to), statement);
-  return moves.filter((move) => {
-    if (withResources.has(formatMoveEndpoint(move.from))) return true;
-    const to = patternOf(move, move.to);
-    return !destinations.overlapping(to).some((other) => patternOf(other, other.to)[to.length - 1]?.anyKey === false);
-  });
+  const ends = new PatternIndex<MovePattern>();
+  for (const end of explicit.flatMap(endsOf)) ends.add(end, end);
+  const isNamed = (instance: MovePattern) =>
+    ends.overlapping(instance).some((end) => end[instance.length - 1]?.anyKey === false);
+  return moves.filter((move) => withResources.has(formatMoveEndpoint(move.from)) || !endsOf(move).some(isNamed));
 }
 
 function moduleMove(config: ModuleNode, module: ModuleInstance): MoveStatement | undefined {

@@ -30,6 +30,11 @@ export function patternOf({ module, scope }: MoveStatement, endpoint: MoveEndpoi
   return [...outer, ...inner, { name: formatResource(resource), key, anyKey: scope === "resource" }];
 }
 
+/** The patterns of `from` and `to`. */
+export function endsOf(statement: MoveStatement): readonly MovePattern[] {
+  return [patternOf(statement, statement.from), patternOf(statement, statement.to)];
+}
+
 /** All instances of the resource that `address` belongs to. */
 export function patternOfResource({ module, resource }: AbsResource): MovePattern {
   return [...moduleSteps(module), { name: formatResource(resource), key: undefined, anyKey: true }];

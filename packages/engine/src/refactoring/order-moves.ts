@@ -3,7 +3,7 @@ import { compareStrings } from "@landform/cty";
 import { findCycles, type Graph, GraphDraft } from "@landform/dag";
 import type { Diagnostic } from "@landform/diagnostics";
 import { errorAt } from "../diagnostics.js";
-import { type MovePattern, mayBeSame, mayBeWithin, patternOf } from "./move-pattern.js";
+import { endsOf, mayBeSame, mayBeWithin, patternOf } from "./move-pattern.js";
 import type { MoveStatement } from "./move-statement.js";
 import { PatternIndex } from "./pattern-index.js";
 import { startOf } from "./statement-position.js";
@@ -44,10 +44,6 @@ function indexStatements(statements: readonly MoveStatement[]): PatternIndex<Mov
   const index = new PatternIndex<MoveStatement>();
   for (const statement of statements) for (const pattern of endsOf(statement)) index.add(pattern, statement);
   return index;
-}
-
-function endsOf(statement: MoveStatement): readonly MovePattern[] {
-  return [patternOf(statement, statement.from), patternOf(statement, statement.to)];
 }
 
 function moveGraph(statements: readonly MoveStatement[]): Graph<MoveStatement> {
