@@ -122,7 +122,7 @@ describe("a state that is kept by a server", { timeout: 60_000 }, () => {
 
   it("has room for one workspace of several", async () => {
     const here = sandbox(inFiles);
-    await mustRun(run, here, ["init"]);
+    await mustRun(run, here, ["apply", "-auto-approve"]);
     await mustRun(run, here, ["workspace", "new", "w"]);
     await mustRun(run, here, ["apply", "-auto-approve"]);
     here.write(inHttp());
@@ -132,6 +132,7 @@ describe("a state that is kept by a server", { timeout: 60_000 }, () => {
     await mustRun(run, here, ["init", "-force-copy"]);
     expect(server.states.get("/s")).toContain('"name": "a"');
     expect(await mustRun(run, here, ["workspace", "show"])).toBe("default\n");
+    expect(here.read("terraform.tfstate")).toContain("terraform_data");
     for (const argv of [["list"], ["new", "x"], ["select", "w"], ["delete", "w"]])
       expect((await run(here, ["workspace", ...argv])).stderr).toContain("workspaces not supported\n");
     expect((await run(here, ["plan"], { env: { TF_WORKSPACE: "w" } })).stderr).toContain(

@@ -95,8 +95,11 @@ export interface PlanRequest {
 export interface ApplyRequest {
   readonly plan: Plan;
   readonly variables: InputValues;
-  /** Records each provider result at once. Without it, a crash loses the changes since the last saved snapshot. */
-  readonly journal?: ApplyJournal;
+  /**
+   * Called before the first change, unless the plan is rejected. The journal that it returns records each provider result
+   * at once. Without one, a crash loses the changes since the last saved snapshot.
+   */
+  readonly onStart?: () => ApplyJournal | undefined;
   /** Called after each change. `snapshot` copies the current state, so call it sparingly. */
   readonly onState?: (snapshot: () => State) => void;
   /** A planned change is over, whatever came of it. */

@@ -123,14 +123,19 @@ export async function applyPlan(
   const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave())];
   if (hasErrors(problems)) return { state: session.manager.state, diagnostics: problems };
   project.log.info?.("backend/local: apply calling Apply");
-  const journal = session.startApply(planned.priorState);
+  let hasStarted = false;
   const result = await apply(operationContext(project, options), {
     plan: planned,
     variables: options.variables,
-    ...(journal && { journal }),
+    onStart: () => {
+      hasStarted = true;
+      return session.startApply(planned.priorState);
+    },
     onState: (snapshot) => session.checkpoint(snapshot),
     onChangeEnd: () => session.countChange(),
   });
+  // The prior state of a rejected plan must not be saved: it already has the plan's imports and moves.
+  if (!hasStarted) return { state: session.manager.state, diagnostics: result.diagnostics };
   const saved = await session.save(result.state);
   return { ...saved, state: result.state, diagnostics: [...result.diagnostics, ...saved.diagnostics] };
 }

@@ -57,6 +57,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   if (built === undefined || diags.hasErrors) return;
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect, state: prior } = input;
+  const journal = request.onStart?.();
   const run: ApplyRun = {
     ...createRun({
       context,
@@ -83,7 +84,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     removed: removedBlocks(config, dialect),
     record: (effect) => {
       recordApplyEffect(effect, run);
-      writeJournal(effect, request.journal);
+      writeJournal(effect, journal);
       if (effect.kind === "object") request.onState?.(() => working.snapshot());
     },
   };

@@ -178,8 +178,7 @@ async function migrate(
   if (value === undefined) return { diagnostics, isDeclined: false };
   const secrecy = { ...(value.state && { encryption: value.state }) };
   const migration = { ...options, from, to, workspace, dialect, log, ...secrecy };
-  // With `reconfigure`, the source need not be the backend that the journals were written for.
-  const recovered = options.reconfigure ? [] : await recoverSource(migration, project, value.journal);
+  const recovered = await recoverSource(migration, project, value.journal);
   if (hasErrors(recovered)) return { diagnostics: recovered, isDeclined: false };
   const hasDefault = (to.backend.mapping?.kind ?? "default") === "default";
   const result = await (hasDefault ? migrateStates(migration) : migrateToNamed(migration));

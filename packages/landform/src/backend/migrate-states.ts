@@ -97,7 +97,7 @@ async function migrateOne(migration: Migration): Promise<MigrationResult> {
   if (refusal !== undefined) return refusal;
   const copied = await migrateState(migration, workspace, defaultWorkspace);
   // The states of the other workspaces exist only in the source.
-  const result = migration.to.backend.mapping === undefined ? copied : { ...copied, isDeclined: true };
+  const result = { ...copied, isDeclined: true };
   return workspace === defaultWorkspace ? result : { ...result, selected: defaultWorkspace };
 }
 

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { JournalEncryption } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
-import { journalPath, journalStatus } from "../state/find-journal.js";
+import { journalBackend, journalPath, journalStatus } from "../state/find-journal.js";
 import { recoverJournal } from "../state/recover-journal.js";
 import { type Migration, openState, withLock } from "./migrate-states.js";
 
@@ -23,6 +23,8 @@ export async function recoverSource(
   for (const workspace of listed.value) {
     const file = await journalPath({ ...project, workspace }, from.backend);
     if (journalStatus(file, dialect) !== "abandoned") continue;
+    // With `-reconfigure` or without a record of the backend, the source is local whichever backend was in use.
+    if (from.digest === undefined && journalBackend(file, dialect) !== undefined) continue;
     const source = await openState(from, workspace, migration);
     if (Array.isArray(source)) return [...diagnostics, ...source];
     const result = await withLock(migration, source, "migration source state", async () => ({

@@ -22,8 +22,18 @@ export type JournalStatus = "none" | "active" | "abandoned";
 export function journalStatus(file: string, dialect: Dialect): JournalStatus {
   const text = readJournalFile(file);
   if (text === undefined) return "none";
+  const pid = startOf(text, dialect)?.pid;
+  return pid !== undefined && hasOpen(pid, file) ? "active" : "abandoned";
+}
+
+/** The `backendDigest` that a journal was written for. */
+export function journalBackend(file: string, dialect: Dialect): string | undefined {
+  return startOf(readJournalFile(file) ?? "", dialect)?.backend;
+}
+
+function startOf(text: string, dialect: Dialect) {
   const [start] = readJournal(text.slice(0, text.indexOf("\n") + 1), dialect);
-  return start?.kind === "start" && start.pid !== undefined && hasOpen(start.pid, file) ? "active" : "abandoned";
+  return start?.kind === "start" ? start : undefined;
 }
 
 /** That the process exists is not enough: process IDs are reused, in containers on every run. */

@@ -36,9 +36,10 @@ export async function recoverJournal(
   const [start] = records;
   if (start?.kind !== "start") return removed(file);
   const before = manager.exists ? manager.file() : undefined;
-  // The same lineage shows that only arguments such as credentials have changed.
-  if (start.backend !== backend && start.lineage !== before?.lineage) return [ofOtherBackend(openIn(records))];
   const replay = replayJournal(records, before);
+  // If the journal continues this very state, only arguments such as credentials have changed.
+  const continuesState = replay !== undefined && start.lineage === before?.lineage;
+  if (start.backend !== backend && !continuesState) return [ofOtherBackend(openIn(records))];
   if (replay === undefined) {
     removeJournal(file);
     return [doesNotFit(openIn(records))];

@@ -9,6 +9,7 @@ import { dialects } from "../dialects.js";
 import { initProject } from "../init/init-project.js";
 import { openProject } from "../project.js";
 import { applyPlan, planProject } from "../run-operation.js";
+import { recoverJournal } from "./recover-journal.js";
 import { type StateOptions, StateSession } from "./state-session.js";
 
 useOwnFolders();
@@ -72,6 +73,16 @@ it.each([dialects.tofu, dialects.terraform])(
   },
 );
 
+it("does not save the imports and moves of a plan that is rejected", async () => {
+  await (await planned(resource("old"))).apply();
+  const imported = `${resource("a")}import {\nto = terraform_data.a\nid = "x"\n}\n`;
+  const failing = 'output "o" { value = tonumber(terraform_data.a.id) }';
+  const { session, apply } = await planned(resource("new") + moved("old", "new") + imported + failing);
+  expect((await apply()).diagnostics).toMatchObject([{ summary: "Cannot apply incomplete plan" }]);
+  await session.close();
+  expect(await addresses()).toEqual(["terraform_data.old"]);
+});
+
 describe("the journal of an unsaved apply", () => {
   it("does not leave a moved object at its old address too", async () => {
     await (await planned(resource("old") + resource("other"))).apply();
@@ -112,6 +123,25 @@ describe("the journal of an unsaved apply", () => {
     const { diagnostics } = await initProject({ dialect: dialects.tofu, changedBackend: "copyStates" });
     expect(diagnostics).toMatchObject([{ summary: "An earlier run was interrupted" }]);
     expect(await addresses()).toEqual(["terraform_data.a"]);
+  });
+
+  it("is recovered before -reconfigure offers to copy the local state", async () => {
+    await (await unsavedApply(resource("a"))).close();
+    writeFileSync("backend.tf", 'terraform {\nbackend "local" { path = "moved.tfstate" }\n}');
+    await initProject({ dialect: dialects.tofu, changedBackend: "forget" });
+    expect(JSON.parse(readFileSync("terraform.tfstate", "utf8"))).toMatchObject({ resources: [{ name: "a" }] });
+  });
+
+  it("is kept when another backend has an older copy of its state", async () => {
+    await (await planned(resource("a"))).apply();
+    await (await planned(resource("b"))).apply();
+    await (await unsavedApply(resource("c"))).close();
+    const { session: copy } = await open({ local: { statePath: "terraform.tfstate.backup" } });
+    const target = { file: ".terraform/journal/default.jsonl", backend: "other" };
+    expect(await recoverJournal(target, copy.manager, dialects.tofu)).toMatchObject([
+      { detail: expect.stringContaining("another backend configuration") },
+    ]);
+    expect(await addresses()).toEqual(["terraform_data.c"]);
   });
 
   it.runIf(process.platform === "linux")("is left alone until its run has ended", async () => {
