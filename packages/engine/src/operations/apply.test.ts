@@ -371,3 +371,11 @@ describe("provisioners", () => {
     expect(log.join(", ")).toBe("bye a, destroy a");
   });
 });
+
+it("removes resources without instances from the state", async () => {
+  const { state } = await applied('resource "test_object" "a" {}');
+  const resources = new Map(
+    Array.from(state.resources, ([name, stored]) => [name, { ...stored, instances: new Map() }]),
+  );
+  expect((await applied("", { priorState: { ...state, resources } })).state.resources).toEqual(new Map());
+});

@@ -173,6 +173,8 @@ function variablesOf(plan: Plan, given: InputValues): InputValues {
 
 function conclude({ plan, working, checks, context }: ApplyRun, diags: DiagnosticList): void {
   for (const { name, action } of plan.outputChanges) if (action === "delete") working.removeOutput(name);
+  // A failed apply of Terraform leaves such resources behind.
+  working.pruneEmptyResources();
   working.setCheckResults(checks.results());
   if (context.signal?.aborted === true) diags.add(executionHalted);
 }
