@@ -14,7 +14,7 @@ export function comparable(performance: Performance, known: string): unknown {
       planDocument: isObject(planDocument) ? comparablePlan(planDocument) : planDocument,
       apply: apply && ofRun(apply, destroyedTwice(planDocument), deposedIn(planDocument)),
       state: isObject(state) ? comparableState(state) : state,
-      calls: calls.filter((call) => apply?.code === 0 || !call.startsWith("close ")).sort(),
+      calls: calls.filter((call) => apply?.code === 0 || !call.startsWith("close ")),
     },
     known,
   );
@@ -171,7 +171,6 @@ const unordered = [
   "sensitive_attributes",
   "messages",
   "relevant_attributes",
-  "depends_on",
   "replace_paths",
   "child_modules",
   "check_results",
