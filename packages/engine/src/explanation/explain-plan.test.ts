@@ -51,6 +51,12 @@ describe("why something is planned", () => {
       want: "test_object.a: value 3; computed result",
     },
     {
+      name: "a referenced value that becomes sensitive",
+      before: object("a", 'fixed = "x"') + object("b"),
+      after: object("a", 'fixed = sensitive("x")') + object("b", "value = test_object.a.fixed"),
+      want: "test_object.a: sensitivity\ntest_object.b: value(sensitive) 7 (test_object.a.fixed = test_object.a); computed result",
+    },
+    {
       name: "an argument that is not there any more",
       before: object("a", `value = "x"`),
       after: object("a"),

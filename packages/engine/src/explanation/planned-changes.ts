@@ -7,6 +7,7 @@ import {
 } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
 import { type Action, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { differingSensitivity } from "../resource/marks.js";
 import { differingPaths } from "./differing-paths.js";
 import { type Selector, selects } from "./selector.js";
 
@@ -93,5 +94,7 @@ function namesOf(address: AbsResourceInstance): ReadonlySet<string> {
 function affects({ change: { action, before, after } }: ResourceInstanceChange, selector: Selector): boolean {
   if (action === "no-op") return false;
   if (selector.length === 0 || (action !== "update" && !isReplace(action))) return true;
-  return differingPaths(before, after).some((path) => selects(selector, path));
+  return [...differingPaths(before, after), ...differingSensitivity(before, after)].some((path) =>
+    selects(selector, path),
+  );
 }

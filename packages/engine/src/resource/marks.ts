@@ -1,6 +1,7 @@
 import {
   containsMarked,
   markAtPaths,
+  type Path,
   type PathMarks,
   pathsEqual,
   type Value,
@@ -31,6 +32,13 @@ export function sameSensitivity(a: Value, b: Value): boolean {
   const left = sensitivePaths(a);
   const right = sensitivePaths(b);
   return left.length === right.length && left.every((path) => right.some((other) => pathsEqual(path, other)));
+}
+
+/** The paths that are marked sensitive in only one of the values. */
+export function differingSensitivity(a: Value, b: Value): readonly Path[] {
+  const [left, right] = [sensitivePaths(a), sensitivePaths(b)];
+  const isMissingIn = (paths: readonly Path[]) => (path: Path) => !paths.some((other) => pathsEqual(path, other));
+  return [...left.filter(isMissingIn(right)), ...right.filter(isMissingIn(left))];
 }
 
 /** The places where `value` is sensitive, without its other marks. */
