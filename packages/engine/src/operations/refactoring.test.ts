@@ -35,11 +35,11 @@ describe("moved objects", () => {
   it("implies no move where an object is moved out of the nested modules of a module that gains count", async () => {
     const files = { "main.tf": module("top"), "m/m/main.tf": module("inner"), "m/m/m/main.tf": object("a") };
     const { state: priorState } = await applied({ ...files, "m/main.tf": module("outer") });
-    const from = "module.outer.module.inner.test_object.a";
-    const top = module("outer", "count = 1") + object("b") + moved(from, "test_object.b");
-    const after = { ...files, "m/main.tf": top, "m/m/m/main.tf": "" };
+    const inner = "module.outer.module.inner";
+    const top = module("outer", "count = 1") + object("b") + moved(`${inner}.test_object.c`, "test_object.b");
+    const after = { ...files, "m/main.tf": top, "m/m/m/main.tf": moved("test_object.a", "test_object.c") };
     expect(await planned(after, { priorState, refresh: false })).toContain(
-      `module.top.test_object.b (was module.top.${from})`,
+      `module.top.test_object.b (was module.top.${inner}.test_object.a)`,
     );
   });
 
