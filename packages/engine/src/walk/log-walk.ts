@@ -1,4 +1,4 @@
-import type { Graph } from "@landform/dag";
+import { type Graph, reduceTransitively } from "@landform/dag";
 import { type Diagnostic, type Log, silentLog } from "@landform/diagnostics";
 import { formatVertex, type Vertex } from "../graph/vertex.js";
 import type { OperationContext } from "../operation.js";
@@ -17,8 +17,20 @@ export function openWalkLog(
   { log = silentLog }: Pick<OperationContext, "log">,
 ): WalkLog | undefined {
   log.debug?.(`Starting graph walk: ${name}`);
-  log.trace?.(`The graph of ${name}:\n${graphText(graph)}`);
+  log.trace?.(`The graph of ${name}:\n${graphText(reduced(graph, log))}`);
   return log.error === undefined ? undefined : walkLog(log);
+}
+
+/** The reduction takes quadratic time on deep graphs. */
+const maxEdgesToReduce = 10_000;
+
+/** The same order with fewer edges to read. The walk itself keeps them all. */
+function reduced(graph: Graph<Vertex>, log: Log): Graph<Vertex> {
+  const before = graph.dependencies.flat().length;
+  if (before > maxEdgesToReduce) return graph;
+  const result = reduceTransitively(graph);
+  log.trace?.(`Transitive reduction for the log: ${before} edges before, ${result.dependencies.flat().length} after`);
+  return result;
 }
 
 function walkLog(log: Log): WalkLog {
