@@ -7,10 +7,11 @@ import type { LiveModule } from "../evaluate/live-module.js";
 import { instanceData, instanceKeys, noInstanceData } from "../evaluate/repetition.js";
 import { noFacts } from "../graph/resource-facts.js";
 import type { ResourceVertex } from "../graph/vertex.js";
-import { combineFindings, type Findings, nothingFound } from "./findings.js";
+import { type Findings, nothingFound } from "./findings.js";
 import { instanceBlock } from "./instance-block.js";
 import { resourceBlockFor } from "./resource-block-for.js";
 import type { Run } from "./run.js";
+import { runTasks } from "./run-tasks.js";
 
 export interface EphemeralOptions {
   readonly conditionSeverity: Severity;
@@ -61,5 +62,5 @@ export async function openEphemerals(vertex: ResourceVertex, run: Run, options: 
     const repetition = module.resource(resource)?.repetition;
     return (repetition === undefined ? [] : instanceKeys(repetition)).map((key) => () => open(module, key));
   });
-  return combineFindings(await run.limiter.map(tasks, (task) => task()));
+  return runTasks(tasks, run);
 }

@@ -13,9 +13,10 @@ import { removalOf } from "../../refactoring/removed-blocks.js";
 import { planOrphan } from "../../resource/plan-orphan.js";
 import { preventsDestroy } from "../../resource/prevent-destroy.js";
 import type { ResourceBlock } from "../../resource/resource-block.js";
-import { combineFindings, type Effect, type Findings } from "../findings.js";
+import type { Effect, Findings } from "../findings.js";
 import { instanceBlock } from "../instance-block.js";
 import { resourceBlockFor } from "../resource-block-for.js";
+import { runTasks } from "../run-tasks.js";
 import { storedValue } from "../stored-values.js";
 import type { PlanRun } from "./plan-run.js";
 import { objectsOf, type StateObject } from "./state-objects.js";
@@ -31,7 +32,7 @@ export async function planOrphans(vertex: OrphanVertex, run: PlanRun): Promise<F
   const tasks = vertex.states.flatMap((state) =>
     objectsOf(state).map((object) => orphanTask(object, block, undefined, "delete_because_no_resource_config", run)),
   );
-  return combineFindings(await run.limiter.map(tasks, (task) => task()));
+  return runTasks(tasks, run);
 }
 
 /** What was read from a data source that is no longer there is not kept. */

@@ -16,6 +16,7 @@ import { checkableInstances } from "../expand-resource.js";
 import { combineFindings, type Findings, nothingFound } from "../findings.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import { resourceBlockFor } from "../resource-block-for.js";
+import { runTasks } from "../run-tasks.js";
 import { unknownResourceType } from "../unknown-resource-type.js";
 import { type BlockPlanning, planInstances } from "./plan-instances.js";
 import { orphanTasks } from "./plan-orphans.js";
@@ -61,8 +62,7 @@ async function planBlock(vertex: ResourceVertex, run: PlanRun): Promise<Findings
   const states = run.state.byConfigResource.get(name) ?? [];
   const planning: BlockPlanning = { vertex, block, facts, imports, stateIn: statesByModule(states), run };
   const tasks = [...planInstances(planning), ...orphanTasks(vertex, block, states, run)];
-  const found = await run.limiter.map(tasks, (task) => task());
-  return combineFindings([{ diagnostics: diags.items, effects: [] }, ...found]);
+  return combineFindings([{ diagnostics: diags.items, effects: [] }, await runTasks(tasks, run)]);
 }
 
 /** Imports to instances that the block does not have. */

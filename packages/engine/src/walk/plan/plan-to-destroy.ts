@@ -16,6 +16,7 @@ import { storedForm } from "../../resource/stored-form.js";
 import { combineFindings, type Effect, type Findings } from "../findings.js";
 import { instanceBlock } from "../instance-block.js";
 import { resourceBlockFor } from "../resource-block-for.js";
+import { runTasks } from "../run-tasks.js";
 import { storedValues } from "../stored-values.js";
 import type { PlanRun } from "./plan-run.js";
 import { objectsOf, type StateObject } from "./state-objects.js";
@@ -32,12 +33,15 @@ export async function planToDestroy(vertex: ResourceVertex | OrphanVertex, run: 
   const objects = states
     .flatMap(objectsOf)
     .filter(({ state: { module, resource }, key }) => run.isSelected(vertex.address, { module, resource, key }));
-  const planned = await run.limiter.map(objects, (object) => planObject(object, vertex, block, run));
+  const planned = await runTasks(
+    objects.map((object) => () => planObject(object, vertex, block, run)),
+    run,
+  );
   const values =
     vertex.kind === "resource"
       ? [...emptyValues(vertex, block, run), ...storedValues(vertex, states, block, run.modules)]
       : [];
-  return combineFindings([...planned, { diagnostics: [], effects: values }]);
+  return combineFindings([planned, { diagnostics: [], effects: values }]);
 }
 
 /** The state has nothing of a block with `count = 0`, but destroy actions need its value. Stored values replace these. */
