@@ -15,7 +15,6 @@ import {
   parseAbsProviderConfig,
   parseAbsProviderInstance,
   parseAbsResource,
-  parseAbsResourceInstance,
   parseModuleInstance,
   rootModuleInstance,
 } from "@landform/addrs";
@@ -178,7 +177,7 @@ function decodeObjectDocument(
     invalidMetadata(`Instance ${nameOf(address, key)} has invalid status ${quoted(status)}.`, decoder.diags);
     return undefined;
   }
-  const { attributesJson, attributesFlat, dependsOn } = document;
+  const { attributesJson, attributesFlat } = document;
   return {
     status: status === "" ? "ready" : status,
     schemaVersion: document.schemaVersion,
@@ -189,7 +188,6 @@ function decodeObjectDocument(
     private: document.private,
     dependencies: decodeDependencies(decoder, document.dependencies),
     createBeforeDestroy: document.createBeforeDestroy,
-    ...(dependsOn.length > 0 && { instanceDependencies: decodeInstanceDependencies(dependsOn, decoder.diags) }),
     ...(document.skipDestroy && { skipDestroy: true }),
     ...decodeIdentity(document, decoder.dialect),
   };
@@ -215,13 +213,6 @@ function decodeDependencies(decoder: Decoder, documents: readonly string[]): rea
     if (address !== undefined) dependencies.push(address);
   }
   return dependencies;
-}
-
-function decodeInstanceDependencies(documents: readonly string[], diags: DiagnosticSink): readonly string[] {
-  return documents.flatMap((text) => {
-    const parsed = withoutRanges(diags, (sink) => parseAbsResourceInstance(text, sink));
-    return parsed === undefined ? [] : [formatAbsResourceInstance(parsed)];
-  });
 }
 
 function decodeOutputs(

@@ -46,7 +46,6 @@ export interface InstanceDocument {
   readonly sensitiveAttributesJson?: string;
   readonly private: Uint8Array;
   readonly dependencies: readonly string[];
-  readonly dependsOn: readonly string[];
   readonly createBeforeDestroy: boolean;
   readonly skipDestroy: boolean;
   readonly identityJson?: string;
@@ -188,7 +187,6 @@ function readInstance(reader: JsonReader): InstanceDocument {
     schemaVersion: 0,
     private: noBytes,
     dependencies: noStrings,
-    dependsOn: noStrings,
     createBeforeDestroy: false,
     skipDestroy: false,
   };
@@ -224,9 +222,6 @@ function readInstanceMember(reader: JsonReader, key: string, instance: Mutable<I
       return;
     case "dependencies":
       instance.dependencies = readStrings(reader);
-      return;
-    case "depends_on":
-      instance.dependsOn = readStrings(reader);
       return;
     case "create_before_destroy":
       instance.createBeforeDestroy = reader.readBool() ?? false;

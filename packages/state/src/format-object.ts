@@ -37,7 +37,6 @@ export function formatObject(
   }
   if (object.private.length > 0) add("private", `"${Buffer.from(object.private).toString("base64")}"`);
   addStrings("dependencies", object.dependencies);
-  addStrings("depends_on", object.instanceDependencies ?? []);
   if (object.createBeforeDestroy) add("create_before_destroy", "true");
   if (object.skipDestroy === true) add("skip_destroy", "true");
   if (object.identityJson !== undefined && !isAlwaysVersioned) {

@@ -239,6 +239,5 @@ function dependsOn(moved: Target): (instance: InstanceState) => boolean {
 
 function withoutDependencies(instance: InstanceState): InstanceState {
   if (instance.current === undefined) return instance;
-  const { instanceDependencies: _, ...current } = instance.current;
-  return { ...instance, current: { ...current, dependencies: [] } };
+  return { ...instance, current: { ...instance.current, dependencies: [] } };
 }

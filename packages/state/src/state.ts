@@ -47,8 +47,6 @@ export interface StoredObject {
   readonly private: Uint8Array;
   /** Sorted addresses of the resources it depends on, without instance keys (`module.m.aws_x.y`). */
   readonly dependencies: readonly string[];
-  /** OpenTofu's coming engine: absolute addresses of instances; kept, not used. */
-  readonly instanceDependencies?: readonly string[];
   readonly createBeforeDestroy: boolean;
   readonly skipDestroy?: boolean;
   readonly identityJson?: string;

@@ -74,12 +74,18 @@ describe("formatStateFile", () => {
     );
   });
 
+  it("drops the depends_on of Terraform 0.12, which can name modules", () => {
+    const file = stateFileOf(`{"version":4,"resources":[{"mode":"managed","type":"null_resource","name":"a",
+      ${provider()},"instances":[{"attributes":{},"depends_on":["module.m"]}]}]}`);
+    expect(formatStateFile(file, "indented")).not.toContain("module.m");
+  });
+
   it("keeps what only OpenTofu writes", () => {
     const source = formatStateFile(
       stateFileOf(
         `{"version":4,"serial":1,"lineage":"x","outputs":{"a":{"value":1,"type":"number","deprecated":"old"}},
       "resources":[{"mode":"managed","type":"null_resource","name":"a","instances":[
-        {"index_key":0,${provider(`.by[\\"eu\\"]`)},"attributes":{},"skip_destroy":true,"identity":{"id":"<"},"depends_on":["null_resource.b[0]"]}]}]}`,
+        {"index_key":0,${provider(`.by[\\"eu\\"]`)},"attributes":{},"skip_destroy":true,"identity":{"id":"<"}}]}]}`,
         dialects.tofu,
       ),
       "indented",

@@ -133,7 +133,10 @@ export function resourceHeader(
 }
 
 function formatResource(state: ResourceState, layout: Layout, dialect: Dialect | undefined): string {
-  const hasProviderKeys = [...state.instances.values()].some((instance) => instance.providerKey !== undefined);
+  // After a partial change to a default provider configuration, some instances still have keys, which need an alias.
+  const hasProviderKeys =
+    state.provider.alias !== undefined &&
+    [...state.instances.values()].some((instance) => instance.providerKey !== undefined);
   const header = resourceHeader(state, hasProviderKeys ? undefined : state.provider, layout);
   const objects: string[] = [];
   const instances = [...state.instances].sort(([a], [b]) => compareInstanceKeys(a, b));

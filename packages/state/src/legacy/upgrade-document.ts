@@ -146,7 +146,6 @@ class DocumentUpgrade {
       ...(withId !== undefined && { attributesFlat: withId }),
       private: rest === "{}" ? new Uint8Array() : Buffer.from(rest),
       dependencies: [],
-      dependsOn: [],
       createBeforeDestroy: false,
       skipDestroy: false,
     };
