@@ -2,14 +2,19 @@ import {
   asMap,
   asString,
   attributeStep,
-  type MapType,
+  elementsOf,
+  listValue,
   mapValue,
   nullValue,
+  objectValue,
   type Path,
   type PathStep,
-  pathsEqual,
+  plainKey,
   rawEquals,
+  type Type,
   transformValue,
+  tupleValue,
+  typesEqual,
   type Value,
   withMarks,
   withoutMarks,
@@ -33,8 +38,7 @@ export function ignoreChanges(
   if (prior.kind === "null" || ignored.length === 0) return config;
   if (ignored === "all") return block === undefined ? prior : withoutComputed(prior, block);
   if (config.kind === "null") return config;
-  const kept = ignored.flatMap((traversal) => keptValue(pathOf(traversal), prior, config) ?? []);
-  return kept.length === 0 ? config : transformValue(config, (path, value) => withKept(path, value, kept));
+  return ignored.reduce<Value>((result, traversal) => keepPrior(pathOf(traversal), prior, config, result), config);
 }
 
 function withoutComputed(prior: Value, block: BlockSchema): Value {
@@ -53,49 +57,59 @@ export function pathOf(traversal: Traversal): Path {
   return [attributeStep(traversal.root), ...steps];
 }
 
-interface KeptValue {
-  readonly path: Path;
-  readonly value: Value;
-  /** Set when only this key of the map at `path` is kept. */
-  readonly key?: string;
-}
-
-/** What stays at a path, if it differs at all there. */
-function keptValue(path: Path, prior: Value, config: Value): KeptValue | undefined {
+/** `result` with the value of `prior` at `path`, if `config` differs there. A final map key may be absent on either side. */
+function keepPrior(path: Path, prior: Value, config: Value, result: Value): Value {
   const last = path.at(-1);
   const key = last?.kind === "index" && last.key.type.kind === "string" ? asString(last.key) : undefined;
   const place = key === undefined ? path : path.slice(0, -1);
   const before = valueAt(prior, place);
   const now = valueAt(config, place);
-  if (before === undefined || now === undefined || rawEquals(before, now)) return undefined;
-  return { path: place, value: before, ...(key === undefined ? {} : { key }) };
+  if (before === undefined || now === undefined || rawEquals(before, now)) return result;
+  return updateAt(result, place, (value) =>
+    key === undefined || now.type.kind !== "map" ? before : keepKey(key, before, value),
+  );
 }
 
-function withKept(path: Path, value: Value, kept: readonly KeptValue[]): Value {
-  const here = kept.filter((candidate) => pathsEqual(candidate.path, path));
-  if (here.length === 0) return value;
-  const whole = here.find(({ key }) => key === undefined);
-  if (whole !== undefined) return whole.value;
-  const { type } = value;
-  if (type.kind !== "map") return here[0]?.value ?? value;
-  return value.kind === "unknown" ? value : withKeptKeys(value, type, here);
+function keepKey(key: string, before: Value, map: Value): Value {
+  if (map.kind === "unknown") return map;
+  const entries = entriesOf(map);
+  const element = entriesOf(before).get(key);
+  if (element === undefined) entries.delete(key);
+  else entries.set(key, element);
+  return entries.size === 0 && map.kind === "null" ? map : withEntries(map, entries);
 }
 
-function withKeptKeys(map: Value, type: MapType, kept: readonly KeptValue[]): Value {
-  const { value, marks } = withoutMarks(map);
-  const entries = new Map(entriesOf(value));
-  for (const { key, value: before } of kept) {
-    if (key === undefined) continue;
-    const element = entriesOf(withoutMarks(before).value).get(key);
-    if (element === undefined) entries.delete(key);
-    else entries.set(key, element);
-  }
-  if (entries.size === 0 && value.kind === "null") return map;
-  return withMarks(mapValue(type.element, entries), marks);
+function updateAt(value: Value, [step, ...rest]: Path, update: (value: Value) => Value): Value {
+  if (step === undefined) return update(value);
+  if (value.kind !== "known" || value.type.kind === "set") return value;
+  const key = plainKey(step);
+  const updated = (child: Value, at: string | number) => (at === key ? updateAt(child, rest, update) : child);
+  return typeof key === "number"
+    ? withElements(
+        value,
+        Array.from(elementsOf(withoutMarks(value).value), ([, child], index) => updated(child, index)),
+      )
+    : withEntries(value, new Map(Array.from(entriesOf(value), ([name, child]) => [name, updated(child, name)])));
 }
 
-const noEntries: ReadonlyMap<string, Value> = new Map();
+/** In a dynamically typed attribute, a kept element can differ in type from the others. A list then becomes a tuple. */
+function withElements({ type, marks }: Value, elements: readonly Value[]): Value {
+  const element = type.kind === "list" ? sharedType(elements, type.element) : undefined;
+  return withMarks(element === undefined ? tupleValue(elements) : listValue(element, elements), marks);
+}
 
-function entriesOf(map: Value): ReadonlyMap<string, Value> {
-  return map.kind === "known" ? asMap(map) : noEntries;
+/** As `withElements`: a map of mixed types becomes an object. */
+function withEntries({ type, marks }: Value, entries: ReadonlyMap<string, Value>): Value {
+  const element = type.kind === "map" ? sharedType([...entries.values()], type.element) : undefined;
+  return withMarks(element === undefined ? objectValue(entries) : mapValue(element, entries), marks);
+}
+
+function sharedType(values: readonly Value[], whenEmpty: Type): Type | undefined {
+  const first = values[0]?.type ?? whenEmpty;
+  return values.every(({ type }) => typesEqual(type, first)) ? first : undefined;
+}
+
+function entriesOf(value: Value): Map<string, Value> {
+  const hasEntries = value.kind === "known" && (value.type.kind === "map" || value.type.kind === "object");
+  return new Map(hasEntries ? asMap(withoutMarks(value).value) : []);
 }
