@@ -32,9 +32,10 @@ export const stateIdentities: Command = {
     }
     const instances = await selectInstances(context, parsed);
     if (instances === undefined) return 1;
-    terminal.out(
-      formatIdentities(new Map(instances.map(({ address, object }) => [formatAbsResourceInstance(address), object]))),
+    const objects = instances.flatMap(({ address, object }) =>
+      object === undefined ? [] : [[formatAbsResourceInstance(address), object] as const],
     );
+    terminal.out(formatIdentities(new Map(objects)));
     return 0;
   },
 };

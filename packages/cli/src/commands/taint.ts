@@ -101,6 +101,10 @@ function setStatus(
   const word = status === "tainted" ? "tainted" : "untainted";
   if (resource === undefined || object === undefined) {
     const summary = "No such resource instance";
+    if (state.getInstance(address) !== undefined) {
+      const detail = `Resource instance ${name} is currently part-way through a create_before_destroy replacement action. Run "${dialect.name} apply" to complete its replacement before tainting it.`;
+      return { diagnostics: [{ severity: "error", summary, detail }] };
+    }
     if (allowMissing) {
       const detail = `Resource instance ${name} was not found, but this is not an error because -allow-missing was set.`;
       return { diagnostics: [{ severity: "warning", summary, detail }] };

@@ -15,7 +15,8 @@ export const selectionOptions: readonly OptionHelp[] = [
 
 export interface ListedInstance {
   readonly address: AbsResourceInstance;
-  readonly object: StoredObject;
+  /** The current object; none if the instance has only deposed ones. */
+  readonly object: StoredObject | undefined;
 }
 
 /** The instances of the state that the addresses and `-id` select; `undefined` after errors, which were shown. */
@@ -40,14 +41,14 @@ export async function selectInstances(
       : targets.flatMap((target) => all.filter(({ address }) => target !== undefined && namesInState(target, address)));
   if (report(context, unmatched(parsed.args, targets, selected, context.dialect.name))) return undefined;
   const { id } = parsed.flags;
-  return selected.filter(({ object }) => id === undefined || idOf(object.attributesJson) === id);
+  return selected.filter(({ object }) => id === undefined || idOf(object?.attributesJson) === id);
 }
 
 function instancesIn(state: State): readonly ListedInstance[] {
   const found: ListedInstance[] = [];
   for (const { module, resource, instances } of state.resources.values()) {
     for (const [key, { current }] of instances) {
-      if (current !== undefined) found.push({ address: { module, resource, key }, object: current });
+      found.push({ address: { module, resource, key }, object: current });
     }
   }
   return found.sort((a, b) => compareAbsResourceInstances(a.address, b.address));

@@ -31,8 +31,7 @@ interface ProgressLine {
 const ephemeralNouns = { open: "Opening", renew: "Renewal", close: "Closing" };
 
 function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | undefined {
-  const withDeposed = namesDeposed(event, dialect);
-  const subject = subjectOf(event, withDeposed);
+  const subject = subjectOf(event);
   switch (event.kind) {
     case "refreshStart":
       return { subject, text: `Refreshing state...${idSuffix(event.id)}` };
@@ -88,14 +87,10 @@ function importedBy({ id, identity }: { readonly id: string; readonly identity?:
   return identity === undefined ? `id=${id}` : `identity=${formatIdentity(identity)}`;
 }
 
-/** Terraform names a deposed object when it starts on it, but not when it is done. */
-function namesDeposed({ kind }: EngineEvent, { name }: Dialect): boolean {
-  return name === "tofu" || kind !== "applyDone";
-}
-
-function subjectOf(event: ResourceEvent, withDeposed: boolean): string {
+/** A deposed object is named when work on it starts, but not when it is done. */
+function subjectOf(event: ResourceEvent): string {
   const deposed =
-    withDeposed && "deposedKey" in event && event.deposedKey !== undefined
+    event.kind !== "applyDone" && "deposedKey" in event && event.deposedKey !== undefined
       ? ` (deposed object ${event.deposedKey})`
       : "";
   return `${formatAbsResourceInstance(event.address)}${deposed}: `;

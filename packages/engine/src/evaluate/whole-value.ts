@@ -4,7 +4,7 @@ import type { Repetition } from "./repetition.js";
 
 /**
  * The value of something repeated: an object of `type` for a single one, a tuple for `count`, an object by key for
- * `for_each`, null where it is disabled. An instance without a value is unknown.
+ * `for_each`, null where it is disabled and its object is gone. An instance without a value is unknown.
  */
 export function wholeValue(
   repetition: Repetition,
@@ -15,7 +15,7 @@ export function wholeValue(
     case "single":
       return instances.get(undefined) ?? unknownValue(type);
     case "disabled":
-      return nullValue(type);
+      return instances.get(undefined) ?? nullValue(type);
     case "count":
       return tupleValue(
         Array.from({ length: repetition.count }, (_, index) => instances.get(index) ?? unknownValue(type)),

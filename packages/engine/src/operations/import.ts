@@ -9,6 +9,7 @@ import { resourceFacts } from "../graph/resource-facts.js";
 import type { InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
+import { noMoves } from "../refactoring/move-objects.js";
 import { indexState } from "../state-index.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
 import type { PlanRun } from "../walk/plan/plan-run.js";
@@ -51,7 +52,7 @@ export function importObject(
       schemas,
       constants: new ConstantLocals(),
       startedAt: context.now?.() ?? new Date(),
-      moves: { previousAddress: (where: AbsResourceInstance) => where },
+      moves: noMoves,
       removed: [],
       selection: undefined,
     };

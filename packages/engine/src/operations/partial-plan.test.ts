@@ -85,7 +85,9 @@ describe("plan to destroy what must not be", () => {
         "- test_object.kept",
         "- test_object.other",
         "- test_object.top",
-        "error: main.tf:12,1-30: Resource instance cannot be destroyed; Resource test_object.kept has lifecycle.prevent_destroy set, but the plan calls for this resource to be destroyed. To avoid this error and continue with the plan, either disable lifecycle.prevent_destroy or reduce the scope of the plan using the -target or -exclude options.",
+        "error: main.tf:12,1-30: Resource instance cannot be destroyed; Resource instance test_object.kept has prevent_destroy set, but the plan calls for it to be destroyed.",
+        "",
+        "To proceed, either disable prevent_destroy for this resource or exclude instances of this resource from this round using:",
       ]
     `);
   });
@@ -111,7 +113,7 @@ describe("plan to destroy", () => {
     const cloud = new TestCloud();
     const { state } = await applied(files, { cloud });
     const found = lines(await planned(files, { cloud, priorState: state, mode: "destroy" }));
-    expect(found.map((line) => line.split("; ")[0])).toEqual(
+    expect(found.join("\n").split("; ")[0]?.split("\n")).toEqual(
       keep
         ? ["errored", "- module.m.test_object.o", "error: m/main.tf:2,1-27: Resource instance cannot be destroyed"]
         : ["- module.m.test_object.o"],

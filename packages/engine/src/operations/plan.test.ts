@@ -264,7 +264,10 @@ describe("plan of objects that are there", () => {
           fixed = "x" -> "y"
           id = "id1" -> ?
           result = ?
-      error: main.tf:1,1-27: Resource instance cannot be destroyed; Resource test_object.a has lifecycle.prevent_destroy set, but the plan calls for this resource to be destroyed. To avoid this error and continue with the plan, either disable lifecycle.prevent_destroy or reduce the scope of the plan using the -target or -exclude options."
+      error: main.tf:1,1-27: Resource instance cannot be destroyed; Resource instance test_object.a has prevent_destroy set, but the plan calls for it to be destroyed.
+
+      To proceed, either disable prevent_destroy for this resource or exclude instances of this resource from this round using:
+          -exclude="test_object.a""
     `);
   });
 
@@ -274,7 +277,7 @@ describe("plan of objects that are there", () => {
     const cloud = new TestCloud();
     const { state } = await applied({ "main.tf": calls('"x", "y"'), ...inside }, { cloud });
     const plan = await planned({ "main.tf": calls('"x"'), ...inside }, { cloud, priorState: state });
-    expect(plan).toContain(`Resource module.m["y"].test_object.a has lifecycle.prevent_destroy set`);
+    expect(plan).toContain(`Resource instance module.m["y"].test_object.a has prevent_destroy set`);
   });
 
   it("needs no keys of what has no objects to destroy", async () => {

@@ -1,10 +1,4 @@
-import {
-  type AbsActionInstance,
-  type AbsResourceInstance,
-  type ConfigResource,
-  formatAbsResource,
-  hasFeature,
-} from "@landform/addrs";
+import { type AbsActionInstance, type ConfigResource, formatAbsResource, hasFeature } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
@@ -28,7 +22,7 @@ import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
 import { excludedMoves } from "../refactoring/excluded-moves.js";
 import { missingImportTargets, notGenerated } from "../refactoring/import-targets.js";
-import { blockedMoves, type Moves, moveObjects } from "../refactoring/move-objects.js";
+import { blockedMoves, type Moves, moveObjects, noMoves } from "../refactoring/move-objects.js";
 import { forgottenObjects, type RemovedBlock, removedBlocks, stillDeclared } from "../refactoring/removed-blocks.js";
 import { unconvertedMoves } from "../refactoring/unconverted-moves.js";
 import { validateMoves } from "../refactoring/validate-moves.js";
@@ -224,8 +218,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   );
   if (graph === undefined || diags.hasErrors) return undefined;
   // What was brought up to date has moved already.
-  const moved =
-    refreshed === undefined ? moves : { ...moves, previousAddress: (address: AbsResourceInstance) => address };
+  const moved = refreshed === undefined ? moves : noMoves;
   const deferredEarlier = new Set(refreshed?.deferred.map(({ address }) => address));
   // Provider arguments that were unknown in that walk come from the state in this one.
   if (deferredEarlier.size > 0) planning.providers.forgetConfigured();

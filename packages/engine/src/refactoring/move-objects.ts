@@ -4,9 +4,10 @@ import {
   formatAbsResource,
   formatAbsResourceInstance,
   formatModuleInstance,
+  type Provider,
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, invariant, type SourceRange } from "@landform/diagnostics";
 import { type ResourceState, type State, WorkingState } from "@landform/state";
 import { warningAt } from "../diagnostics.js";
 import { impliedMoves } from "./implied-moves.js";
@@ -15,24 +16,42 @@ import { destinationOf, explicitMoves, type MoveStatement } from "./move-stateme
 import { orderMoves } from "./order-moves.js";
 import { PatternIndex } from "./pattern-index.js";
 
+/** How an instance reached its present address, through one statement or a chain. */
+export interface Move {
+  readonly from: AbsResourceInstance;
+  readonly to: AbsResourceInstance;
+  /** The provider recorded at `from`. */
+  readonly provider: Provider;
+  /** No `moved` block took part. */
+  readonly isImplied: boolean;
+  /** Of the last statement. */
+  readonly range: SourceRange;
+}
+
 /** A state in which objects stand where the present configuration has them. */
 export interface Moves {
   readonly state: State;
   readonly statements: readonly MoveStatement[];
   /** Every instance that moved, with the place where it was first and the place where it is. */
-  readonly moved: readonly { readonly from: AbsResourceInstance; readonly to: AbsResourceInstance }[];
+  readonly moved: readonly Move[];
+  readonly moveTo: (address: AbsResourceInstance) => Move | undefined;
   /** Where an instance was before; the very same address where it did not move. */
   readonly previousAddress: (address: AbsResourceInstance) => AbsResourceInstance;
   /** What could not move, because something is at its new place already. */
   readonly blocked: readonly { readonly actual: string; readonly wanted: string }[];
 }
 
+export type MoveLookup = Pick<Moves, "moveTo" | "previousAddress">;
+
+export const noMoves: MoveLookup = { moveTo: () => undefined, previousAddress: (address) => address };
+
 /** Move objects as `moved` blocks say, and as is implied where `count` came or went. Invalid statements do nothing. */
 export function moveObjects(config: ModuleNode, state: State, dialect: Dialect): Moves {
   const explicit = explicitMoves(config);
-  const statements = [...explicit, ...impliedMoves(config, state, explicit, dialect)];
+  const implied = new Set(impliedMoves(config, state, explicit, dialect));
+  const statements = [...explicit, ...implied];
   const mover = new Mover(state);
-  for (const statement of orderMoves(statements) ?? []) mover.apply(statement);
+  for (const statement of orderMoves(statements) ?? []) mover.apply(statement, implied.has(statement));
   return mover.moves(statements);
 }
 
@@ -41,7 +60,7 @@ class Mover {
   readonly #working: WorkingState;
   readonly #start: State;
   /** By the address where it is now, as text. */
-  readonly #moved = new Map<string, { readonly from: AbsResourceInstance; readonly to: AbsResourceInstance }>();
+  readonly #moved = new Map<string, Move>();
   readonly #blocked = new Map<string, string>();
   /** Every address that an instance has had; made for the first statement. */
   #addresses: PatternIndex<AbsResourceInstance> | undefined;
@@ -55,7 +74,7 @@ class Mover {
     return this.#moved.size === 0 ? this.#start : this.#working.snapshot();
   }
 
-  apply(statement: MoveStatement): void {
+  apply(statement: MoveStatement, isImplied: boolean): void {
     const wholeOf = wholes[statement.scope];
     const present = wholeOf && new Set(this.#instancesAt(patternOf(statement, statement.to)).map(wholeOf));
     for (const from of this.#instancesAt(patternOf(statement, statement.from))) {
@@ -63,7 +82,7 @@ class Mover {
       if (to === undefined) continue;
       // A whole module or resource moves only where there is none yet.
       if (wholeOf !== undefined && present?.has(wholeOf(to)) === true) this.#blocked.set(wholeOf(from), wholeOf(to));
-      else this.#move(from, to);
+      else this.#move({ from, to, isImplied, range: statement.range });
     }
   }
 
@@ -76,7 +95,8 @@ class Mover {
     return [...new Map(present.map((address) => [formatAbsResourceInstance(address), address])).values()];
   }
 
-  #move(from: AbsResourceInstance, to: AbsResourceInstance): void {
+  #move(step: Omit<Move, "provider">): void {
+    const { from, to } = step;
     const name = formatAbsResourceInstance(from);
     if (!this.#working.moveInstance(from, to)) {
       this.#blocked.set(name, formatAbsResourceInstance(to));
@@ -85,17 +105,28 @@ class Mover {
     this.#addresses?.add(patternOfInstance(to), to);
     const earlier = this.#moved.get(name);
     this.#moved.delete(name);
-    this.#moved.set(formatAbsResourceInstance(to), { from: earlier?.from ?? from, to });
+    const origin = earlier?.from ?? from;
+    const recorded = this.#start.resources.get(formatAbsResource(origin));
+    invariant(recorded !== undefined, "a move starts at an instance of the state");
+    const isImplied = step.isImplied && earlier?.isImplied !== false;
+    this.#moved.set(formatAbsResourceInstance(to), {
+      ...step,
+      from: origin,
+      provider: recorded.provider.provider,
+      isImplied,
+    });
   }
 
   moves(statements: readonly MoveStatement[]): Moves {
     const moved = this.#moved;
+    const moveTo = (address: AbsResourceInstance) =>
+      moved.size === 0 ? undefined : moved.get(formatAbsResourceInstance(address));
     return {
       state: this.state(),
       statements,
       moved: [...moved.values()],
-      previousAddress: (address) =>
-        moved.size === 0 ? address : (moved.get(formatAbsResourceInstance(address))?.from ?? address),
+      moveTo,
+      previousAddress: (address) => moveTo(address)?.from ?? address,
       blocked: Array.from(this.#blocked, ([actual, wanted]) => ({ actual, wanted })),
     };
   }

@@ -56,7 +56,7 @@ function problemsIn(
   }
   const problems: Diagnostic[] = [];
   const noun = nouns[scope];
-  const short = scope === "resource" || scope === "moduleCall" ? noun : "instance";
+  const short = noun.slice(noun.lastIndexOf(" ") + 1);
   const declared = declarationOf(absFrom, scope, modules);
   if (declared !== undefined) {
     const detail = `This statement declares a move from ${fromName}, but that ${noun} is still declared at ${startOf(declared)}.\n\nChange your configuration so that this ${short} will be declared as ${toName} instead.`;

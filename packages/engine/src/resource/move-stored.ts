@@ -2,10 +2,10 @@ import { formatProvider } from "@landform/addrs";
 import { conforms } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { markSensitive } from "@landform/schema";
-import type { DecodedObject } from "@landform/state";
+import type { DecodedObject, StoredObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";
-import type { FoundObject } from "./found-object.js";
+import type { Move } from "../refactoring/move-objects.js";
 import { knownIdentity } from "./identity.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
@@ -13,13 +13,19 @@ import { providerBug, providerName, type ResourceInstance } from "./resource-blo
 /** Have the provider of an object's new type make it one of that type. `undefined` after an error. */
 export async function moveStored(
   instance: ResourceInstance,
-  { stored, previousAddress, recordedProvider = instance.block.provider.address.provider }: FoundObject,
+  stored: StoredObject,
+  move: Move,
   diags: DiagnosticSink,
 ): Promise<DecodedObject | undefined> {
   const { block, name } = instance;
+  if (block.dialect.name === "terraform" && block.provider.schemas.capabilities.moveResourceState !== true) {
+    const detail = `The provider "${formatProvider(block.provider.address.provider)}" does not support moved operations across resource types and providers.`;
+    diags.add(errorAt(move.range, "Unsupported `moved` across resource types", detail));
+    return undefined;
+  }
   const response = await block.provider.provider.moveResourceState({
-    sourceProviderAddress: formatProvider(recordedProvider),
-    sourceTypeName: previousAddress.resource.type,
+    sourceProviderAddress: formatProvider(move.provider),
+    sourceTypeName: move.from.resource.type,
     sourceSchemaVersion: stored.schemaVersion,
     sourceState: {
       ...(stored.attributesJson === undefined ? {} : { json: stored.attributesJson }),
@@ -47,6 +53,7 @@ export async function moveStored(
       private: response.targetPrivate,
       dependencies,
       createBeforeDestroy,
+      ...(stored.skipDestroy === true && { skipDestroy: true }),
       ...(identity && { identity }),
     };
   });

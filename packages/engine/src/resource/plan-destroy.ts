@@ -1,5 +1,7 @@
+import { hasFeature } from "@landform/addrs";
 import { nullValue, withoutMarksDeep } from "@landform/cty";
 import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
+import type { ActionReason } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
 import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
@@ -7,6 +9,27 @@ import type { PlannedChange } from "./plan-change.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { providerAddress, providerBug, type ResourceInstance } from "./resource-block.js";
+
+/**
+ * Plan to destroy an object, or to forget it if its block or the state has `destroy = false`. `destroy` is the setting of
+ * a `removed` block, which overrides both. `undefined` after an error.
+ */
+export function planRemoval(
+  instance: ResourceInstance,
+  object: DecodedObject,
+  destroy: boolean | undefined,
+  diags: DiagnosticSink,
+): PlannedChange | Promise<PlannedChange | undefined> {
+  const reason = forgetReason(instance, object);
+  if (destroy ?? reason === undefined) return planDestroy(instance, object, diags);
+  const hasReason = reason !== undefined && hasFeature(instance.block.dialect, "destroyFlagInState");
+  return { ...planForget(instance, object), ...(hasReason && { reason }) };
+}
+
+function forgetReason({ config }: ResourceInstance, { skipDestroy }: DecodedObject): ActionReason | undefined {
+  if (config?.lifecycle.destroy === false) return "forgot_because_lifecycle_destroy_in_config";
+  return skipDestroy === true ? "forgot_because_lifecycle_destroy_in_state" : undefined;
+}
 
 /** Plan that an object goes away. Only providers that want to know of it are asked. `undefined` after an error. */
 export async function planDestroy(
@@ -48,7 +71,7 @@ export async function planDestroy(
 }
 
 /** Plan that an object is no longer managed but stays as it is. */
-export function planForget(instance: ResourceInstance, object: DecodedObject): PlannedChange {
+function planForget(instance: ResourceInstance, object: DecodedObject): PlannedChange {
   const { block } = instance;
   return {
     change: {

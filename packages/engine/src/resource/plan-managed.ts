@@ -1,4 +1,4 @@
-import type { AbsResourceInstance, Provider } from "@landform/addrs";
+import type { AbsResourceInstance } from "@landform/addrs";
 import { hasFeature } from "@landform/addrs";
 import { unknownValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type Severity } from "@landform/diagnostics";
@@ -9,6 +9,7 @@ import type { DecodedObject, StoredObject } from "@landform/state";
 import { conditionsHold } from "../checks/instance-conditions.js";
 import { settled } from "../evaluate/settled.js";
 import { generateConfig } from "../generated-config/generate-config.js";
+import type { Move } from "../refactoring/move-objects.js";
 import type { ResolvedImport } from "../refactoring/resolve-imports.js";
 import type { Effect } from "../walk/findings.js";
 import { evaluateConfig, validateConfig } from "./evaluate-config.js";
@@ -38,8 +39,7 @@ export interface InstanceHistory {
   readonly missing?: () => StepProblem | undefined;
   /** The very same as the instance's address where it did not move. */
   readonly previousAddress: AbsResourceInstance;
-  /** Of the object in the state. */
-  readonly recordedProvider?: Provider;
+  readonly move: Move | undefined;
   readonly forced?: ForcedReplacement | undefined;
   /** Something is wrong with what may force a replacement: nothing is planned. */
   readonly isUndecided?: boolean;

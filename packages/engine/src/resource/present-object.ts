@@ -3,6 +3,7 @@ import { compareStrings, nullValue, rawEquals, type Value } from "@landform/cty"
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
+import type { Move } from "../refactoring/move-objects.js";
 import type { Effect } from "../walk/findings.js";
 import type { FoundObject } from "./found-object.js";
 import { managerOf } from "./manager-of.js";
@@ -21,13 +22,20 @@ export interface PresentObject {
 }
 
 /** Has the object moved to a block of another type, or of another provider? */
-function isOfOtherType(
-  { address, block }: ResourceInstance,
-  { previousAddress, recordedProvider = block.provider.address.provider }: FoundObject,
-): boolean {
-  if (previousAddress === address) return false;
-  const isSameType = previousAddress.resource.type === address.resource.type;
-  return !isSameType || !providersEqual(recordedProvider, block.provider.address.provider);
+function isOfOtherType({ block }: ResourceInstance, { from, to, provider, isImplied }: Move): boolean {
+  if (isImplied && block.dialect.name === "tofu") return false;
+  return from.resource.type !== to.resource.type || !providersEqual(provider, block.provider.address.provider);
+}
+
+/** Decode a stored object with the schema at its present address. `undefined` after an error. */
+export function recordedObject(
+  instance: ResourceInstance,
+  { stored, move }: FoundObject,
+  diags: DiagnosticSink,
+): Promise<DecodedObject | undefined> {
+  return move !== undefined && isOfOtherType(instance, move)
+    ? moveStored(instance, stored, move, diags)
+    : readStored(instance, stored, diags);
 }
 
 /** Bring a stored object up to date: upgrade it, and ask the provider about it if wanted. `undefined` after an error. */
@@ -37,10 +45,7 @@ export async function presentObject(
   options: { readonly refresh: boolean },
   diags: DiagnosticSink,
 ): Promise<PresentObject | undefined> {
-  const { stored } = found;
-  const recorded = isOfOtherType(instance, found)
-    ? await moveStored(instance, found, diags)
-    : await readStored(instance, stored, diags);
+  const recorded = await recordedObject(instance, found, diags);
   if (recorded === undefined) return undefined;
   if (!options.refresh) return { recorded, current: recorded };
   const refreshed = await refreshObject(instance, recorded, diags, found.deposedKey);

@@ -47,7 +47,7 @@ export function renderResource(resource: ResourceValues, options: StateRenderOpt
   const deposed = resource.deposed_key === undefined ? "" : ` (deposed object ${resource.deposed_key})`;
   const keyword = resource.mode === "data" ? "data" : "resource";
   const header = `${keyword} ${JSON.stringify(resource.type)} ${JSON.stringify(resource.name)}`;
-  return `# ${resource.address}:${deposed}${tainted}\n${header} ${renderNode(node, stateContext(options))}`;
+  return `# ${resource.address}:${deposed || tainted}\n${header} ${renderNode(node, stateContext(options))}`;
 }
 
 function renderOutputs(

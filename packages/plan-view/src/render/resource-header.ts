@@ -68,13 +68,26 @@ export function changeComments(change: ResourceChangeDocument, options: HeaderOp
     lines.push(`${style.bold(`# ${change.previous_address}`)} has moved to ${style.bold(address)}`);
   } else {
     lines.push(`${style.bold(`# ${address}`)} ${verdict(change, action, options)}`);
-    if (moved) lines.push(`# (moved from ${change.previous_address})`);
   }
+  const reason = reasonNote(change);
+  if (reason !== undefined) lines.push(`# ${reason}`);
   if (change.deposed !== undefined) lines.push("# (left over from a partially-failed replacement of this instance)");
-  const reason = isForgottenByTerraform(action, options)
-    ? "(destroy = false is set in the configuration)"
-    : reasonNote(change);
-  if (reason !== undefined) lines.splice(1, 0, `# ${reason}`);
+  const isForgotten = isForgottenByTerraform(action, options);
+  if (isForgotten) lines.push("# (destroy = false is set in the configuration)");
+  return [
+    ...lines.map((line) => `${isForgotten ? " " : "  "}${line}`),
+    ...originNotes(change, action, moved, style).map((line) => `  ${line}`),
+  ];
+}
+
+/** Where a moved or imported object comes from. */
+function originNotes(
+  change: ResourceChangeDocument,
+  action: ResourceAction,
+  moved: boolean,
+  style: TextStyle,
+): readonly string[] {
+  const lines = moved && action !== "no-op" ? [`# (moved from ${change.previous_address})`] : [];
   const { importing } = change.change;
   if (importing !== undefined && action !== "no-op") lines.push(importNote(importing));
   else if (importing !== undefined && moved) lines.push(importNote(importing));
@@ -84,8 +97,7 @@ export function changeComments(change: ResourceChangeDocument, options: HeaderOp
   if (change.change.generated_config !== undefined && action === "no-op" && !moved) {
     lines.push("# (config will be generated)");
   }
-  const margin = isForgottenByTerraform(action, options) ? " " : "  ";
-  return lines.map((line) => `${margin}${line}`);
+  return lines;
 }
 
 function isForgottenByTerraform(action: ResourceAction, { dialect }: HeaderOptions): boolean {
@@ -109,16 +121,32 @@ function verdict(change: ResourceChangeDocument, action: ResourceAction, options
       return `will be ${style.bold(style.red("destroyed"))}`;
     case "delete-create":
     case "create-delete":
-    case "forget-create":
       return replaceVerdict(change, options);
+    case "forget-create":
+      return `${replaceVerdict(change, options)} - ${style.yellow("older instance will not be destroyed")} (lifecycle.destroy = false)`;
     case "create-forget":
       return "must be replaced, but the existing object will not be destroyed";
     case "forget":
-      return options.dialect === "terraform"
-        ? `will no longer be managed by Terraform, but ${style.bold(style.red("will not be destroyed"))}`
-        : "will be removed from the OpenTofu state but will not be destroyed";
+      return forgetVerdict(change, options);
     case "no-op":
       return change.change.importing === undefined ? "has not changed" : "will be imported";
+  }
+}
+
+function forgetVerdict({ deposed }: ResourceChangeDocument, { dialect, style }: HeaderOptions): string {
+  if (dialect === "tofu") return "will be removed from the OpenTofu state but will not be destroyed";
+  const what = deposed === undefined ? "no longer be managed by Terraform" : "be removed from Terraform state";
+  return `will ${what}, but ${style.bold(style.red("will not be destroyed"))}`;
+}
+
+function forgetNote({ action_reason }: ResourceChangeDocument): string | undefined {
+  switch (action_reason) {
+    case "forgot_because_lifecycle_destroy_in_config":
+      return "(because lifecycle.destroy = false is set in the configuration)";
+    case "forgot_because_lifecycle_destroy_in_state":
+      return "(because lifecycle.destroy = false was configured before this resource was removed from the configuration)";
+    default:
+      return undefined;
   }
 }
 
@@ -138,9 +166,9 @@ function replaceVerdict(change: ResourceChangeDocument, options: HeaderOptions):
   }
 }
 
-/** Why an object is destroyed or a data source read late, in brackets. */
+/** Why an object is destroyed or forgotten, or a data source read late, in brackets. */
 function reasonNote(change: ResourceChangeDocument): string | undefined {
-  if (resourceAction(change.change.actions) === "forget") return undefined;
+  if (resourceAction(change.change.actions) === "forget") return forgetNote(change);
   const resource = `${change.type}.${change.name}`;
   switch (change.action_reason) {
     case "delete_because_no_resource_config":

@@ -7,7 +7,7 @@ import type { OperationContext, PlanRequest } from "../../operation.js";
 import type { ProviderInstances } from "../../providers/provider-instances.js";
 import type { Schemas } from "../../providers/schemas.js";
 import { importsByTarget } from "../../refactoring/import-targets.js";
-import type { Moves } from "../../refactoring/move-objects.js";
+import type { MoveLookup } from "../../refactoring/move-objects.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
 import { indexState } from "../../state-index.js";
 import { createRun } from "../create-run.js";
@@ -26,7 +26,7 @@ export interface PlanRunInput {
   /** Found while validating. */
   readonly constants: ConstantLocals;
   /** From addresses in the state to those of the present configuration. */
-  readonly moves: Pick<Moves, "previousAddress">;
+  readonly moves: MoveLookup;
   readonly removed: readonly RemovedBlock[];
   /** Blocks that are to be written from what is imported. */
   readonly placeholders?: ReadonlySet<ResourceConfig>;
@@ -59,6 +59,7 @@ export function createPlanRun(input: PlanRunInput, state: State, facts: PlanRun[
     facts,
     results: new PlanResults(state),
     previousAddress: moves.previousAddress,
+    moveTo: moves.moveTo,
     forceReplace: new Set(request.forceReplace.map(canonicalAddress)),
     imports: mode === "normal" ? importsByTarget(context.config) : new Map(),
     placeholders: input.placeholders ?? new Set(),

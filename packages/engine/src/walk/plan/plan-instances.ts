@@ -136,7 +136,7 @@ function planByMode(
     stored: state?.instances.get(address.key)?.current,
     missing: () => missingSelf(address.key, state?.instances, run.context.dialect),
     previousAddress: run.previousAddress(address),
-    ...(state === undefined ? {} : { recordedProvider: state.provider.provider }),
+    move: run.moveTo(address),
     forced,
     isUndecided: found.hasErrors,
     importing: imports.get(name),

@@ -97,13 +97,14 @@ function orphanTask(
     const previousAddress = run.previousAddress(address);
     const removal =
       declared === undefined ? removalOf(run.removed, configResourceOf(address), block.dialect) : undefined;
-    const destroy = removal?.destroy ?? declared?.config.lifecycle.destroy;
+    const destroy = removal?.destroy;
     const hasMoved = previousAddress !== address && reason === "delete_because_no_resource_config";
     const effects = await planOrphan(
       instance,
       {
         stored,
         previousAddress,
+        move: run.moveTo(address),
         reason: hasMoved ? "delete_because_no_move_target" : reason,
         ...(deposedKey === undefined ? {} : { deposedKey }),
         ...(destroy === undefined ? {} : { destroy }),
@@ -113,9 +114,9 @@ function orphanTask(
     );
     const isPlanned = effects.some((effect) => effect.kind === "change" && effect.change.change.action === "delete");
     if (isPlanned && declared !== undefined && deposedKey === undefined) {
-      // Of a module instance that is gone nothing but the root module is left to ask, which a literal does not need.
       const scope = run.scopes.in(declared.module ?? run.modules.root);
-      preventsDestroy({ ...instance, config: declared.config, scope }, "delete", diags);
+      const lacksModule = declared.module === undefined;
+      preventsDestroy({ ...instance, config: declared.config, scope, lacksModule }, "delete", diags);
     }
     if (!run.options.refreshOnly) return { diagnostics: diags.items, effects: deferIfAsked(instance, effects) };
     const values = effects.flatMap((effect) =>

@@ -3,6 +3,7 @@ import type { ResourceConfig } from "@landform/config";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
 import type { DeclaredImport } from "../../refactoring/import-targets.js";
+import type { Move } from "../../refactoring/move-objects.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
 import type { ResolvedImport } from "../../refactoring/resolve-imports.js";
 import type { PlanOptions } from "../../resource/plan-managed.js";
@@ -30,6 +31,7 @@ export interface PlanRun extends Run {
   readonly isSelected: (block: ConfigResource, address: AbsResourceInstance) => boolean;
   /** Where an instance was before moves; the same address where it did not move. */
   readonly previousAddress: (address: AbsResourceInstance) => AbsResourceInstance;
+  readonly moveTo: (address: AbsResourceInstance) => Move | undefined;
   /** In a destroy plan: the instances that the refreshing walk deferred, by `formatAbsResourceInstance`. */
   readonly deferredEarlier?: ReadonlySet<string>;
   /** Instances to replace in any case, by `formatAbsResourceInstance`. */

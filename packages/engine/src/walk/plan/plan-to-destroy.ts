@@ -6,10 +6,10 @@ import type { Repetition } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { OrphanVertex, ResourceVertex } from "../../graph/vertex.js";
 import { managerOf } from "../../resource/manager-of.js";
-import { planDestroy, planForget } from "../../resource/plan-destroy.js";
+import { planRemoval } from "../../resource/plan-destroy.js";
 import { placed } from "../../resource/plan-managed.js";
+import { recordedObject } from "../../resource/present-object.js";
 import { preventsDestroy } from "../../resource/prevent-destroy.js";
-import { readStored } from "../../resource/read-stored.js";
 import { refreshObject } from "../../resource/refresh.js";
 import type { ResourceBlock, ResourceInstance } from "../../resource/resource-block.js";
 import { storedForm } from "../../resource/stored-form.js";
@@ -80,12 +80,11 @@ async function planObject(
   const previousAddress = run.previousAddress(address);
   if (state.resource.mode !== "managed") return { diagnostics: [], effects: [droppedData(instance)] };
   const undestroyable = (): readonly Effect[] => [{ kind: "undestroyable", resource: state, diagnostics: diags.items }];
-  const recorded = await readStored(instance, stored, diags);
+  const recorded = await recordedObject(instance, { stored, previousAddress, move: run.moveTo(address) }, diags);
   if (recorded === undefined) return { diagnostics: [], effects: undestroyable() };
   // Not every provider is asked to plan deletions, so a read finds out whether it still defers.
   if (run.deferredEarlier?.has(name)) await refreshObject(instance, recorded, diags, deposedKey);
-  const destroys = declaredDestroy(vertex) ?? recorded.skipDestroy !== true;
-  const planned = destroys ? await planDestroy(instance, recorded, diags) : planForget(instance, recorded);
+  const planned = await planRemoval(instance, recorded, undefined, diags);
   if (planned === undefined) return { diagnostics: [], effects: undestroyable() };
   const change = placed(instance, previousAddress, planned, deposedKey);
   const effects: Effect[] = [{ kind: "change", change }];
@@ -95,17 +94,13 @@ async function planObject(
     effects.push({ kind: "object", in: where, object: upgraded, ...place });
   }
   if (vertex.kind === "resource" && deposedKey === undefined) {
-    // Where a literal says so, nothing is known of the module, nor needs to be.
-    const scope = run.scopes.in(run.modules.at(state.module) ?? run.modules.root);
-    const declared = { block: managed, address, name, config: vertex.config, scope };
+    const module = run.modules.at(state.module);
+    const scope = run.scopes.in(module ?? run.modules.root);
+    const declared = { block: managed, address, name, config: vertex.config, scope, lacksModule: module === undefined };
     preventsDestroy(declared, planned.change.action, diags);
   }
   if (diags.hasErrors) return { diagnostics: [], effects: [...effects, ...undestroyable()] };
   return { diagnostics: diags.items, effects: deferIfAsked(instance, effects) };
-}
-
-function declaredDestroy(vertex: ResourceVertex | OrphanVertex): boolean | undefined {
-  return vertex.kind === "resource" ? vertex.config.lifecycle.destroy : undefined;
 }
 
 /** What was read from a data source is dropped from the state when the plan is carried out. */
