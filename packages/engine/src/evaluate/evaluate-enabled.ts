@@ -1,7 +1,7 @@
 import { asBool, bool, convert, isConversionError, withoutMarks } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import type { DiagnosticExtra, DiagnosticSink } from "@landform/diagnostics";
 import type { Expression } from "@landform/hcl";
-import { errorAt } from "../diagnostics.js";
+import { valueError } from "../diagnostics.js";
 import { evaluateValue } from "./evaluate-value.js";
 import { type Repetition, single } from "./repetition.js";
 import type { RepetitionContext } from "./repetition-context.js";
@@ -15,17 +15,19 @@ export function evaluateEnabled(
   const marked = evaluateValue(expression, context.scope, diags);
   if (marked === undefined) return undefined;
   const { value, marks } = withoutMarks(marked);
-  const refuse = (detail: string): undefined => {
-    diags.add(errorAt(expression.range, "Invalid enabled argument", detail));
+  const refuse = (detail: string, extra?: DiagnosticExtra): undefined => {
+    diags.add(valueError(expression, context.scope, "Invalid enabled argument", detail, extra));
     return undefined;
   };
-  if (marks.has("sensitive")) return refuse(sensitive);
+  if (marks.has("sensitive")) return refuse(sensitive, { kind: "expression", causedBySensitive: true });
   if (marks.has("ephemeral")) return refuse(unsuitable("the given value is ephemeral"));
   if (value.kind === "null") return refuse(unsuitable("the given value is null"));
   const converted = convert(value, bool);
   if (isConversionError(converted)) return refuse(unsuitable(converted.message));
   if (converted.kind === "known") return asBool(converted) ? single : { kind: "disabled" };
-  return context.allowUnknown === true ? single : refuse(unknown(context.dialect.productName));
+  return context.allowUnknown === true
+    ? single
+    : refuse(unknown(context.dialect.productName), { kind: "expression", causedByUnknown: true });
 }
 
 const sensitive =

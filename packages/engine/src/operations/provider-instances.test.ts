@@ -66,6 +66,15 @@ describe("provider configurations with for_each", () => {
     expect(managers(state)).toContain('module.m["b"].module.n.test_object.z : by[b]');
   });
 
+  it("are not needed once the block selects a provider without instances", async () => {
+    const cloud = new TestCloud();
+    const before = files('["a"]');
+    const { state } = await applied(before, { cloud });
+    const main = before["main.tf"].replace(/for_each = \S+\s+provider = \S+/, "for_each = {}");
+    const { log } = await applied({ ...before, "main.tf": main }, { cloud, priorState: state });
+    expect(log).toContain("destroy a");
+  });
+
   it("must outlive their objects", async () => {
     const cloud = new TestCloud();
     const { state } = await applied(files('["a", "b"]'), { cloud });

@@ -31,7 +31,13 @@ export type Management =
       readonly data: InstanceData;
     }
   /** By what the state says of an object that is not declared any more. */
-  | { readonly kind: "recorded"; readonly key: InstanceKey; readonly deposedKey?: string | undefined };
+  | {
+      readonly kind: "recorded";
+      readonly key: InstanceKey;
+      /** The resource block still exists. If it selects a provider without instances, `key` is obsolete. */
+      readonly hasBlock?: boolean;
+      readonly deposedKey?: string | undefined;
+    };
 
 /** The instance of `provider` that manages an object; `undefined` when there is none, which is reported. */
 export function managingInstance(
@@ -42,7 +48,11 @@ export function managingInstance(
   diags: DiagnosticSink,
 ): ConfiguredProvider | undefined {
   const { instances } = provider;
-  if (instances === undefined && (management.kind === "declared" || management.key === undefined)) return provider;
+  if (
+    instances === undefined &&
+    (management.kind === "declared" || management.key === undefined || management.hasBlock)
+  )
+    return provider;
   const key = management.kind === "recorded" ? management.key : declaredKey(management, address, run, diags);
   if (key === unusableKey) return undefined;
   const instance = key === undefined ? undefined : instances?.get(key);

@@ -85,7 +85,12 @@ function orphanTask(
       return { diagnostics: [], effects: valueOfStaying(object, stored, block, declared) };
     }
     if (state.resource.mode !== "managed") return { diagnostics: [], effects: [dropData(object)] };
-    const management = { kind: "recorded", key: state.instances.get(key)?.providerKey, deposedKey } as const;
+    const management = {
+      kind: "recorded",
+      key: state.instances.get(key)?.providerKey,
+      deposedKey,
+      hasBlock: declared !== undefined,
+    } as const;
     const managed = instanceBlock(block, address, run, management, diags);
     if (managed === undefined) return { diagnostics: diags.items, effects: [] };
     const instance = {

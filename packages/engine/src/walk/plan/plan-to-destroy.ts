@@ -68,7 +68,12 @@ async function planObject(
   const { state, key, deposedKey, stored } = object;
   const address = { module: state.module, resource: state.resource, key };
   const name = formatAbsResourceInstance(address);
-  const management = { kind: "recorded", key: state.instances.get(key)?.providerKey, deposedKey } as const;
+  const management = {
+    kind: "recorded",
+    key: state.instances.get(key)?.providerKey,
+    deposedKey,
+    hasBlock: vertex.kind === "resource",
+  } as const;
   const managed = instanceBlock(block, address, run, management, diags);
   if (managed === undefined) return { diagnostics: diags.items, effects: [] };
   const instance: ResourceInstance = {
