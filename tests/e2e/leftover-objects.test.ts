@@ -74,6 +74,28 @@ describe("a change of provider", () => {
   });
 });
 
+describe("a state from Terraform in the dialect tofu", () => {
+  it.each([
+    { source: "hashicorp/null", host: "registry.opentofu.org" },
+    { source: "registry.terraform.io/hashicorp/null", host: "registry.terraform.io" },
+  ])("moves and destroys objects with the configured provider $source", async ({ source, host }) => {
+    const box = project(
+      `terraform {
+        required_providers { null = { source = "${source}" } }
+      }
+      provider "null" { alias = "x" }
+      resource "null_resource" "b" {}
+      ${moved("null_resource.a", "null_resource.b")}`,
+      resource("null_resource.a", nullProvider, {}),
+      resource("null_resource.orphan", `${nullProvider}.x`, {}),
+    );
+    expect(await box.run(["-dialect=tofu", ...apply])).toMatchObject(success);
+    expect(JSON.parse(box.read("terraform.tfstate")).resources).toMatchObject([
+      { name: "b", provider: `provider["${host}/hashicorp/null"]` },
+    ]);
+  });
+});
+
 it("drops the resources without instances that old releases stored", async () => {
   const box = project("", resource("terraform_data.a", builtin));
   await box.run(apply);

@@ -47,6 +47,7 @@ export {
 export type { ProviderResolver, ResolvedProvider } from "./providers/resolve-provider.js";
 export { type SavedLocks, saveLocks } from "./providers/save-locks.js";
 export { SchemaCatalog } from "./providers/schema-catalog.js";
+export { translateProviders } from "./providers/translate-providers.js";
 export {
   type AppliedPlan,
   applyPlan,

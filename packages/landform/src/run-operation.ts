@@ -27,6 +27,7 @@ import { backendInPlan } from "./backend/open-backend.js";
 import { withEventLog } from "./log-events.js";
 import { functionAccess, type Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
+import { translateProviders } from "./providers/translate-providers.js";
 import { provisionersOf } from "./provisioners/index.js";
 import type { StateSession } from "./state/state-session.js";
 
@@ -84,7 +85,7 @@ export async function planProject(
     { ...context, functionAccess: access },
     {
       mode,
-      priorState: session.manager.state,
+      priorState: translateProviders(project, session.manager.state),
       variables: options.variables,
       refresh: options.refresh ?? true,
       targets: options.targets ?? [],
@@ -163,7 +164,7 @@ export async function importIntoState(
   ];
   if (problems.length > 0) return { state: session.manager.state, diagnostics: problems };
   const { variables } = options;
-  const request = { state: session.manager.state, variables, address, id };
+  const request = { state: translateProviders(project, session.manager.state), variables, address, id };
   const { state, diagnostics } = await importObject(operationContext(project, options), request);
   if (hasErrors(diagnostics)) return { state, diagnostics };
   const saved = await session.save(state);
@@ -192,7 +193,12 @@ export function openConsole<T>(
 ): Promise<T> {
   const context = operationContext(project, options);
   const access = { ...functionAccess, isConsole: true };
-  return evaluationScope({ ...context, functionAccess: access }, state, options.variables, use);
+  return evaluationScope(
+    { ...context, functionAccess: access },
+    translateProviders(project, state),
+    options.variables,
+    use,
+  );
 }
 
 /** Build the dependency graph that the `graph` command prints. */
@@ -202,7 +208,7 @@ export async function drawProject(
 ): Promise<WithDiagnostics<Graph<DrawnVertex> | undefined>> {
   const problems = await selectionProblems(project);
   if (problems.length > 0) return { value: undefined, diagnostics: problems };
-  return drawGraph(operationContext(project, {}), request);
+  return drawGraph(operationContext(project, {}), { ...request, state: translateProviders(project, request.state) });
 }
 
 export function operationContext(project: Project, options: RunOptions): OperationContext {

@@ -2,7 +2,7 @@ import type { Provider } from "@landform/addrs";
 import { providerRequirements } from "@landform/installer";
 import { formatJson, providerSchemasDocument } from "@landform/json-output";
 import type { ProviderSchemas } from "@landform/provider-protocol";
-import { openProject, SchemaCatalog, StateSession, selectionProblems } from "landform";
+import { openProject, SchemaCatalog, StateSession, selectionProblems, translateProviders } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
@@ -37,7 +37,9 @@ async function showSchemas(context: CommandContext): Promise<number> {
   if (report(context, await selectionProblems(project), sources)) return 1;
   const session = await StateSession.open(project, {});
   if (report(context, session.diagnostics, sources) || session.value === undefined) return 1;
-  const needed = [...providerRequirements(project.root, session.value.manager.state).values()];
+  const needed = [
+    ...providerRequirements(project.root, translateProviders(project, session.value.manager.state)).values(),
+  ];
   const addresses = needed.map(({ provider }) => provider);
   const catalog = await SchemaCatalog.load(project, addresses);
   const found = addresses.flatMap((provider): readonly (readonly [Provider, ProviderSchemas])[] => {

@@ -28,6 +28,7 @@ import type { Project } from "../project.js";
 import { testModuleRoots } from "../test-runner/test-modules.js";
 import { defaultTestDirectory } from "../test-runner/test-project.js";
 import { devOverrideInitWarnings } from "./dev-override-warning.js";
+import { translateProviders } from "./translate-providers.js";
 
 export interface InitProvidersOptions {
   readonly state?: State;
@@ -72,7 +73,8 @@ export async function initProviders(project: Project, options: InitProvidersOpti
     options.onEvent?.(event);
   };
   const testModules = await testModuleRoots(project, options.testDirectory ?? defaultTestDirectory);
-  for (const requirement of providerRequirements(project.root, options.state, testModules).values()) {
+  const state = options.state && translateProviders(project, options.state);
+  for (const requirement of providerRequirements(project.root, state, testModules).values()) {
     const { provider } = requirement;
     if (options.only !== undefined && !providersEqual(provider, options.only)) continue;
     const own = embeddedProviderFor(provider, project.ownProviders);

@@ -1,6 +1,5 @@
 import { formatProvider, type Provider, type Resource } from "@landform/addrs";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
-import type { ProviderSource } from "@landform/engine";
 import {
   joinSchemaProblems,
   type ProviderFactory,
@@ -9,20 +8,30 @@ import {
 } from "@landform/provider-protocol";
 import type { BlockSchema, Schema } from "@landform/schema";
 import type { Project } from "../project.js";
+import { translateProvider } from "./translate-providers.js";
 
 /** Schemas by provider, for reading and showing values outside of an operation. */
 export class SchemaCatalog {
   readonly #schemas = new Map<string, ProviderSchemas>();
 
   /** Ask those of `providers` that are available; a value whose schema is missing is shown by its shape. */
-  static async load(project: Pick<Project, "providers">, providers: Iterable<Provider>): Promise<SchemaCatalog> {
+  static async load(
+    project: Pick<Project, "providers" | "dialect">,
+    providers: Iterable<Provider>,
+  ): Promise<SchemaCatalog> {
     const catalog = new SchemaCatalog();
     const wanted = new Map([...providers].map((provider) => [formatProvider(provider), provider]));
-    await Promise.all([...wanted].map(([name, provider]) => catalog.#add(name, provider, project.providers)));
+    await Promise.all([...wanted].map(([name, provider]) => catalog.#add(name, provider, project)));
     return catalog;
   }
 
-  async #add(name: string, address: Provider, source: ProviderSource): Promise<void> {
+  async #add(
+    name: string,
+    provider: Provider,
+    { providers: source, dialect }: Pick<Project, "providers" | "dialect">,
+  ): Promise<void> {
+    // For a state that Terraform wrote, `init` installs only the translated provider.
+    const address = source.get(provider) === undefined ? translateProvider(provider, dialect) : provider;
     const open = source.get(address) ?? (() => unavailableProvider(name, `unavailable provider ${quoted(name)}`));
     this.#schemas.set(name, source.knownSchemas?.(address) ?? (await askedFor(open)));
   }
