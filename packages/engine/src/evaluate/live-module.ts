@@ -38,6 +38,7 @@ export class LiveModule {
     output: new Map(),
   };
   readonly #calls = new Map<string, LiveCall>();
+  #callValues: Map<string, Value> | undefined;
   #actions: Map<string, ActionInstances> | undefined;
   readonly #resources = new Map<string, LiveResource>();
 
@@ -54,10 +55,21 @@ export class LiveModule {
 
   setValue(kind: NamedValueKind, name: string, value: Value): void {
     this.#values[kind].set(name, value);
+    const call = this.address.at(-1);
+    if (kind === "output" && this.parent !== undefined && call !== undefined)
+      this.parent.#callValues?.delete(call.name);
   }
 
   call(name: string): LiveCall | undefined {
     return this.#calls.get(name);
+  }
+
+  /** The value of a whole module call. It is built once and shared until one of its outputs is set. */
+  callValue(name: string, build: () => Value): Value {
+    this.#callValues ??= new Map();
+    const value = this.#callValues.get(name) ?? build();
+    this.#callValues.set(name, value);
+    return value;
   }
 
   /** Make the instances of a module call. */
@@ -69,6 +81,7 @@ export class LiveModule {
     }
     const call = { repetition, instances };
     this.#calls.set(name, call);
+    this.#callValues?.delete(name);
     return call;
   }
 

@@ -37,7 +37,8 @@ export function resolveModule(
   const output = moduleOutput(call, reference.steps);
   if (output !== undefined) return output;
   const typed = hasFeature(dialect, "outputTypes") ? module.node.children.get(name) : undefined;
-  return { value: typed === undefined ? callValue(call) : typedCallValue(call, typed), stepsTaken: 1 };
+  const value = module.callValue(name, () => (typed === undefined ? callValue(call) : typedCallValue(call, typed)));
+  return { value, stepsTaken: 1 };
 }
 
 function typedCallValue(call: LiveCall, node: ModuleNode): Value {
