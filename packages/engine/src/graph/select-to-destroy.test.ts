@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { indexState } from "../state-index.js";
 import { tofu } from "../testing/engine-fixture.js";
 import { selectToDestroy } from "./select-to-destroy.js";
+import { TargetSet } from "./target-set.js";
 
 /** Resources `t_t.NAME` by `MODULE NAME`, each with its keys and what it depends on. */
 const objects: Readonly<Record<string, { keys: readonly (number | undefined)[]; after?: readonly string[] }>> = {
@@ -41,7 +42,10 @@ const state = (() => {
 function destroyed(options: { readonly targets?: readonly string[]; readonly excludes?: readonly string[] }): string {
   const parse = (texts: readonly string[] = []) =>
     texts.map((text) => parseTarget(text)).filter((t) => t !== undefined);
-  const selection = { targets: parse(options.targets), excludes: parse(options.excludes) };
+  const selection = {
+    targets: new TargetSet(parse(options.targets)),
+    excludes: new TargetSet(parse(options.excludes)),
+  };
   const { includes } = selectToDestroy(selection, indexState(state));
   const addresses = [...state.resources.values()].flatMap((resource) =>
     [...resource.instances.keys()].map((key) => ({ ...resource, key })),

@@ -1,15 +1,14 @@
 import {
   type AbsResourceInstance,
   type ConfigResource,
-  configResourceOf,
   formatAbsResource,
   formatConfigResource,
+  formatModuleInstance,
   type InstanceKey,
-  moduleInstancesEqual,
+  moduleOf,
   modulesEqual,
-  targetContains,
 } from "@landform/addrs";
-import { addToGroup } from "@landform/diagnostics";
+import { addToGroup, groupBy, memoize } from "@landform/diagnostics";
 import type { ResourceState } from "@landform/state";
 import type { StateIndex } from "../state-index.js";
 import type { Selection } from "./selection.js";
@@ -28,11 +27,11 @@ export interface DestroySelection {
  */
 export function selectToDestroy({ targets, excludes }: Selection, state: StateIndex): DestroySelection {
   const resources = [...state.byConfigResource.values()].flat();
-  const isTargeting = targets.length > 0;
+  const isTargeting = !targets.isEmpty;
   const named = isTargeting ? targets : excludes;
   const seeds = resources.flatMap((resource) => {
     const instances = [...resource.instances.keys()].map((key) => ({ ...resource, key }));
-    const found = instances.filter((instance) => named.some((target) => targetContains(target, instance)));
+    const found = instances.filter((instance) => named.contains(instance));
     return found.length === 0 ? [] : [{ resource, keys: new Set(found.map(({ key }) => key)) }];
   });
   const next = isTargeting ? dependentsIn(state) : (resource: ResourceState) => dependenciesOf(resource, state);
@@ -55,16 +54,17 @@ export function neededBy(resources: readonly ResourceState[], state: StateIndex)
   return new Set([...needed].map(formatAbsResource));
 }
 
+/** The resources one dependency away, in groups. Many resources share a group, which is visited only once. */
+type Neighbours = (resource: ResourceState) => readonly Group[];
+type Group = readonly ResourceState[];
+
 interface Seed {
   readonly resource: ResourceState;
   readonly keys: ReadonlySet<InstanceKey>;
 }
 
 /** By `formatAbsResource`: is the instance with this key reached? Behind the seeds, resources are reached as a whole. */
-function reach(
-  seeds: readonly Seed[],
-  next: (resource: ResourceState) => readonly ResourceState[],
-): ReadonlyMap<string, (key: InstanceKey) => boolean> {
+function reach(seeds: readonly Seed[], next: Neighbours): ReadonlyMap<string, (key: InstanceKey) => boolean> {
   const found = new Map(
     seeds.map(({ resource, keys }) => [formatAbsResource(resource), (key: InstanceKey) => keys.has(key)]),
   );
@@ -77,39 +77,40 @@ function reach(
 }
 
 /** What is reached from these resources, which are part of it only where others lead back to them. */
-function allReached(
-  start: readonly ResourceState[],
-  next: (resource: ResourceState) => readonly ResourceState[],
-): ReadonlySet<ResourceState> {
+function allReached(start: readonly ResourceState[], next: Neighbours): ReadonlySet<ResourceState> {
   const reached = new Set<ResourceState>();
-  const queue = [...start];
-  for (const resource of queue) {
-    for (const other of next(resource)) {
-      if (reached.has(other)) continue;
-      reached.add(other);
-      queue.push(other);
+  const groups = new Set(start.flatMap(next));
+  for (const group of groups) {
+    for (const resource of group) {
+      if (reached.has(resource)) continue;
+      reached.add(resource);
+      for (const other of next(resource)) groups.add(other);
     }
   }
   return reached;
 }
 
-function dependenciesOf(resource: ResourceState, { byConfigResource }: StateIndex): readonly ResourceState[] {
-  return dependencyNames(resource)
-    .flatMap((name) => byConfigResource.get(name) ?? [])
-    .filter((other) => canDepend(resource, other));
+/** Within its own module, a resource depends only on those of the same module instance. */
+function dependenciesOf(resource: ResourceState, { byConfigResource }: StateIndex): readonly Group[] {
+  return dependencyNames(resource).map((name) => {
+    const all = byConfigResource.get(name) ?? [];
+    const isSameModule = all[0] !== undefined && modulesEqual(moduleOf(all[0].module), moduleOf(resource.module));
+    return isSameModule ? (byModuleInstance(all).get(formatModuleInstance(resource.module)) ?? []) : all;
+  });
 }
 
-function dependentsIn({ byConfigResource }: StateIndex): (resource: ResourceState) => readonly ResourceState[] {
-  const dependents = new Map<string, ResourceState[]>();
-  for (const resource of [...byConfigResource.values()].flat()) {
-    for (const name of dependencyNames(resource)) {
-      addToGroup(dependents, name, resource);
-    }
+const byModuleInstance = memoize((group: Group) => groupBy(group, ({ module }) => formatModuleInstance(module)));
+
+function dependentsIn(state: StateIndex): Neighbours {
+  const ofGroup = new Map<Group, ResourceState[]>();
+  for (const resource of [...state.byConfigResource.values()].flat()) {
+    for (const group of dependenciesOf(resource, state)) addToGroup(ofGroup, group, resource);
   }
-  return (resource) => {
-    const found = dependents.get(formatConfigResource(configResourceOf(resource))) ?? [];
-    return found.filter((other) => canDepend(other, resource));
-  };
+  const ofResource = new Map<ResourceState, Group[]>();
+  for (const [group, dependents] of ofGroup) {
+    for (const resource of group) addToGroup(ofResource, resource, dependents);
+  }
+  return (resource) => ofResource.get(resource) ?? [];
 }
 
 function dependencyNames({ instances }: ResourceState): readonly string[] {
@@ -120,10 +121,4 @@ function dependencyNames({ instances }: ResourceState): readonly string[] {
     }
   }
   return [...names];
-}
-
-/** Instances of one module have nothing to do with each other. */
-function canDepend(resource: ResourceState, other: ResourceState): boolean {
-  const isSameModule = modulesEqual(configResourceOf(resource).module, configResourceOf(other).module);
-  return !isSameModule || moduleInstancesEqual(resource.module, other.module);
 }

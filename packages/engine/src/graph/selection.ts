@@ -1,19 +1,12 @@
-import {
-  type AbsResourceInstance,
-  type ConfigResource,
-  type Dialect,
-  parseTarget,
-  resourcesEqual,
-  type Target,
-  targetContains,
-} from "@landform/addrs";
+import { type AbsResourceInstance, type ConfigResource, type Dialect, parseTarget, type Target } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { warningAt } from "../diagnostics.js";
+import { TargetSet } from "./target-set.js";
 
 /** Which part of a configuration an operation is limited to: some of it, or all but some of it. */
 export interface Selection {
-  readonly targets: readonly Target[];
-  readonly excludes: readonly Target[];
+  readonly targets: TargetSet;
+  readonly excludes: TargetSet;
 }
 
 /** The selection that options ask for; `undefined`: everything. */
@@ -27,15 +20,8 @@ export function parseSelection(
   };
   const targets = options.targets.flatMap(parse);
   const excludes = options.excludes.flatMap(parse);
-  return targets.length + excludes.length === 0 ? undefined : { targets, excludes };
-}
-
-/** Does the target name the resource, or something in or around it? Instance keys are not looked at. */
-export function concerns(target: Target, { module, resource }: ConfigResource): boolean {
-  const modules = target.module.map(({ name }) => name);
-  const startsAlike = modules.every((name, index) => module[index] === name);
-  if (target.kind === "module") return startsAlike;
-  return startsAlike && modules.length === module.length && resourcesEqual(target.resource, resource);
+  if (targets.length + excludes.length === 0) return undefined;
+  return { targets: new TargetSet(targets), excludes: new TargetSet(excludes) };
 }
 
 /** Is an instance of `block`, which is in the graph, to be planned? All are of a block that is only needed by others. */
@@ -46,10 +32,7 @@ export function isPlanned(
 ): boolean {
   if (selection === undefined) return true;
   const { targets, excludes } = selection;
-  if (excludes.some((target) => targetContains(target, address))) return false;
-  return (
-    targets.some((target) => targetContains(target, address)) || !targets.some((target) => concerns(target, block))
-  );
+  return !excludes.contains(address) && (targets.contains(address) || !targets.concerns(block));
 }
 
 /** A warning that a plan may not be all that is to be done. */

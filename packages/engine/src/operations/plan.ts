@@ -14,7 +14,7 @@ import { configGraph } from "../graph/config-graph.js";
 import { destroyPlanGraph } from "../graph/destroy-plan-graph.js";
 import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
-import { concerns, parseSelection, type Selection, selectionWarning } from "../graph/selection.js";
+import { parseSelection, type Selection, selectionWarning } from "../graph/selection.js";
 import type { ConfigVertex } from "../graph/vertex.js";
 import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
@@ -129,8 +129,7 @@ function lostImports(
   selection: Selection | undefined,
 ): readonly Diagnostic[] {
   if (request.mode !== "normal" || request.generateConfigPath !== undefined) return [];
-  const isSelected = (block: ConfigResource): boolean =>
-    selection === undefined || selection.targets.some((target) => concerns(target, block));
+  const isSelected = (block: ConfigResource): boolean => selection === undefined || selection.targets.concerns(block);
   return missingImportTargets(config, dialect, isSelected);
 }
 

@@ -1,10 +1,4 @@
-import {
-  absResourceOf,
-  compareAbsResourceInstances,
-  type Dialect,
-  formatAbsResource,
-  targetContains,
-} from "@landform/addrs";
+import { absResourceOf, compareAbsResourceInstances, type Dialect, formatAbsResource } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import { errorAt } from "../diagnostics.js";
 import type { Selection } from "../graph/selection.js";
@@ -17,12 +11,10 @@ export function excludedMoves(
   dialect: Dialect,
 ): readonly Diagnostic[] {
   const isLeftOut = (address: (typeof moved)[number]["from"]) =>
-    targets.length > 0
-      ? !targets.some((target) => targetContains(target, address))
-      : excludes.some((target) => targetContains(target, address));
+    targets.isEmpty ? excludes.contains(address) : !targets.contains(address);
   const leftOut = moved.flatMap(({ from, to }) => [from, to].filter(isLeftOut)).sort(compareAbsResourceInstances);
   if (leftOut.length === 0) return [];
-  const option = targets.length > 0 ? "target" : "exclude";
+  const option = targets.isEmpty ? "exclude" : "target";
   const names = new Set(leftOut.map((address) => formatAbsResource(absResourceOf(address))));
   const options = [...names].map((name) => `\n  -${option}=${JSON.stringify(name)}`).join("");
   const intro = `Resource instances in your current state have moved to new addresses in the latest configuration. ${dialect.productName} must include those resource instances while planning in order to ensure a correct result, but your`;

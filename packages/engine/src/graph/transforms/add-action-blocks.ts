@@ -7,7 +7,6 @@ import { errorAt } from "../../diagnostics.js";
 import { bodyReferences } from "../../evaluate/body-references.js";
 import { providerFor } from "../../providers/provider-for.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
-import { concerns } from "../selection.js";
 import {
   type ActionBlockVertex,
   type ConfigVertex,
@@ -45,7 +44,7 @@ function callersOf(
 ): DirectInvocationVertex["callers"] {
   return [...draft.vertices()].flatMap((resource) => {
     if (resource.kind !== "resource" || resource.module !== action.module) return [];
-    if (selection?.targets.some((target) => concerns(target, resource.address)) === false) return [];
+    if (selection?.targets.concerns(resource.address) === false) return [];
     return (resource.config.lifecycle.actionTriggers ?? [])
       .flatMap(({ actions }) => actions)
       .filter((element) => formatAction(element.action) === formatAction(action.config))

@@ -1,7 +1,8 @@
 import type { Target } from "@landform/addrs";
 import { GraphDraft, reachable } from "@landform/dag";
 import type { ConfigGraphInput } from "../config-graph-input.js";
-import { concerns, type Selection } from "../selection.js";
+import type { Selection } from "../selection.js";
+import { TargetSet } from "../target-set.js";
 import type { ConfigVertex } from "../vertex.js";
 
 /**
@@ -14,21 +15,26 @@ export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection, invok
   const kept = new Set(
     reachable(withTriggersNeeded(graph), chosen(graph, invoke === undefined ? selection : undefined), "dependencies"),
   );
-  for (const output of graph.vertices) {
-    if (output.kind !== "output" || output.module.path.length > 0) continue;
-    const needed = reachable(graph, [output], "dependencies");
-    const resources = [...needed].filter(isOfResource);
-    if (resources.length === 0 || !resources.every((resource) => kept.has(resource))) continue;
-    for (const vertex of needed) kept.add(vertex);
-  }
+  for (const vertex of reachable(graph, coveredOutputs(graph, kept), "dependencies")) kept.add(vertex);
   draft.retain(kept);
+}
+
+/** The root outputs that depend on kept resources and on no others. */
+function coveredOutputs(graph: ConfigGraph, kept: ReadonlySet<ConfigVertex>): readonly ConfigVertex[] {
+  const resources = graph.vertices.filter(isOfResource);
+  const keptResources = resources.filter((vertex) => kept.has(vertex));
+  const droppedResources = resources.filter((vertex) => !kept.has(vertex));
+  const incomplete = reachable(graph, droppedResources, "dependents");
+  return [...reachable(graph, keptResources, "dependents")].filter(
+    (vertex) => vertex.kind === "output" && vertex.module.path.length === 0 && !incomplete.has(vertex),
+  );
 }
 
 type ConfigGraph = ReturnType<GraphDraft<ConfigVertex>["finish"]>;
 
 function chosen(graph: ConfigGraph, selection: Selection | undefined): readonly ConfigVertex[] {
   if (selection === undefined) return graph.vertices.filter(({ kind }) => kind === "directInvocation");
-  return selection.targets.length > 0 ? targeted(graph, selection.targets) : notExcluded(graph, selection);
+  return selection.targets.isEmpty ? notExcluded(graph, selection) : targeted(graph, selection.targets);
 }
 
 /** A resource is never changed without its triggers. The result has cycles and only serves to find what is needed. */
@@ -40,10 +46,8 @@ function withTriggersNeeded(graph: ConfigGraph): ConfigGraph {
   return draft.finish();
 }
 
-function targeted({ vertices }: ConfigGraph, targets: readonly Target[]): readonly ConfigVertex[] {
-  return vertices.filter(
-    (vertex) => isOfResource(vertex) && targets.some((target) => concerns(target, vertex.address)),
-  );
+function targeted({ vertices }: ConfigGraph, targets: TargetSet): readonly ConfigVertex[] {
+  return vertices.filter((vertex) => isOfResource(vertex) && targets.concerns(vertex.address));
 }
 
 /** A block with excluded instances stays, and omits them when it is expanded. Everything that depends on the block goes. */
@@ -52,7 +56,8 @@ function notExcluded(graph: ConfigGraph, { excludes }: Selection): readonly Conf
   const dependents = graph.vertices
     .flatMap((vertex, index) => (affected.has(vertex) ? (graph.dependents[index] ?? []) : []))
     .flatMap((index) => graph.vertices[index] ?? []);
-  const dropped = reachable(graph, [...targeted(graph, excludes.filter(isWhole)), ...dependents], "dependents");
+  const whole = targeted(graph, new TargetSet(excludes.members.filter(isWhole)));
+  const dropped = reachable(graph, [...whole, ...dependents], "dependents");
   return graph.vertices.filter((vertex) => isOfResource(vertex) && !dropped.has(vertex));
 }
 
