@@ -70,8 +70,8 @@ function withoutNewline(line: string): string {
   return line.replace(/\r?\n$/, "");
 }
 
-/** The index of the last of some rising numbers that is not above `limit`. */
-function lastAtMost(numbers: readonly number[], limit: number): number {
+/** Binary search in ascending `numbers`: the index of the last that is at most `limit`, or 0 if there is none. */
+export function lastAtMost(numbers: readonly number[], limit: number): number {
   let low = 0;
   let high = numbers.length - 1;
   while (low < high) {

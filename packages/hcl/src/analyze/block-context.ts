@@ -1,7 +1,6 @@
-import { quoted } from "@landform/diagnostics";
+import { lastAtMost, quoted } from "@landform/diagnostics";
 import { parseJson } from "../json/parse-json.js";
 import { parseConfig } from "../parse/parse.js";
-import type { NativeBody } from "../syntax/body.js";
 import type { JsonNode } from "../syntax/expression.js";
 
 /**
@@ -17,15 +16,14 @@ export function blockContexts(source: string | Uint8Array, filename: string): (b
         .join("")
         .replace(/^\./, "") || undefined;
   }
-  const body = parseConfig(source, filename).value;
-  return (byte) => headerAround(body, byte - 1);
-}
-
-function headerAround({ blocks }: NativeBody, byte: number): string | undefined {
-  const around = blocks.find(
-    ({ headerRange, closeBraceRange }) => headerRange.start.byte <= byte && byte < closeBraceRange.end.byte,
-  );
-  return around && [around.type, ...around.labels.map(quoted)].join(" ");
+  const { blocks } = parseConfig(source, filename).value;
+  const starts = blocks.map(({ headerRange }) => headerRange.start.byte);
+  return (byte) => {
+    const block = blocks[lastAtMost(starts, byte - 1)];
+    const isInside =
+      block !== undefined && block.headerRange.start.byte < byte && byte <= block.closeBraceRange.end.byte;
+    return isInside ? [block.type, ...block.labels.map(quoted)].join(" ") : undefined;
+  };
 }
 
 function stepsTo(node: JsonNode, byte: number): readonly string[] {
