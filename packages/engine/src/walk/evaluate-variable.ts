@@ -1,5 +1,6 @@
 import { type Dialect, formatModule, formatModuleInstance, hasFeature } from "@landform/addrs";
 import { type InputValue, markInput, prepareInputValue } from "@landform/config";
+import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
 import { checkValidations } from "../checks/variable-validation.js";
 import { warningAt } from "../diagnostics.js";
@@ -34,7 +35,8 @@ function deprecation(vertex: VariableVertex, run: Run): Diagnostic | undefined {
 /** Find the value of a variable in each instance of its module, and validate it. */
 export function evaluateVariable(vertex: VariableVertex, run: Run): Findings {
   const modules = run.modules.instancesOf(vertex.module);
-  const found = modules.map((module) => evaluateIn(module, vertex, run));
+  const conversions: Conversions = new Map();
+  const found = modules.map((module) => evaluateIn(module, vertex, conversions, run));
   return combineFindings(vertex.config.validations.length === 0 ? found : [checkable(vertex, modules), ...found]);
 }
 
@@ -47,14 +49,18 @@ function checkable({ config, module }: VariableVertex, modules: readonly LiveMod
   };
 }
 
-function evaluateIn(module: LiveModule, vertex: VariableVertex, run: Run): Findings {
+/** Given values after their conversion. Instances of a module often share one, which can be large. */
+type Conversions = Map<Value | undefined, Value>;
+
+function evaluateIn(module: LiveModule, vertex: VariableVertex, conversions: Conversions, run: Run): Findings {
   const diags = new DiagnosticList();
   const { config } = vertex;
   const { dialect } = run.context;
   const given = module.parent === undefined ? run.variables.get(config.name) : argument(vertex, module, run, diags);
   if (diags.hasErrors) return { diagnostics: diags.items, effects: [] };
   const address = addressIn(formatModuleInstance(module.address), config.name);
-  const prepared = prepareInputValue(config, given, { address, dialect }, diags);
+  const prepared = conversions.get(given?.value) ?? prepareInputValue(config, given, { address, dialect }, diags);
+  if (!diags.hasErrors) conversions.set(given?.value, prepared);
   const value = markInput(config, prepared);
   const effects: Effect[] = [{ kind: "namedValue", of: "variable", module, name: config.name, value }];
   if (config.validations.length > 0 && !diags.hasErrors) {
