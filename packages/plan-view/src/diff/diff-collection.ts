@@ -1,6 +1,7 @@
 import { type Json, jsonEqual } from "@landform/json-output";
 import { type ChangeView, elementOf, itemsOf, memberNames, memberOf } from "./change-view.js";
 import { combineActions, type DiffAction, type DiffNode, ownAction, type SequenceStyle } from "./diff-node.js";
+import { indexElements } from "./index-elements.js";
 import { pairElements } from "./pair-elements.js";
 
 /** Compares one part of a container. */
@@ -22,7 +23,6 @@ export function diffSequence(
   const after = itemsOf(view.after);
   if (pairsByIndex(before, after, style)) return diffByIndex(view, part);
   const pairs = pairElements(before, after, {
-    equal: jsonEqual,
     pairable: (a, b) => (pairable(a) && pairable(b)) || (style === "aligned" && shareLine(a, b)),
     pairsInsertions: style === "aligned",
   });
@@ -60,10 +60,10 @@ export function diffSet(view: ChangeView, part: DiffPart): Parts<readonly DiffNo
   const before = itemsOf(view.before);
   const after = itemsOf(view.after);
   const unmatched = new Set(after.keys());
+  const matchesOf = indexElements(after);
   const nodes = before.map((element, index) => {
-    const match = firstMatch(
-      unmatched,
-      (candidate) => jsonEqual(after[candidate], element) && staysAsItIs(elementOf(view, index, candidate)),
+    const match = matchesOf(element).find(
+      (candidate) => unmatched.has(candidate) && staysAsItIs(elementOf(view, index, candidate)),
     );
     if (match !== undefined) unmatched.delete(match);
     return part(elementOf(view, index, match ?? -1));
@@ -98,9 +98,4 @@ function isReordering(before: readonly Json[], after: readonly Json[]): boolean 
   if (before.every((element, index) => jsonEqual(element, after[index]))) return false;
   const kept = new Set(after.map((element) => JSON.stringify(element)));
   return before.every((element) => kept.has(JSON.stringify(element)));
-}
-
-function firstMatch(candidates: Iterable<number>, matches: (candidate: number) => boolean): number | undefined {
-  for (const candidate of candidates) if (matches(candidate)) return candidate;
-  return undefined;
 }

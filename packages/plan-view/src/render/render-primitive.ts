@@ -99,7 +99,7 @@ function diffLines(
 ): readonly string[] {
   const pairs = pairsByIndex(before, after, sequences)
     ? before.map((_, index) => ({ before: index, after: index }))
-    : pairElements(before, after, { equal: (a, b) => a === b, pairable: () => false });
+    : pairElements(before, after, { pairable: () => false });
   const shown = (action: DiffNode["action"], line: string | undefined) =>
     line === undefined ? [] : [`${symbolCell(action, context)}${line}`];
   return pairs.flatMap((pair) => {
