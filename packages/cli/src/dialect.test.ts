@@ -22,6 +22,7 @@ describe("chooseDialect", () => {
     { files: [lock("terraform.io"), state("1.5.7")], want: "1.11.4" },
     { files: [lock("terraform.io"), state("1.12.0")], want: "1.15.5" },
     { files: [state("1.16.1", "registry.terraform.io/a/b")], want: "1.16.0" },
+    { files: [state("1.12.6", '"identity": {},\n "identity_schema_version": 0')], want: "1.12.6" },
     { files: [state("1.14.0", '"identity_schema_version": 0')], want: "1.15.5" },
     { files: [lock("terraform.io"), state("1.12.6", "registry.opentofu.org/a/b")], want: "1.11.4" },
     { files: [lock("opentofu.org"), state("1.12.6")], want: "1.12.6" },

@@ -33,7 +33,8 @@ function productOf(text: string): Dialect | undefined {
   if (text.startsWith('# This file is maintained automatically by "tofu init"')) return dialects.tofu;
   const byRegistry = [dialects.terraform, dialects.tofu].find(({ registryHost }) => text.includes(`${registryHost}/`));
   // Built-in resources name no registry and have no identity; only Terraform writes this property for them.
-  return byRegistry ?? (text.includes('"identity_schema_version"') ? dialects.terraform : undefined);
+  // OpenTofu writes it only directly after an identity object.
+  return byRegistry ?? (/(?<!\},\s*)"identity_schema_version"/.test(text) ? dialects.terraform : undefined);
 }
 
 /** The minor version of the Terraform that wrote a state or the record of a backend; 0 for any other text. */
