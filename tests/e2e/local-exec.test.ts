@@ -62,14 +62,14 @@ describe("local-exec", () => {
   });
 });
 
-it("keeps an ephemeral value out of the error of a failed command", async () => {
-  const box = sandbox({
-    "main.tf": `variable "token" { ephemeral = true }
-resource "terraform_data" "a" {
-  provisioner "local-exec" { command = "echo \${var.token}; exit 3" }
-}`,
-  });
+it.each(["sensitive", "ephemeral"])("keeps %s values out of the errors of failed commands", async (mark) => {
+  const resources = [
+    `command = "echo \${var.token}; exit 3"`,
+    `command = "true"\nworking_dir = var.token`,
+    `command = "\${var.token}\\u0000"`,
+  ].map((body, index) => `resource "terraform_data" "a${index}" {\nprovisioner "local-exec" {\n${body}\n}\n}\n`);
+  const box = sandbox({ "main.tf": `variable "token" { ${mark} = true }\n${resources.join("")}` });
   const { stdout, stderr } = await box.run(["apply", "-auto-approve", "-var=token=hush"]);
-  expect(stderr).toContain("exit status 3");
+  for (const reason of ["exit status 3", "the working directory", "NUL character"]) expect(stderr).toContain(reason);
   expect(stdout + stderr).not.toContain("hush");
 });

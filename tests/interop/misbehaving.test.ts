@@ -31,6 +31,7 @@ const create = (breaks: string): readonly Step[] => [{ configuration: thing, com
 const again = (breaks: string, command = apply): readonly Step[] => [...create(""), { command, breaks }];
 const change = (configuration: string): readonly Step[] => [...create(""), { configuration, command: apply }];
 const once = (configuration: string, breaks: string): readonly Step[] => [{ configuration, command: apply, breaks }];
+const inTofu = (step: Step): Step => ({ ...step, command: `-dialect=tofu ${step.command}` });
 
 /** The rule that is broken, and while doing what. */
 const cases: Readonly<Record<string, readonly Step[]>> = {
@@ -132,6 +133,26 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
     it("dying during a create names the object that may exist", async () => {
       const { text } = await traceOf("landform", providers, once(thing, "exit-ApplyResourceChange"));
       expect(text).toContain("A new object for raw_thing.a may have been created");
+    });
+
+    it.each([
+      { breaks: "apply-write-only", steps: create, stored: { status: "tainted" } },
+      { breaks: "read-write-only", steps: again, stored: {} },
+    ])("$breaks: the dialect tofu keeps the object without the value", async ({ breaks, steps, stored }) => {
+      const { text, state } = await traceOf("landform", providers, steps(breaks).map(inTofu));
+      expect(text).toContain("Error: Invalid provider response");
+      expect(text).not.toContain("told");
+      expect(state).toMatchObject({ resources: [{ instances: [{ ...stored, attributes: { token: null } }] }] });
+    });
+
+    it("a failed deletion leaves arguments sensitive in the dialect tofu", async () => {
+      const steps = [
+        ...once(thing.replace('"v"', 'sensitive("hush")'), ""),
+        ...once("", "error-ApplyResourceChange"),
+        { command: "plan" },
+      ];
+      const { text } = await traceOf("landform", providers, steps.map(inTofu));
+      expect(text.slice(text.indexOf("plan: 0"))).toMatch(/- value += \(sensitive value\)/);
     });
 
     it("importing an object of another type is refused", async () => {

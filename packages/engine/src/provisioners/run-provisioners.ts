@@ -93,7 +93,7 @@ async function runOne(
   const diagnostics = await provisioner.provision({
     config: withoutMarksDeep(config).value,
     connection: withoutMarksDeep(connection).value,
-    isEphemeral: containsMark(config, "ephemeral"),
+    hasSecrets: hidden !== undefined,
     output: (text) => {
       for (const output of linesOf(hidden ?? text)) block.emit({ kind: "provisionOutput", ...about, output });
     },

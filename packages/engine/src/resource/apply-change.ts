@@ -11,7 +11,7 @@ import {
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
 import type { ApplyResourceResponse, ProviderDiagnostic } from "@landform/provider-protocol";
-import { assertObjectCompatible, formatProblem } from "@landform/schema";
+import { assertObjectCompatible, formatProblem, withoutWriteOnly } from "@landform/schema";
 import { unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
@@ -89,9 +89,10 @@ function acceptedValue(
     diags.add(errorAt(undefined, invalidObject, detail));
     return undefined;
   }
-  if (!keepsToItself(instance, newState, invalidObject, { when: "after apply" }, diags)) return undefined;
+  const hasWriteOnly = !keepsToItself(instance, newState, invalidObject, { when: "after apply" }, diags);
+  if (hasWriteOnly && block.dialect.name === "terraform") return undefined;
   if (!isWhollyKnown(newState)) reportUnknowns(instance, newState, diags);
-  const value = unknownAsNull(newState);
+  const value = unknownAsNull(hasWriteOnly ? withoutWriteOnly(newState, block.schema.block) : newState);
   if (action !== "delete" && !diags.hasErrors && response.legacyTypeSystem !== true) {
     for (const problem of assertObjectCompatible(block.schema.block, planned, value)) {
       const detail = `When applying changes to ${name}, provider ${providerName(block)} produced an unexpected new value: ${inWordsOf(block.dialect, formatProblem(problem))}.\n\n${providerBug}`;

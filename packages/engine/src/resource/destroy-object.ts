@@ -1,4 +1,4 @@
-import { nullValue } from "@landform/cty";
+import { markAtPaths, nullValue } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
@@ -6,6 +6,7 @@ import { type Provisioning, runProvisioners } from "../provisioners/run-provisio
 import type { Effect } from "../walk/findings.js";
 import { applyResourceChange, type Outcome } from "./apply-change.js";
 import { managerOf } from "./manager-of.js";
+import { sensitiveMarks } from "./marks.js";
 import type { PlannedChange } from "./plan-change.js";
 import { planDestroy } from "./plan-destroy.js";
 import { withProgress } from "./progress.js";
@@ -78,6 +79,8 @@ function afterDestroying(
   const { value, failed } = outcome;
   if (value === undefined || (value.kind === "null" && failed)) return [];
   if (value.kind === "null") return [{ kind: "object", object: undefined, ...place }];
-  const left = storedForm(instance, { ...object, value, private: outcome.private }, diags);
+  // Without its marks, the next plan would print the object's secrets. The Terraform dialects store what Terraform does.
+  const marked = block.dialect.name === "tofu" ? markAtPaths(value, sensitiveMarks(object.value)) : value;
+  const left = storedForm(instance, { ...object, value: marked, private: outcome.private }, diags);
   return left === undefined ? [] : [{ kind: "object", object: left, ...place }];
 }

@@ -82,7 +82,9 @@ function checkedObject(
     diags.add(errorAt(undefined, "Provider produced invalid object", detail));
     return undefined;
   }
-  if (!keepsToItself(instance, imported.state, toldWriteOnly, { intro }, diags)) return undefined;
+  // OpenTofu checks only the refresh that follows.
+  if (block.dialect.name === "terraform" && !keepsToItself(instance, imported.state, toldWriteOnly, { intro }, diags))
+    return undefined;
   const foundIdentity = knownIdentity(instance, imported.identity, diags);
   if (request.identity !== undefined && foundIdentity === undefined && block.dialect.name === "terraform") {
     diags.add(errorAt(undefined, `import of ${instance.name} didn't return an identity`, ""));

@@ -18,7 +18,7 @@ export function createLocalExec(base: string): Provisioner {
   return { provision: (request) => runLocally(request, base) };
 }
 
-async function runLocally({ config, output, signal, isEphemeral }: ProvisionRequest, base: string) {
+async function runLocally({ config, output, signal, hasSecrets }: ProvisionRequest, base: string) {
   const command = textArgument(config, "command") ?? "";
   if (command === "") {
     return [problem("Invalid local-exec provisioner command", "The command must be a non-empty string.")];
@@ -32,12 +32,15 @@ async function runLocally({ config, output, signal, isEphemeral }: ProvisionRequ
   const written = new Written(output);
   const failure = program.failure ?? (await run([program.file, ...words.slice(1)], place, config, written, signal));
   if (failure === undefined) return [];
-  const detail = isEphemeral
-    ? `Error running command: ${failure}. The command and its output are suppressed due to an ephemeral value in config.`
+  const detail = hasSecrets
+    ? `Error running command: ${program.failure === undefined ? failure : notStarted}. ${secretsNote}`
     : `Error running command '${command}': ${failure}. Output: ${written.end()}`;
   return [problem("local-exec provisioner error", detail)];
 }
 
+/** Replaces a reason that quotes one of these arguments. */
+const notStarted = "the interpreter or the working directory cannot be used";
+const secretsNote = "The command and its output are suppressed due to a sensitive or ephemeral value in config.";
 const quietNote = "local-exec: Executing: Suppressed by quiet=true";
 
 /** What a command has written: shown line by line, and kept for when it fails. */
@@ -72,9 +75,14 @@ function run(
   signal: AbortSignal | undefined,
 ): Promise<string | undefined> {
   const [program, ...args] = withOnePipe(words);
+  const environment = textsByName(config, "environment");
+  // `spawn` would throw an error that quotes the value.
+  if ([...words, directory, ...Object.entries(environment).flat()].some((text) => text.includes("\0"))) {
+    return Promise.resolve("an argument contains a NUL character");
+  }
   const child = spawn(program, args, {
     ...(directory !== "" && { cwd: directory }),
-    env: { ...process.env, ...textsByName(config, "environment") },
+    env: { ...process.env, ...environment },
     stdio: ["ignore", "pipe", "pipe"],
   });
   return finished(child, written, signal);

@@ -14,8 +14,8 @@ export interface ProvisionRequest {
   readonly config: Value;
   /** Null when there is no `connection` block. */
   readonly connection: Value;
-  /** `config` has ephemeral values, so diagnostics must not quote it or the output. */
-  readonly isEphemeral?: boolean;
+  /** `config` has sensitive or ephemeral values, so diagnostics must not quote it or the output. */
+  readonly hasSecrets?: boolean;
   /** Takes what the user may read, some lines at a time. */
   readonly output: (text: string) => void;
   readonly signal?: AbortSignal;
