@@ -40,7 +40,7 @@ describe("why", () => {
         - triggers_replace can't be changed in place
               main.tf:10  triggers_replace = local.label
               local.label
-                main.tf:6  label = "size-\${var.size}"
+                main.tf:6  label = "...\${var.size}"
                 var.size
                   main.tf:2  variable "size" {
       "
@@ -201,13 +201,13 @@ output "id" {
 
   it("shows no secret that is written beside or behind an ordinary value", async () => {
     const files = (n: number) => ({
-      "main.tf": `locals { password = "hush-${n}" }
+      "main.tf": `locals { password = "hush-${n}-\${path.module}" }
 resource "terraform_data" "a" {
   input            = { "é" = sensitive("hush"), user = "user-${n}" } # hush
   triggers_replace = md5(local.password)
 }
 resource "terraform_data" "b" {
-  for_each = { k${n} = "hush" }
+  for_each = { for key in ["k${n}"] : key => "hush" }
   input    = sensitive(each.value)
 }
 output "o" {
@@ -226,6 +226,19 @@ output "o" {
     expect(explanation).toContain('main.tf:3  user = "user-2"\n');
     expect(explanation).toContain("output.o will change:\n      main.tf:11\n");
     expect(explanation).not.toContain("hush");
+  });
+
+  it("prints warnings on standard error", async () => {
+    const box = sandbox({ "main.tf": before });
+    const { stdout, stderr } = await box.run(["why", "-json", "-target=terraform_data.a", "terraform_data.a"]);
+    expect(JSON.parse(stdout).explanations).toHaveLength(1);
+    expect(stderr).toContain("Resource targeting is in effect");
+  });
+
+  it("warns of a saved plan that failed", async () => {
+    const box = sandbox({ "main.tf": `${before}output "bad" { value = [0][terraform_data.a.input] }` });
+    await box.run(["plan", "-out=plan"]);
+    expect((await box.run(["why", "terraform_data.a", "plan"])).stderr).toContain("The saved plan is incomplete");
   });
 
   it.each([

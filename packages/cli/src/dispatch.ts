@@ -83,7 +83,14 @@ async function runCommand(
 const spaced =
   /^(?:console|fmt|force-unlock|get|graph|import|login|logout|providers|state|taint|untaint|version|workspace|env)(?:_|$)/;
 
-const documentCommands: ReadonlySet<string> = new Set(["graph", "modules", "providers_schema", "show", "state_pull"]);
+const documentCommands: ReadonlySet<string> = new Set([
+  "graph",
+  "modules",
+  "providers_schema",
+  "show",
+  "state_pull",
+  "why",
+]);
 
 /** What has nothing to do with workspaces. */
 const withoutState: ReadonlySet<string> = new Set(["fmt", "login", "logout", "version", "metadata_functions"]);

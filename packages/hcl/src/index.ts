@@ -58,6 +58,7 @@ export { attributeStep, indexStep, isStepProblem, type StepProblem } from "./eva
 export { type FormatOptions, formatConfig, formatSource } from "./format/format.js";
 export { formatSteps, formatTraversal } from "./format/format-traversal.js";
 export { formatValue } from "./format/format-value.js";
+export { redactSource } from "./format/redact-source.js";
 export { parseJson, parseJsonExpression } from "./json/parse-json.js";
 export { expressionsOnLines, PendingInput } from "./parse/needs-more-input.js";
 export {

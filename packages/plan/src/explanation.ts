@@ -64,6 +64,8 @@ export interface Written {
   readonly origins: readonly Origin[];
   /** Show only the location, not the source text, of this and its origins. */
   readonly mayBeSecret?: boolean;
+  /** Leave out the text of strings when quoting `range`: other attributes may use it as a secret. */
+  readonly hideStrings?: boolean;
 }
 
 /**
@@ -77,6 +79,8 @@ export interface Origin {
   readonly range?: SourceRange;
   /** Show only the location, not the source text, of this and of `from`. */
   readonly mayBeSecret?: boolean;
+  /** As in `Written`. */
+  readonly hideStrings?: boolean;
   /** Of a resource: no change is planned for it, but the refresh found another value. */
   readonly changedOutside?: boolean;
   /** Of a resource: those of its planned changes that matter. */

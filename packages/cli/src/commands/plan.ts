@@ -41,7 +41,7 @@ export const plan: Command = withDifferences({
         flag: "-detailed-exitcode",
         text: "Exit with 0 if there are no changes, 2 if there are changes, and 1 on error.",
       },
-      { flag: "-explain", text: "After the plan, explain the cause of each change." },
+      { flag: "-explain", text: "After the plan, explain the cause of each change. For JSON, use why -json." },
       ...planOptions,
     ],
   },

@@ -22,7 +22,7 @@ export const why: Command = {
     synopsis: "why [options] ADDRESS [PLANFILE]",
     summary: "Tell why something is planned for a resource",
     description: [
-      "Explains why a plan creates, updates, replaces or destroys an object: the attributes involved, the configuration lines that set them, and the upstream changes that affect them. Values are never shown.",
+      "Explains why a plan creates, updates, replaces or destroys an object: the attributes involved, the configuration lines that set them, and the upstream changes that affect them. Sensitive values are not shown.",
       "Without a plan file, creates a new plan using the options of the plan command.",
     ],
     options: [{ flag: "-json", text: "Print a JSON document." }, ...planOptions],
@@ -54,7 +54,10 @@ export const why: Command = {
       isShown: false,
     };
     try {
-      return await withPlan(job, (project, _session, { plan }) => tell(project, plan));
+      return await withPlan(job, (project, _session, { plan, warnings }) => {
+        report(context, warnings, { sources: project.lookup });
+        return tell(project, plan);
+      });
     } finally {
       interrupts.dispose();
     }
@@ -72,7 +75,7 @@ function parseAddress(text: string, diags: DiagnosticList): Subject | undefined 
   return address;
 }
 
-/** The answer is all that is shown. */
+/** Standard output has only the answer. Warnings go to standard error. */
 function withoutProgress(context: CommandContext): CommandContext {
   return { ...context, terminal: { ...context.terminal, out: () => undefined } };
 }
@@ -83,8 +86,15 @@ async function explainSavedPlan(context: CommandContext, file: string, tell: Tel
   const { value, diagnostics } = await openPlanFile(file, await projectOptions(context));
   const isError = ({ severity }: Diagnostic) => severity === "error";
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
+  if (value.plan.errored) report(context, [incompletePlan]);
   return tell(value.project, value.plan);
 }
+
+const incompletePlan: Diagnostic = {
+  severity: "warning",
+  summary: "The saved plan is incomplete",
+  detail: "Planning failed, so this plan may lack changes and cannot be applied.",
+};
 
 async function showExplanation(
   context: CommandContext,

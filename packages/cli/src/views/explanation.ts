@@ -142,20 +142,23 @@ const reasonWords: Readonly<Record<ActionReason, string>> = {
 function writtenLines(written: Written | undefined, lookup: SourceLookup): readonly string[] {
   if (written === undefined) return [];
   const sources = written.mayBeSecret ? noSources : lookup;
-  return [lineAt(written.range, sources), ...written.origins.flatMap((origin) => originLines(origin, sources))];
+  return [
+    lineAt(written.range, sources, written.hideStrings),
+    ...written.origins.flatMap((origin) => originLines(origin, sources)),
+  ];
 }
 
 const maxListedChanges = 10;
 
 /** What a value is made from, each step further in. */
 function originLines(
-  { name, range, changes, from, mayBeSecret, changedOutside }: Origin,
+  { name, range, changes, from, mayBeSecret, hideStrings, changedOutside }: Origin,
   lookup: SourceLookup,
 ): readonly string[] {
   const sources = mayBeSecret ? noSources : lookup;
   return [
     `    ${name}${changedOutside ? " (changed outside since the last run)" : ""}`,
-    ...(range === undefined ? [] : [`  ${lineAt(range, sources)}`]),
+    ...(range === undefined ? [] : [`  ${lineAt(range, sources, hideStrings)}`]),
     ...changes
       .slice(0, maxListedChanges)
       .map((change) => `      ${nameOf(change)} ${actionWords[change.change.action]}`),
@@ -164,6 +167,6 @@ function originLines(
   ];
 }
 
-function lineAt(range: SourceRange, sources: SourceLookup): string {
-  return `    ${range.filename}:${range.start.line}  ${sourceExcerpt(range, sources)}`.trimEnd();
+function lineAt(range: SourceRange, sources: SourceLookup, hideStrings = false): string {
+  return `    ${range.filename}:${range.start.line}  ${sourceExcerpt(range, sources, hideStrings)}`.trimEnd();
 }

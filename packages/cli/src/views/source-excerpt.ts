@@ -1,4 +1,5 @@
 import type { SourceLookup, SourceRange } from "@landform/diagnostics";
+import { redactSource } from "@landform/hcl";
 
 const argumentName = /[\w"-]+\s*[=:]\s*\[?$/;
 const blockOpening = /^\s*\{\s*$/;
@@ -11,7 +12,11 @@ const maxNameBytes = 200;
  * The first line of `range`, after the name that it is assigned to. The rest of that line and the items of objects are
  * left out: they belong to other attributes, which may be secret.
  */
-export function sourceExcerpt({ filename, start, end }: SourceRange, sources: SourceLookup): string {
+export function sourceExcerpt(
+  { filename, start, end }: SourceRange,
+  sources: SourceLookup,
+  hideStrings: boolean,
+): string {
   const found = sources.source(filename)?.linesAround(start.byte, start.byte);
   if (found === undefined) return "";
   const line = Buffer.from(found.code);
@@ -20,5 +25,6 @@ export function sourceExcerpt({ filename, start, end }: SourceRange, sources: So
   const rest = line.toString("utf8", to);
   const listEnd = rest.startsWith("]") ? "]" : ", ...";
   const closing = name.endsWith("[") ? listEnd : (blockOpening.exec(rest)?.[0] ?? "");
-  return `${name}${line.toString("utf8", from, to)}${closing}`.replace(objectItems, "{ ...").trim();
+  const text = line.toString("utf8", from, to);
+  return `${name}${hideStrings ? redactSource(text) : text}${closing}`.replace(objectItems, "{ ...").trim();
 }

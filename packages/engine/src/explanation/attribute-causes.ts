@@ -1,6 +1,6 @@
 import { containsMark, hasMark, isWhollyKnown, type Path, type Value } from "@landform/cty";
 import { type AttributeCause, type Cause, isReplace, type Written } from "@landform/plan";
-import { attributeAtPath } from "@landform/schema";
+import { attributeAtPath, markSensitive } from "@landform/schema";
 import { valueAt } from "../resource/value-at.js";
 import { differingPaths, overlap } from "./differing-paths.js";
 import type { Explaining } from "./explaining.js";
@@ -13,9 +13,13 @@ import { writtenAt } from "./written-argument.js";
  */
 export function attributeCauses(explaining: Explaining): readonly Cause[] {
   const { change } = explaining.change;
-  const paths = differingPaths(change.before, change.after);
+  const { schema, changes } = explaining;
+  // The keys of a sensitive map are secret too, and a saved plan need not have the marks of the schema.
+  const paths = differingPaths(change.before, schema ? markSensitive(change.after, schema) : change.after);
+  const outside = changes.driftOf(explaining.change)?.change;
+  const drifted = outside === undefined ? [] : differingPaths(outside.before, outside.after);
   const forcing = explaining.change.requiredReplace.filter((path) => !paths.some((other) => overlap(path, other)));
-  const all = [...paths, ...forcing].map((path) => attributeCause(path, explaining));
+  const all = [...paths, ...forcing].map((path) => attributeCause(path, drifted, explaining));
   const isNew = isReplace(change.action);
   const isCause = ({ path, written, forcesReplacement, changedOutside }: AttributeCause) =>
     written !== undefined ||
@@ -27,10 +31,8 @@ export function attributeCauses(explaining: Explaining): readonly Cause[] {
   return causes.length === 0 && !isNew ? [{ kind: "sensitivity" }] : causes;
 }
 
-function attributeCause(path: Path, explaining: Explaining): AttributeCause {
-  const { change, changes } = explaining;
-  const outside = changes.driftOf(change)?.change;
-  const drifted = outside === undefined ? [] : differingPaths(outside.before, outside.after);
+function attributeCause(path: Path, drifted: readonly Path[], explaining: Explaining): AttributeCause {
+  const { change } = explaining;
   const written = traceAttribute(path, explaining);
   return {
     kind: "attribute",
@@ -47,7 +49,9 @@ function attributeCause(path: Path, explaining: Explaining): AttributeCause {
 }
 
 function traceAttribute(path: Path, explaining: Explaining): Written | undefined {
-  const { change, place, sources } = explaining;
+  const { change, place, sources, schema } = explaining;
+  const attribute = schema && attributeAtPath(schema, path);
+  if (attribute?.computed === true && attribute.optional !== true) return undefined;
   const [first] = path;
   const found = place && writtenAt(place.block.body, path);
   if (place === undefined || found === undefined || first?.kind !== "attribute") return undefined;

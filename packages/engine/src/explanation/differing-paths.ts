@@ -13,7 +13,8 @@ export function differingPaths(before: Value, after: Value, path: Path = []): re
   });
   const names = new Set(left.map(({ name }) => name));
   const added = right.filter(({ name }) => !names.has(name)).map(({ step }) => [...path, step]);
-  return [...found, ...added];
+  // With equal parts, it is the type that differs.
+  return found.length + added.length === 0 ? [path] : [...found, ...added];
 }
 
 interface Part {

@@ -207,6 +207,51 @@ describe("why something is planned", () => {
       },
       want: "test_object.a: new 5\nmodule.m.data.test_data.d: readLater (test_object.a 3 = test_object.a)",
     },
+    {
+      name: "a duplicate key",
+      ...edited((n) => object("a", `value = {\nk = 0\nk = ${n}\n}`)),
+      want: "test_object.a: value.k 5; computed result",
+    },
+    {
+      name: "a change of type alone",
+      before: object("a", "value = [1]"),
+      after: object("a", "value = tolist([1])"),
+      want: "test_object.a: value 3; computed result",
+    },
+    {
+      name: "a trigger with a destroyed instance, which does not fire it",
+      ...edited(
+        (n) =>
+          object("a", `count = ${3 - n}`, `name = ${n}`) +
+          object("b", "lifecycle { replace_triggered_by = [test_object.a] }"),
+      ),
+      want: "test_object.a[0]: name 2\ntest_object.a[1]: delete_because_count_index 3\ntest_object.b: triggered 7 (test_object.a = test_object.a[0])",
+    },
+    {
+      name: "a move out of a resource that moves too",
+      before: object("a", "count = 1"),
+      after: object("c", "", `name = "a"`) + moved("a", "b") + moved("a[0]", "c"),
+      want: "test_object.c: moved from test_object.a[0] 9",
+    },
+    {
+      name: "the default of an optional attribute",
+      ...edited((n) => ({
+        ...caller("in = {}"),
+        "m/main.tf": `variable "in" { type = object({ k = optional(number, ${n}) }) }\n${object("a", "", "name = var.in.k")}`,
+      })),
+      want: "module.m.test_object.a: name m:3 (module.m.var.in.k 3, module.m.var.in.k m:1)",
+    },
+    {
+      name: "each.value of two module instances",
+      after: {
+        ...caller(
+          "for_each = {\nk = 1\nl = 2\n}\nin = each.value",
+          `output "o" { value = module.m["k"].o + module.m["l"].o }`,
+        ),
+        "m/main.tf": `variable "in" {}\noutput "o" { value = var.in }`,
+      },
+      want: `output.o: 9 (module.m["k"].o m:2 (module.m["k"].var.in 7 (each.value 4)), module.m["l"].o m:2 (module.m["l"].var.in 7 (each.value 5)))`,
+    },
   ] satisfies readonly Case[])("$name", async ({ before, after, options, want }: Case) => {
     expect(await explained(before, after, options)).toBe(want);
   });
@@ -224,6 +269,33 @@ describe("why something is planned", () => {
         object("b", `for_each = toset(["k"])\nvalue = ${value}`),
     );
     expect(await explained(before, after)).toContain(`test_object.b["k"]: value? 10 (test_object.a${want});`);
+  });
+
+  it.each([
+    { value: "element(test_object.a[*].id, count.index)", want: "[0].id = test_object.a[0]" },
+    { value: "element(test_object.a, 3).id", want: "[1].id = test_object.a[1]" },
+    {
+      value: "element(test_object.a, 2).id",
+      oldCount: 3,
+      want: "[*].id = test_object.a[0] = test_object.a[1] = test_object.a[2]",
+    },
+    { value: "test_object.a[count.index + 1].id", want: "[1].id = test_object.a[1]" },
+    { value: "[for a in test_object.a : a.id][1]", want: "[1].id = test_object.a[1]" },
+    { value: "[for i, a in test_object.a : a.id if i > 0][0]", want: "[*].id = test_object.a[0] = test_object.a[1]" },
+  ])("finds the indexes behind $value, in JSON syntax", async ({ value, oldCount = 2, want }) => {
+    const { before, after } = edited((n) => ({
+      "main.tf": object("a", `count = ${n === 1 ? oldCount : 2}\nfixed = ${n}`),
+      "b.tf.json": JSON.stringify({ resource: { test_object: { b: { count: 1, value: `\${${value}}` } } } }),
+    }));
+    expect(await explained(before, after)).toContain(`test_object.b[0]: value? b.tf.json:1 (test_object.a${want});`);
+  });
+
+  it.each([
+    { name: "a long chain of operators", value: `var.v${" + 1".repeat(10_000)}` },
+    { name: "nested for expressions", value: `${"[for x in ".repeat(20)}[var.v]${" : x + x + x]".repeat(20)}` },
+  ])("follows $name", async ({ value }) => {
+    const source = `variable "v" { default = 1 }\noutput "o" { value = ${value} }`;
+    expect(await explained(undefined, source)).toBe("output.o: 2 (var.v 1)");
   });
 
   it("cuts off a very long chain", async () => {

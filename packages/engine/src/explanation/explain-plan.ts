@@ -1,9 +1,10 @@
-import { childModuleInstance, configResourceOf, type Dialect, formatAbsResourceInstance } from "@landform/addrs";
+import { childModuleInstance, configResourceOf, type Dialect } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type {
   Action,
   Cause,
   Explanation,
+  Origin,
   OutputChange,
   OutputExplanation,
   Plan,
@@ -13,12 +14,13 @@ import type {
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
-import { destinationOf, explicitMoves, type MoveStatement } from "../refactoring/move-statement.js";
 import { type RemovedBlock, removalOf, removedBlocks } from "../refactoring/removed-blocks.js";
 import { type Place, ReferenceSources } from "../relevance/reference-sources.js";
+import { canTrigger } from "../resource/replace-triggers.js";
 import { attributeCauses } from "./attribute-causes.js";
 import type { Explaining } from "./explaining.js";
 import { type OriginInput, traceExpression } from "./find-origins.js";
+import { indexMoves, type MoveIndex, moveCauses } from "./move-causes.js";
 import { leadsToChange, pendingDependencies } from "./pending-dependencies.js";
 import { PlannedChanges } from "./planned-changes.js";
 import { anyKey, existence, type Selector } from "./selector.js";
@@ -44,7 +46,7 @@ export function createExplainer(input: ExplainInput): Explainer {
     sources: new ReferenceSources(config, schemas),
     changes: new PlannedChanges(plan),
   };
-  const statements: Statements = { moves: explicitMoves(config), removed: removedBlocks(config, dialect), dialect };
+  const statements: Statements = { moves: indexMoves(config), removed: removedBlocks(config, dialect), dialect };
   return {
     resource(change) {
       const place = placeOf(change, config);
@@ -63,7 +65,7 @@ export function createExplainer(input: ExplainInput): Explainer {
 }
 
 interface Statements {
-  readonly moves: readonly MoveStatement[];
+  readonly moves: MoveIndex;
   readonly removed: readonly RemovedBlock[];
   readonly dialect: Dialect;
 }
@@ -78,22 +80,6 @@ function placeOf({ address }: ResourceInstanceChange, config: ModuleNode): Expla
 function placeCauses(change: ResourceInstanceChange, { moves }: Statements): readonly Cause[] {
   const moved = moveCauses(change, moves);
   return change.change.importing === undefined ? moved : [...moved, { kind: "imported" }];
-}
-
-/** One cause for each `moved` block of a chain, and one without a statement for a move that `count` implies. */
-function moveCauses(
-  { address, previousAddress }: Pick<ResourceInstanceChange, "address" | "previousAddress">,
-  moves: readonly MoveStatement[],
-): readonly Cause[] {
-  const from = formatAbsResourceInstance(previousAddress);
-  if (from === formatAbsResourceInstance(address)) return [];
-  for (const move of moves) {
-    const next = destinationOf(move, previousAddress);
-    if (next === undefined) continue;
-    const others = moves.filter((other) => other !== move);
-    return [{ kind: "moved", from, statement: move.range }, ...moveCauses({ address, previousAddress: next }, others)];
-  }
-  return [{ kind: "moved", from }];
 }
 
 function causesOf(explaining: Explaining, plan: Plan, statements: Statements): readonly Cause[] {
@@ -120,7 +106,7 @@ function causesOf(explaining: Explaining, plan: Plan, statements: Statements): r
     case "create-then-delete":
     case "create-then-forget":
     case "forget-then-create":
-      return whyReplaced(explaining);
+      return whyReplaced(explaining, statements.dialect);
   }
 }
 
@@ -136,23 +122,28 @@ function whyMissing(explaining: Explaining): Cause {
   };
 }
 
-function whyReplaced(explaining: Explaining): readonly Cause[] {
+function whyReplaced(explaining: Explaining, dialect: Dialect): readonly Cause[] {
   switch (explaining.change.reason) {
     case "replace_because_tainted":
       return [{ kind: "tainted" }];
     case "replace_by_request":
       return [{ kind: "requested" }, ...attributeCauses(explaining)];
     case "replace_by_triggers":
-      return [...triggerCauses(explaining), ...attributeCauses(explaining)];
+      return [...triggerCauses(explaining, dialect), ...attributeCauses(explaining)];
     default:
       return attributeCauses(explaining);
   }
 }
 
-function triggerCauses({ place, ...input }: Explaining): readonly Cause[] {
+function triggerCauses({ place, ...input }: Explaining, dialect: Dialect): readonly Cause[] {
   if (place === undefined) return [];
+  const onlyTriggering = (origin: Origin): Origin => ({
+    ...origin,
+    changes: origin.changes.filter(({ change }) => canTrigger(change.action, dialect)),
+  });
   return place.block.lifecycle.replaceTriggeredBy
     .map((expression) => traceExpression({ expression, selector: [] }, place, input))
+    .map((trigger) => ({ ...trigger, origins: trigger.origins.map(onlyTriggering) }))
     .filter(({ origins }) => origins.some(leadsToChange))
     .map((trigger) => ({ kind: "triggered", trigger }));
 }

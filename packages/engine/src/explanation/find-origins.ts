@@ -14,7 +14,7 @@ import type { Place, PlacedReference, ReferenceSources } from "../relevance/refe
 import { findUses, type Use, useOf } from "./find-uses.js";
 import { type Part, partAt } from "./part-at.js";
 import type { PlannedChanges } from "./planned-changes.js";
-import { anyKey, existence, formatSelector, keyOf, type Selector } from "./selector.js";
+import { anyKey, existence, formatSelector, keyOf, matches, type Selector, selectorId } from "./selector.js";
 
 export interface OriginInput {
   readonly sources: ReferenceSources;
@@ -56,15 +56,21 @@ function followAll(references: readonly PlacedReference[], trace: Trace): readon
 function follow(part: Part, place: Place, trace: Trace): Written {
   const origins = findUses(part, place.key).flatMap((use) => originsOf(use, place, trace));
   const mayBeSecret = functionCallsIn(part.expression).some(({ name }) => name.endsWith("sensitive"));
-  return { range: part.expression.range, origins, ...(mayBeSecret && { mayBeSecret }) };
+  const hideStrings = trace.depth > 0 || part.selector.length > 0;
+  return {
+    range: part.expression.range,
+    origins,
+    ...(mayBeSecret && { mayBeSecret }),
+    ...(hideStrings && { hideStrings }),
+  };
 }
 
 function originsOf({ reference: { subject }, selector }: Use, place: Place, outer: Trace): readonly Origin[] {
   const name = originName(place, subject, selector);
   if (outer.depth === maxDepth) return [{ name, changes: [], from: [] }];
   const trace = { ...outer, depth: outer.depth + 1 };
-  const owner = subject.kind === "each" ? (place.call ?? place.block)?.name : "";
-  const id = `${name} ${owner} ${selector.includes(existence)}`;
+  const owner = subject.kind === "each" ? `${(place.call ?? place.block)?.name} ${place.key}` : "";
+  const id = `${name} ${owner} ${selectorId(selector)}`;
   if (trace.seen.has(id)) return [];
   trace.seen.add(id);
   const { node, module } = place;
@@ -114,10 +120,14 @@ function variableOrigins(name: string, selector: Selector, place: Place, trace: 
   const fullName = originName(place, { kind: "variable", name }, selector);
   const argument = trace.sources.inputOf(place.node, name);
   const caller = trace.sources.callOf(place);
-  if (argument === undefined || caller === undefined) {
-    return [{ name: fullName, range: variable.range, changes: [], from: [] }];
-  }
-  return hiddenIfSecret(variable, definedBy(fullName, argument, upToSet(selector, variable.type), caller, trace));
+  const declaration = { name: fullName, range: variable.range, changes: [], from: [] };
+  if (argument === undefined || caller === undefined) return [declaration];
+  const given = hiddenIfSecret(
+    variable,
+    definedBy(fullName, argument, upToSet(selector, variable.type), caller, trace),
+  );
+  const mayBeDefault = variable.typeDefaults !== undefined && partAt(argument, selector).selector.length > 0;
+  return mayBeDefault ? [...given, declaration] : given;
 }
 
 /** The elements of a set do not have the keys that they had before their conversion. */
@@ -125,7 +135,8 @@ function upToSet(selector: Selector, type: Type | undefined): Selector {
   const [step, ...rest] = selector;
   if (step === undefined || type === undefined) return selector;
   if (type.kind === "set") return [];
-  if (type.kind === "object") return [step, ...upToSet(rest, type.attributes.get(String(step)))];
+  if (type.kind === "object")
+    return typeof step === "string" ? [step, ...upToSet(rest, type.attributes.get(step))] : [step];
   return type.kind === "list" || type.kind === "map" ? [step, ...upToSet(rest, type.element)] : selector;
 }
 
@@ -135,7 +146,7 @@ function outputOrigins(name: string, selector: Selector, place: Place, trace: Tr
   const { key, inner } = splitKey(node.call, selector);
   const [wanted = anyKey, ...rest] = inner;
   const called = { node, module: childModuleInstance(place.module, name, key) };
-  const outputs = [...node.module.outputs.values()].filter((output) => wanted === anyKey || wanted === output.name);
+  const outputs = [...node.module.outputs.values()].filter((output) => matches(wanted, output.name));
   const values = outputs.flatMap((output) => {
     const fullName = originName(place, { kind: "moduleCallOutput", name, key, output: output.name }, rest);
     return hiddenIfSecret(output, definedBy(fullName, output.expression, rest, called, trace));
@@ -149,7 +160,10 @@ function resourceOrigins(resource: Resource, selector: Selector, place: Place, t
   const { node, module } = place;
   const block = resourceConfig(node.module, resource);
   if (block === undefined) return [];
-  const { key, inner } = splitKey(block, selector);
+  const [first, ...rest] = selector;
+  const index =
+    block.count && typeof first === "object" ? trace.changes.indexAt({ module, resource }, first.position) : undefined;
+  const { key, inner } = splitKey(block, index === undefined ? selector : [index, ...rest]);
   const steps = key === undefined && isRepeated(block) ? selector : inner;
   const name = originName(place, { kind: "resourceInstance", resource, key }, steps);
   const changes = trace.changes.at({ module, resource, key }, inner);

@@ -1,12 +1,18 @@
 import type { InstanceKey, Reference } from "@landform/addrs";
+import { numberValue, objectValue, stringValue, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import {
   type Expression,
   evaluate,
   type ForExpression,
   type FunctionCallExpression,
+  type JsonExpression,
+  keywordOf,
   type ObjectItem,
+  parseTemplate,
   type SplatExpression,
+  staticList,
+  staticMap,
   type TraversalExpression,
   type TraversalStep,
   traversalsIn,
@@ -14,7 +20,18 @@ import {
 import { referencesIn } from "@landform/lang";
 import { pathOf } from "../relevance/relevant-attributes.js";
 import type { Part } from "./part-at.js";
-import { anyKey, existence, keyOf, type Selector, type SelectorStep, selectorOf, stepOf } from "./selector.js";
+import {
+  anyKey,
+  existence,
+  keyOf,
+  matches,
+  positionOf,
+  type Selector,
+  type SelectorStep,
+  selectorId,
+  selectorOf,
+  stepOf,
+} from "./selector.js";
 
 /** A reference, and the part of its subject that is used. */
 export interface Use {
@@ -27,7 +44,7 @@ export interface Use {
  * Where the syntax does not tell which operand contributes, all are listed.
  */
 export function findUses({ expression, selector }: Part, key: InstanceKey): readonly Use[] {
-  return usesIn(expression, selector, { key: key ?? anyKey, bindings: new Map() });
+  return usesIn(expression, selector, { key, bindings: new Map() });
 }
 
 export function useOf(reference: Reference, selector: Selector = []): Use {
@@ -35,7 +52,7 @@ export function useOf(reference: Reference, selector: Selector = []): Use {
 }
 
 interface Context {
-  readonly key: SelectorStep;
+  readonly key: InstanceKey;
   readonly bindings: ReadonlyMap<string, Binding>;
 }
 
@@ -69,8 +86,9 @@ function usesIn(expression: Expression, selector: Selector, context: Context): r
     case "object":
       return expression.items.flatMap((item) => usesInItem(item, selector, context));
     case "tuple":
-      if (typeof step === "number") return usesInAll(expression.elements.slice(step, step + 1), rest, context);
-      return usesInAll(expression.elements, rest, context);
+      return usesInAll(elementsAt(expression.elements, step), rest, context);
+    case "json":
+      return usesInJson(expression, selector, context);
     case "for":
       return usesInFor(expression, selector, context);
     case "call":
@@ -80,7 +98,7 @@ function usesIn(expression: Expression, selector: Selector, context: Context): r
     case "templateFor":
       return usesIn(expression.body, [], context);
     case "binary":
-      return usesInAll([expression.left, expression.right], [], context);
+      return usesInAll(operandsOf(expression), [], context);
     case "unary":
       return usesIn(expression.operand, [], context);
     default:
@@ -90,6 +108,31 @@ function usesIn(expression: Expression, selector: Selector, context: Context): r
 
 function usesInAll(all: readonly (Expression | undefined)[], selector: Selector, context: Context): readonly Use[] {
   return all.flatMap((expression) => (expression === undefined ? [] : usesIn(expression, selector, context)));
+}
+
+/** A chain of operators nests to the left without a limit, so it is flattened in a loop. */
+function operandsOf(expression: Expression): readonly Expression[] {
+  const operands: Expression[] = [];
+  let left = expression;
+  for (; left.kind === "binary"; left = left.left) operands.push(left.right);
+  return [left, ...operands.reverse()];
+}
+
+function elementsAt(elements: readonly Expression[], step: SelectorStep | undefined): readonly Expression[] {
+  const index = typeof step === "object" ? step.position % elements.length : step;
+  return typeof index === "number" ? elements.slice(index, index + 1) : elements;
+}
+
+function usesInJson(expression: JsonExpression, selector: Selector, context: Context): readonly Use[] {
+  const { json, range } = expression;
+  if (json.kind === "string") {
+    return usesIn(parseTemplate(json.value, range.filename, range.start).value, selector, context);
+  }
+  const [step, ...rest] = selector;
+  const items = (staticMap(expression) ?? []).flatMap(({ key, value }) =>
+    usesInItem({ key: { expression: key, range: key.range }, value }, selector, context),
+  );
+  return [...items, ...usesInAll(elementsAt(staticList(expression) ?? [], step), rest, context)];
 }
 
 function usesInTraversal(expression: TraversalExpression, selector: Selector, { bindings }: Context): readonly Use[] {
@@ -114,23 +157,26 @@ function usesInSplat(splat: SplatExpression, [index = anyKey, ...rest]: Selector
 function usesInItem({ key, value }: ObjectItem, [step = anyKey, ...rest]: Selector, context: Context): readonly Use[] {
   const name = key.literalName ?? staticKey(key.expression, context);
   if (name === anyKey) return [...usesIn(key.expression, [], context), ...usesIn(value, rest, context)];
-  return step === anyKey || String(step) === String(name) ? usesIn(value, rest, context) : [];
+  return matches(step, name) ? usesIn(value, rest, context) : [];
 }
 
 function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector, outer: Context): readonly Use[] {
   const { keyName, valueName, collection, key, value, condition, grouping } = expression;
   const keepsKeys = key?.kind === "traversal" && key.traversal.root === keyName && key.traversal.steps.length === 0;
-  const element = keepsKeys ? step : anyKey;
-  let readsElement = false;
+  const elementKey = keepsKeys ? (keyOf(step) ?? anyKey) : anyKey;
+  const element = key === undefined && condition === undefined ? positionOf(step) : elementKey;
+  // Following each part only once keeps nested `for` expressions from taking exponential time.
+  const followed = new Set<string>();
   const uses = (selector: Selector) => {
-    readsElement = true;
+    if (followed.has(selectorId(selector))) return [];
+    followed.add(selectorId(selector));
     return usesIn(collection, [element, ...selector], outer);
   };
   const bindings = new Map(outer.bindings).set(valueName, { step: anyKey, uses });
-  if (keyName !== undefined) bindings.set(keyName, { step: element, uses: () => [] });
+  if (keyName !== undefined) bindings.set(keyName, { step: elementKey, uses: () => [] });
   const inner = { ...outer, bindings };
   const found = [...usesIn(value, grouping ? [] : rest, inner), ...usesInAll([key, condition], [], inner)];
-  return readsElement ? found : [...uses([existence]), ...found];
+  return followed.size > 0 ? found : [...uses([existence]), ...found];
 }
 
 function usesInCall(call: FunctionCallExpression, selector: Selector, context: Context): readonly Use[] {
@@ -146,10 +192,12 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: C
     case "concat":
     case "values":
       return usesInAll(args, [anyKey, ...selector.slice(1)], context);
-    // The index of `element` wraps around, so it does not identify an element.
-    case "element":
+    case "element": {
+      const position = second ? positionOf(staticKey(second, context)) : anyKey;
+      return [...usesIn(first, [position, ...selector], context), ...usesInAll([second], [], context)];
+    }
     case "one":
-      return [...usesIn(first, [anyKey, ...selector], context), ...usesInAll([second], [], context)];
+      return usesIn(first, [anyKey, ...selector], context);
     case "lookup":
       return second ? [...usesInIndex(first, second, selector, context), ...usesInAll([third], selector, context)] : [];
     case "keys":
@@ -161,10 +209,15 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: C
 }
 
 function staticKey(expression: Expression, { key, bindings }: Context): SelectorStep {
-  if (expression.kind !== "traversal") return stepOf(evaluate(expression, undefined, new DiagnosticList()));
-  const { root, steps } = expression.traversal;
-  const name = [root, ...after(steps, []).map(keyOf)].join(".");
-  return bindings.get(name)?.step ?? (name === "count.index" || name === "each.key" ? key : anyKey);
+  const binding = bindings.get(keywordOf(expression) ?? "");
+  if (binding !== undefined) return binding.step;
+  const variables = new Map<string, Value>();
+  if (typeof key === "number") variables.set("count", objectValue({ index: numberValue(key) }));
+  if (typeof key === "string") variables.set("each", objectValue({ key: stringValue(key) }));
+  for (const name of bindings.keys()) variables.delete(name);
+  const diags = new DiagnosticList();
+  const value = evaluate(expression, { variables }, diags);
+  return diags.hasErrors ? anyKey : stepOf(value);
 }
 
 function after(steps: readonly TraversalStep[], selector: Selector): Selector {

@@ -16,6 +16,7 @@ export function partAt(expression: Expression, selector: Selector): Part {
 }
 
 function itemAt(expression: Expression, step: SelectorStep | undefined): Expression | undefined {
-  if (typeof step === "string") return itemNamed(staticMap(expression) ?? [], step);
+  // Of duplicate keys, the last one counts.
+  if (typeof step === "string") return itemNamed(staticMap(expression)?.toReversed() ?? [], step);
   return typeof step === "number" ? staticList(expression)?.[step] : undefined;
 }

@@ -1,4 +1,5 @@
 import {
+  type AbsResource,
   type AbsResourceInstance,
   formatAbsResource,
   formatAbsResourceInstance,
@@ -9,15 +10,17 @@ import { addToGroup } from "@landform/diagnostics";
 import { type Action, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { differingSensitivity } from "../resource/marks.js";
 import { differingPaths } from "./differing-paths.js";
-import { type Selector, selects } from "./selector.js";
+import { existence, type Selector, selectorId, selects } from "./selector.js";
 
 /** Looks up the changes and the drift of a plan. In an address, an omitted key stands for all instances. */
 export class PlannedChanges {
   readonly #changes: ChangeIndex;
   readonly #drift: ChangeIndex;
   readonly #actions = new WeakMap<readonly ResourceInstanceChange[], readonly Action[]>();
+  readonly #isComplete: boolean;
 
-  constructor({ changes, drift }: Plan) {
+  constructor({ changes, drift, targets, excludes, errored }: Plan) {
+    this.#isComplete = targets.length === 0 && excludes.length === 0 && !errored;
     this.#changes = new ChangeIndex(changes);
     this.#drift = new ChangeIndex(drift);
   }
@@ -35,6 +38,19 @@ export class PlannedChanges {
 
   hasDrift(address: AbsResourceInstance, selector: Selector): boolean {
     return this.#drift.affecting(address, selector).length > 0;
+  }
+
+  /** The index that `element` picks from a resource with `count`, unless it depends on a count that is unknown or changes. */
+  indexAt(resource: AbsResource, position: number): number | undefined {
+    const instances = this.#changes.named(formatAbsResource(resource));
+    const module = instances[0]?.address.module;
+    if (module === undefined || formatModuleInstance(module) !== formatModuleInstance(resource.module))
+      return undefined;
+    const address = { ...resource, key: position };
+    const [exact] = this.#changes.named(formatAbsResourceInstance(address));
+    if (exact !== undefined && exact.change.after.kind !== "null") return position;
+    const keepsCount = this.#isComplete && this.at({ ...resource, key: undefined }, [existence]).length === 0;
+    return keepsCount ? position % instances.length : undefined;
   }
 
   /** The distinct actions of `inModule`. */
@@ -70,7 +86,7 @@ class ChangeIndex {
 
   affecting(address: AbsResourceInstance, selector: Selector): readonly ResourceInstanceChange[] {
     const name = formatAbsResourceInstance(address);
-    const question = JSON.stringify([name, ...selector.map(String)]);
+    const question = name + selectorId(selector);
     const answer = this.#answers.get(question) ?? this.named(name).filter((change) => affects(change, selector));
     this.#answers.set(question, answer);
     return answer;

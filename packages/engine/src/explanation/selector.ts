@@ -8,7 +8,12 @@ export const anyKey = Symbol("any key");
 /** As the last step: only whether the element exists matters, not its value. */
 export const existence = Symbol("existence");
 
-export type SelectorStep = string | number | typeof anyKey | typeof existence;
+/** The nth element in iteration order, wrapping around as in `element`. Like `anyKey` unless the elements are known. */
+export interface Position {
+  readonly position: number;
+}
+
+export type SelectorStep = string | number | Position | typeof anyKey | typeof existence;
 
 /** The part of a value that is being traced. Unlike a `Path`, it has wildcards and treats `.a` and `["a"]` alike. */
 export type Selector = readonly SelectorStep[];
@@ -25,24 +30,36 @@ export function stepOf(key: Value): SelectorStep {
 
 /** `undefined` unless the step selects exactly one element. */
 export function keyOf(step: SelectorStep | undefined): InstanceKey {
-  return typeof step === "symbol" ? undefined : step;
+  return typeof step === "string" || typeof step === "number" ? step : undefined;
+}
+
+export function positionOf(step: SelectorStep): SelectorStep {
+  if (typeof step === "object") return step;
+  return typeof step === "number" && step >= 0 ? { position: step } : anyKey;
+}
+
+/** Whether `step` may select the element or attribute `key`. */
+export function matches(step: SelectorStep, key: SelectorStep): boolean {
+  return step === anyKey || typeof step === "object" || String(step) === String(key);
+}
+
+/** A string that is equal for equal selectors. */
+export function selectorId(selector: Selector): string {
+  return JSON.stringify(selector.map((step) => (typeof step === "symbol" ? [step.description] : step)));
 }
 
 /** Whether a change at `path` affects the selected part. */
 export function selects(selector: Selector, path: Path): boolean {
-  return selectorOf(path).every((step, index) => {
-    const wanted = selector[index] ?? anyKey;
-    return wanted === anyKey || String(wanted) === String(step);
-  });
+  return selectorOf(path).every((step, index) => matches(selector[index] ?? anyKey, step));
 }
 
 /** The steps as in an expression, without trailing wildcards. */
 export function formatSelector(selector: Selector): string {
-  const end = selector.findLastIndex((step) => typeof step !== "symbol") + 1;
+  const end = selector.findLastIndex((step) => keyOf(step) !== undefined) + 1;
   return selector.slice(0, end).map(formatStep).join("");
 }
 
 function formatStep(step: SelectorStep): string {
-  if (typeof step === "symbol") return "[*]";
+  if (typeof step === "symbol" || typeof step === "object") return "[*]";
   return typeof step === "string" && isValidIdentifier(step) ? `.${step}` : formatInstanceKey(step);
 }

@@ -8,7 +8,7 @@ import {
 import { attributeStep, type Path, type PathStep, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Expression, evaluate, type Scope, type Traversal, traversalOf } from "@landform/hcl";
-import { isReplace, type ResourceInstanceChange } from "@landform/plan";
+import { type Action, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt } from "../diagnostics.js";
 import { reportDeprecated } from "../evaluate/deprecation.js";
 import type { LiveModule } from "../evaluate/live-module.js";
@@ -33,6 +33,11 @@ export function isTriggered(
     if (changes.length === 0) diags.add(noChange(reference, module));
     return changes.some((change) => fires(change, reference, dialect));
   });
+}
+
+/** Whether a change with this action can fire `replace_triggered_by`. */
+export function canTrigger(action: Action, dialect: Dialect): boolean {
+  return action === "update" || isReplace(action) || (action === "create" && dialect.name === "tofu");
 }
 
 function noChange({ subject }: Reference, { node, address }: LiveModule) {
@@ -78,9 +83,7 @@ function referredChanges(
  * value differs then, too.
  */
 function fires({ change }: ResourceInstanceChange, reference: Reference, dialect: Dialect): boolean {
-  const { action } = change;
-  const isMade = action === "create" && dialect.name === "tofu";
-  if (!isMade && action !== "update" && !isReplace(action)) return false;
+  if (!canTrigger(change.action, dialect)) return false;
   const path = pathOf(reference);
   if (path.length === 0) return true;
   return !same(valueAt(change.before, path), valueAt(change.after, path), dialect);
