@@ -111,7 +111,7 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
   ],
   replacing: change(thing.replace('"one"', '"two"')),
   updating: change(thing.replace('"v"', '"w"')),
-  "telling the module": once(meta, ""),
+  "telling the module": [...once(meta, ""), { command: "destroy -auto-approve" }],
 };
 
 function table(

@@ -1,18 +1,21 @@
 import { formatProvider, formatResourceInstance, moduleOf, providersEqual } from "@landform/addrs";
-import { type Value, withoutMarksDeep } from "@landform/cty";
+import type { Value } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { decodeBody } from "@landform/lang";
 import { moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
-import { evaluateBody } from "../evaluate/evaluate-value.js";
-import type { ConfiguredInstance, ResourceInstance } from "./resource-block.js";
+import { orUndefined } from "../evaluate/evaluate-value.js";
+import { resourceConfig } from "../evaluate/resource-config.js";
+import type { ResourceInstance } from "./resource-block.js";
 
-/** What the module of a declared instance tells the provider in `provider_meta`, as a part of a request. */
+/** The module's `provider_meta`, which is constant, as a part of a request. A resource whose block is gone has none. */
 export function providerMetaOf(instance: ResourceInstance, diags: DiagnosticSink): { readonly providerMeta?: Value } {
   const { block, address } = instance;
   const { provider } = block.provider.address;
-  const metas = moduleAt(block.root, moduleOf(address.module))?.module.providerMetas.values() ?? [];
-  const meta = [...metas].find((each) => providersEqual(each.provider, provider));
-  if (meta === undefined || !isConfigured(instance)) return {};
+  const module = moduleAt(block.root, moduleOf(address.module))?.module;
+  if (module === undefined) return {};
+  const meta = [...module.providerMetas.values()].find((each) => providersEqual(each.provider, provider));
+  if (meta === undefined || resourceConfig(module, address.resource) === undefined) return {};
   const schema = block.provider.schemas.providerMeta;
   if (schema === undefined) {
     const summary = `Provider ${formatProvider(provider)} doesn't support provider_meta`;
@@ -20,10 +23,6 @@ export function providerMetaOf(instance: ResourceInstance, diags: DiagnosticSink
     diags.add(errorAt(meta.range, summary, detail));
     return {};
   }
-  const value = evaluateBody(meta.body, schema.block, instance.scope, diags);
-  return value === undefined ? {} : { providerMeta: withoutMarksDeep(value).value };
-}
-
-function isConfigured(instance: ResourceInstance): instance is ConfiguredInstance {
-  return "scope" in instance;
+  const value = orUndefined(diags, (found) => decodeBody(meta.body, schema.block, undefined, found));
+  return value === undefined ? {} : { providerMeta: value };
 }
