@@ -44,6 +44,11 @@ describe("plan -generate-config-out", () => {
   });
 });
 
+it("creates the object in OpenTofu if the import ID is empty", async () => {
+  const box = sandbox({ "main.tf": `${wanted.replace('"x"', '""')}resource "terraform_data" "a" {}` });
+  expect((await box.run(["plan", "-no-color"], { dialect: "tofu" })).stdout).toContain("Plan: 1 to add,");
+});
+
 describe("an imported object", () => {
   it.each([
     { name: "stays as it is", more: "", want: undefined },

@@ -91,10 +91,11 @@ async function importsInto(
   const requested = run.requestedImports
     .filter(({ address }) => formatConfigResource(configResourceOf(address)) === name)
     .map((one): [string, ResolvedImport] => [formatAbsResourceInstance(one.address), one]);
-  const imports = new Map([
-    ...(await settled(run.providerFunctions, (found) => resolveImports(blocks, run, found), diags)),
-    ...requested,
-  ]);
+  const resolved = await settled(run.providerFunctions, (found) => resolveImports(blocks, run, found), diags);
+  const imports = new Map([...resolved, ...requested]);
   diags.addAll(undeclaredImports(imports, vertex, run));
+  if (run.placeholders.has(vertex.config)) return imports;
+  // In OpenTofu an empty ID disables the block, and the object is created. The other dialects have rejected it.
+  for (const [instance, { id }] of resolved) if (id === "") imports.delete(instance);
   return imports;
 }
