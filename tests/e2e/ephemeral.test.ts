@@ -21,3 +21,10 @@ output "o" {
     expect(stderr).toContain("Error: Ephemeral value not allowed");
   });
 });
+
+it("reports the progress of ephemeral resources in OpenTofu's words", async () => {
+  const box = sandbox({ "main.tf": 'ephemeral "random_password" "p" { length = 8 }' });
+  await box.run(["init"], { dialect: "tofu" });
+  const { stdout } = await box.run(["plan", "-no-color"], { dialect: "tofu" });
+  expect(stdout).toMatch(/Open complete after \d+s.*Close complete after \d+s/s);
+});

@@ -28,7 +28,10 @@ interface ProgressLine {
   readonly text: string;
 }
 
-const ephemeralNouns = { open: "Opening", renew: "Renewal", close: "Closing" };
+const ephemeralNouns = {
+  terraform: { open: "Opening", renew: "Renewal", close: "Closing" },
+  tofu: { open: "Open", renew: "Renew", close: "Close" },
+};
 
 function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | undefined {
   const subject = subjectOf(event);
@@ -69,8 +72,8 @@ function progressLine(event: ResourceEvent, dialect: Dialect): ProgressLine | un
       return { subject, text: `Still ${verb}... [${elapsed(event.elapsedMs, dialect)} elapsed]` };
     }
     case "ephemeralDone": {
-      const timed = dialect.name === "terraform" ? ` after ${seconds(event.elapsedMs)}` : "";
-      return { subject, text: `${ephemeralNouns[event.action]} complete${timed}` };
+      const noun = ephemeralNouns[dialect.name][event.action];
+      return { subject, text: `${noun} complete after ${seconds(event.elapsedMs)}` };
     }
     case "importPrepare":
       return { subject, text: `Preparing import... [${importedBy(event)}]` };
