@@ -154,3 +154,15 @@ output "new" {\n  value = terraform_data.b.id\n}\n`,
     );
   });
 });
+
+it("show and state show say why a provider's schema is missing", async () => {
+  const box = await applied();
+  const state = box.read("terraform.tfstate").replaceAll("terraform.io/builtin/terraform", "example.com/a/gone");
+  box.write({ "terraform.tfstate": state });
+  for (const argv of [["show"], ["state", "show", "terraform_data.b"]]) {
+    expect(await box.run(argv)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("Failed to load plugin schemas"),
+    });
+  }
+});

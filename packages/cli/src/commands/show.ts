@@ -221,6 +221,7 @@ async function showState(
     [...(state?.resources.values() ?? [])].map(({ provider }) => provider.provider),
   );
   const { value, diagnostics } = stateDocument(state, schemas, context.dialect);
+  if (diagnostics.length > 0 && report(context, schemas.problems)) return 1;
   // The reference tools print these errors as bare text.
   for (const { summary, detail } of diagnostics) context.terminal.err(`${summary}: ${detail}\n`);
   if (diagnostics.length > 0) return 1;

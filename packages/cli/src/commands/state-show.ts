@@ -53,6 +53,7 @@ const show: Command = withJsonOption({
       [...state.resources.values()].map(({ provider }) => provider.provider),
     );
     const { value: document, diagnostics } = stateDocument(onlyAt(address, state), schemas, context.dialect);
+    if (diagnostics.length > 0 && report(context, schemas.problems)) return 1;
     if (report(context, diagnostics)) return 1;
     const wanted = formatAbsResourceInstance(address);
     const found = document.values && findResource(document.values.root_module, wanted);
