@@ -9,11 +9,7 @@ export function isApplyable(plan: Plan): boolean {
   if (plan.mode === "refresh-only" && !statesEqual(managedPart(plan.priorState), managedPart(plan.previousRunState))) {
     return true;
   }
-  return (
-    plan.changes.some(
-      (each) => each.change.action !== "no-op" || each.change.importing !== undefined || isMove(each),
-    ) || plan.outputChanges.some((each) => changesState(each, plan.mode))
-  );
+  return plan.changes.some(hasEffect) || plan.outputChanges.some((each) => changesState(each, plan.mode));
 }
 
 /** What a plan that only refreshes cannot know yet will never be known, and is no value. */
@@ -35,4 +31,9 @@ function isMove({ address, previousAddress }: Plan["changes"][number]): boolean 
 /** Would applying bring everything to what the configuration says? Not where parts were left out or failed. */
 export function isComplete(plan: Plan): boolean {
   return !plan.errored && [plan.targets, plan.excludes, plan.deferred].every(({ length }) => length === 0);
+}
+
+/** Whether applying the change does anything: a no-op can still import or move an object. */
+export function hasEffect(planned: Plan["changes"][number]): boolean {
+  return planned.change.action !== "no-op" || planned.change.importing !== undefined || isMove(planned);
 }

@@ -6,7 +6,7 @@ import {
   pathSteps,
   resourceChangeDocument,
 } from "@landform/json-output";
-import type { Plan, ResourceInstanceChange } from "@landform/plan";
+import { hasEffect, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { renderPlan } from "@landform/plan-view";
 import type { SchemaCatalog } from "landform";
 import type { CommandContext } from "../command.js";
@@ -17,19 +17,21 @@ function planSummary(plan: Plan, schemas: SchemaCatalog): PlanDocument {
     changes.map((change) =>
       resourceChangeDocument(change, schemas.blockOf(change.provider.provider, change.address.resource)),
     );
+  // A move without a change is shown as drift only in a refresh-only plan.
+  const drift = plan.drift.filter(({ change }) => plan.mode === "refresh-only" || change.action !== "no-op");
   return {
     format_version: "1.2",
     terraform_version: plan.terraformVersion,
     planned_values: { root_module: {} },
-    resource_changes: documents(plan.changes),
+    resource_changes: documents(plan.changes.filter(hasEffect)),
     deferred_changes: plan.deferred.map((each) =>
       deferredChangeDocument(each, schemas.blockOf(each.change.provider.provider, each.change.address.resource)),
     ),
     action_invocations: plan.invocations.map((each) => invocationDocument(each, schemas)),
-    resource_drift: documents(plan.drift),
+    resource_drift: documents(drift),
     output_changes: Object.fromEntries(plan.outputChanges.map((change) => [change.name, outputChangeDocument(change)])),
     // The text uses them only to select the drift that it shows.
-    relevant_attributes: (plan.drift.length === 0 ? [] : plan.relevantAttributes).map(({ resource, path }) => ({
+    relevant_attributes: (drift.length === 0 ? [] : plan.relevantAttributes).map(({ resource, path }) => ({
       resource,
       attribute: pathSteps(path),
     })),

@@ -96,7 +96,7 @@ class Mover {
   }
 
   #move(step: Omit<Move, "provider">): void {
-    const { from, to } = step;
+    const { from, to, range } = step;
     const name = formatAbsResourceInstance(from);
     if (!this.#working.moveInstance(from, to)) {
       this.#blocked.set(name, formatAbsResourceInstance(to));
@@ -110,8 +110,9 @@ class Mover {
     invariant(recorded !== undefined, "a move starts at an instance of the state");
     const isImplied = step.isImplied && earlier?.isImplied !== false;
     this.#moved.set(formatAbsResourceInstance(to), {
-      ...step,
       from: origin,
+      to,
+      range,
       provider: recorded.provider.provider,
       isImplied,
     });

@@ -1,9 +1,10 @@
-import { type Dialect, formatAbsResourceInstance, hasFeature } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/addrs";
 import { compareStrings, type JsonType, typeToJson, withoutMarksDeep } from "@landform/cty";
 import {
   type Action,
   type ActionReason,
   type Change,
+  hasEffect,
   isReplace,
   type Plan,
   type ResourceInstanceChange,
@@ -47,7 +48,7 @@ export function planLines(plan: Plan, dialect: Pick<Dialect, "name" | "version">
   const changes = plan.changes.filter(isOfObject);
   return [
     ...drift.map((change) => driftLine(change, dialect)),
-    ...changes.filter(isShown).map((change) => plannedChangeLine(change, dialect)),
+    ...changes.filter(hasEffect).map((change) => plannedChangeLine(change, dialect)),
     ...plan.invocations.map(plannedInvocationLine),
     changeSummaryLine(countChanges(changes, plan.invocations.length, dialect)),
     ...(plan.outputChanges.length > 0 ? [plannedOutputsLine(plan)] : []),
@@ -65,14 +66,6 @@ export function savedPlanLines(plan: Plan, dialect: Pick<Dialect, "name">): read
 /** What a data source gave is dropped without a word. */
 function isOfObject({ address, change }: ResourceInstanceChange): boolean {
   return address.resource.mode !== "data" || change.action !== "delete";
-}
-
-function isShown({ change, address, previousAddress }: ResourceInstanceChange): boolean {
-  return (
-    change.action !== "no-op" ||
-    change.importing !== undefined ||
-    formatAbsResourceInstance(address) !== formatAbsResourceInstance(previousAddress)
-  );
 }
 
 function plannedChangeLine(change: ResourceInstanceChange, dialect: Pick<Dialect, "name">): LogLine {
