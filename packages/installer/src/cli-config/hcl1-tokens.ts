@@ -37,11 +37,10 @@ const punctuation: Readonly<Record<string, Token["kind"]>> = {
 };
 
 const blank = String.raw`[ \t\r\n]+|#[^\n]*|\/\/[^\n]*|\/\*[\s\S]*?\*\/`;
-const quotedText = String.raw`"(?<text>(?:[^"\\\n$]|\\.|\$\{[^{}]*\}|\$(?!\{))*)"`;
 const heredoc = String.raw`<<-?(?<tag>\w+)\n(?<heredoc>[\s\S]*?\n?)[ \t]*\k<tag>(?=\n|$)`;
 const number = String.raw`(?<number>-?(?:0[xX][0-9a-fA-F]+|\d+(?<fraction>(?:\.\d*)?(?:[eE][+-]?\d+)?)))`;
 const tokenPattern = new RegExp(
-  String.raw`(?<blank>${blank})|${quotedText}|${heredoc}|${number}|(?<word>[\p{L}_][\p{L}\p{Nd}_.-]*)|(?<mark>[[\]{}=,+.-])`,
+  String.raw`(?<blank>${blank})|${heredoc}|${number}|(?<word>[\p{L}_][\p{L}\p{Nd}_.-]*)|(?<mark>[[\]{}=,+.-])`,
   "uy",
 );
 
@@ -51,20 +50,44 @@ export function tokensOf(source: string): readonly Token[] {
   const lines = new LineCounter(source);
   let at = 0;
   while (at < source.length) {
-    tokenPattern.lastIndex = at;
-    const groups = tokenPattern.exec(source)?.groups;
+    const { groups, end } = matchAt(source, at);
     const illegal = groups === undefined ? whatIsIllegal(source, at) : illegalEscape(groups.text, at + 1);
     if (groups === undefined || illegal !== undefined) {
       const position = lines.positionOf(illegal?.at ?? at);
       return [...tokens, { kind: "ILLEGAL", text: `At ${position}: ${illegal?.problem ?? "illegal char"}`, position }];
     }
     if (groups.blank === undefined) tokens.push(tokenOf(groups, lines.positionOf(at)));
-    at = tokenPattern.lastIndex;
+    at = end;
   }
   return [...tokens, { kind: "EOF", text: "", position: lines.positionOf(at) }];
 }
 
-function tokenOf(groups: Readonly<Record<string, string | undefined>>, position: string): Token {
+type Groups = Readonly<Record<string, string | undefined>>;
+
+/** Strings are not in the pattern because the braces in them nest. */
+function matchAt(source: string, at: number): { readonly groups: Groups | undefined; readonly end: number } {
+  if (source[at] === '"') {
+    const quote = endOfString(source, at);
+    return { groups: source[quote] === '"' ? { text: source.slice(at + 1, quote) } : undefined, end: quote + 1 };
+  }
+  tokenPattern.lastIndex = at;
+  return { groups: tokenPattern.exec(source)?.groups, end: tokenPattern.lastIndex };
+}
+
+/** The offset of the closing quote, or of where it is missing. An interpolation can contain quotes and line breaks. */
+function endOfString(source: string, start: number): number {
+  let depth = 0;
+  for (let at = start + 1; at < source.length; at++) {
+    const character = source[at];
+    if (depth === 0 && (character === '"' || character === "\n")) return at;
+    if (character === "\\" && source[at + 1] !== "\n") at++;
+    else if (character === "{" && (depth > 0 || source[at - 1] === "$")) depth++;
+    else if (character === "}" && depth > 0) depth--;
+  }
+  return source.length;
+}
+
+function tokenOf(groups: Groups, position: string): Token {
   const { text, heredoc: lines, number: digits, fraction = "", word, mark = "" } = groups;
   if (text !== undefined) return { kind: "STRING", text: unescapeText(text), position };
   if (lines !== undefined) return { kind: "HEREDOC", text: lines, position };
@@ -81,10 +104,7 @@ interface Illegal {
 /** Why no token starts at `at`. */
 function whatIsIllegal(source: string, at: number): Illegal {
   const rest = source.slice(at);
-  if (rest.startsWith('"')) {
-    const length = /^"(?:[^"\\\n$]|\\.|\$\{[^{}]*\}|\$(?!\{))*(?:\$\{[^}]*)?/.exec(rest)?.[0].length ?? 0;
-    return { at: at + length, problem: "literal not terminated" };
-  }
+  if (rest.startsWith('"')) return { at: endOfString(source, at), problem: "literal not terminated" };
   if (rest.startsWith("/*")) return { at: source.length, problem: "comment not terminated" };
   if (rest.startsWith("/")) return { at, problem: "expected '/' for comment" };
   if (!rest.startsWith("<")) return { at, problem: "illegal char" };

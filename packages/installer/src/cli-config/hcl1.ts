@@ -163,7 +163,8 @@ function startsValue({ kind }: Token): boolean {
 export function hcl1FromJson(json: unknown): readonly Hcl1Item[] {
   if (typeof json !== "object" || json === null || Array.isArray(json)) return [];
   return Object.entries(json).flatMap(([key, value]: [string, unknown]) => {
-    const values: readonly unknown[] = Array.isArray(value) && value.every(isRecord) ? value : [value];
+    const values: readonly unknown[] =
+      Array.isArray(value) && value.length > 0 && value.every(isRecord) ? value : [value];
     return values.map((one) => ({ keys: [key], value: jsonValue(one), assigned: !isRecord(one), position: "-" }));
   });
 }
