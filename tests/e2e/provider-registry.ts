@@ -32,6 +32,8 @@ export interface RegistryAnswer {
   readonly body: unknown;
   /** The answer never comes to its end. */
   readonly isEndless?: boolean;
+  /** For `startWebServer`: a request without this `Authorization` header gets status 401 and the challenge. */
+  readonly requires?: { readonly authorization: string; readonly challenge: string } | undefined;
 }
 
 export interface Registry {
@@ -107,7 +109,10 @@ export async function startWebServer(
   const server = createTlsServer(options, (request, response) => {
     const name = (request.url ?? "").slice(1);
     requests.push([name, request.headers.authorization].filter((part) => part !== undefined).join(" "));
-    send(documents.get(name) ?? { status: 404, body: "" }, response);
+    const answer = documents.get(name) ?? { status: 404, body: "" };
+    const { requires } = answer;
+    if (requires === undefined || requires.authorization === request.headers.authorization) send(answer, response);
+    else send({ status: 401, headers: { "WWW-Authenticate": requires.challenge }, body: "" }, response);
   });
   const port = await listen(server);
   onFinished(() => {

@@ -59,6 +59,8 @@ export const featureReleases = {
   missingFailureContinues: { terraform: "1.12" },
   mockFunctions: { terraform: "1.15" },
   moduleSourceVariables: { terraform: "1.15", tofu: "1.8" },
+  /** `oci://` module sources, `oci_mirror` and the credentials blocks for them. */
+  ociRegistries: { tofu: "1.10" },
   outputTypes: { terraform: "1.15" },
   parallelTests: { terraform: "1.12" },
   /** The private data of a plan is returned to the provider when the change is planned again during apply. */

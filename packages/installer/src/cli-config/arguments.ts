@@ -54,7 +54,8 @@ export function textListOf(value: Hcl1Value, name: string): readonly string[] | 
   return texts;
 }
 
-function argumentOf({ value }: Hcl1Item, name: string): Hcl1Value | undefined {
+/** The last value of an argument, of any type. */
+export function argumentOf({ value }: Hcl1Item, name: string): Hcl1Value | undefined {
   return value.kind === "object" ? value.items.findLast(({ keys }) => keys[0] === name)?.value : undefined;
 }
 

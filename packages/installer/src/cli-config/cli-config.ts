@@ -1,6 +1,8 @@
 import type { Provider } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { OciCredentialSettings } from "../oci/credential-settings.js";
 import type { InstallationMethod } from "../providers/installation-method.js";
+import type { Hcl1Item } from "./hcl1.js";
 
 /** What the CLI configuration files and their environment variables say, as far as it concerns providers. */
 export interface CliConfig {
@@ -20,6 +22,8 @@ export interface CliConfig {
   readonly credentialsHelper?: { readonly name: string; readonly args: readonly string[] };
   /** OpenTofu's `registry_protocols` */
   readonly registryProtocols?: RegistryProtocols;
+  /** OpenTofu's `oci_credentials` and `oci_default_credentials` */
+  readonly ociCredentials?: OciCredentialSettings;
 }
 
 export interface RegistryProtocols {
@@ -49,4 +53,15 @@ export const emptyCliConfig: CliConfig = {
 export interface CliConfigProblems {
   readonly file: readonly Diagnostic[];
   readonly installation: readonly Diagnostic[];
+}
+
+/** One parsed file of the CLI configuration. */
+export interface ConfigFile {
+  readonly file: string;
+  readonly items: readonly Hcl1Item[];
+}
+
+/** An error without detail. */
+export function summaryOnly(summary: string): Diagnostic {
+  return { severity: "error", summary, detail: "" };
 }

@@ -1,12 +1,7 @@
 import { normaliseHostname } from "@landform/addrs";
 import { type DiagnosticSink, quoted } from "@landform/diagnostics";
-import type { CliConfig, HostCredentials } from "./cli-config.js";
+import type { CliConfig, ConfigFile, HostCredentials } from "./cli-config.js";
 import type { Hcl1Item, Hcl1Value } from "./hcl1.js";
-
-interface ConfigFile {
-  readonly file: string;
-  readonly items: readonly Hcl1Item[];
-}
 
 /** The `credentials` and `host` blocks of all files; of two for one host the later wins. `diags` has the wrong names. */
 export function decodeHosts(

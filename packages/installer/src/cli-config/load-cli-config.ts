@@ -1,21 +1,14 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
-import {
-  type Diagnostic,
-  DiagnosticList,
-  type DiagnosticSink,
-  fileProblem,
-  messageOf,
-  quoted,
-} from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/addrs";
+import { DiagnosticList, type DiagnosticSink, fileProblem, messageOf, quoted } from "@landform/diagnostics";
 import { isMissing } from "../write-file.js";
-import { type CliConfig, type CliConfigProblems, emptyCliConfig } from "./cli-config.js";
+import { type CliConfig, type CliConfigProblems, type ConfigFile, emptyCliConfig, summaryOnly } from "./cli-config.js";
 import { cliConfigLocations, isConfigFileName } from "./cli-config-locations.js";
 import { decodeHosts } from "./decode-hosts.js";
 import { decodeCredentialsHelper, decodeRegistryProtocols } from "./decode-registry-access.js";
 import { type Hcl1Item, hcl1FromJson, isHcl1Error, parseHcl1 } from "./hcl1.js";
-import { decodeProviderInstallation } from "./provider-installation.js";
+import { decodeProviderInstallation, type ProviderInstallation } from "./provider-installation.js";
 import { wrongForm } from "./wrong-form.js";
 
 export interface LoadedCliConfig {
@@ -30,7 +23,7 @@ export async function loadCliConfig(env: Environment, dialect: Dialect): Promise
   const diags = new DiagnosticList();
   const files: ConfigFile[] = [];
   for (const file of await configFiles(env, dialect, diags)) files.push({ file, items: await readItems(file, diags) });
-  const { value, problems } = decode(files, dialect, diags);
+  const { value, problems } = await decode(files, dialect, diags);
   const config = await withEnvironment(value, env, diags);
   return { value: config, problems: { file: diags.items, installation: problems } };
 }
@@ -89,16 +82,13 @@ function parseText(text: string): ReturnType<typeof parseHcl1> {
   }
 }
 
-interface ConfigFile {
-  readonly file: string;
-  readonly items: readonly Hcl1Item[];
-}
-
 /** Later files win. */
-function decode(files: readonly ConfigFile[], dialect: Dialect, diags: DiagnosticSink) {
+async function decode(files: readonly ConfigFile[], dialect: Dialect, diags: DiagnosticSink) {
   const settings = files.map(decodeSettings);
   const installations = files.flatMap(({ items }) => items.filter(({ keys }) => keys[0] === "provider_installation"));
-  const [installation] = installations.map((item) => decodeProviderInstallation(item, dialect, diags));
+  const decoded: ProviderInstallation[] = [];
+  for (const item of installations) decoded.push(await decodeProviderInstallation(item, dialect, diags));
+  const [installation] = decoded;
   const hosts = decodeHosts(files, diags);
   if (installations.length > 1) {
     diags.add(summaryOnly("No more than one provider_installation block may be specified"));
@@ -113,12 +103,23 @@ function decode(files: readonly ConfigFile[], dialect: Dialect, diags: Diagnosti
     ...hosts,
     ...(helper && { credentialsHelper: helper }),
     ...(dialect.name === "tofu" && { registryProtocols: decodeRegistryProtocols(files, diags) }),
+    ...(hasFeature(dialect, "ociRegistries") && (await decodeOci(files, diags))),
     ...(installation !== undefined && {
       methods: installation.methods,
       devOverrides: installation.devOverrides,
     }),
   };
   return { value, problems: installation?.problems ?? [] };
+}
+
+/** Every command reads the CLI configuration, so the decoder is loaded only if there is something for it. */
+async function decodeOci(
+  files: readonly ConfigFile[],
+  diags: DiagnosticSink,
+): Promise<Pick<CliConfig, "ociCredentials">> {
+  if (!files.some(({ items }) => items.some(({ keys }) => keys[0]?.startsWith("oci_")))) return {};
+  const { decodeOciCredentials } = await import("./decode-oci-credentials.js");
+  return { ociCredentials: decodeOciCredentials(files, diags) };
 }
 
 function decodeSettings({ items }: ConfigFile): Partial<CliConfig> {
@@ -155,8 +156,4 @@ function expandVariables(text: string, env: Environment): string {
     /\$(?:\{(\w+)\}|(\w+))/g,
     (_, braced?: string, bare?: string) => env[braced ?? bare ?? ""] ?? "",
   );
-}
-
-function summaryOnly(summary: string): Diagnostic {
-  return { severity: "error", summary, detail: "" };
 }

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { type Dialect, formatProvider, isProviderSourceError, parseProviderSource } from "@landform/addrs";
+import { type Dialect, formatProvider, hasFeature, isProviderSourceError, parseProviderSource } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import type { InstallationMethod, InstallationSource } from "../providers/installation-method.js";
 import { isPatternError, type ProviderPattern, parseProviderPattern } from "../providers/provider-pattern.js";
@@ -16,11 +16,12 @@ export interface ProviderInstallation {
 }
 
 /** Decode a block; `diags` has what is wrong with its form. */
-export function decodeProviderInstallation(
+export async function decodeProviderInstallation(
   block: Hcl1Item,
-  { name, registryHost }: Dialect,
+  dialect: Dialect,
   diags: DiagnosticSink,
-): ProviderInstallation {
+): Promise<ProviderInstallation> {
+  const { name, registryHost } = dialect;
   const methods: InstallationMethod[] = [];
   const devOverrides = new Map<string, DevOverride>();
   const problems = new DiagnosticList();
@@ -28,6 +29,11 @@ export function decodeProviderInstallation(
     const [kind = ""] = item.keys;
     if (kind === "dev_overrides") {
       decodeDevOverrides(item, block, { isFirst: methods.length === 0, registryHost, devOverrides }, diags);
+      continue;
+    }
+    if (kind === "oci_mirror" && hasFeature(dialect, "ociRegistries")) {
+      const method = await decodeOciMirror(item, registryHost, diags, problems);
+      if (method !== undefined) methods.push(method);
       continue;
     }
     const place = decodeSource(item, block, diags);
@@ -84,6 +90,24 @@ function decodeSource(item: Hcl1Item, block: Hcl1Item, diags: DiagnosticSink): I
       diags.add(invalidMethod(`Unknown provider installation method ${quoted(kind)} at ${item.position}.`));
       return undefined;
   }
+}
+
+async function decodeOciMirror(
+  item: Hcl1Item,
+  registryHost: string,
+  diags: DiagnosticSink,
+  problems: DiagnosticSink,
+): Promise<InstallationMethod | undefined> {
+  // Messages about this method give the position of its own body.
+  const body = { ...item, position: item.value.position };
+  const repositoryTemplate = requiredText(item, "repository_template", body, diags);
+  const include = decodePatterns(item, "include", registryHost, body, diags, problems);
+  const exclude = decodePatterns(item, "exclude", registryHost, body, diags, problems);
+  if (repositoryTemplate === undefined || include === undefined || exclude === undefined) return undefined;
+  const { checkRepositoryTemplate } = await import("../oci/repository-template.js");
+  const errors = checkRepositoryTemplate(repositoryTemplate, include, body.position);
+  for (const error of errors) diags.add(error);
+  return errors.length > 0 ? undefined : { source: { kind: "ociMirror", repositoryTemplate }, include, exclude };
 }
 
 /** How downloads are done: `download_retry_count` and `trust_all_hashes`. */

@@ -1,4 +1,5 @@
 import { open } from "node:fs/promises";
+import { hasFeature } from "@landform/addrs";
 import { discardBody, isHttpProblem, saveBody } from "@landform/http";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import type { ArchiveFormat } from "./archive-format.js";
@@ -9,6 +10,7 @@ import { gitGetter } from "./git-getter.js";
 import { httpGetter } from "./http-getter.js";
 import { mercurialGetter } from "./mercurial-getter.js";
 import { type DirectLocation, ModuleRegistry } from "./module-registry.js";
+import { ociGetter } from "./oci-getter.js";
 import type { PackageGetter, PackageGetters } from "./package-getter.js";
 import { PackageStore } from "./package-store.js";
 import type { Environment } from "./run-program.js";
@@ -34,6 +36,7 @@ export class ModuleSources {
       ["hg", mercurialGetter(env)],
       ["http", http],
       ["https", http],
+      ...(hasFeature(hosts.dialect, "ociRegistries") ? [["oci", ociGetter(hosts)] as const] : []),
       ["s3", s3Getter(hosts.http, env)],
     ]);
   }

@@ -5,7 +5,7 @@ import { netrcAuthorization } from "../services/netrc.js";
 import { type Authentication, authenticateArchive } from "./authenticity/authenticate-archive.js";
 import { unauthenticated } from "./authenticity/authenticity.js";
 import type { PackageHasher } from "./package-hasher.js";
-import type { PackageLocation, ProviderPackage, RemoteArchive } from "./provider-package.js";
+import type { HttpArchive, PackageLocation, ProviderPackage } from "./provider-package.js";
 
 export interface FetchOptions {
   readonly http: HttpClient;
@@ -25,14 +25,14 @@ export async function fetchPackage(found: ProviderPackage, options: FetchOptions
   const { location, provider, platform } = found;
   if (location.kind !== "remote") return { location, authenticity: unauthenticated, verified: [], believed: [] };
   const archive = { kind: "archive", path: path.join(options.directory, "package.zip") } as const;
-  await download(location, archive.path, options);
+  await ("url" in location ? download(location, archive.path, options) : location.download(archive.path));
   const { check } = location;
   const authentication = await authenticateArchive({ provider, platform, archive, check, ...options });
   return { ...authentication, location: archive };
 }
 
 async function download(
-  { url, retries }: RemoteArchive,
+  { url, retries }: HttpArchive,
   file: string,
   { http, dialect, env }: FetchOptions,
 ): Promise<void> {

@@ -10,6 +10,7 @@ export interface InstallationMethod {
 
 export type InstallationSource =
   | { readonly kind: "filesystemMirror"; readonly directory: string }
+  | { readonly kind: "ociMirror"; readonly repositoryTemplate: string }
   | NetworkMirror
   | DirectInstallation;
 

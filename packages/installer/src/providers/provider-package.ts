@@ -20,7 +20,17 @@ export type PackageLocation =
   | { readonly kind: "archive"; readonly path: string };
 
 /** An archive that is yet to be downloaded. */
-export interface RemoteArchive {
+export type RemoteArchive = HttpArchive | SourceArchive;
+
+/** An archive that only its source can download, such as a blob in an OCI registry. */
+interface SourceArchive {
+  readonly kind: "remote";
+  /** Write the archive to a new file. Rejects if that fails. */
+  download(file: string): Promise<void>;
+  readonly check: ArchiveCheck;
+}
+
+export interface HttpArchive {
   readonly kind: "remote";
   readonly url: URL;
   /** How often the download may be tried again. */
@@ -30,7 +40,7 @@ export interface RemoteArchive {
 }
 
 export type ArchiveCheck =
-  /** Of a network mirror. `others` are hashes of packages for other platforms. */
+  /** Of a mirror. `others` are hashes of packages for other platforms. */
   { readonly kind: "hashes"; readonly hashes: readonly string[]; readonly others: readonly string[] } | SignedSums;
 
 /** What a registry says: the archive's SHA-256 in hex, which is in a list that is signed with one of the keys. */

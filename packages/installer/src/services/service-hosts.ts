@@ -1,6 +1,8 @@
 import type { Dialect } from "@landform/addrs";
 import { type HttpAnswer, HttpClient, type HttpProblem } from "@landform/http";
 import { type CliConfig, emptyCliConfig } from "../cli-config/cli-config.js";
+import type { RegistrySession } from "../oci/registry-session.js";
+import type { RepositoryAddress } from "../oci/repository-address.js";
 import { credentialsFile, tokenFor } from "./credentials.js";
 import { type CredentialsHelper, findCredentialsHelper, type HelperError } from "./credentials-helper.js";
 import { type DiscoveryError, discoverServices, type HostServices } from "./discover-services.js";
@@ -27,6 +29,7 @@ export class ServiceHosts {
   readonly #cliConfig: CliConfig;
   readonly #services = new Map<string, Promise<HostServices | DiscoveryError>>();
   readonly #tokens = new Map<string, Promise<string | undefined | HelperError>>();
+  readonly #ociSessions = new Map<string, Promise<RegistrySession>>();
   #helper: Promise<CredentialsHelper | undefined> | undefined;
 
   constructor({ dialect, env, cliConfig = emptyCliConfig, http }: ServiceHostsOptions) {
@@ -65,6 +68,18 @@ export class ServiceHosts {
       ...(token !== undefined && { Authorization: `Bearer ${token}` }),
     };
     return this.http.send({ url, headers, ...this.limits });
+  }
+
+  /** The session for a repository in an OCI registry, which has its own credentials. */
+  ociSession(address: RepositoryAddress): Promise<RegistrySession> {
+    return once(this.#ociSessions, `${address.registry}/${address.name}`, async () => {
+      const { RegistrySession } = await import("../oci/registry-session.js");
+      return new RegistrySession(address, {
+        http: this.http,
+        env: this.#env,
+        settings: this.#cliConfig.ociCredentials,
+      });
+    });
   }
 
   #tokenOf(hostname: string): Promise<string | undefined | HelperError> {

@@ -38,7 +38,7 @@ export class ProviderSources {
     let isUnknown = false;
     for (const { source } of await this.#methodsFor(provider)) {
       if (directoriesOnly && source.kind !== "filesystemMirror") continue;
-      const opened = this.#open(source, provider);
+      const opened = await this.#open(source, provider);
       places.push(opened.place);
       const list = await opened.listVersions(provider);
       if (list.kind === "unknownProvider") isUnknown = true;
@@ -58,7 +58,8 @@ export class ProviderSources {
     platform: Platform,
   ): Promise<ProviderPackage | SourceProblem> {
     for (const { source } of await this.#methodsFor(provider)) {
-      const found = await this.#open(source, provider).findPackage(provider, version, platform);
+      const opened = await this.#open(source, provider);
+      const found = await opened.findPackage(provider, version, platform);
       if (!("kind" in found)) return found;
       if (!["notFound", "unknownProvider", "noPlatform"].includes(found.kind)) return found;
     }
@@ -84,7 +85,7 @@ export class ProviderSources {
     return kept;
   }
 
-  #open(source: InstallationSource, { hostname }: Provider): PackageSource {
+  async #open(source: InstallationSource, { hostname }: Provider): Promise<PackageSource> {
     switch (source.kind) {
       case "filesystemMirror":
         return directorySource(source.directory);
@@ -95,6 +96,10 @@ export class ProviderSources {
           retries: source.downloadRetries ?? this.#options.downloadRetries,
           trustsAllHashes: source.trustsAllHashes ?? false,
         });
+      case "ociMirror": {
+        const { ociMirrorSource } = await import("./oci-mirror-source.js");
+        return ociMirrorSource(source.repositoryTemplate, this.#options.hosts);
+      }
       case "direct":
         return this.#registry(hostname, source.downloadRetries ?? this.#options.downloadRetries);
     }
