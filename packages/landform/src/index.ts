@@ -64,6 +64,7 @@ export {
   validateProject,
 } from "./run-operation.js";
 export { type FoundLocking, findLocking, type StateOptions, StateSession } from "./state/state-session.js";
+export { leftoverStateFile } from "./test-runner/save-leftovers.js";
 export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";
 export {
   defaultTestDirectory,

@@ -1,4 +1,4 @@
-import type { Provider } from "@landform/addrs";
+import type { Dialect, Provider } from "@landform/addrs";
 import type { ModuleNode, TestFile, TestRun } from "@landform/config";
 import { hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
 import type {
@@ -27,7 +27,7 @@ import {
   testSummaryStart,
 } from "@landform/json-output";
 import type { ProviderSchemas } from "@landform/provider-protocol";
-import type { SchemaCatalog } from "landform";
+import { leftoverStateFile, type SchemaCatalog } from "landform";
 import type { CommandContext } from "../command.js";
 import { followTests, showAbandoned } from "./abandoned-tests.js";
 import type { JsonLog } from "./json-log.js";
@@ -162,12 +162,25 @@ function showCleanup(
   report(context, diagnostics, { sources });
   const left = objectsIn(state);
   if (left.length === 0) return;
-  say(`\n${leftText(dialect.productName, place)}\n`);
+  say(`\n${leftText(dialect, place)}\n`);
   terminal.err(listOfObjects(left));
+  if (dialect.name === "tofu") terminal.err(`\n${writingState}\n`);
 }
 
-function leftText(productName: string, place: string): string {
-  return `${productName} left the following resources in state after executing ${place}, and they need to be cleaned up manually:`;
+const writingState = `Writing state to file: ${leftoverStateFile}`;
+const seeStateFile = `these left-over resources can be viewed by reading the statefile written to disk(${leftoverStateFile})`;
+
+function leftText({ name, productName }: Dialect, place: string): string {
+  const hint = name === "tofu" ? `${seeStateFile} ` : "";
+  return `${productName} left the following resources in state after executing ${place}, ${hint}and they need to be cleaned up manually:`;
+}
+
+function leftLogMessage({ name, productName }: Dialect, place: string): string {
+  const advice =
+    name === "tofu"
+      ? `${seeStateFile} and they need to be cleaned up manually:`
+      : "they need to be cleaned up manually.";
+  return `${productName} left some resources in state after executing ${place}, ${advice}`;
 }
 
 /** The plan or state of a run as its command has it; none where it did not come so far. */
@@ -234,7 +247,7 @@ function jsonView(
         const place = { file: event.file, run: run.name };
         const left = objectsIn(state);
         if (left.length > 0) {
-          log.line(testCleanupLine(place, leftText(dialect.productName, `${event.file}/${run.name}`), left));
+          log.line(testCleanupLine(place, leftLogMessage(dialect, `${event.file}/${run.name}`), left));
         }
         tell(place, diagnostics);
         break;

@@ -1,6 +1,7 @@
 import type { ModuleNode, RawInput, TestFile, TestRun } from "@landform/config";
 import { dynamicUnknown, objectValue, type Value } from "@landform/cty";
 import { type VisitOutcome, walkGraph } from "@landform/dag";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { emptyState, type State } from "@landform/state";
 import type { OperationContext } from "../operation.js";
@@ -52,10 +53,14 @@ export async function runTestFile(name: string, file: TestFile, suite: SuiteInpu
   const configs = [suite.context.config, ...file.runs.flatMap((run) => suite.modules.get(run) ?? [])];
   const isTerraform = suite.context.dialect.name === "terraform";
   const diagnostics = isTerraform ? idleOverrides(configs, file.overrides) : [];
-  const result = { name, status, runs: results, diagnostics };
+  let result: TestFileResult = { name, status, runs: results, diagnostics };
   const left = [...states.values()].sort((a, b) => b.index - a.index);
   suite.emit({ kind: "cleanupStart", result, made: left });
-  for (const { run, state } of left) await cleanUp(name, runInput(name, file, run, state, suite, outputs), suite);
+  for (const { run, state } of left) {
+    const problems = await cleanUp(name, runInput(name, file, run, state, suite, outputs), suite);
+    // In OpenTofu, a failed cleanup does not fail the tests.
+    if (isTerraform && hasErrors(problems)) result = { ...result, status: "error" };
+  }
   suite.emit({ kind: "fileDone", result });
   return result;
 }
@@ -115,11 +120,12 @@ function runInput(
   };
 }
 
-async function cleanUp(file: string, input: RunInput, { emit }: SuiteInput): Promise<void> {
+async function cleanUp(file: string, input: RunInput, { emit }: SuiteInput): Promise<readonly Diagnostic[]> {
   const { run, state } = input;
   // Of data sources there is nothing to destroy.
-  if (![...state.resources.values()].some(({ resource }) => resource.mode === "managed")) return;
+  if (![...state.resources.values()].some(({ resource }) => resource.mode === "managed")) return [];
   emit({ kind: "runCleanupStart", file, run });
   const result = { run, ...(await destroyTested(input)) };
   emit({ kind: "cleanupDone", file, result });
+  return result.diagnostics;
 }

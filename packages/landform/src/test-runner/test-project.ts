@@ -9,6 +9,7 @@ import type { Project } from "../project.js";
 import { validationProblems } from "../providers/check-providers.js";
 import { operationContext, type RunOptions } from "../run-operation.js";
 import { readTestFiles } from "./read-test-files.js";
+import { saveLeftovers } from "./save-leftovers.js";
 import { loadTestModules } from "./test-modules.js";
 
 /** The tests of a project, with the modules that they need. */
@@ -95,6 +96,7 @@ export async function testProject(
   const isEverywhere = project.dialect.name === "tofu";
   const givenTo = (name: string) =>
     isEverywhere || name.startsWith(`${cleanPath(testDirectory)}/`) ? inBoth : own.value;
+  let saving = Promise.resolve<readonly Diagnostic[]>([]);
   const result = await test(operationContext(project, options), {
     files,
     modules,
@@ -102,7 +104,12 @@ export async function testProject(
     verbose,
     runParallelism,
     ...(stop && { stop }),
-    ...(onEvent && { onEvent }),
+    onEvent: (event) => {
+      if (event.kind === "cleanupDone" && project.dialect.name === "tofu") {
+        saving = saving.then(async (earlier) => [...earlier, ...(await saveLeftovers(project, event.result.state))]);
+      }
+      onEvent?.(event);
+    },
   });
-  return { value: result, diagnostics };
+  return { value: result, diagnostics: [...diagnostics, ...(await saving)] };
 }
