@@ -26,11 +26,14 @@ output "many" {
 const options = { dialect: "terraform", env: { LANDFORM_EXPERIMENTS: "deferral" } } as const;
 
 describe("-allow-deferral", () => {
-  it("is for those who ask for the experiment", async () => {
+  it.each([
+    ["terraform", "The -allow-deferral flag is only valid in experimental builds of Terraform."],
+    ["tofu", "flag provided but not defined: -allow-deferral"],
+  ] as const)("is rejected without the experiment in the dialect %s", async (dialect, want) => {
     const box = sandbox(files);
-    const { code, stderr } = await box.run(["plan", "-no-color", "-allow-deferral"]);
+    const { code, stderr } = await box.run(["plan", "-no-color", "-allow-deferral"], { dialect });
     expect(code).toBe(1);
-    expect(stderr).toContain("The -allow-deferral flag is only valid in experimental builds of Terraform.");
+    expect(stderr).toContain(want);
   });
 
   it("plans and applies in rounds what is not known yet", async () => {

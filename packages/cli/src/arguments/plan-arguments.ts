@@ -52,7 +52,7 @@ export async function planArguments(
     variables: variables.options,
     allowDeferral: flags["allow-deferral"],
     misuse: [
-      ...experimentProblems(flags, env),
+      ...experimentProblems(flags, dialect, env),
       ...contradictions(flags),
       ...addressProblems(flags, dialect),
       ...invokeProblems(flags, dialect),
@@ -70,9 +70,12 @@ function planMode(flags: Flags): PlanMode {
 }
 
 /** What Terraform has in experimental builds is here for who asks for it: `LANDFORM_EXPERIMENTS=deferral`. */
-function experimentProblems(flags: Flags, env: CommandContext["env"]): readonly Diagnostic[] {
+function experimentProblems(flags: Flags, dialect: Dialect, env: CommandContext["env"]): readonly Diagnostic[] {
   if (!flags["allow-deferral"] || hasExperiment(env, "deferral")) return [];
-  const detail = "The -allow-deferral flag is only valid in experimental builds of Terraform.";
+  const detail =
+    dialect.name === "tofu"
+      ? "flag provided but not defined: -allow-deferral"
+      : "The -allow-deferral flag is only valid in experimental builds of Terraform.";
   return [{ severity: "error", summary: "Failed to parse command-line flags", detail }];
 }
 
