@@ -7,7 +7,7 @@ import {
   type ModuleInstance,
 } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
-import { type Action, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { type Action, isComplete, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { differingSensitivity } from "../resource/marks.js";
 import { differingPaths } from "./differing-paths.js";
 import { existence, type Selector, selectorId, selects } from "./selector.js";
@@ -19,10 +19,10 @@ export class PlannedChanges {
   readonly #actions = new WeakMap<readonly ResourceInstanceChange[], readonly Action[]>();
   readonly #isComplete: boolean;
 
-  constructor({ changes, drift, targets, excludes, errored }: Plan) {
-    this.#isComplete = targets.length === 0 && excludes.length === 0 && !errored;
-    this.#changes = new ChangeIndex(changes);
-    this.#drift = new ChangeIndex(drift);
+  constructor(plan: Plan) {
+    this.#isComplete = isComplete(plan);
+    this.#changes = new ChangeIndex(plan.changes);
+    this.#drift = new ChangeIndex(plan.drift);
   }
 
   /** What was found to have changed outside. */
