@@ -109,10 +109,22 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
   "referring to a deprecated attribute": [
     { configuration: `${thing}output "o" { value = raw_thing.a.old }`, command: "validate" },
   ],
+  "moving to another type without the capability": [
+    { configuration: 'resource "terraform_data" "a" {}', command: "import terraform_data.a x" },
+    {
+      configuration: `${thing}moved {\n  from = terraform_data.a\n  to = raw_thing.a\n}\n`,
+      command: "plan",
+      breaks: "no-move",
+    },
+  ],
   replacing: change(thing.replace('"one"', '"two"')),
   updating: change(thing.replace('"v"', '"w"')),
   "telling the module": [...once(meta, ""), { command: "destroy -auto-approve" }],
 };
+
+/** Only landform adds this note, and only in these cases. An empty line precedes it if the error has a detail. */
+const lostObjectNote = /(?:(?<!Error: .*\n)\n)?A new object for raw_thing\.a may have been created[\s\S]*?hand\.\n/;
+const losingObject = ["null", "missing", "wrong-type", "write-only"].map((rule) => `creating: apply-${rule}`);
 
 function table(
   doing: string,
@@ -177,12 +189,13 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       expect(unordered(ours)).toEqual(unordered(theirs));
     });
 
-    it.each(Object.entries(cases))("%s", async (_, steps) => {
+    it.each(Object.entries(cases))("%s", async (name, steps) => {
       const [ours, theirs] = await Promise.all([
         traceOf("landform", providers, steps),
         traceOf("terraform", providers, steps),
       ]);
-      expect(ours).toEqual(theirs);
+      expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
+      expect({ ...ours, text: ours.text.replace(lostObjectNote, "") }).toEqual(theirs);
     });
   },
 );

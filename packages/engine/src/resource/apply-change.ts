@@ -8,9 +8,9 @@ import {
   withoutMarksDeep,
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
-import type { ApplyResourceResponse, ProviderDiagnostic } from "@landform/provider-protocol";
+import type { ApplyResourceResponse } from "@landform/provider-protocol";
 import { assertObjectCompatible, formatProblem, withoutWriteOnly } from "@landform/schema";
 import { unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -51,10 +51,11 @@ export async function applyResourceChange(
     ...providerMetaOf(instance, diags),
   });
   const found = new DiagnosticList();
-  reportFromProvider(withAdvice(response, instance, change.action), context, found);
+  reportFromProvider(response.diagnostics, context, found);
   const identity = knownIdentity(instance, response.newIdentity, found);
   const value = acceptedValue(instance, change.action, change.after, response, found);
-  found.addTo(diags);
+  const mayExist = change.action === "create" && isResultLost(response, value);
+  for (const diagnostic of mayExist ? withAdvice(found.items, instance) : found.items) diags.add(diagnostic);
   return {
     value: value && withConfigMarks(value, paths, block.schema.block),
     private: response.private,
@@ -63,15 +64,17 @@ export async function applyResourceChange(
   };
 }
 
-/** A refresh settles an unanswered update or delete, but cannot find an object that never reached the state. */
-function withAdvice(
-  { diagnostics, isUnanswered }: ApplyResourceResponse,
-  { name }: ResourceInstance,
-  action: Action,
-): readonly ProviderDiagnostic[] {
-  if (isUnanswered !== true || action !== "create") return diagnostics;
+/** The provider may have done its work, but there is no object to store. Null with its own error means that there is none. */
+function isResultLost({ diagnostics, isOutcomeUnknown }: ApplyResourceResponse, accepted: Value | undefined): boolean {
+  if (isOutcomeUnknown === true || accepted === undefined) return true;
+  return accepted.kind === "null" && !diagnostics.some(({ severity }) => severity === "error");
+}
+
+/** A refresh settles an update or delete whose result is lost, but cannot find an object that never reached the state. */
+function withAdvice(diagnostics: readonly Diagnostic[], { name }: ResourceInstance): readonly Diagnostic[] {
   const note = `A new object for ${name} may have been created, but is not in the state. Look for it before you apply again, and import it or delete it by hand.`;
-  return diagnostics.map((diagnostic) => ({ ...diagnostic, note }));
+  const last = diagnostics.findLast(({ severity }) => severity === "error");
+  return diagnostics.map((diagnostic) => (diagnostic === last ? { ...diagnostic, note } : diagnostic));
 }
 
 /** The object that the provider says there is, as far as it can be kept; what is wrong with it is reported. */

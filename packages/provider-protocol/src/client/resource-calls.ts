@@ -118,9 +118,13 @@ function applyResourceChange(session: ProviderSession, request: ApplyResourceReq
     }),
     decode(answer, types, diagnostics): ApplyResourceResponse {
       const newIdentity = decodedIdentity(answer.newIdentity, types, diagnostics);
+      const reported = diagnostics.length;
+      // A provider that fails need not say what is there now.
+      const newState =
+        answer.newState === undefined ? priorState : decodedValue(answer.newState, types.object, diagnostics);
       return {
-        // A provider that fails need not say what is there now.
-        newState: answer.newState === undefined ? priorState : decodedValue(answer.newState, types.object, diagnostics),
+        newState,
+        ...(diagnostics.length > reported && { isOutcomeUnknown: true }),
         private: kept(answer.private),
         ...(newIdentity && { newIdentity }),
         ...(answer.legacyTypeSystem && { legacyTypeSystem: true }),
@@ -131,7 +135,7 @@ function applyResourceChange(session: ProviderSession, request: ApplyResourceReq
       // Null with an error means that nothing is known of the object, not that it is gone.
       newState: plannedState.kind === "null" ? plannedState : priorState,
       private: plannedPrivate,
-      isUnanswered: diagnostics.some(isLostConnection),
+      isOutcomeUnknown: diagnostics.some(isLostConnection),
       diagnostics,
     }),
   });

@@ -160,6 +160,11 @@ describe.each([
     expect(await provider.configure({ config: config("p"), terraformVersion: "1.11.4" })).toEqual({ diagnostics: [] });
   });
 
+  it("loads the schemas of a provider that predates identities", async () => {
+    const { diagnostics } = await (await connected(protocol, "GetResourceIdentitySchemas")).schemas();
+    expect(diagnostics).toEqual([]);
+  });
+
   it("has calls fail in the block that they are about, or nowhere", async () => {
     const lacking = await connected(protocol, "ReadResource");
     const { diagnostics } = await lacking.readResource({ typeName, currentState: absent, private: noBytes });
