@@ -26,6 +26,7 @@ export function orderOfCalls(
   lines: readonly string[],
   states: readonly unknown[],
   moved: readonly string[],
+  planned: ReadonlyMap<unknown, readonly unknown[]>,
 ): CallOrder {
   const lost = new Set(moved.map(withoutKeys));
   const instances = new Map(states.flatMap(instancesIn));
@@ -36,12 +37,26 @@ export function orderOfCalls(
       const [dependent, dependency] = [instances.get(one.object), instances.get(other.object)];
       if (dependent === undefined || dependency === undefined || !dependsOn(dependent, dependency)) continue;
       if (lost.has(dependency.resource)) continue;
+      if (one.what === "delete" && planned.get(one.object)?.includes(dependency.resource) === false) continue;
       if (one.what === "create" && isLeftover(other.object)) continue;
       const pair = `${one.what} ${one.object}, ${other.what} ${other.object}`;
       order.set(pair, one.to < other.from ? "in this order" : other.to < one.from ? "the other way round" : undefined);
     }
   }
   return order;
+}
+
+/**
+ * The dependencies in a plan's prior state, by object ID. Refreshing for a destroy plan gives an unchanged object
+ * those of its block, so an older one no longer orders its deletion (seed 40366).
+ */
+export function plannedDependencies(planDocument: unknown): ReadonlyMap<unknown, readonly unknown[]> {
+  const entriesIn = (part: unknown): (readonly [unknown, readonly unknown[]])[] => {
+    if (!isObject(part)) return [];
+    if (part.mode !== "managed" || !isObject(part.values)) return Object.values(part).flatMap(entriesIn);
+    return [[part.values.id, Array.isArray(part.depends_on) ? part.depends_on : []]];
+  };
+  return new Map(entriesIn(isObject(planDocument) ? planDocument.prior_state : undefined));
 }
 
 /** Where two orders contradict each other. What one program did at once may be in order by chance in the other. */

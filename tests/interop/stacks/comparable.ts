@@ -74,7 +74,17 @@ export function comparableState(document: JsonObject): unknown {
     ({ instances }) =>
       Array.isArray(instances) && instances.some((one) => !isObject(one) || !isOfNulls(one.attributes)),
   );
-  return { ...document, lineage: undefined, serial: undefined, resources: held.map(withOneOrder) };
+  return { ...document, lineage: undefined, serial: undefined, resources: held.map(withOneOrder).map(withDeposedLast) };
+}
+
+/** The state orders deposed objects by their random keys (seed 40476). */
+function withDeposedLast(resource: JsonObject): JsonObject {
+  const instances = Array.isArray(resource.instances) ? resource.instances.filter(isObject) : [];
+  const current = instances.filter(({ deposed }) => deposed === undefined);
+  const others = instances.flatMap((instance) =>
+    instance.deposed === undefined ? [] : [{ ...instance, deposed: true }],
+  );
+  return { ...resource, instances: [...current, ...sorted(others)] };
 }
 
 /**
@@ -113,6 +123,9 @@ function deposedIn(document: unknown): ReadonlySet<unknown> {
   );
 }
 
+/** Follows the real error of some failed creations, and asks for a bug report (seed 40584). */
+const terraformBug = "Error: Attempt to restore non-existent deposed object";
+
 const nobody: ReadonlySet<unknown> = new Set();
 
 function ofRun({ code, messages, other }: Run, mixedUp = nobody, deposed = nobody): unknown {
@@ -125,7 +138,7 @@ function ofRun({ code, messages, other }: Run, mixedUp = nobody, deposed = nobod
     const { type } = message;
     if ((typeof type === "string" && untold.includes(type)) || isAboutMixedUp(message)) return [];
     if (type === "change_summary" && mixedUp.size > 0) return [{ type }];
-    if (code !== 0 && isClosing(message)) return [];
+    if (code !== 0 && (isClosing(message) || message["@message"] === terraformBug)) return [];
     return [{ ...message, "@timestamp": undefined, hook: withoutTimes(message.hook), ...placeless(message) }];
   });
   const texts = lines.map((line) => JSON.stringify(line, sortedLists).replaceAll(/after \d+s/g, "after Ns"));

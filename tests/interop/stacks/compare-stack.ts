@@ -3,7 +3,7 @@ import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { createRandom } from "../../conformance/differential/random.js";
 import { ourTerraform, realTerraform } from "../programs.js";
-import { contradictions, orderOfCalls } from "./call-order.js";
+import { contradictions, orderOfCalls, plannedDependencies } from "./call-order.js";
 import { changesIn, comparable, differences, isObject, isReplaced } from "./comparable.js";
 import { type Performance, perform, type Run, setUp } from "./play.js";
 import { type Edit, randomEdit, unedited } from "./random-edit.js";
@@ -30,9 +30,9 @@ export async function compareStack(seed: number, playground: string, stage: stri
     const known = stateText(before);
     const isTargeted = options.some((option) => option.startsWith("-target="));
     const found =
-      isExplained(expected, edit) || isSecretFoundLate(expected, actual)
+      isExplained(expected, edit) || importsBesideDeposed(actual) || isSecretFoundLate(expected, actual)
         ? []
-        : allDifferences(withUnsavedDrift(expected, known), actual, known).filter(
+        : allDifferences(withUnsavedDrift(expected, known), actual, known, isTargeted).filter(
             (difference) => !isTargeted || !unchecked.test(difference),
           );
     if (found.length > 0) return [`step ${step}: ${description.join(", ")} ${options.join(" ")}`, ...found];
@@ -52,28 +52,43 @@ const unchecked = /^\.state\.(check_results\S*: terraform "unknown", landform "p
 /**
  * What Terraform 1.11 does not do: it finds a circle in some graphs where a data source stands between replacements, and
  * it forgets to destroy what a target needs once the replacement is there. It does not apply its own plan that only
- * refreshes, where outputs stay unknown. And it does not import where an object is left over from a replacement, and
- * says nothing about it. What an `import` block wants it takes for declared when it looks at moves. Which of two new objects of one name gets which id is left to chance.
+ * refreshes, where outputs stay unknown.
+ * What an `import` block wants it takes for declared when it looks at moves. Which of two new objects of one name gets which id is left to chance.
  */
-function isExplained(
-  { plan, apply, state, calls }: Performance,
-  { options, forgotten, found, deposed }: Edit,
-): boolean {
+function isExplained({ plan, apply, state, calls }: Performance, { options, forgotten, found }: Edit): boolean {
   const isCircle = plan.code === 1 && JSON.stringify(plan.messages).includes('"Error: Cycle: ');
   const isRefused = JSON.stringify(apply?.messages ?? "").includes("Cannot apply non-applyable plan");
   const isTargeted = options.some((option) => option.startsWith("-target="));
-  const isNotImported = forgotten.some((address) => deposed.includes(address));
   const isTakenForDeclared =
     forgotten.length + found.length > 0 && JSON.stringify(plan.messages).includes('"Error: Moved object still exists"');
   const created = calls.filter((call) => call.startsWith("create "));
   if (new Set(created).size < created.length) return true;
   return (
-    isNotImported ||
     isCircle ||
     isRefused ||
     isTakenForDeclared ||
     (isTargeted && JSON.stringify(state)?.includes('"deposed":') === true)
   );
+}
+
+/** Terraform silently skips an import to an address that has a deposed object (seed 40496). */
+function importsBesideDeposed({ planDocument }: Performance): boolean {
+  const changes = changesIn(planDocument);
+  const deposed = new Set(changes.filter((each) => each.deposed !== undefined).map(({ address }) => address));
+  return changes.some(({ address, change }) => isObject(change) && "importing" in change && deposed.has(address));
+}
+
+/** Terraform applies only those instances of a targeted plan that the target refers to (seed 40493). */
+function appliesPartOfPlan({ plan, apply }: Performance): boolean {
+  const changeCount = ({ messages }: Run): number => {
+    const counts = messages.filter(isObject).find(({ type }) => type === "change_summary")?.changes;
+    return isObject(counts) ? Number(counts.add) + Number(counts.change) : 0;
+  };
+  return apply?.code === 0 && changeCount(apply) < changeCount(plan);
+}
+
+function planOnly(performance: Performance): Performance {
+  return { ...performance, apply: undefined, state: undefined, calls: [] };
 }
 
 /**
@@ -118,15 +133,24 @@ function diagnosticsOnly({ plan, ...rest }: Performance): Performance {
   return { ...rest, plan: { ...plan, messages }, planDocument: undefined };
 }
 
-function allDifferences(expected: Performance, actual: Performance, known: string): readonly string[] {
+function allDifferences(
+  expected: Performance,
+  actual: Performance,
+  known: string,
+  isTargeted: boolean,
+): readonly string[] {
   if (plansDeposedDespiteError(expected, actual)) {
     return differences(comparable(diagnosticsOnly(expected), known), comparable(diagnosticsOnly(actual), known));
+  }
+  if (isTargeted && appliesPartOfPlan(expected)) {
+    return differences(comparable(planOnly(expected), known), comparable(planOnly(actual), known));
   }
   const states = [known === "" ? undefined : JSON.parse(known), expected.state];
   const moved = changesIn(expected.planDocument).flatMap(({ previous_address }) =>
     typeof previous_address === "string" ? [previous_address] : [],
   );
-  const [theirs, ours] = [expected, actual].map(({ calls }) => orderOfCalls(calls, states, moved));
+  const planned = plannedDependencies(expected.planDocument);
+  const [theirs, ours] = [expected, actual].map(({ calls }) => orderOfCalls(calls, states, moved, planned));
   return [
     ...differences(comparable(expected, known), comparable(actual, known)),
     ...(theirs && ours ? contradictions(theirs, ours) : []),
