@@ -55,12 +55,12 @@ const unchecked = /^\.state\.(check_results\S*: terraform "unknown", landform "p
  * refreshes, where outputs stay unknown.
  * What an `import` block wants it takes for declared when it looks at moves. Which of two new objects of one name gets which id is left to chance.
  */
-function isExplained({ plan, apply, state, calls }: Performance, { options, forgotten, found }: Edit): boolean {
+function isExplained({ plan, apply, state, calls }: Performance, { options }: Edit): boolean {
   const isCircle = plan.code === 1 && JSON.stringify(plan.messages).includes('"Error: Cycle: ');
   const isRefused = JSON.stringify(apply?.messages ?? "").includes("Cannot apply non-applyable plan");
   const isTargeted = options.some((option) => option.startsWith("-target="));
-  const isTakenForDeclared =
-    forgotten.length + found.length > 0 && JSON.stringify(plan.messages).includes('"Error: Moved object still exists"');
+  // For a block that really is declared, the sentence goes on to give its position.
+  const isTakenForDeclared = JSON.stringify(plan.messages).includes("is still declared.");
   const created = calls.filter((call) => call.startsWith("create "));
   if (new Set(created).size < created.length) return true;
   return (
@@ -78,13 +78,18 @@ function importsBesideDeposed({ planDocument }: Performance): boolean {
   return changes.some(({ address, change }) => isObject(change) && "importing" in change && deposed.has(address));
 }
 
-/** Terraform applies only those instances of a targeted plan that the target refers to (seed 40493). */
-function appliesPartOfPlan({ plan, apply }: Performance): boolean {
+/** Terraform applies only those instances of a targeted plan that the target refers to (seeds 40493 and 40749). */
+function appliesPartOfPlan({ plan, planDocument, apply, state }: Performance): boolean {
   const changeCount = ({ messages }: Run): number => {
     const counts = messages.filter(isObject).find(({ type }) => type === "change_summary")?.changes;
     return isObject(counts) ? Number(counts.add) + Number(counts.change) : 0;
   };
-  return apply?.code === 0 && changeCount(apply) < changeCount(plan);
+  const isNotForgotten = ({ change }: Readonly<Record<string, unknown>>): boolean =>
+    isObject(change) &&
+    isDeepStrictEqual(change.actions, ["forget"]) &&
+    isObject(change.before) &&
+    JSON.stringify(state).includes(`"id":${JSON.stringify(change.before.id)}`);
+  return apply?.code === 0 && (changeCount(apply) < changeCount(plan) || changesIn(planDocument).some(isNotForgotten));
 }
 
 function planOnly(performance: Performance): Performance {
