@@ -42,9 +42,14 @@ export function comparablePlan(document: JsonObject): unknown {
     ...document,
     timestamp: undefined,
     planned_values: values,
-    prior_state: prior,
+    prior_state: isEmptyState(prior) ? null : prior,
     ...(isRefreshing && { applyable: undefined }),
   };
+}
+
+/** We keep a resource without instances until the apply, and with it an empty root module (seed 41610). */
+function isEmptyState(state: unknown): boolean {
+  return isObject(state) && JSON.stringify(state.values) === '{"root_module":{}}';
 }
 
 function withoutRemains(key: string, part: unknown): unknown {
