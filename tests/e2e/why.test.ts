@@ -189,6 +189,24 @@ output "id" {
     expect(stdout).toContain("terraform_data.b will be created:\n  - there is no such object yet\n");
   });
 
+  it("adds one message for each change to the JSON output of plan", async () => {
+    const box = sandbox({ "main.tf": before });
+    await box.run(["apply", "-auto-approve"]);
+    const { stdout } = await box.run(["plan", "-explain", "-json", "-var=size=2"]);
+    const messages = stdout
+      .trimEnd()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+    expect(messages.filter(({ type }) => type === "explanation")).toMatchObject([
+      {
+        "@message": "terraform_data.a: Explanation",
+        explanation: { causes: [{ attributes: ["triggers_replace"], origins: [{ name: "local.label" }] }] },
+      },
+      { explanation: { address: "terraform_data.b", actions: ["update"] } },
+      { "@message": "output.b: Explanation", explanation: { origins: [{ changes: ["terraform_data.b"] }] } },
+    ]);
+  });
+
   it("never shows a secret", async () => {
     const secret = (text: string) => `resource "terraform_data" "s" {\n  input = sensitive("${text}")\n}\n`;
     const box = sandbox({ "main.tf": secret("hush-1") });

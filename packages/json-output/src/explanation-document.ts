@@ -3,6 +3,7 @@ import { formatPath, type Path } from "@landform/cty";
 import type { Cause, Explanation, Origin, OutputExplanation, ResourceInstanceChange, Written } from "@landform/plan";
 import { actionWords } from "./change-document.js";
 import { type RangeDocument, rangeDocument } from "./diagnostic-document.js";
+import type { LogLine } from "./log/log-line.js";
 
 /** Why changes are planned, for programs. Names of attributes are written as in messages: `tags["a"]`. */
 export interface ExplanationsDocument {
@@ -48,8 +49,18 @@ export interface OriginDocument {
 }
 
 export function explanationsDocument(explanations: readonly (Explanation | OutputExplanation)[]): ExplanationsDocument {
-  const documents = explanations.map((one) => ("causes" in one ? explanationDocument(one) : outputDocument(one)));
-  return { format_version: "1.0", explanations: documents };
+  return { format_version: "1.0", explanations: explanations.map(documentOf) };
+}
+
+/** One message of `plan -explain -json`. */
+export function explanationLine(one: Explanation | OutputExplanation): LogLine {
+  const explanation = documentOf(one);
+  const subject = "address" in explanation ? explanation.address : `output.${explanation.output}`;
+  return { level: "info", message: `${subject}: Explanation`, fields: { type: "explanation", explanation } };
+}
+
+function documentOf(one: Explanation | OutputExplanation): ExplanationDocument | OutputExplanationDocument {
+  return "causes" in one ? explanationDocument(one) : outputDocument(one);
 }
 
 function outputDocument({ change, written }: OutputExplanation): OutputExplanationDocument {

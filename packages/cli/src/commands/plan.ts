@@ -1,4 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import { explanationLine } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
 import { explainPlan, type Project, writeProjectPlan } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -41,7 +42,7 @@ export const plan: Command = withDifferences({
         flag: "-detailed-exitcode",
         text: "Exit with 0 if there are no changes, 2 if there are changes, and 1 on error.",
       },
-      { flag: "-explain", text: "After the plan, explain the cause of each change. For JSON, use why -json." },
+      { flag: "-explain", text: "After the plan, explain the cause of each change." },
       ...planOptions,
     ],
   },
@@ -91,7 +92,7 @@ function planHere(
     ...(out !== undefined && { save: (project, session, made) => writeProjectPlan(project, session, made, out) }),
   };
   return withPlan(job, async (project, _session, { plan: made, warnings, generatedTo }) => {
-    if (values.explain && showsText(context)) context.terminal.out(await explanationsOf(project, made));
+    if (values.explain) await showExplanations(context, project, made);
     report(context, warnings, { sources: project.lookup });
     const changes = isApplyable(made);
     if (changes && showsText(context)) context.terminal.out(afterPlanNote(context, out, generatedTo));
@@ -99,13 +100,15 @@ function planHere(
   });
 }
 
-/** Of everything that is going to change or has moved. */
-async function explanationsOf(project: Project, made: Plan): Promise<string> {
+/** Explain everything that is going to change or has moved. */
+async function showExplanations(context: CommandContext, project: Project, made: Plan): Promise<void> {
   const explainer = await explainPlan(project, made);
   const resources = made.changes.map((change) => explainer.resource(change)).filter(({ causes }) => causes.length > 0);
   const outputs = made.outputChanges.filter(({ action }) => action !== "no-op");
   const explanations = [...resources, ...outputs.map((change) => explainer.output(change))];
-  return explanations.length === 0 ? "" : `\n${explanationText(explanations, project.lookup)}`;
+  for (const explanation of explanations) context.jsonLog?.line(explanationLine(explanation));
+  if (showsText(context) && explanations.length > 0)
+    context.terminal.out(`\n${explanationText(explanations, project.lookup)}`);
 }
 
 function noConfigurationFor({ dialect }: CommandContext): Diagnostic {
