@@ -1,17 +1,20 @@
 import {
+  type AbsResource,
   type AbsResourceInstance,
   type Dialect,
   formatAbsResource,
   formatAbsResourceInstance,
   formatModuleInstance,
+  type InstanceKey,
+  type MoveEndpoint,
   type Provider,
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, invariant, type SourceRange } from "@landform/diagnostics";
-import { type ResourceState, type State, WorkingState } from "@landform/state";
+import { type State, WorkingState } from "@landform/state";
 import { warningAt } from "../diagnostics.js";
 import { impliedMoves } from "./implied-moves.js";
-import { type MovePattern, patternOf, patternOfInstance } from "./move-pattern.js";
+import { patternOf, patternOfResource } from "./move-pattern.js";
 import { destinationOf, explicitMoves, type MoveStatement } from "./move-statement.js";
 import { orderMoves } from "./order-moves.js";
 import { PatternIndex } from "./pattern-index.js";
@@ -59,11 +62,11 @@ export function moveObjects(config: ModuleNode, state: State, dialect: Dialect):
 class Mover {
   readonly #working: WorkingState;
   readonly #start: State;
-  /** By the address where it is now, as text. */
-  readonly #moved = new Map<string, Move>();
+  /** By the resource, as text, and the key that the instance has now. */
+  readonly #moved = new Map<string, Map<InstanceKey, Move>>();
   readonly #blocked = new Map<string, string>();
-  /** Every address that an instance has had; made for the first statement. */
-  #addresses: PatternIndex<AbsResourceInstance> | undefined;
+  /** Every resource that has had an instance; built for the first statement. */
+  #resources: PatternIndex<AbsResource> | undefined;
 
   constructor(state: State) {
     this.#start = state;
@@ -76,8 +79,8 @@ class Mover {
 
   apply(statement: MoveStatement, isImplied: boolean): void {
     const wholeOf = wholes[statement.scope];
-    const present = wholeOf && new Set(this.#instancesAt(patternOf(statement, statement.to)).map(wholeOf));
-    for (const from of this.#instancesAt(patternOf(statement, statement.from))) {
+    const present = wholeOf && new Set(this.#instancesAt(statement, statement.to).map(wholeOf));
+    for (const from of this.#instancesAt(statement, statement.from)) {
       const to = destinationOf(statement, from);
       if (to === undefined) continue;
       // A whole module or resource moves only where there is none yet.
@@ -86,46 +89,52 @@ class Mover {
     }
   }
 
-  #instancesAt(pattern: MovePattern): readonly AbsResourceInstance[] {
-    this.#addresses ??= indexInstances(this.#working.resources());
-    const present = this.#addresses
-      .overlapping(pattern)
-      .filter((address) => this.#working.getResource(address)?.instances.has(address.key));
-    // An address that was left and taken again is in the index twice.
-    return [...new Map(present.map((address) => [formatAbsResourceInstance(address), address])).values()];
+  #instancesAt(statement: MoveStatement, endpoint: MoveEndpoint): readonly AbsResourceInstance[] {
+    this.#resources ??= indexResources(this.#working.resources());
+    const isOne = statement.scope === "resourceInstance" && endpoint.kind !== "module";
+    return this.#resources.overlapping(patternOf(statement, endpoint)).flatMap(({ module, resource }) => {
+      const instances = this.#working.getResource({ module, resource })?.instances;
+      if (instances === undefined) return [];
+      const keys = isOne ? [endpoint.address.key].filter((key) => instances.has(key)) : [...instances.keys()];
+      return keys.map((key) => ({ module, resource, key }));
+    });
   }
 
   #move(step: Omit<Move, "provider">): void {
     const { from, to, range } = step;
-    const name = formatAbsResourceInstance(from);
     if (!this.#working.moveInstance(from, to)) {
-      this.#blocked.set(name, formatAbsResourceInstance(to));
+      this.#blocked.set(formatAbsResourceInstance(from), formatAbsResourceInstance(to));
       return;
     }
-    this.#addresses?.add(patternOfInstance(to), to);
-    const earlier = this.#moved.get(name);
-    this.#moved.delete(name);
+    const arrived = this.#moved.get(formatAbsResource(from));
+    const earlier = arrived?.get(from.key);
+    arrived?.delete(from.key);
     const origin = earlier?.from ?? from;
     const recorded = this.#start.resources.get(formatAbsResource(origin));
     invariant(recorded !== undefined, "a move starts at an instance of the state");
     const isImplied = step.isImplied && earlier?.isImplied !== false;
-    this.#moved.set(formatAbsResourceInstance(to), {
-      from: origin,
-      to,
-      range,
-      provider: recorded.provider.provider,
-      isImplied,
-    });
+    this.#movesInto(to).set(to.key, { from: origin, to, range, provider: recorded.provider.provider, isImplied });
+  }
+
+  #movesInto(address: AbsResource): Map<InstanceKey, Move> {
+    const name = formatAbsResource(address);
+    let moves = this.#moved.get(name);
+    if (moves === undefined) {
+      moves = new Map();
+      this.#moved.set(name, moves);
+      if (!this.#start.resources.has(name)) this.#resources?.add(patternOfResource(address), address);
+    }
+    return moves;
   }
 
   moves(statements: readonly MoveStatement[]): Moves {
     const moved = this.#moved;
     const moveTo = (address: AbsResourceInstance) =>
-      moved.size === 0 ? undefined : moved.get(formatAbsResourceInstance(address));
+      moved.size === 0 ? undefined : moved.get(formatAbsResource(address))?.get(address.key);
     return {
       state: this.state(),
       statements,
-      moved: [...moved.values()],
+      moved: [...moved.values()].flatMap((byKey) => [...byKey.values()]),
       moveTo,
       previousAddress: (address) => moveTo(address)?.from ?? address,
       blocked: Array.from(this.#blocked, ([actual, wanted]) => ({ actual, wanted })),
@@ -133,14 +142,9 @@ class Mover {
   }
 }
 
-function indexInstances(resources: Iterable<ResourceState>): PatternIndex<AbsResourceInstance> {
-  const index = new PatternIndex<AbsResourceInstance>();
-  for (const { module, resource, instances } of resources) {
-    for (const key of instances.keys()) {
-      const address = { module, resource, key };
-      index.add(patternOfInstance(address), address);
-    }
-  }
+function indexResources(resources: Iterable<AbsResource>): PatternIndex<AbsResource> {
+  const index = new PatternIndex<AbsResource>();
+  for (const address of resources) index.add(patternOfResource(address), address);
   return index;
 }
 
