@@ -108,6 +108,7 @@ export {
   formatConfigResource,
   formatResource,
   formatResourceInstance,
+  formatResourceOnce,
   type Resource,
   type ResourceMode,
   resourcesEqual,

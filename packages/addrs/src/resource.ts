@@ -48,7 +48,12 @@ export function formatResource(resource: Resource): string {
 }
 
 /** The text is a map key for every instance of the resource, and V8 hashes each string only once. */
-const resourceText = memoize(({ mode, type, name }: Resource) => `${modePrefix[mode]}${type}.${name}`);
+const resourceText = memoize(formatResourceOnce);
+
+/** `formatResource` without its cache, for an address that is discarded right away. */
+export function formatResourceOnce({ mode, type, name }: Resource): string {
+  return `${modePrefix[mode]}${type}.${name}`;
+}
 
 /** `module.a.aws_instance.web`. */
 export function formatConfigResource(address: ConfigResource): string {

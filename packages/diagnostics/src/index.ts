@@ -23,6 +23,7 @@ export { joinDiagnostics } from "./join-diagnostics.js";
 export { isLogged, type Log, type LogEntry, type LogLevel, logFrom, silentLog } from "./log.js";
 export { type LogSettings, logSettings } from "./log-settings.js";
 export { memoize } from "./memoize.js";
+export { noBytes } from "./no-bytes.js";
 export { quoted } from "./quoted.js";
 export { type RenderOptions, renderDiagnostic } from "./render-text.js";
 export { DiagnosticList, type DiagnosticSink, hasErrors, type WithDiagnostics } from "./sink.js";

@@ -1,4 +1,5 @@
 import { nullValue } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type {
   DiagnosticsResponse,
   EphemeralHandleRequest,
@@ -60,7 +61,7 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
     validate: (request) => validateConfig(model, definition, request.config),
     async open(request, call) {
       const report = new Report(request);
-      const store = new PrivateStore(new Uint8Array());
+      const store = new PrivateStore(noBytes);
       let renewAt: Date | undefined;
       const opened = await report.run(`Could not open ${type}`, async () => {
         const config = model.planned(request.config);

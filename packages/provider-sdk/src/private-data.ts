@@ -1,3 +1,4 @@
+import { noBytes } from "@landform/diagnostics";
 /**
  * Named JSON values stored with an object and hidden from configurations. The encoding, a JSON object of base64
  * strings, is that of Terraform's plugin framework.
@@ -33,7 +34,7 @@ export class PrivateStore implements PrivateData {
   get bytes(): Uint8Array {
     if (!this.#changed) return this.#given;
     const entries = this.#read();
-    return entries.size === 0 ? new Uint8Array() : Buffer.from(JSON.stringify(Object.fromEntries(entries)), "utf8");
+    return entries.size === 0 ? noBytes : Buffer.from(JSON.stringify(Object.fromEntries(entries)), "utf8");
   }
 
   #read(): Map<string, string> {

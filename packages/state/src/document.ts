@@ -1,3 +1,4 @@
+import { noBytes } from "@landform/diagnostics";
 import { type JsonFailure, JsonReader } from "./json-reader.js";
 
 /**
@@ -176,7 +177,6 @@ function readResource(reader: JsonReader): ResourceDocument {
   return resource;
 }
 
-const noBytes = new Uint8Array();
 const noStrings: readonly string[] = [];
 
 function readInstance(reader: JsonReader): InstanceDocument {

@@ -1,4 +1,5 @@
 import { nullValue, unknownValue } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type { DeferredReason, ResourceInstanceChange } from "@landform/plan";
 import { placed } from "../resource/plan-managed.js";
 import type { ResourceInstance } from "../resource/resource-block.js";
@@ -30,5 +31,5 @@ export function deferEffects(
 function unknownRead(instance: ResourceInstance): ResourceInstanceChange {
   const { type } = instance.block;
   const change = { action: "read", before: nullValue(type), after: unknownValue(type) } as const;
-  return placed(instance, instance.address, { change, requiredReplace: [], private: new Uint8Array() });
+  return placed(instance, instance.address, { change, requiredReplace: [], private: noBytes });
 }

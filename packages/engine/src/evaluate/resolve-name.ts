@@ -1,6 +1,6 @@
 import {
   type Dialect,
-  formatResource,
+  formatResourceOnce,
   hasFeature,
   instanceKeyOf,
   isInstanceKeyError,
@@ -114,7 +114,7 @@ function resolveResource(
   const name = attributeName(reference, nameIndex);
   if (type === undefined || name === undefined) return malformed(reference, diags, context.dialect);
   const address: Resource = { mode, type, name };
-  const resource = module.resource(formatResource(address));
+  const resource = module.resource(formatResourceOnce(address));
   if (resource !== undefined) return resourceValue(resource, reference.steps, nameIndex + 1);
   const config = resourceConfig(module.node.module, address);
   if (config !== undefined) {

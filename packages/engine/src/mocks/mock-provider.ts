@@ -1,6 +1,6 @@
 import { type AbsResourceInstance, type Dialect, formatAbsResourceInstance } from "@landform/addrs";
 import { nullValue, transformValue, unknownValue, type Value } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { noBytes, quoted } from "@landform/diagnostics";
 import type { Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { type AttributeSchema, attributeType, type BlockSchema, impliedType } from "@landform/schema";
 import { type GivenValues, MockObjects } from "./mock-objects.js";
@@ -14,8 +14,6 @@ export interface ResourceMock {
   readonly during: "plan" | "apply";
   readonly dialect: Dialect["name"];
 }
-
-const nothing = new Uint8Array();
 
 /** A provider that keeps to its schema but does nothing: objects of `block` are what is configured, given or made up. */
 export function createMockProvider(
@@ -51,10 +49,10 @@ export function createMockProvider(
     },
     async planResourceChange({ config, priorState }) {
       if (config.kind === "null") {
-        return { plannedState: nullValue(type), requiresReplace: [], plannedPrivate: nothing, diagnostics: [] };
+        return { plannedState: nullValue(type), requiresReplace: [], plannedPrivate: noBytes, diagnostics: [] };
       }
       const made = make(config, during === "plan");
-      const result = { requiresReplace: [], plannedPrivate: nothing, diagnostics: made.diagnostics };
+      const result = { requiresReplace: [], plannedPrivate: noBytes, diagnostics: made.diagnostics };
       if (dialect === "tofu") return { plannedState: made.object, ...result };
       return {
         plannedState: fillUnknown(keepComputed(make(config, false).object, priorState), made.object),
@@ -63,15 +61,15 @@ export function createMockProvider(
     },
     async applyResourceChange({ plannedState, config }) {
       if (config.kind === "null" || during === "plan") {
-        return { newState: plannedState, private: nothing, diagnostics: [] };
+        return { newState: plannedState, private: noBytes, diagnostics: [] };
       }
       const made = make(config, true);
       const newState = fillUnknown(plannedState, made.object);
-      return { newState, private: nothing, diagnostics: made.diagnostics };
+      return { newState, private: noBytes, diagnostics: made.diagnostics };
     },
     importResourceState: async () => ({ imported: [], diagnostics: [unsupported("Importing", typeName)] }),
     async moveResourceState() {
-      return { targetState: nullValue(type), targetPrivate: nothing, diagnostics: [unsupported("Moving", typeName)] };
+      return { targetState: nullValue(type), targetPrivate: noBytes, diagnostics: [unsupported("Moving", typeName)] };
     },
     validateDataSourceConfig: (request) => real.validateDataSourceConfig(request),
     async readDataSource({ config }) {
@@ -81,9 +79,9 @@ export function createMockProvider(
     validateEphemeralConfig: (request) => real.validateEphemeralConfig(request),
     async openEphemeral({ config }) {
       const { object, diagnostics } = make(config, true);
-      return { result: object, private: nothing, diagnostics };
+      return { result: object, private: noBytes, diagnostics };
     },
-    renewEphemeral: async () => ({ private: nothing, diagnostics: [] }),
+    renewEphemeral: async () => ({ private: noBytes, diagnostics: [] }),
     closeEphemeral: async () => fine,
     upgradeResourceIdentity: (request) => real.upgradeResourceIdentity(request),
     generateResourceConfig: (request) => real.generateResourceConfig(request),

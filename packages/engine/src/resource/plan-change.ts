@@ -8,7 +8,7 @@ import {
   withoutMarksDeep,
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
-import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
+import { type DiagnosticSink, hasErrors, noBytes } from "@landform/diagnostics";
 import type { Action, ActionReason, ResourceInstanceChange } from "@landform/plan";
 import { isReplace } from "@landform/plan";
 import type { PlanResourceResponse } from "@landform/provider-protocol";
@@ -123,7 +123,7 @@ async function askForPlan(
     priorState: priorValue,
     proposedNewState: proposedNew(schema, priorValue, config, proposalRules(block.dialect)),
     config,
-    priorPrivate: prior?.private ?? nothing,
+    priorPrivate: prior?.private ?? noBytes,
     plannedPrivate: block.capabilities.storePlannedPrivate ? plannedPrivate : undefined,
     capabilities: block.capabilities,
     ...(prior?.identity === undefined ? {} : { priorIdentity: prior.identity }),
@@ -157,8 +157,6 @@ function deferredAnswer(
   const planned = isSame ? prior : plannedUnknownObject(schema, storable);
   return { ...answer, planned: withConfigMarks(planned, configMarks, schema) };
 }
-
-const nothing = new Uint8Array();
 
 function answersValidly(
   instance: ConfiguredInstance,

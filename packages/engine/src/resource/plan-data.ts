@@ -1,6 +1,6 @@
 import type { AbsResourceInstance } from "@landform/addrs";
 import { isWhollyKnown, nullValue, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import type { ActionReason } from "@landform/plan";
 import { plannedUnknownObject } from "@landform/schema";
 import { conditionsHold } from "../checks/instance-conditions.js";
@@ -94,7 +94,7 @@ function readLater(
     change: { action: "read", before: nullValue(instance.block.type), after },
     ...(reason && { reason }),
     requiredReplace: [],
-    private: new Uint8Array(),
+    private: noBytes,
   } as const;
   return { kind: "change", change: placed(instance, previousAddress, change) };
 }

@@ -1,6 +1,6 @@
 import { hasFeature } from "@landform/addrs";
 import { nullValue, withoutMarksDeep } from "@landform/cty";
-import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
+import { type DiagnosticSink, hasErrors, noBytes } from "@landform/diagnostics";
 import type { ActionReason } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
 import { offerDeferral } from "../deferral/deferral-sink.js";
@@ -83,6 +83,6 @@ function planForget(instance: ResourceInstance, object: DecodedObject): PlannedC
         : { beforeIdentity: object.identity }),
     },
     requiredReplace: [],
-    private: new Uint8Array(),
+    private: noBytes,
   };
 }

@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { nullValue } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import type { ActionReason } from "@landform/plan";
 import { warningAt } from "../diagnostics.js";
 import type { Effect } from "../walk/findings.js";
@@ -30,7 +30,7 @@ export async function planOrphan(
   const isLeftUnseen =
     isTerraform && (orphan.destroy ?? instance.config?.lifecycle.destroy) === false && !options.refreshOnly;
   const isRefreshed = options.refresh && !isLeftUnseen;
-  const present = await presentObject(instance, orphan, { ...options, refresh: isRefreshed }, diags);
+  const present = await presentObject(instance, orphan, { refresh: isRefreshed }, diags);
   if (present === undefined) return [];
   const effects = presentEffects(instance, present, previousAddress, deposedKey, diags);
   if (options.refreshOnly) return effects;
@@ -43,14 +43,14 @@ export async function planOrphan(
   if (planned.change.action === "forget" && !isTerraform) diags.add(willBeForgotten(instance));
   const reason = planned.reason ?? (deposedKey === undefined ? orphan.reason : undefined);
   const change = placed(instance, previousAddress, planned, deposedKey);
-  return [...effects, { kind: "change", change: reason === undefined ? change : { ...change, reason } }];
+  return [...effects, { kind: "change", change: reason === undefined ? change : { reason, ...change } }];
 }
 
 /** The plan speaks of each deposed object, even of one that is gone. */
 function nothingLeft(instance: ResourceInstance, { previousAddress, deposedKey }: OrphanObject): Effect {
   const nothing = nullValue(instance.block.type);
   const change = { action: "no-op", before: nothing, after: nothing } as const;
-  const planned = { change, requiredReplace: [], private: new Uint8Array() };
+  const planned = { change, requiredReplace: [], private: noBytes };
   return { kind: "change", change: placed(instance, previousAddress, planned, deposedKey) };
 }
 

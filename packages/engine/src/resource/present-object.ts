@@ -1,6 +1,6 @@
 import { type AbsResourceInstance, providersEqual } from "@landform/addrs";
 import { compareStrings, nullValue, rawEquals, type Value } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
 import type { Move } from "../refactoring/move-objects.js";
@@ -84,7 +84,7 @@ export function presentEffects(
     provider: block.provider.address,
     change: { action, before: recorded.value, after: current?.value ?? nullValue(block.type) },
     requiredReplace: [],
-    private: new Uint8Array(),
+    private: noBytes,
   };
   return [...effects, { kind: "drift", change }];
 }

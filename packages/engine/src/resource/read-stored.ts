@@ -76,7 +76,7 @@ function decoded(
     private: stored.private,
     dependencies: stored.dependencies,
     createBeforeDestroy: stored.createBeforeDestroy,
-    ...(stored.skipDestroy === undefined ? {} : { skipDestroy: stored.skipDestroy }),
+    skipDestroy: stored.skipDestroy ?? false,
     ...(identity === undefined ? {} : { identity }),
   };
 }

@@ -1,12 +1,10 @@
 import { hasFeature } from "@landform/addrs";
 import { markAtPaths, type Value, withoutMarksDeep, withoutMarksDeepWithPaths } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import { hasSensitive } from "@landform/schema";
 import type { StoredObject } from "@landform/state";
 import type { ResourceInstance } from "./resource-block.js";
 import { storedForm } from "./stored-form.js";
-
-const noBytes = new Uint8Array();
 
 /** The state's form of the `result` of a data source. The schema's marks need not be stored: decoding restores them. */
 export function storedData(

@@ -14,7 +14,7 @@ import {
   withoutMarksDeep,
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { noBytes, quoted } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
 import { type CheckResult, identityType, type ObjectSchemas } from "@landform/state";
 import type { ActionInvocation } from "../action-invocation.js";
@@ -107,7 +107,7 @@ function encodeResourceChange(
   const sink = { add: (text: string) => problems.add(`failed to serialize resource ${name} change: ${text}`) };
   const found = schemas(provider.provider, address.resource.mode, address.resource.type);
   if (found === undefined) sink.add("no schema available");
-  const change = found === undefined ? new Uint8Array() : encodeChange(resource.change, found, dialect, sink);
+  const change = found === undefined ? noBytes : encodeChange(resource.change, found, dialect, sink);
   return new MessageWriter()
     .string(7, resource.deposedKey ?? "")
     .string(8, formatAbsProviderConfig(provider))
@@ -245,5 +245,5 @@ function encodeValue(value: Value, type: Type, problems: ProblemSink): Uint8Arra
   const msgpack = encodeMsgpack(value, type);
   if (msgpack instanceof Uint8Array) return writeDynamicValue(msgpack);
   problems.add(msgpack.message);
-  return new Uint8Array();
+  return noBytes;
 }

@@ -8,7 +8,7 @@ import {
   type Type,
   type Value,
 } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
+import { invariant, noBytes } from "@landform/diagnostics";
 import type { ProblemSink } from "./problem-sink.js";
 import { MessageWriter, readMessage } from "./wire.js";
 
@@ -55,7 +55,7 @@ function encodeKnown(value: Value, type: Type): Uint8Array {
 
 /** `DynamicValue { bytes msgpack = 1 }`; empty when there is no value. */
 export function readDynamicValue(bytes: Uint8Array): Uint8Array {
-  let msgpack: Uint8Array = new Uint8Array();
+  let msgpack: Uint8Array = noBytes;
   readMessage(bytes, (field, reader) => {
     if (field !== 1) return false;
     msgpack = reader.bytes();

@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import { type Diagnostic, joinDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, joinDiagnostics, noBytes } from "@landform/diagnostics";
 import { formatStateFile, readStateFile, type StateFile, unstorableOutputs } from "@landform/state";
 import type { Plan } from "../plan.js";
 import { type ArchiveEntry, readArchive, writeArchive } from "./archive.js";
@@ -138,7 +138,7 @@ function isEncrypted(bytes: Uint8Array): boolean {
 }
 
 function readState(bytes: Uint8Array | undefined, dialect: Dialect): StateFile | string {
-  const { value, diagnostics } = readStateFile(bytes ?? new Uint8Array(), dialect);
+  const { value, diagnostics } = readStateFile(bytes ?? noBytes, dialect);
   if (value !== undefined) return value;
   const problems = diagnostics.map(({ summary, detail }) => `${summary}: ${detail}`);
   return problems.length === 0 ? "no state" : problems.join("; ");

@@ -8,15 +8,13 @@ import {
   parseAbsResourceInstance,
 } from "@landform/addrs";
 import type { Path } from "@landform/cty";
-import { DiagnosticList, quoted } from "@landform/diagnostics";
+import { DiagnosticList, noBytes, quoted } from "@landform/diagnostics";
 import { isReplace } from "../plan.js";
 import { actionReasons, actions } from "./codes.js";
 import { readDynamicValue, readPath } from "./path-message.js";
 import type { ProblemSink } from "./problem-sink.js";
 import type { StoredChange, StoredOutputChange, StoredResourceChange } from "./stored-plan.js";
 import { readMessage } from "./wire.js";
-
-const noBytes = new Uint8Array();
 
 /** `ResourceInstanceChange`; undefined after reporting a problem. */
 export function readResourceChange(

@@ -1,7 +1,7 @@
 import type { BinaryReader } from "@bufbuild/protobuf/wire";
 import type { Dialect } from "@landform/addrs";
 import { decodeMsgpack, dynamic, type Path, type Value } from "@landform/cty";
-import { InvariantError, quoted } from "@landform/diagnostics";
+import { InvariantError, noBytes, quoted } from "@landform/diagnostics";
 import type { CheckObjectResult, CheckResult } from "@landform/state";
 import type { PlanMode, RelevantAttribute } from "../plan.js";
 import { checkKinds, checkStatuses, deferredReasons, planModes } from "./codes.js";
@@ -206,7 +206,7 @@ function readMode(code: number, problems: ProblemSink): PlanMode {
 /** An entry of `map<string, DynamicValue>`. */
 function readVariable(bytes: Uint8Array, variables: Map<string, Value>, problems: ProblemSink): void {
   let name = "";
-  let msgpack: Uint8Array = new Uint8Array();
+  let msgpack: Uint8Array = noBytes;
   readMessage(bytes, (field, reader) => {
     if (field === 1) name = reader.string();
     else if (field === 2) msgpack = readDynamicValue(reader.bytes());

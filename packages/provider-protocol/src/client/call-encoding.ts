@@ -1,11 +1,12 @@
 import type { Type, Value } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type { ProviderDiagnostic } from "../provider.js";
 import { type DynamicValue, encodeValue } from "../wire/dynamic-value.js";
 import type { Message } from "../wire/message.js";
 import type { EncodeValue } from "./provider-session.js";
 import { problem, unreadableReply } from "./rpc-failure.js";
 
-const noValue: DynamicValue = { msgpack: new Uint8Array(), json: new Uint8Array() };
+const noValue: DynamicValue = { msgpack: noBytes, json: noBytes };
 
 /** Undefined, with an error, if one of the values cannot be sent. */
 export function encodedRequest<Q>(

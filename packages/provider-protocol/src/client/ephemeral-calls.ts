@@ -1,4 +1,5 @@
 import { dynamicNull, nullValue } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type { Provider, ProviderDiagnostic } from "../provider.js";
 import {
   capableConfigRequest,
@@ -65,8 +66,6 @@ export function ephemeralCalls(session: ProviderSession): EphemeralCalls {
     },
   };
 }
-
-const noBytes: Uint8Array = new Uint8Array();
 
 function renewal(at: { readonly seconds: number; readonly nanos: number } | undefined): { readonly renewAt?: Date } {
   return at === undefined ? {} : { renewAt: new Date(at.seconds * 1000 + at.nanos / 1e6) };

@@ -1,4 +1,5 @@
 import { compareStrings, dynamic, isTypeJsonError, type Parameter, type Type, typeFromJson } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type {
   AttributeSchema,
   BlockSchema,
@@ -110,7 +111,7 @@ export function createSchemaDecoder(numbers: AttributeFieldNumbers): SchemaDecod
         description: from.description,
         parameters: from.parameters.map(decodeParameter),
         ...(from.variadic === undefined ? {} : { variadic: decodeParameter(from.variadic) }),
-        returnType: types.decode(from.return?.type ?? new Uint8Array()),
+        returnType: types.decode(from.return?.type ?? noBytes),
         ...(from.summary === "" ? {} : { summary: from.summary }),
         ...decodeDeprecation(from),
       };

@@ -8,6 +8,7 @@ import {
   type Value,
   valueFromJson,
 } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import { bytes } from "./fields.js";
 import { type DecodedMessage, message } from "./message.js";
 
@@ -28,8 +29,6 @@ export function encodeValue(value: Value, type: Type): DynamicValue | WireValueE
     ? { msgpack: encoded, json: noBytes }
     : { kind: "wireValueError", message: msgpackErrorMessage(encoded) };
 }
-
-const noBytes: Uint8Array = new Uint8Array();
 
 /** A value that is not there is null. */
 export function decodeValue(wire: DynamicValue | undefined, type: Type): Value | WireValueError {

@@ -1,5 +1,5 @@
 import { type Parameter, type Type, typeToJsonText } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
+import { invariant, noBytes } from "@landform/diagnostics";
 import type {
   AttributeSchema,
   BlockSchema,
@@ -94,8 +94,6 @@ export function createSchemaEncoder(numbers: AttributeFieldNumbers): SchemaEncod
       }),
   };
 }
-
-const noBytes: Uint8Array = new Uint8Array();
 
 function encodeType(type: Type): Uint8Array {
   return Buffer.from(typeToJsonText(type), "utf8");

@@ -1,7 +1,6 @@
 import { type BinaryReader, WireType } from "@bufbuild/protobuf/wire";
+import { noBytes } from "@landform/diagnostics";
 import { type Field, forEachField, type Message } from "./message.js";
-
-const noBytes: Uint8Array = new Uint8Array();
 
 export function text(number: number): Field<string> {
   return {

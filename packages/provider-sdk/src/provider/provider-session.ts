@@ -1,4 +1,4 @@
-import { invariant } from "@landform/diagnostics";
+import { invariant, noBytes } from "@landform/diagnostics";
 import type {
   ActionEvent,
   ApplyResourceRequest,
@@ -160,8 +160,7 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   }
 
   openEphemeral(request: OpenEphemeralRequest): Promise<OpenEphemeralResponse> {
-    if (this.#deferral)
-      return deferredResponse(this.#deferral, request, { result: request.config, private: new Uint8Array() });
+    if (this.#deferral) return deferredResponse(this.#deferral, request, { result: request.config, private: noBytes });
     return this.#ephemeral(request).open(request, this.#call());
   }
 

@@ -1,3 +1,4 @@
+import { noBytes } from "@landform/diagnostics";
 import type { ImportRequest, ImportResponse } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
 import { encodeResult } from "../hook-result.js";
@@ -22,7 +23,7 @@ export async function importResource<S extends SchemaDefinition, Client>(
       "Resource Import Not Implemented",
       "This resource does not support import. Please contact the provider developer for additional information.",
     );
-  const store = new PrivateStore(new Uint8Array());
+  const store = new PrivateStore(noBytes);
   const { id = "" } = request;
   const named = request.identity && identity?.decode(request.identity);
   const { error, warning } = report;

@@ -1,4 +1,5 @@
 import type { Path } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type { PlanResourceRequest, PlanResourceResponse } from "@landform/provider-protocol";
 import type { Call } from "../call.js";
 import { encodeResult } from "../hook-result.js";
@@ -61,7 +62,7 @@ async function planByHook<S extends SchemaDefinition, Client>(
       private: store,
       plannedPrivate:
         request.capabilities?.storePlannedPrivate === true
-          ? new PrivateStore(request.plannedPrivate ?? new Uint8Array())
+          ? new PrivateStore(request.plannedPrivate ?? noBytes)
           : undefined,
       error: report.error,
       warning: report.warning,

@@ -1,5 +1,5 @@
 import { nullValue, type Value, valueFromJson } from "@landform/cty";
-import { isRecord } from "@landform/diagnostics";
+import { isRecord, noBytes } from "@landform/diagnostics";
 import type {
   MoveStateRequest,
   MoveStateResponse,
@@ -91,7 +91,7 @@ export async function moveState<S extends SchemaDefinition, Client>(
   if (targetState === undefined && !report.hasErrors) error("Unable to Move Resource State", cannotMove(request));
   return {
     targetState: targetState ?? nullValue(model.type),
-    targetPrivate: new Uint8Array(),
+    targetPrivate: noBytes,
     diagnostics: report.diagnostics,
   };
 }

@@ -1,4 +1,5 @@
 import { applyPath, isWhollyKnown, nullValue, type Path, rawEquals, type Value } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type { PlanResourceResponse, Provider } from "@landform/provider-protocol";
 import { assertObjectCompatible, assertPlanValid, type BlockSchema, impliedType, proposedNew } from "@landform/schema";
 import { failOnErrors, failOnProblems, ProviderTestError, type TestObject, testObject } from "./test-object.js";
@@ -28,7 +29,7 @@ export async function planChange(provider: Provider, change: Change): Promise<Pl
   const warnings = failOnErrors(validated.diagnostics);
   const absent = nullValue(impliedType(block));
   const prior = object?.value ?? absent;
-  const response = await planOnce(provider, change, prior, object?.private ?? new Uint8Array());
+  const response = await planOnce(provider, change, prior, object?.private ?? noBytes);
   const requiresReplace = response.requiresReplace.filter((path) => differsAt(prior, response.plannedState, path));
   const planned: PlannedChange = {
     response,

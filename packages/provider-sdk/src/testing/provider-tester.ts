@@ -1,5 +1,5 @@
 import { conversionErrorMessage, convert, rawEquals } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
+import { invariant, noBytes } from "@landform/diagnostics";
 import type { Provider, ProviderSchemas } from "@landform/provider-protocol";
 import { createProvider, type ProviderDefinition } from "../provider/provider-definition.js";
 import { describePath } from "../report.js";
@@ -94,7 +94,7 @@ export class ProviderTester {
   async upgrade(type: string, version: number, json: string): Promise<TestObject> {
     const response = await this.#provider.upgradeResourceState({ typeName: type, version, rawState: { json } });
     failOnErrors(response.diagnostics);
-    return testObject(type, response.upgradedState, new Uint8Array());
+    return testObject(type, response.upgradedState, noBytes);
   }
 
   /** What a `list` block with `include_resource` finds, as plain data. */

@@ -1,4 +1,4 @@
-import { isRecord, messageOf } from "@landform/diagnostics";
+import { isRecord, messageOf, noBytes } from "@landform/diagnostics";
 import { compactJson, indentJson } from "../json-layout.js";
 
 /** What each key provider needs to find its key again, by the name of its data; JSON. */
@@ -91,6 +91,6 @@ const base64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$
 
 /** Node reads anything as base64; a changed character must not go unnoticed. */
 function fromBase64(text: unknown): Uint8Array | undefined {
-  if (text === null) return new Uint8Array();
+  if (text === null) return noBytes;
   return typeof text === "string" && base64.test(text) ? Buffer.from(text, "base64") : undefined;
 }

@@ -7,6 +7,7 @@ import {
   type ResourceMode,
 } from "@landform/addrs";
 import { compareStrings, jsonString } from "@landform/cty";
+import { noBytes } from "@landform/diagnostics";
 import type { InstanceDocument, OutputDocument, ResourceDocument, StateDocument } from "../document.js";
 import { compactJson } from "../json-layout.js";
 import { impliedOutputType } from "./implied-output-type.js";
@@ -144,7 +145,7 @@ class DocumentUpgrade {
       provider: "",
       schemaVersion,
       ...(withId !== undefined && { attributesFlat: withId }),
-      private: rest === "{}" ? new Uint8Array() : Buffer.from(rest),
+      private: rest === "{}" ? noBytes : Buffer.from(rest),
       dependencies: [],
       createBeforeDestroy: false,
       skipDestroy: false,

@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance, formatConfigResource, hasFeature } from "@landform/addrs";
 import { dynamicNull } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, noBytes } from "@landform/diagnostics";
 import { deferIfAsked } from "../../deferral/defer-effects.js";
 import type { Repetition } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
@@ -111,6 +111,6 @@ async function planObject(
 /** What was read from a data source is dropped from the state when the plan is carried out. */
 function droppedData(instance: ResourceInstance): Effect {
   const change = { action: "delete", before: dynamicNull, after: dynamicNull } as const;
-  const planned = { change, requiredReplace: [], private: new Uint8Array() };
+  const planned = { change, requiredReplace: [], private: noBytes };
   return { kind: "change", change: placed(instance, instance.address, planned) };
 }
