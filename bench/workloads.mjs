@@ -80,6 +80,12 @@ const moved = (count) => ({
     .join(""),
 });
 
+/** What `counted` made, renamed as a whole. */
+const renamed = (count) => ({
+  "main.tf": counted(count)["main.tf"].replace('"a"', '"b"'),
+  "moved.tf": "moved {\n  from = terraform_data.a\n  to   = terraform_data.b\n}\n",
+});
+
 const splats = (count) => ({
   ...counted(count),
   "users.tf": `resource "terraform_data" "b" {\n  count = ${count}\n  input = element(terraform_data.a[*].id, count.index)\n}\n`,
@@ -90,6 +96,7 @@ const validate = ["validate", "-no-color"];
 const apply = ["apply", "-auto-approve", "-no-color"];
 const destroy = ["destroy", "-auto-approve", "-no-color"];
 const applied = (count) => ({ files: counted(count), applied: counted(count) });
+const hugeState = { ...applied(100_000), command: plan, large: true };
 
 /**
  * By name:
@@ -124,6 +131,11 @@ export const workloads = {
   "no-op-plan-1000": { ...applied(1000), command: plan, aim: 0.4 },
   "no-op-plan-3000": { ...applied(3000), command: plan, aim: 0.1, large: true },
   "no-op-plan-10000": { ...applied(10_000), command: plan, aim: 0.1, large: true },
+  "no-op-plan-100000": hugeState,
+  "plan-updates-100000": { ...hugeState, files: counted(100_000, "other") },
+  "plan-renamed-100000": { ...hugeState, files: renamed(100_000) },
+  "plan-orphans-100000": { ...hugeState, files: { "main.tf": "" } },
+  "plan-target-100000": { ...hugeState, command: [...plan, "-target=terraform_data.a[7]"] },
   "destroy-1000": { ...applied(1000), command: destroy, aim: 0.03 },
   "destroy-3000": { ...applied(3000), command: destroy, aim: 0.01, large: true },
   "destroy-10000": { ...applied(10_000), command: destroy, large: true },
