@@ -108,6 +108,20 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
     expect(diagnostics).toMatchObject([{ detail: expect.stringContaining("did not answer a health check within 3s") }]);
   });
 
+  it("fail pending calls when the plugin has exited, even if the connection seems open", async () => {
+    const socket = path.join(directory, "silent");
+    const server = createServer().listen(socket);
+    await once(server, "listening");
+    server.once("connection", () => server.close());
+    const script = path.join(directory, "exits");
+    const source = `#!/bin/sh\necho "1|6|unix|${socket}|grpc|"\nwhile [ -e "${socket}" ]; do sleep 0.1; done\n`;
+    writeFileSync(script, source, { mode: 0o755 });
+    const provider = await createPluginProvider({ executable: script, name, env, startTimeoutMs: 3_600_000 })();
+    const { diagnostics } = await provider.schemas();
+    await provider.close();
+    expect(diagnostics).toMatchObject([{ detail: expect.stringContaining("Plugin did not respond") }]);
+  });
+
   it("refuse to attach to a server that is no plugin", async () => {
     const address = { network: "unix", address: path.join(directory, "web") } as const;
     const server = createHttpServer().listen(address.address);

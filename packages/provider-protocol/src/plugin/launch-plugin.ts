@@ -1,4 +1,5 @@
 import { rm } from "node:fs/promises";
+import { setTimeout as wait } from "node:timers/promises";
 import type { RpcChannel } from "../rpc/rpc-channel.js";
 import { createSelfSigned, type SelfSigned } from "./certificate.js";
 import { endConnection, listenToBroker, listenToOutput } from "./connection.js";
@@ -8,6 +9,9 @@ import { withLogSettings } from "./log-environment.js";
 import { logHostEvent } from "./plugin-log.js";
 import type { PluginOptions } from "./plugin-options.js";
 import { defaultStartTimeoutMs, PluginProcess, type StartFailure } from "./plugin-process.js";
+
+/** The time allowed for reading the replies that a plugin sent before it exited. */
+const lastRepliesMs = 500;
 
 /** A plugin process, provider or provisioner, and the connection to it. */
 export interface RunningPlugin {
@@ -25,7 +29,10 @@ export async function launchPlugin(options: PluginOptions): Promise<RunningPlugi
   const own = (env.TF_DISABLE_PLUGIN_TLS ?? "") === "" ? createSelfSigned(new Date()) : undefined;
   const child = PluginProcess.start(executable, pluginEnvironment(withLogSettings(env, log), own?.certificate), log);
   if (!(child instanceof PluginProcess)) return child;
-  const [handshake, { createGrpcChannel }] = await Promise.all([child.handshake(startTimeoutMs), loadChannels(own)]);
+  const [handshake, { createGrpcChannel, isListening }] = await Promise.all([
+    child.handshake(startTimeoutMs),
+    loadChannels(own),
+  ]);
   if (isFailure(handshake)) return handshake;
   const channel = createGrpcChannel(handshake.address, tlsOf(handshake, own));
   logHostEvent(log, "debug", "using plugin", { version: handshake.protocolVersion });
@@ -36,6 +43,13 @@ export async function launchPlugin(options: PluginOptions): Promise<RunningPlugi
     hangReport = `The plugin completed its handshake but did not answer a health check within ${startTimeoutMs / 1000}s, so it was killed.`;
     await child.kill();
     channel.close();
+  });
+  const closing = new AbortController();
+  // Node can miss the end of a TLS connection that it was writing to, which would leave the calls pending forever.
+  void child.exited.then(async () => {
+    const isInUse = await wait(lastRepliesMs, true, { signal: closing.signal }).catch(() => false);
+    // The child of a wrapper script may still be serving.
+    if (isInUse && !(await isListening(handshake.address))) channel.close();
   });
   listenToOutput(channel, name, log);
   listenToBroker(channel, log);
@@ -52,6 +66,7 @@ export async function launchPlugin(options: PluginOptions): Promise<RunningPlugi
     },
     async close() {
       await child.end(await endConnection(channel));
+      closing.abort();
       await removeSocket(handshake);
     },
   };

@@ -94,6 +94,11 @@ export class PluginProcess {
     return crashReport(basename(this.#executable), this.#stderr.panic);
   }
 
+  /** Resolves once the process has exited. */
+  get exited(): Promise<void> {
+    return this.#exited;
+  }
+
   /** Wait for an end that was asked for, or bring it about. */
   async end(wasAsked: boolean): Promise<void> {
     if (!wasAsked || (await within(exitTimeoutMs, this.#exited)) === "timeout") await this.kill();
