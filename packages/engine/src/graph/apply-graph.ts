@@ -26,5 +26,6 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       keepForDestroyChanges,
     },
     describe: formatVertex,
+    isInternal: ({ kind }) => kind === "barrier",
   };
 }

@@ -51,3 +51,10 @@ it("shows the graph where vertices wait for each other", () => {
     no graph"
   `);
 });
+
+it("omits internal vertices from the error about a cycle", () => {
+  const diags = new DiagnosticList();
+  const steps = { addLetters, connectLetters, closeCycle };
+  buildGraph({ steps, describe: (vertex) => vertex, isInternal: (vertex) => vertex === "b" }, undefined, diags);
+  expect(diags.items).toMatchObject([{ summary: "Cycle: a, c" }]);
+});

@@ -12,6 +12,8 @@ export interface GraphRecipe<V, Input> {
   readonly steps: Readonly<Record<string, GraphTransform<V, Input>>>;
   /** What a vertex is called where it is part of a circle: it may stand for several things that are. */
   readonly describe: (vertex: V, input: Input) => string | readonly string[];
+  /** Vertices that mean nothing to users, and are omitted from errors about cycles. */
+  readonly isInternal?: (vertex: V) => boolean;
 }
 
 /**
@@ -28,7 +30,10 @@ export function buildGraph<V, Input>(
   if (graph === undefined) return undefined;
   const cycles = findCycles(graph);
   if (cycles.length > 0) log.error?.(`The graph has ${cycles.length} cycles:\n${graphText(graph, recipe, input)}`);
-  for (const cycle of cycles) diags.add(cycleProblem(cycle.flatMap((vertex) => recipe.describe(vertex, input))));
+  for (const cycle of cycles) {
+    const members = cycle.filter((vertex) => recipe.isInternal?.(vertex) !== true);
+    diags.add(cycleProblem(members.flatMap((vertex) => recipe.describe(vertex, input))));
+  }
   return cycles.length === 0 ? graph : undefined;
 }
 
