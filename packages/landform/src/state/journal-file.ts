@@ -29,6 +29,7 @@ export class JournalFile implements ApplyJournal {
   readonly #writer: JournalWriter;
   readonly #open = new Set<string>();
   #descriptor: number | undefined;
+  #changes = 0;
   #isStopped = false;
   #isSyncing = false;
   #isSynced = true;
@@ -40,12 +41,18 @@ export class JournalFile implements ApplyJournal {
     this.#header = header;
   }
 
+  /** The number of object changes so far. */
+  get changes(): number {
+    return this.#changes;
+  }
+
   begin(operation: ProviderOperation): void {
     this.#open.add(nameOf(operation));
     this.#write({ kind: "begin", ...operation });
   }
 
   change({ address, deposedKey, object, provider, providerKey }: ObjectChange): void {
+    this.#changes++;
     this.#write(
       object === undefined
         ? { kind: "gone", address, deposedKey }
@@ -63,10 +70,13 @@ export class JournalFile implements ApplyJournal {
     if (this.#descriptor !== undefined) this.#write({ kind: "saving", serial });
   }
 
-  /** Everything is in the state. What is still open, because nobody waited for it, stays on record. */
-  finish(): void {
-    if (this.#descriptor === undefined) return;
-    if (this.#open.size === 0) removeJournal(this.#file);
+  /**
+   * Delete the journal if the first `savedChanges` are all that happened. After a second interrupt, calls can still be
+   * running, or have finished while the state was being saved.
+   */
+  finish(savedChanges: number): void {
+    if (this.#descriptor === undefined || this.#open.size > 0 || this.#changes > savedChanges) return;
+    removeJournal(this.#file);
     this.close();
   }
 

@@ -2,6 +2,7 @@ import { type Dialect, formatAbsResource, formatAbsResourceInstance } from "@lan
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import {
   type EncryptionProblem,
+  type JournalRecord,
   type OpenOperation,
   readJournal,
   replayJournal,
@@ -32,7 +33,7 @@ export async function recoverJournal(
   if (stored === undefined) return [];
   const text = await decryptJournal(stored, encryption);
   if (typeof text !== "string") return [unreadable(file, text)];
-  const records = readJournal(text, dialect);
+  const records = updateReminder(readJournal(text, dialect), manager);
   const [start] = records;
   if (start?.kind !== "start") return removed(file);
   const before = manager.exists ? manager.file() : undefined;
@@ -63,6 +64,20 @@ export function unreadJournal(severity: Diagnostic["severity"]): Diagnostic {
   const detail =
     "An apply in this directory is still running or was interrupted, so its last changes may not be in the state yet. The next operation that locks the state, such as a plan, adds them.";
   return { severity, summary: "The state may be incomplete", detail };
+}
+
+/**
+ * A journal from `keepOpen` has no process and no changes, so it also holds for later snapshots. Drop the objects that
+ * have been imported since.
+ */
+function updateReminder(
+  records: readonly JournalRecord[],
+  { lineage, serial, state }: StateManager,
+): readonly JournalRecord[] {
+  const [start, ...rest] = records;
+  if (start?.kind !== "start" || start.pid !== undefined || start.lineage !== lineage) return records;
+  if (!rest.every((record) => record.kind === "begin")) return records;
+  return [{ ...start, serial }, ...rest.filter((operation) => mayBeUnknown(operation, state))];
 }
 
 async function keepOpen(

@@ -8,7 +8,7 @@ import { useOwnFolders } from "../../../../tests/own-folder.js";
 import { dialects } from "../dialects.js";
 import { initProject } from "../init/init-project.js";
 import { openProject } from "../project.js";
-import { applyPlan, planProject } from "../run-operation.js";
+import { applyPlan, importIntoState, planProject } from "../run-operation.js";
 import { recoverJournal } from "./recover-journal.js";
 import { type StateOptions, StateSession } from "./state-session.js";
 
@@ -28,7 +28,7 @@ async function planned(source: string, options?: StateOptions) {
   const { project, session } = await open(options);
   const { value: plan } = await planProject(project, session, { variables });
   invariant(plan !== undefined, "the configuration is valid");
-  return { session, plan, apply: () => applyPlan(project, session, plan, { variables }) };
+  return { project, session, plan, apply: () => applyPlan(project, session, plan, { variables }) };
 }
 
 /** An apply that has journaled all its changes and written no snapshot. */
@@ -83,7 +83,46 @@ it("does not save the imports and moves of a plan that is rejected", async () =>
   expect(await addresses()).toEqual(["terraform_data.old"]);
 });
 
+describe("a second interrupt", () => {
+  it("keeps an object that is created while the state is being saved", async () => {
+    const { project, session, plan } = await planned(resource("a"));
+    const persist = session.manager.persist.bind(session.manager);
+    vi.spyOn(session.manager, "persist").mockImplementationOnce((options) => applying.then(() => persist(options)));
+    let exiting: Promise<unknown> | undefined;
+    const onEvent = () => {
+      exiting ??= Promise.all([session.saveLatest(), session.close()]);
+    };
+    const applying = applyPlan(project, session, plan, { variables, onEvent });
+    expect((await applying).diagnostics).toMatchObject([{ summary: "State session is closed" }]);
+    await exiting;
+    expect(await addresses()).toEqual(["terraform_data.a"]);
+  });
+
+  it("does not replace the final state with an earlier checkpoint", async () => {
+    const { session } = await open({}, dialects.terraform);
+    session.startApply(emptyState);
+    session.checkpoint(() => withOutput("first"));
+    const saved = await Promise.all([session.save(withOutput("last")), session.saveLatest()]);
+    expect(saved.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
+    expect(JSON.parse(readFileSync("terraform.tfstate", "utf8"))).toMatchObject({ outputs: { o: { value: "last" } } });
+  });
+});
+
 describe("the journal of an unsaved apply", () => {
+  it("reports each unfinished create until its object is imported", async () => {
+    const { project, session: killed, plan } = await planned(resource("a") + resource("b"));
+    const journal = killed.startApply(plan.priorState);
+    for (const { address } of plan.changes) journal?.begin({ address, action: "create" });
+    await killed.close();
+    const reported = [];
+    for (const { address } of plan.changes) {
+      await importIntoState(project, (await open()).session, address, "id", { variables });
+      const { diagnostics } = await StateSession.open(project, { writesUnlocked: true });
+      reported.push(diagnostics.flatMap(({ detail }) => detail.match(/terraform_data\.\w/g)));
+    }
+    expect(reported).toEqual([["terraform_data.b"], []]);
+  });
+
   it("does not leave a moved object at its old address too", async () => {
     await (await planned(resource("old") + resource("other"))).apply();
     const source = resource("new", "changed") + resource("other") + moved("old", "new");

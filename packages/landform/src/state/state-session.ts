@@ -96,7 +96,11 @@ export class StateSession {
   #unreadJournal: JournalStatus = "none";
   #lockId: string | undefined;
   #writing: Promise<readonly Diagnostic[]> | undefined;
+  /** The last call of `save`, which follows all earlier ones. */
   #saving: Promise<SavedState> | undefined;
+  /** `save` has been called since the current apply began. */
+  #isFinal = false;
+  #isClosed = false;
   readonly #intervalMs: number;
   readonly #signal: AbortSignal | undefined;
   #lastWriteMs = 0;
@@ -197,6 +201,7 @@ export class StateSession {
 
   /** Obtain the encryption keys before any change is made, so that a key failure cannot prevent saving it. */
   async prepareToSave(): Promise<readonly Diagnostic[]> {
+    if (this.#isClosed) return [sessionClosed];
     if (this.#unreadJournal === "abandoned") return [unreadJournal("error")];
     const problems = await this.#encryption.prepare();
     if (hasErrors(problems)) return problems;
@@ -215,7 +220,7 @@ export class StateSession {
     const { lineage, serial, state } = this.manager.file();
     this.#firstSerial = serial;
     this.#changes = 0;
-    this.#saving = undefined;
+    this.#isFinal = false;
     if (this.#unreadJournal === "active") return undefined;
     const { file, backend } = this.#journalTarget;
     const header = [
@@ -229,7 +234,7 @@ export class StateSession {
   /** Schedule an intermediate snapshot. Writes are throttled, and `snapshot` is called when one starts. */
   checkpoint(snapshot: () => State): void {
     // Abandoned work must not start a write beside the final one.
-    if (this.#saving !== undefined) return;
+    if (this.#isFinal || this.#isClosed) return;
     this.#latest = snapshot;
     if (this.#writing !== undefined || this.#timer !== undefined) return;
     const waitMs = Math.max(this.#lastWriteEnd + this.#restMs() - performance.now(), this.#initialDelayMs());
@@ -286,26 +291,35 @@ export class StateSession {
     });
   }
 
-  /** Save the latest checkpoint, before an immediate exit. */
+  /** Save the latest checkpoint before an immediate exit, unless the final state is already being saved. */
   saveLatest(): Promise<SavedState> {
+    if (this.#isFinal && this.#saving !== undefined) return this.#saving;
     return this.save(this.#latest?.() ?? this.manager.state);
   }
 
   /** Write the final state. */
   save(state: State): Promise<SavedState> {
-    this.#saving = this.#save(state);
+    if (this.#isClosed) return Promise.resolve({ diagnostics: [sessionClosed] });
+    this.#isFinal = true;
+    this.#saving = this.#save(state, this.#saving);
     return this.#saving;
   }
 
-  async #save(state: State): Promise<SavedState> {
+  #cancelCheckpoint(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#latest = undefined;
+  }
+
+  async #save(state: State, previous: Promise<SavedState> | undefined): Promise<SavedState> {
+    const savedChanges = this.#journal?.changes ?? 0;
+    this.#cancelCheckpoint();
     await this.#writing;
+    await previous;
     this.manager.setState(state);
     const diagnostics = await this.#persist(this.#changes === 0 ? 0 : this.#changes + 1);
     if (!hasErrors(diagnostics)) {
-      this.#journal?.finish();
+      this.#journal?.finish(savedChanges);
       return { diagnostics };
     }
     const errored = await saveErroredState(this.manager.file(), this.#directory, this.#dialect, this.#encryption.state);
@@ -314,6 +328,8 @@ export class StateSession {
 
   /** Wait for pending writes, including those of abandoned work, then release the lock. */
   async close(): Promise<readonly Diagnostic[]> {
+    this.#isClosed = true;
+    this.#cancelCheckpoint();
     await this.#writing;
     await this.#saving;
     this.#journal?.close();
@@ -350,6 +366,12 @@ async function usableEncryption(
   const problems = lock === undefined ? [] : ((await found.value?.prepare()) ?? []);
   return hasErrors(problems) ? { value: undefined, diagnostics: problems } : found;
 }
+
+const sessionClosed: Diagnostic = {
+  severity: "error",
+  summary: "State session is closed",
+  detail: "The state is no longer locked and may have changed. Open a new session.",
+};
 
 /** Intermediate snapshots take at most a tenth of the time. */
 const restPerWrite = 10;
