@@ -28,6 +28,7 @@ export type { AskVariable } from "./inputs/variable-questions.js";
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { type OpenedPlan, openPlanFile, writeProjectPlan } from "./plan/plan-files.js";
+export type { ProjectPlan } from "./plan/plan-origin.js";
 export { openProject, type Project } from "./project.js";
 export type { ProjectOptions } from "./project-options.js";
 export {
@@ -49,7 +50,6 @@ export { type SavedLocks, saveLocks } from "./providers/save-locks.js";
 export { SchemaCatalog } from "./providers/schema-catalog.js";
 export { translateProviders } from "./providers/translate-providers.js";
 export {
-  type AppliedPlan,
   applyPlan,
   drawProject,
   importIntoState,
@@ -63,6 +63,7 @@ export {
   saveRefreshed,
   validateProject,
 } from "./run-operation.js";
+export type { AppliedPlan } from "./state/change-state.js";
 export { type FoundLocking, findLocking, type StateOptions, StateSession } from "./state/state-session.js";
 export { leftoverStateFile } from "./test-runner/save-leftovers.js";
 export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";

@@ -44,6 +44,8 @@ import { createProviderResolver, type ProviderResolver } from "./providers/resol
 
 /** A loaded configuration, with the providers, settings and paths that operations on it need. */
 export interface Project extends LoadedConfig {
+  /** The errors that `openProject` reported. A project with any is partial, and cannot be planned. */
+  readonly loadErrors: readonly Diagnostic[];
   readonly dialect: Dialect;
   readonly directory: string;
   readonly workspace: string;
@@ -132,6 +134,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
   const answers = await createProviderResolver({ ...providers, locks: lockFile.value });
   const value: Project = {
     ...loaded.value,
+    loadErrors: diagnostics.filter(({ severity }) => severity === "error"),
     dialect,
     directory,
     workspace,

@@ -1,10 +1,9 @@
 import path from "node:path";
 import { type AbsResourceInstance, type Dialect, hasFeature } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
-import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import {
-  type ApplyResult,
   apply,
   type DrawnVertex,
   type DrawRequest,
@@ -20,19 +19,22 @@ import {
   query,
   validate,
 } from "@landform/engine";
-import type { ListResults, Plan, PlanMode } from "@landform/plan";
+import type { ListResults, PlanMode } from "@landform/plan";
 import type { State } from "@landform/state";
 import { checkBackendType } from "./backend/check-backend-type.js";
 import { backendInPlan } from "./backend/open-backend.js";
+import { guardListener } from "./guard-listener.js";
 import { withEventLog } from "./log-events.js";
+import { type ProjectPlan, projectMismatches, stateMismatches, storedVersion } from "./plan/plan-origin.js";
 import { functionAccess, type Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
 import { translateProviders } from "./providers/translate-providers.js";
 import { provisionersOf } from "./provisioners/index.js";
+import { type AppliedPlan, changeState, unchanged } from "./state/change-state.js";
 import type { StateSession } from "./state/state-session.js";
 
 export interface RunOptions {
-  /** The maximum number of concurrent provider operations. Defaults to 10. */
+  /** The maximum number of concurrent provider operations: 10 if omitted or not positive. */
   readonly parallelism?: number;
   readonly onEvent?: (event: EngineEvent) => void;
   readonly signal?: AbortSignal;
@@ -72,7 +74,9 @@ export async function planProject(
   project: Project,
   session: StateSession,
   options: PlanOptions,
-): Promise<WithDiagnostics<Plan | undefined>> {
+): Promise<WithDiagnostics<ProjectPlan | undefined>> {
+  // The objects of a block that failed to load would be planned for destruction.
+  if (project.loadErrors.length > 0) return { value: undefined, diagnostics: project.loadErrors };
   const { mode = options.invoke === undefined ? "normal" : "refresh-only" } = options;
   if (project.sources.size === 0 && mode === "normal")
     return { value: undefined, diagnostics: [noConfigurationFiles(project.dialect)] };
@@ -81,7 +85,8 @@ export async function planProject(
   project.log.info?.("backend/local: plan calling Plan");
   const context = operationContext(project, options);
   const access = { ...functionAccess, isConsole: options.inspect !== undefined };
-  return plan(
+  const origin = { ...storedVersion(session), sources: project.sources };
+  const { value, diagnostics } = await plan(
     { ...context, functionAccess: access },
     {
       mode,
@@ -98,6 +103,7 @@ export async function planProject(
       ...(options.generateConfigPath !== undefined && { generateConfigPath: options.generateConfigPath }),
     },
   );
+  return { value: value && { ...value, origin }, diagnostics };
 }
 
 /** That nothing would be left if an empty folder were the configuration: hardly what anybody means. */
@@ -109,20 +115,31 @@ function noConfigurationFiles({ productName }: Dialect): Diagnostic {
   };
 }
 
-export interface AppliedPlan extends ApplyResult {
-  /** The state as JSON, set only if it could not be saved anywhere. */
-  readonly stateJson?: string;
-}
+type ApplyOptions = RunOptions & { readonly variables: InputValues };
 
-/** Apply a plan, saving the state periodically and at the end. */
-export async function applyPlan(
+/** Apply a plan, saving the state periodically and at the end. A plan of another state or project is rejected. */
+export function applyPlan(
   project: Project,
   session: StateSession,
-  planned: Plan,
-  options: RunOptions & { readonly variables: InputValues },
+  planned: ProjectPlan,
+  options: ApplyOptions,
 ): Promise<AppliedPlan> {
-  const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave())];
-  if (hasErrors(problems)) return { state: session.manager.state, diagnostics: problems };
+  return changeState(session, async () => {
+    const problems = [...projectMismatches(planned, project), ...stateMismatches(planned, session)];
+    if (problems.length > 0) return unchanged(session, problems);
+    const thrown = new DiagnosticList();
+    const onEvent = options.onEvent && guardListener(options.onEvent, thrown);
+    const result = await applyAndSave(project, session, planned, { ...options, ...(onEvent && { onEvent }) });
+    return { ...result, diagnostics: [...result.diagnostics, ...thrown.items] };
+  });
+}
+
+async function applyAndSave(
+  project: Project,
+  session: StateSession,
+  planned: ProjectPlan,
+  options: ApplyOptions,
+): Promise<AppliedPlan> {
   project.log.info?.("backend/local: apply calling Apply");
   let hasStarted = false;
   const result = await apply(operationContext(project, options), {
@@ -136,39 +153,39 @@ export async function applyPlan(
     onChangeEnd: () => session.countChange(),
   });
   // The prior state of a rejected plan must not be saved: it already has the plan's imports and moves.
-  if (!hasStarted) return { state: session.manager.state, diagnostics: result.diagnostics };
+  if (!hasStarted) return unchanged(session, result.diagnostics);
   const saved = await session.save(result.state);
   return { ...saved, state: result.state, diagnostics: [...result.diagnostics, ...saved.diagnostics] };
 }
 
 /** Save a plan's refreshed objects and known outputs without applying its changes, as the `refresh` command does. */
-export async function saveRefreshed(session: StateSession, planned: Plan): Promise<AppliedPlan> {
-  const problems = [...session.checkUse({ kind: "run" }), ...(await session.prepareToSave())];
-  if (hasErrors(problems)) return { state: session.manager.state, diagnostics: problems };
-  const state = { ...planned.priorState, checkResults: undefined };
-  return { ...(await session.save(state)), state };
+export function saveRefreshed(session: StateSession, planned: ProjectPlan): Promise<AppliedPlan> {
+  return changeState(session, async () => {
+    const problems = stateMismatches(planned, session);
+    if (problems.length > 0) return unchanged(session, problems);
+    const state = { ...planned.priorState, checkResults: undefined };
+    return { ...(await session.save(state)), state };
+  });
 }
 
 /** Import an existing object into the state. The configuration must declare the resource at `address`. */
-export async function importIntoState(
+export function importIntoState(
   project: Project,
   session: StateSession,
   address: AbsResourceInstance,
   id: string,
-  options: RunOptions & { readonly variables: InputValues },
+  options: ApplyOptions,
 ): Promise<AppliedPlan> {
-  const problems = [
-    ...session.checkUse({ kind: "run" }),
-    ...(await session.prepareToSave()),
-    ...(await selectionProblems(project)),
-  ];
-  if (problems.length > 0) return { state: session.manager.state, diagnostics: problems };
-  const { variables } = options;
-  const request = { state: translateProviders(project, session.manager.state), variables, address, id };
-  const { state, diagnostics } = await importObject(operationContext(project, options), request);
-  if (hasErrors(diagnostics)) return { state, diagnostics };
-  const saved = await session.save(state);
-  return { ...saved, state, diagnostics: [...diagnostics, ...saved.diagnostics] };
+  return changeState(session, async () => {
+    const problems = [...project.loadErrors, ...(await selectionProblems(project))];
+    if (problems.length > 0) return unchanged(session, problems);
+    const { variables } = options;
+    const request = { state: translateProviders(project, session.manager.state), variables, address, id };
+    const { state, diagnostics } = await importObject(operationContext(project, options), request);
+    if (hasErrors(diagnostics)) return { state, diagnostics };
+    const saved = await session.save(state);
+    return { ...saved, state, diagnostics: [...diagnostics, ...saved.diagnostics] };
+  });
 }
 
 export type QueryOptions = RunOptions & Omit<QueryRequest, "state">;
@@ -212,6 +229,7 @@ export async function drawProject(
 }
 
 export function operationContext(project: Project, options: RunOptions): OperationContext {
+  const { parallelism = 0 } = options;
   const onEvent = withEventLog(options.onEvent, project.log);
   return {
     config: project.root,
@@ -226,7 +244,7 @@ export function operationContext(project: Project, options: RunOptions): Operati
     functionAccess,
     log: project.log,
     provisioners: provisionersOf(project),
-    parallelism: options.parallelism ?? 10,
+    parallelism: parallelism > 0 ? parallelism : 10,
     ...(onEvent && { onEvent }),
     ...(options.signal && { signal: options.signal }),
   };

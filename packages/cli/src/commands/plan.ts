@@ -89,7 +89,7 @@ function planHere(
     operation: "OperationTypePlan",
     noConfiguration,
     ...(generateConfigPath !== undefined && { generateConfigPath }),
-    ...(out !== undefined && { save: (project, session, made) => writeProjectPlan(project, session, made, out) }),
+    ...(out !== undefined && { save: (project, made) => writeProjectPlan(project, made, out) }),
   };
   return withPlan(job, async (project, _session, { plan: made, warnings, generatedTo }) => {
     if (values.explain) await showExplanations(context, project, made);

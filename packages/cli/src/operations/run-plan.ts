@@ -6,6 +6,7 @@ import type { Plan } from "@landform/plan";
 import {
   generationProblem,
   type Project,
+  type ProjectPlan,
   planProject,
   SchemaCatalog,
   type StateSession,
@@ -44,13 +45,13 @@ export interface PlanningJob {
   /** Is the plan shown? */
   readonly isShown?: boolean;
   /** Called with each plan before it is shown, also with one that has errors. */
-  readonly save?: (project: Project, session: StateSession, plan: Plan) => Promise<readonly Diagnostic[]>;
+  readonly save?: (project: Project, plan: ProjectPlan) => Promise<readonly Diagnostic[]>;
   /** Where configuration is written for what is imported without being declared. */
   readonly generateConfigPath?: string;
 }
 
 export interface PlannedProject {
-  readonly plan: Plan;
+  readonly plan: ProjectPlan;
   readonly variables: InputValues;
   /** What was found on the way and isn't shown yet. */
   readonly warnings: readonly Diagnostic[];
@@ -116,7 +117,7 @@ async function showPlan(
     return undefined;
   }
   const { value: plan, diagnostics } = result;
-  const saving = plan === undefined || save === undefined ? [] : await save(project, session, plan);
+  const saving = plan === undefined || save === undefined ? [] : await save(project, plan);
   const generated =
     plan === undefined || generateConfigPath === undefined
       ? undefined

@@ -26,12 +26,12 @@ import type { ProjectOptions } from "../project-options.js";
 import { savedSelectionProblems, validationProblems } from "../providers/check-providers.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
 import type { StateSession } from "../state/state-session.js";
+import { type ProjectPlan, stateMismatches } from "./plan-origin.js";
 
-/** Save a plan with all that applying it will need: configuration, state and lock file as they are now. */
+/** Save a plan with all that applying it will need: configuration, state and lock file. */
 export async function writeProjectPlan(
   project: Project,
-  session: StateSession,
-  plan: Plan,
+  plan: ProjectPlan,
   file: string,
 ): Promise<readonly Diagnostic[]> {
   const { value: encryption, diagnostics } = await project.encryption();
@@ -39,8 +39,8 @@ export async function writeProjectPlan(
   const schemas = await SchemaCatalog.load(project, providersIn(plan));
   const content = {
     plan,
-    lineage: session.manager.exists ? session.manager.lineage : "",
-    serial: session.manager.exists ? session.manager.serial : 0,
+    lineage: plan.origin.lineage,
+    serial: plan.origin.serial,
     config: snapshotOf(project),
     lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",
   };
@@ -58,7 +58,7 @@ export async function writeProjectPlan(
 
 /** A saved plan with the configuration it was made from, ready to be shown or applied. */
 export interface OpenedPlan {
-  readonly plan: Plan;
+  readonly plan: ProjectPlan;
   readonly project: Project;
   readonly schemas: SchemaCatalog;
   readonly variables: InputValues;
@@ -131,32 +131,20 @@ async function decodeOpened(
   const variables: InputValues = new Map(
     [...read.plan.variables].map(([name, value]) => [name, { value, source: "plan" }]),
   );
+  const { lineage, serial } = read.priorState;
+  const plan = { ...decoded.value, origin: { lineage, serial, sources: opened.value.sources } };
   const value: OpenedPlan = {
-    plan: decoded.value,
+    plan,
     project: { ...opened.value, plannedBackend: decoded.value.backend },
     schemas,
     variables,
-    mismatches: (session) => staleness(read, session),
+    mismatches: (session) => stateMismatches(plan, session),
   };
   return { value, diagnostics: [...opened.diagnostics, ...decoded.diagnostics] };
 }
 
 function savedSelections(project: Project, { lockFile = "" }: PlanFile): readonly Diagnostic[] {
   return savedSelectionProblems(project, parseLockFile(lockFile, lockFileName).value);
-}
-
-function staleness({ priorState: { lineage, serial } }: PlanFile, { manager }: StateSession): readonly Diagnostic[] {
-  const current = manager.exists ? { lineage: manager.lineage, serial: manager.serial } : { lineage: "", serial: 0 };
-  const firstPlan = lineage === "" && serial === 0;
-  if (!firstPlan && lineage !== current.lineage) {
-    const detail = "The given plan file can not be applied because it was created from a different state lineage.";
-    const note = "Apply it in the directory where it was created, or create a new plan here.";
-    return [{ ...problem("Saved plan does not match the given state", detail), note }];
-  }
-  if (serial === current.serial) return [];
-  const detail =
-    "The given plan file can no longer be applied because the state was changed by another operation after the plan was created.";
-  return [{ ...problem("Saved plan is stale", detail), note: "Create a new plan and apply that one." }];
 }
 
 const directoryGiven =

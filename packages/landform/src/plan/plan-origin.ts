@@ -1,0 +1,67 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Plan } from "@landform/plan";
+import type { Project } from "../project.js";
+import type { StateSession } from "../state/state-session.js";
+
+/** A plan that knows which state and configuration it can be applied to. */
+export interface ProjectPlan extends Plan {
+  readonly origin: PlanOrigin;
+}
+
+/** What a plan was created from. Without a stored state, the lineage is empty and the serial is 0. */
+export interface PlanOrigin {
+  readonly lineage: string;
+  readonly serial: number;
+  readonly sources: Project["sources"];
+}
+
+export function storedVersion({ manager }: StateSession): Pick<PlanOrigin, "lineage" | "serial"> {
+  return manager.exists ? { lineage: manager.lineage, serial: manager.serial } : { lineage: "", serial: 0 };
+}
+
+/** An error if the plan is stale or belongs to another state. Applying it would drop the objects that it does not know. */
+export function stateMismatches({ origin }: ProjectPlan, session: StateSession): readonly Diagnostic[] {
+  const current = storedVersion(session);
+  const isFirstPlan = origin.lineage === "" && origin.serial === 0;
+  if (!isFirstPlan && origin.lineage !== current.lineage) return [otherLineage];
+  return origin.serial === current.serial ? [] : [stale];
+}
+
+/** An error if the plan was created for another workspace or from other configuration files. */
+export function projectMismatches({ origin, backend }: ProjectPlan, project: Project): readonly Diagnostic[] {
+  if (backend.workspace !== project.workspace) {
+    const detail = `The plan describes changes to the "${backend.workspace}" workspace, not to "${project.workspace}". Open the project with that workspace, or create a new plan.`;
+    return [{ severity: "error", summary: "Plan is for another workspace", detail }];
+  }
+  return sourcesEqual(origin.sources, project.sources) ? [] : [otherConfiguration];
+}
+
+function sourcesEqual(a: Project["sources"], b: Project["sources"]): boolean {
+  if (a === b) return true;
+  if (a.size !== b.size) return false;
+  return [...a].every(([file, bytes]) => {
+    const other = b.get(file);
+    return other !== undefined && Buffer.compare(bytes, other) === 0;
+  });
+}
+
+const otherLineage: Diagnostic = {
+  severity: "error",
+  summary: "Saved plan does not match the given state",
+  detail: "The given plan file can not be applied because it was created from a different state lineage.",
+  note: "Apply it in the directory where it was created, or create a new plan here.",
+};
+
+const stale: Diagnostic = {
+  severity: "error",
+  summary: "Saved plan is stale",
+  detail:
+    "The given plan file can no longer be applied because the state was changed by another operation after the plan was created.",
+  note: "Create a new plan and apply that one.",
+};
+
+const otherConfiguration: Diagnostic = {
+  severity: "error",
+  summary: "Plan is for another configuration",
+  detail: "Apply the plan with the project that it was created or opened with, or create a new plan.",
+};
