@@ -163,6 +163,8 @@ export interface AfterActionsVertex {
 export interface BarrierVertex {
   readonly kind: "barrier";
   readonly label: string;
+  /** If the changes of one resource wait for this barrier, the first of them. */
+  readonly precedes?: ChangeVertex | undefined;
 }
 
 /** Is it opened and closed in every walk, and never stored? */

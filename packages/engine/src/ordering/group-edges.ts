@@ -27,23 +27,22 @@ export class GroupEdges {
 
   /** What waits for all members. */
   #after({ name, members }: ChangeGroup): BarrierVertex {
-    return this.#barrier(`after ${name}`, (barrier) => {
+    return this.#barrier({ kind: "barrier", label: `after ${name}` }, (barrier) => {
       for (const member of members) this.#draft.connect({ vertex: barrier, waitsFor: member });
     });
   }
 
   /** What all members wait for. */
   #before({ name, members }: ChangeGroup): BarrierVertex {
-    return this.#barrier(`before ${name}`, (barrier) => {
+    return this.#barrier({ kind: "barrier", label: `before ${name}`, precedes: members[0] }, (barrier) => {
       for (const member of members) this.#draft.connect({ vertex: member, waitsFor: barrier });
     });
   }
 
-  #barrier(label: string, connect: (barrier: BarrierVertex) => void): BarrierVertex {
-    const known = this.#barriers.get(label);
+  #barrier(barrier: BarrierVertex, connect: (barrier: BarrierVertex) => void): BarrierVertex {
+    const known = this.#barriers.get(barrier.label);
     if (known !== undefined) return known;
-    const barrier: BarrierVertex = { kind: "barrier", label };
-    this.#barriers.set(label, barrier);
+    this.#barriers.set(barrier.label, barrier);
     this.#draft.add(barrier);
     connect(barrier);
     return barrier;
