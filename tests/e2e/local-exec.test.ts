@@ -32,6 +32,11 @@ describe("local-exec", () => {
       text: `command = "x"\nworking_dir = "none"`,
       want: "chdir none: no such file or directory",
     },
+    {
+      name: "an oversized environment",
+      text: `command = "x"\nenvironment = { A = format("%999999s%999999s", "", "") }`,
+      want: "argument list too long",
+    },
     { name: "a child that stays", text: `command = "sleep 1 & echo hi"`, want: "): hi" },
   ])("$name", async ({ text, want }) => {
     const files = {

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { type Diagnostic, invariant } from "@landform/diagnostics";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../tests/own-folder.js";
 import { dialects } from "./dialects.js";
 import { openPlanFile, writeProjectPlan } from "./plan/plan-files.js";
@@ -22,8 +22,8 @@ async function open(source = resource, workspace = "default") {
   return { project, session };
 }
 
-async function planned() {
-  const { project, session } = await open();
+async function planned(source = resource) {
+  const { project, session } = await open(source);
   const { value: plan } = await planProject(project, session, { variables });
   invariant(plan !== undefined, "the configuration is valid");
   const apply = (options?: RunOptions) => applyPlan(project, session, plan, { variables, ...options });
@@ -79,9 +79,29 @@ it("saves the objects of an apply whose listener throws", async () => {
   expect(await stored()).toEqual(["terraform_data.a"]);
 });
 
+it("saves the finished changes of an apply that crashes", async () => {
+  const { session, apply } = await planned(
+    `${resource}\nresource "terraform_data" "b" { input = terraform_data.a.id }`,
+  );
+  vi.spyOn(session, "countChange")
+    .mockReturnValueOnce()
+    .mockImplementation(() => invariant(false, "a bug"));
+  await expect(apply()).rejects.toThrow("a bug");
+  await session.close();
+  expect(await stored()).toEqual(["terraform_data.a"]);
+});
+
 it.each([0, -1, Number.NaN])("uses the default for a parallelism of %d", async (parallelism) => {
   await (await planned()).apply({ parallelism });
   expect(await stored()).toEqual(["terraform_data.a"]);
+});
+
+it("does not depose an object whose replacement cannot be stored", async () => {
+  await (await planned()).apply();
+  const body = "{\ntriggers_replace = length(timestamp()) / 0\nlifecycle { create_before_destroy = true }\n}";
+  const result = await (await planned(resource.replace("{}", body))).apply();
+  expect(summaries(result)).toEqual([expect.stringContaining("failed to encode")]);
+  expect(result.state.resources.get("terraform_data.a")?.instances.get(undefined)?.deposed.size).toBe(0);
 });
 
 it("does not plan to destroy the objects of a block that failed to load", async () => {

@@ -151,6 +151,10 @@ async function applyAndSave(
     },
     onState: (snapshot) => session.checkpoint(snapshot),
     onChangeEnd: () => session.countChange(),
+  }).catch(async (error: unknown) => {
+    // The journal would not help a later run on another machine.
+    if (hasStarted) await session.saveLatest();
+    throw error;
   });
   // The prior state of a rejected plan must not be saved: it already has the plan's imports and moves.
   if (!hasStarted) return unchanged(session, result.diagnostics);

@@ -218,10 +218,11 @@ function keep(
 ): void {
   const { address, block, config } = instance;
   const place = { in: "working", address, ...managerOf(block) } as const;
+  const skipDestroy = config.lifecycle.destroy === false && hasFeature(block.dialect, "destroyFlagInState");
+  const kept = storedForm(instance, { ...object, ...(skipDestroy ? { skipDestroy } : {}) }, diags);
+  if (kept === undefined) return;
   if (deposedKey !== undefined && stored !== undefined) {
     effects.push({ kind: "object", ...place, deposedKey, object: stored });
   }
-  const skipDestroy = config.lifecycle.destroy === false && hasFeature(block.dialect, "destroyFlagInState");
-  const kept = storedForm(instance, { ...object, ...(skipDestroy ? { skipDestroy } : {}) }, diags);
-  if (kept !== undefined) effects.push({ kind: "object", object: kept, ...place });
+  effects.push({ kind: "object", object: kept, ...place });
 }

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import process from "node:process";
 import { located } from "@landform/backends";
 import type { Value } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { codeOf, messageOf, quoted } from "@landform/diagnostics";
 import type { Provisioner, ProvisionRequest } from "@landform/provider-protocol";
 import { flagArgument, textArgument, textsArgument, textsByName } from "./arguments.js";
 import { describeSignal } from "./describe-signal.js";
@@ -80,12 +80,17 @@ function run(
   if ([...words, directory, ...Object.entries(environment).flat()].some((text) => text.includes("\0"))) {
     return Promise.resolve("an argument contains a NUL character");
   }
-  const child = spawn(program, args, {
-    ...(directory !== "" && { cwd: directory }),
-    env: { ...process.env, ...environment },
-    stdio: ["ignore", "pipe", "pipe"],
-  });
-  return finished(child, written, signal);
+  try {
+    const child = spawn(program, args, {
+      ...(directory !== "" && { cwd: directory }),
+      env: { ...process.env, ...environment },
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+    return finished(child, written, signal);
+  } catch (error) {
+    const reason = codeOf(error) === "E2BIG" ? "argument list too long" : messageOf(error);
+    return Promise.resolve(`fork/exec ${program}: ${reason}`);
+  }
 }
 
 /** Waits for a command; what went wrong with it, if anything. When `signal` is aborted the command is killed. */
