@@ -56,8 +56,11 @@ function findReferences(vertex: ConfigVertex, input: Input): readonly VertexRefe
       ];
     }
     case "moduleCall": {
-      const { count, forEach, enabled, dependsOn } = vertex.call;
-      return [{ module, references: [...inExpressions([count, forEach, enabled], input), ...dependsOn] }];
+      const { count, forEach, enabled, dependsOn, providers } = vertex.call;
+      const providerKeys = providers.map(({ inParent }) => inParent.key);
+      return [
+        { module, references: [...inExpressions([count, forEach, enabled, ...providerKeys], input), ...dependsOn] },
+      ];
     }
     case "provider": {
       const schema = input.schemas.get(vertex.address.provider)?.provider.block;

@@ -66,6 +66,14 @@ describe("provider configurations with for_each", () => {
     expect(managers(state)).toContain('module.m["b"].module.n.test_object.z : by[b]');
   });
 
+  it("are passed to a module after the key is evaluated", async () => {
+    const before = files('["a"]');
+    const main = before["main.tf"].replace("test = test.by[each.key]", "test = test.by[test_object.key.name]");
+    const config = { ...before, "main.tf": main, "key.tf": 'resource "test_object" "key" { name = "a" }' };
+    const { state } = await applied(config, { targets: ["module.m"] });
+    expect(managers(state)).toContain('module.m["a"].test_object.y : by[a]');
+  });
+
   it("are not needed once the block selects a provider without instances", async () => {
     const cloud = new TestCloud();
     const before = files('["a"]');
