@@ -7,6 +7,7 @@ import {
   type ResourceState,
   type StoredObject,
 } from "@landform/state";
+import type { LiveModule } from "../evaluate/live-module.js";
 import type { LiveModules } from "../evaluate/live-modules.js";
 import type { LazyValue } from "../evaluate/live-resource.js";
 import { type Repetition, repetitionOver, single } from "../evaluate/repetition.js";
@@ -38,6 +39,13 @@ export function storedValues(
   });
 }
 
+/** Give a block no instances in `modules`, if it can have none. The effects of `storedValues` replace these. */
+export function emptyValues(vertex: ResourceVertex, type: Type, modules: readonly LiveModule[]): readonly Effect[] {
+  const repetition = emptyRepetition(vertex.config);
+  if (repetition === undefined) return [];
+  return modules.map((module) => ({ kind: "resourceExpanded", module, resource: vertex.localName, repetition, type }));
+}
+
 /** What others see of an instance that stays as the state has it; unknown where only deposed objects are left of it. */
 export function storedValue({ current }: InstanceState, schemas: TypedSchemas): Value | LazyValue {
   return current === undefined ? unknownValue(schemas.type) : () => objectValueOf(current, schemas);
@@ -50,7 +58,12 @@ function objectValueOf(stored: StoredObject, schemas: TypedSchemas): Value {
 }
 
 /** `count` and `for_each` may no longer be evaluated; the state knows which instances there are. */
-function repetitionOf({ count, forEach }: ResourceConfig, { instances }: ResourceState): Repetition {
-  if (count !== undefined) return repetitionOver({ kind: "count", count: 0 }, instances.keys());
-  return forEach === undefined ? single : repetitionOver({ kind: "forEach", values: new Map() }, instances.keys());
+function repetitionOf(config: ResourceConfig, { instances }: ResourceState): Repetition {
+  return repetitionOver(emptyRepetition(config) ?? single, instances.keys());
+}
+
+function emptyRepetition({ count, forEach, lifecycle }: ResourceConfig): Repetition | undefined {
+  if (count !== undefined) return { kind: "count", count: 0 };
+  if (forEach !== undefined) return { kind: "forEach", values: new Map() };
+  return lifecycle.enabled === undefined ? undefined : { kind: "disabled" };
 }

@@ -7,7 +7,7 @@ import { resourceSchema } from "../../providers/schemas.js";
 import { statesByModule } from "../../state-index.js";
 import { expandChecked } from "../expand-resource.js";
 import { type Effect, type Findings, nothingFound } from "../findings.js";
-import { storedValue, storedValues, type TypedSchemas } from "../stored-values.js";
+import { emptyValues, storedValue, storedValues, type TypedSchemas } from "../stored-values.js";
 import type { ApplyRun } from "./apply-run.js";
 
 /**
@@ -22,7 +22,8 @@ export function expandPlanned(vertex: ExpansionVertex, run: ApplyRun): Findings 
   const states = run.prior.byConfigResource.get(formatConfigResource(resource.address)) ?? [];
   if (isEphemeral(resource)) return expandChecked(vertex, run);
   if (run.plan.mode === "destroy") {
-    return { diagnostics: [], effects: storedValues(resource, states, schemas, run.modules) };
+    const empty = emptyValues(resource, schemas.type, run.modules.instancesOf(resource.module));
+    return { diagnostics: [], effects: [...empty, ...storedValues(resource, states, schemas, run.modules)] };
   }
   const stateIn = statesByModule(states);
   const expanded = expandChecked(vertex, run);

@@ -2,7 +2,6 @@ import { formatAbsResourceInstance, formatConfigResource, hasFeature } from "@la
 import { dynamicNull } from "@landform/cty";
 import { DiagnosticList, noBytes } from "@landform/diagnostics";
 import { deferIfAsked } from "../../deferral/defer-effects.js";
-import type { Repetition } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { OrphanVertex, ResourceVertex } from "../../graph/vertex.js";
 import { managerOf } from "../../resource/manager-of.js";
@@ -17,7 +16,7 @@ import { combineFindings, type Effect, type Findings } from "../findings.js";
 import { instanceBlock } from "../instance-block.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import { runTasks } from "../run-tasks.js";
-import { storedValues } from "../stored-values.js";
+import { emptyValues, storedValues } from "../stored-values.js";
 import type { PlanRun } from "./plan-run.js";
 import { objectsOf, type StateObject } from "./state-objects.js";
 
@@ -39,23 +38,20 @@ export async function planToDestroy(vertex: ResourceVertex | OrphanVertex, run: 
   );
   const values =
     vertex.kind === "resource"
-      ? [...emptyValues(vertex, block, run), ...storedValues(vertex, states, block, run.modules)]
+      ? [...emptyForActions(vertex, block, run), ...storedValues(vertex, states, block, run.modules)]
       : [];
   return combineFindings([planned, { diagnostics: [], effects: values }]);
 }
 
 /** The state has nothing of a block with `count = 0`, but destroy actions need its value. Stored values replace these. */
-function emptyValues(vertex: ResourceVertex, { type, dialect }: ResourceBlock, run: PlanRun): readonly Effect[] {
-  const { count, forEach } = vertex.config;
-  if ((count ?? forEach) === undefined || !hasFeature(dialect, "destroyTriggers")) return [];
-  const repetition: Repetition =
-    count === undefined ? { kind: "forEach", values: new Map() } : { kind: "count", count: 0 };
-  return run.modules
+function emptyForActions(vertex: ResourceVertex, { type, dialect }: ResourceBlock, run: PlanRun): readonly Effect[] {
+  if (!hasFeature(dialect, "destroyTriggers")) return [];
+  const modules = run.modules
     .instancesOf(vertex.module)
     .filter(
       ({ address }) => run.refreshResults?.changesOf({ module: address, resource: vertex.address.resource }).size === 0,
-    )
-    .map((module) => ({ kind: "resourceExpanded", module, resource: vertex.localName, repetition, type }));
+    );
+  return emptyValues(vertex, type, modules);
 }
 
 async function planObject(
