@@ -55,7 +55,7 @@ function schemaOfObject(type: ObjectType): BlockSchema {
 }
 
 /** Whether the legacy SDK could express the whole schema. Only its providers accept attributes written as blocks. */
-const isOfOldSdk = memoize(
+export const isOfOldSdk = memoize(
   (schema: BlockSchema): boolean =>
     [...schema.attributes.values()].every(isOldAttribute) &&
     [...schema.blockTypes.values()].every((nested) => isOfOldSdk(nested.block)),

@@ -20,18 +20,20 @@ import {
   type Scope,
 } from "@landform/hcl";
 import { type BlockSchema, objectOfShape, shapeOf } from "@landform/schema";
-import { ambiguousAttributesOf, bodySchemaFor } from "./attributes-as-blocks.js";
+import { ambiguousAttributesOf, bodySchemaFor, isOfOldSdk } from "./attributes-as-blocks.js";
 import { bodySchemaOf } from "./body-schema.js";
 import { decodeBlocks, decodeBlocksAsAttribute } from "./decode-blocks.js";
 import { mayUseDynamic } from "./uses-dynamic.js";
+import { withoutBlockMarks } from "./without-block-marks.js";
 
 /**
  * Decode `body` by a schema of a provider, to an object of the schema's implied type: what is not given is null (or
  * empty, for blocks); what could not be decoded is unknown, and `diags` has an error. `dynamic` blocks are expanded.
  */
 export function decodeBody(body: Body, schema: BlockSchema, scope: Scope | undefined, diags: DiagnosticSink): Value {
-  const expanded = mayUseDynamic(body) ? expandDynamicBlocks(body, scope) : body;
-  return decodeObject(expanded, schema, scope, diags);
+  if (!mayUseDynamic(body)) return decodeObject(body, schema, scope, diags);
+  const value = decodeObject(expandDynamicBlocks(body, scope), schema, scope, diags);
+  return isOfOldSdk(schema) ? withoutBlockMarks(value, schema) : value;
 }
 
 /** As `decodeBody`, for a body whose `dynamic` blocks are expanded. */

@@ -1,0 +1,44 @@
+import {
+  asMap,
+  containsMarked,
+  elementsOf,
+  listValue,
+  objectValue,
+  rawEquals,
+  type Value,
+  withoutMarks,
+} from "@landform/cty";
+import { type BlockSchema, emptyBlocks, type NestedBlockSchema } from "@landform/schema";
+
+/**
+ * Remove the marks that a `dynamic` block's `for_each` gave to the blocks in a list; their arguments keep them. Terraform
+ * and OpenTofu mark only the arguments if the legacy SDK could express the schema, and other sensitive paths would plan
+ * an update of their states. A block with nested blocks stays marked, because the arguments of those are not.
+ */
+export function withoutBlockMarks(block: Value, schema: BlockSchema): Value {
+  if (block.kind !== "known" || !containsMarked(block)) return block;
+  const { value, marks } = withoutMarks(block);
+  if (marks.size > 0) return hasNestedBlocks(value, schema) ? block : value;
+  const members = Array.from(asMap(value), ([name, member]): [string, Value] => {
+    const nested = schema.blockTypes.get(name);
+    return [name, nested === undefined ? member : inNested(member, nested)];
+  });
+  return objectValue(new Map(members));
+}
+
+function inNested(blocks: Value, { nesting, block }: NestedBlockSchema): Value {
+  if (nesting === "single" || nesting === "group") return withoutBlockMarks(blocks, block);
+  if (blocks.kind === "unknown") return withoutMarks(blocks).value;
+  if (blocks.type.kind !== "list") return blocks;
+  const elements = Array.from(elementsOf(blocks), ([, element]) => withoutBlockMarks(element, block));
+  return listValue(blocks.type.element, elements);
+}
+
+function hasNestedBlocks(block: Value, schema: BlockSchema): boolean {
+  return [...asMap(block)].some(([name, member]) => {
+    const nested = schema.blockTypes.get(name);
+    if (nested !== undefined) return !rawEquals(member, emptyBlocks(nested));
+    // A configured attribute without marks is written as blocks.
+    return member.kind !== "null" && member.marks.size === 0;
+  });
+}
