@@ -20,7 +20,7 @@ const schema: BlockSchema = {
 };
 
 /** The smallest forms of what the random schemas of `tests/interop/schemas` found. Blanks are collapsed. */
-it.each<[string, "terraform" | "tofu", Omit<ChangeDocument, "actions">, string]>([
+it.each<[string, "terraform" | "tofu", Partial<ChangeDocument>, string]>([
   [
     "compares a nested list by index",
     "terraform",
@@ -93,6 +93,12 @@ it.each<[string, "terraform" | "tofu", Omit<ChangeDocument, "actions">, string]>
     "tofu",
     { before: { text: "a" }, after: {}, after_unknown: { text: true }, replace_paths: [["text"]] },
     '"a" # forces replacement -> (known after apply) # forces replacement',
+  ],
+  [
+    "shows unchanged attributes of an imported object that is replaced",
+    "terraform",
+    { actions: ["delete", "create"], importing: { id: "i" }, before: { text: "a" }, after: { text: "a" } },
+    '{ text = "a" }',
   ],
 ])("%s (%s)", (_, dialect, change, want) => {
   const text = renderResourceChange(

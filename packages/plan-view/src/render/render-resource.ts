@@ -30,7 +30,7 @@ export function renderResourceChange(
     style: options.style,
     depth: 0,
     plain: listsForgotten,
-    showUnchanged: change.change.importing !== undefined && (action === "no-op" || action === "update"),
+    showUnchanged: change.change.importing !== undefined,
     quietNull: listsForgotten,
     quietReplace: false,
     showSensitive: options.showSensitive,
