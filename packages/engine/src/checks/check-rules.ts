@@ -15,7 +15,7 @@ export function checkRules(
   const context = { ...given, objectKind: object.objectKind };
   const results = rules.map((rule) => checkCondition(rule, context, diags, words));
   const failureMessages = results.flatMap(({ status, message }) =>
-    status === "fail" && message !== undefined ? [message] : [],
+    status === "fail" && message !== undefined && message !== "" ? [message] : [],
   );
   const status = worstStatus(results.map((result) => result.status));
   return { ...object, result: { address: context.address, status, failureMessages } };

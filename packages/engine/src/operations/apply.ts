@@ -1,6 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { InputValue } from "@landform/config";
-import { isWhollyKnown, type Value, withMark } from "@landform/cty";
+import { isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { Action, Plan } from "@landform/plan";
 import { WorkingState } from "@landform/state";
@@ -8,6 +8,7 @@ import { CheckResults } from "../checks/check-results.js";
 import { declareChecks } from "../checks/declare-checks.js";
 import { unexpandedIn } from "../deferral/unexpanded.js";
 import { errorAt, executionHalted } from "../diagnostics.js";
+import { changesWithoutConfig } from "../generated-config/changes-without-config.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { isPlanned, partialApplyWarning } from "../graph/selection.js";
 import type { Vertex } from "../graph/vertex.js";
@@ -51,6 +52,8 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     diags.add(errorAt(undefined, "Cannot apply incomplete plan", detail));
     return;
   }
+  diags.addAll(changesWithoutConfig(plan));
+  if (diags.hasErrors) return;
   const schemas = await loadSchemas(context, plan.priorState, providers, diags);
   if (diags.hasErrors) return;
   const built = buildApplyGraph(context, plan, schemas, diags);
@@ -113,7 +116,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
 /** These objects have no block in the plan's configuration, and so no vertex. They are in its prior state already. */
 function reportGeneratedImports({ changes }: Plan, { onEvent }: OperationContext): void {
   for (const { address, change } of changes) {
-    if (change.generatedConfig === undefined) continue;
+    if (change.generatedConfig === undefined || change.importing === undefined) continue;
     onEvent?.({ kind: "importStart", address, id: "", ...change.importing });
     onEvent?.({ kind: "importDone", address, id: "", ...change.importing });
   }
@@ -133,7 +136,7 @@ const isRemoval = (action: Action): boolean => action === "delete" || action ===
 
 function knownOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
   const known = outputChanges.filter(({ action, after }) => action !== "delete" && isWhollyKnown(after));
-  return new Map(known.map(({ name, after, sensitive }) => [name, sensitive ? withMark(after, "sensitive") : after]));
+  return new Map(known.map(({ name, after }) => [name, after]));
 }
 
 async function act(vertex: Vertex, run: ApplyRun, { onChangeEnd }: ApplyRequest): Promise<Findings> {

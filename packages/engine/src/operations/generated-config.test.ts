@@ -1,6 +1,6 @@
 import { stringValue } from "@landform/cty";
 import { describe, expect, it } from "vitest";
-import { contextFor, formatDiagnostics, planRequest } from "../testing/engine-fixture.js";
+import { applied, contextFor, formatDiagnostics, planned, planRequest } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { plan } from "./plan.js";
 
@@ -35,5 +35,31 @@ describe("configuration for what is imported", () => {
     },
   ])("$name", async ({ source }) => {
     expect(await generated(source)).toMatchSnapshot();
+  });
+
+  it.each([
+    { action: "update", name: '{ "reformatted": true }', forceReplace: [] },
+    { action: "replace", name: "a", forceReplace: ["test_object.a"] },
+  ])("cannot $action the object in the same plan", async ({ name, forceReplace }) => {
+    const cloud = new TestCloud();
+    cloud.objects.set("i", { name, value: stringValue("x") });
+    const { log, diagnostics } = await applied(wanted("test_object.a"), {
+      cloud,
+      forceReplace,
+      generateConfigPath: "gen.tf",
+    });
+    expect(log).toEqual([]);
+    expect(diagnostics).toContain("error: Cannot apply changes from generated configuration");
+  });
+
+  it("is required for a resource that is in the state", async () => {
+    const cloud = new TestCloud();
+    const { state } = await applied('resource "test_object" "a" {}', { cloud });
+    const text = await planned(wanted("test_object.a", "id1"), {
+      cloud,
+      priorState: state,
+      generateConfigPath: "gen.tf",
+    });
+    expect(text).toContain("Configuration for import target does not exist");
   });
 });

@@ -1,4 +1,10 @@
-import { type AbsActionInstance, type ConfigResource, formatAbsResource, hasFeature } from "@landform/addrs";
+import {
+  type AbsActionInstance,
+  type ConfigResource,
+  formatAbsResource,
+  formatConfigResource,
+  hasFeature,
+} from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
@@ -119,8 +125,11 @@ function planProblems(
 ): readonly Diagnostic[] {
   if (request.mode !== "normal") return [];
   const isGenerating = request.generateConfigPath !== undefined;
-  const lost = !isGenerating && dialect.name === "tofu" ? missingImportTargets(config, dialect) : [];
-  return [...(isGenerating ? notGenerated(config, dialect) : lost), ...stillDeclared(removed, config, dialect)];
+  // Nothing is generated for a resource that is in the state. Terraform plans to destroy it, OpenTofu fails.
+  const needsBlock = (target: ConfigResource) =>
+    !isGenerating || request.priorState.resources.has(formatConfigResource(target));
+  const lost = dialect.name === "tofu" ? missingImportTargets(config, dialect, needsBlock) : [];
+  return [...(isGenerating ? notGenerated(config, dialect) : []), ...lost, ...stillDeclared(removed, config, dialect)];
 }
 
 function lostImports(

@@ -133,6 +133,12 @@ async function change(
   const { block, config: written, name } = instance;
   const making = isReplace(plan.change.action) ? { ...plan.change, action: "create" as const } : plan.change;
   if (onlySensitivityChanges(plan)) {
+    // The provider is not called, but the update is reported and counted like any other.
+    await withProgress(instance, making, undefined, async () => ({
+      value: making.after,
+      private: plan.private,
+      failed: false,
+    }));
     const object = prior && { ...prior, value: making.after, dependencies: block.dependencies };
     if (object !== undefined) keep(instance, task, object, effects, diags);
     return { object, failed: false };
