@@ -2,6 +2,7 @@ import type { Graph } from "@landform/dag";
 import { connectChecks } from "../ordering/connect-checks.js";
 import { connectDestroys } from "../ordering/connect-destroys.js";
 import { connectInstanceActions } from "../ordering/connect-instance-actions.js";
+import { connectOwnInstances } from "../ordering/connect-own-instances.js";
 import { connectTriggers } from "../ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "../ordering/drop-edges-between-providers.js";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
@@ -17,6 +18,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
     start: config,
     steps: {
       addChanges,
+      connectOwnInstances,
       connectDestroys,
       connectChecks,
       dropEdgesBetweenProviders,

@@ -156,7 +156,7 @@ function inLifecycle({ lifecycle }: ResourceConfig, input: Input): readonly Refe
 /** Provisioners for destroying see nothing but their own resource. */
 function inProvisioners(config: ResourceConfig, input: Input): readonly Reference[] {
   const provisioners = config.provisioners.filter((provisioner) => provisioner.when === "create");
-  if (provisioners.length === 0) return [];
+  if (provisioners.length === 0 && config.connection === undefined) return [];
   const connections = [config.connection, ...provisioners.map(({ connection }) => connection)];
   return [
     ...provisioners.flatMap(({ type, body }) => inBody(body, input.schemas.provisioner(type), input)),

@@ -1,7 +1,8 @@
-import { formatConfigResource } from "@landform/addrs";
+import { formatConfigResource, type InstanceKey } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import { type Graph, reachable, topologicalOrder } from "@landform/dag";
 import type { ConfigGraphInput } from "./config-graph-input.js";
+import { ownReferenceKeys } from "./own-references.js";
 import { readDependencies } from "./read-dependencies.js";
 import { isOfResource } from "./transforms/keep-selected.js";
 import type { ConfigVertex, ExpansionVertex, OrphanVertex, ResourceVertex } from "./vertex.js";
@@ -15,9 +16,16 @@ export interface ResourceFacts {
   readonly createBeforeDestroy: boolean;
   /** The resources whose pending changes put off reading a data source. */
   readonly readsAfter: readonly string[];
+  /** The instances of its own that it refers to. */
+  readonly ownReferenceKeys: readonly InstanceKey[];
 }
 
-export const noFacts: ResourceFacts = { dependencies: [], createBeforeDestroy: false, readsAfter: [] };
+export const noFacts: ResourceFacts = {
+  dependencies: [],
+  createBeforeDestroy: false,
+  readsAfter: [],
+  ownReferenceKeys: [],
+};
 
 export interface FactsOptions {
   /** Until they are gone, resources without a block count as parts of the module that they are in, if that is called. */
@@ -49,6 +57,7 @@ export function resourceFacts(
       dependencies: sorted,
       createBeforeDestroy: createFirst.has(resource),
       readsAfter: resource.config.mode === "managed" ? [] : hasConditions(resource) ? sorted : readsAfter(vertex),
+      ownReferenceKeys: ownReferenceKeys(vertex, input),
     });
   }
   return facts;

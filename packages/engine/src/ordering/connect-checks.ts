@@ -1,5 +1,6 @@
 import type { GraphDraft } from "@landform/dag";
 import type { BarrierVertex, Vertex } from "../graph/vertex.js";
+import { connectUnlessCyclic } from "./connect-unless-cyclic.js";
 
 /** Read the data sources of checks when everything else has been done: checks are about what came of it. Needs all changes. */
 export function connectChecks(draft: GraphDraft<Vertex>): void {
@@ -9,7 +10,10 @@ export function connectChecks(draft: GraphDraft<Vertex>): void {
   const start: BarrierVertex = { kind: "barrier", label: "start of checks" };
   draft.add(start);
   for (const vertex of nested) draft.connect({ vertex, waitsFor: start });
-  for (const waitsFor of made) {
-    if (waitsFor.resource.config.mode === "managed") draft.connect({ vertex: start, waitsFor });
-  }
+  const managed = made.filter(({ resource }) => resource.config.mode === "managed");
+  // A resource that depends on the module of a check has to come after it.
+  connectUnlessCyclic(
+    draft,
+    managed.map((waitsFor) => ({ vertex: start, waitsFor })),
+  );
 }

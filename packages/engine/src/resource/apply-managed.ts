@@ -32,6 +32,8 @@ export interface ApplyTask {
   readonly deposedKey?: string;
   /** Writes down at once what must not be forgotten while provisioners run. */
   readonly record: (effect: Effect) => void;
+  /** Makes a new object visible under its address, which its provisioners may use instead of `self`. */
+  readonly publish: (value: Value) => void;
   /** Called with the final planned value. The change is made only if it returns true. */
   readonly beforeChange: ((planned: Value) => Promise<boolean>) | undefined;
 }
@@ -185,6 +187,7 @@ async function provision(
   const written: Effect[] = [];
   if (damaged !== undefined) keep(instance, task, damaged, written, diags);
   for (const effect of written) task.record(effect);
+  task.publish(made.value);
   const provisioning = { provisioners, connection: config.connection, scope };
   return { ...made, failed: !(await runProvisioners(instance, provisioning, made.value, diags)) };
 }

@@ -1,7 +1,9 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsResourceInstance, type InstanceKey } from "@landform/addrs";
+import type { Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { missingSelf } from "../../checks/missing-self.js";
-import { instanceData } from "../../evaluate/repetition.js";
+import { errorAt } from "../../diagnostics.js";
+import { hasInstance, instanceData, type Repetition } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { ApplyVertex } from "../../graph/vertex.js";
 import { invokeInOrder } from "../../invocations/invoke-instance-actions.js";
@@ -22,8 +24,9 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
   const block = resourceBlockFor(address.resource, change.provider, run, facts, diags);
   const module = run.modules.at(address.module);
   const live = module?.resource(resource.localName);
-  if (block === undefined || module === undefined || live === undefined)
-    return { ...nothingFound, diagnostics: diags.items };
+  if (block === undefined) return { ...nothingFound, diagnostics: diags.items };
+  if (module === undefined || live === undefined || lacksEachValue(live.repetition, address.key))
+    return { ...nothingFound, diagnostics: [noLongerDeclared(address)] };
   const data = instanceData(live.repetition, address.key);
   const scope = run.scopes.in(module, data);
   const management = { kind: "declared", config: resource.config, module, data } as const;
@@ -39,6 +42,13 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
     config: resource.config,
     scope,
   };
+  const valueEffect = (value: Value): Effect => ({
+    kind: "instanceValue",
+    module,
+    resource: resource.localName,
+    key: address.key,
+    value,
+  });
   const actions = run.instanceActions.get(instance.name);
   const found = await run.limiter.run(async () => {
     // It may have waited for its turn until after an interrupt: nothing new begins then.
@@ -52,6 +62,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
             stored: run.working.getObject(address),
             missing: () => missingSelf(address.key, run.working.getResource(address)?.instances, run.context.dialect),
             record: run.record,
+            publish: (value) => run.record(valueEffect(value)),
             beforeChange:
               actions && (async (value) => (await invokeInOrder(actions.before, value, run, diags)) === "continue"),
             ...deposing(vertex),
@@ -60,10 +71,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
         );
   });
   if (found === undefined) return { ...nothingFound, diagnostics: diags.items };
-  const value: Effect[] =
-    found.value === undefined
-      ? []
-      : [{ kind: "instanceValue", module, resource: resource.localName, key: address.key, value: found.value }];
+  const value = found.value === undefined ? [] : [valueEffect(found.value)];
   const answered = {
     kind: "answered",
     operation: operationOf(instance, change.change.action, vertex.deposedKey),
@@ -74,4 +82,13 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
 
 function deposing({ deposedKey }: ApplyVertex) {
   return deposedKey === undefined ? {} : { deposedKey };
+}
+
+function lacksEachValue(repetition: Repetition, key: InstanceKey): boolean {
+  return repetition.kind === "forEach" && !hasInstance(repetition, key);
+}
+
+function noLongerDeclared(address: AbsResourceInstance) {
+  const detail = `The planned change for ${formatAbsResourceInstance(address)} cannot be completed, because the instances of the resource or its module differ from those in the plan. This happens when they depend on files that have changed since. Create a new plan and apply that one.`;
+  return errorAt(undefined, "Planned instance is no longer declared", detail);
 }

@@ -14,6 +14,11 @@ describe("a block that refers to itself", () => {
       block: 'for_each = toset(["x", "y"])\nvalue = test_object.a',
       want: 'Cycle: test_object.a["y"], test_object.a["x"]',
     },
+    { block: "count = 2\ndepends_on = [test_object.a]", want: "Cycle: test_object.a[1], test_object.a[0]" },
+    {
+      block: 'count = 3\nprovisioner "local-exec" { command = coalesce(test_object.a[0].id, test_object.a[2].id) }',
+      want: "Cycle: test_object.a[2], test_object.a[0]",
+    },
   ])("is wrong: $block", async ({ block, want }) => {
     expect(await planned(`resource "test_object" "a" {\n${block}\n}`)).toContain(want);
   });

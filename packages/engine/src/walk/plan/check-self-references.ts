@@ -1,26 +1,24 @@
-import { formatAbsResourceInstance, formatReferenceable, formatResource, type Reference } from "@landform/addrs";
+import { formatAbsResourceInstance, formatReferenceable, type Reference } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { referencesIn, referencesInBody } from "@landform/lang";
 import { errorAt } from "../../diagnostics.js";
 import { instanceKeys } from "../../evaluate/repetition.js";
 import { cycleProblem } from "../../graph/build-graph.js";
+import { keyOf, refersTo } from "../../graph/own-references.js";
 import { referencesOf } from "../../graph/references-of.js";
 import type { ExpansionVertex } from "../../graph/vertex.js";
 import { resourceSchema } from "../../providers/schemas.js";
 import { expandResource } from "../expand-resource.js";
 import type { Findings } from "../findings.js";
-import type { Run } from "../run.js";
+import type { PlanRun } from "./plan-run.js";
 
 /**
- * Report arguments of a block that refer to the block. Its conditions and provisioners may, and in OpenTofu `count` and
- * `for_each` find that there are no instances yet.
+ * Report arguments of a block that refer to the block. Its provisioners and `depends_on` may name one instance, and in
+ * OpenTofu `count` and `for_each` find that there are no instances yet.
  */
-export function checkSelfReferences(expansion: ExpansionVertex, run: Run): Findings | undefined {
-  const { config, provider, localName } = expansion.resource;
-  const isOwn = ({ subject }: Reference) =>
-    (subject.kind === "resource" || subject.kind === "resourceInstance") &&
-    subject.resource.name === config.name &&
-    formatResource(subject.resource) === localName;
+export function checkSelfReferences(expansion: ExpansionVertex, run: PlanRun): Findings | undefined {
+  const { config, provider } = expansion.resource;
+  const isOwn = (reference: Reference) => refersTo(reference, expansion.resource);
   const groups = referencesOf(expansion, {
     config: run.context.config,
     schemas: run.schemas,
@@ -35,31 +33,29 @@ export function checkSelfReferences(expansion: ExpansionVertex, run: Run): Findi
   const inRepetition = repetition.flatMap((each) => referencesIn(each, ignored, options)).filter(isOwn);
   if (inRepetition.length > 0) return { diagnostics: inRepetition.map(selfReference), effects: [] };
   const own = referencesInBody(config.body, schema.block, ignored, options).filter(isOwn);
-  const diagnostics = own.length === 0 ? [] : problemsOfInstances(own, expansion, run);
+  const diagnostics = problemsOfInstances(own, expansion, run);
   return diagnostics.length === 0 ? undefined : { diagnostics, effects: [] };
 }
 
-/**
- * Without instances there is nothing that refers to itself; several that refer to the block as a whole need each other
- * in a circle.
- */
-function problemsOfInstances(own: readonly Reference[], expansion: ExpansionVertex, run: Run): readonly Diagnostic[] {
+/** Without instances nothing refers to itself. If the block refers to several, they need each other in a cycle. */
+function problemsOfInstances(
+  own: readonly Reference[],
+  expansion: ExpansionVertex,
+  run: PlanRun,
+): readonly Diagnostic[] {
   const { resource } = expansion.resource.address;
+  const referred = [...own.map(keyOf), ...(run.facts.get(expansion.resource)?.ownReferenceKeys ?? [])];
   return expandResource(expansion, run).effects.flatMap((effect) => {
     if (effect.kind !== "resourceExpanded") return [];
     const keys = instanceKeys(effect.repetition);
-    const whole = own.filter((reference) => keyOf(reference) === undefined);
-    if (keys.length > 1 && whole.length > 0) {
+    const needed = referred.includes(undefined) ? keys : keys.filter((key) => referred.includes(key));
+    if (needed.length > 1) {
       const { address: module } = effect.module;
-      return [cycleProblem(keys.map((key) => formatAbsResourceInstance({ module, resource, key })).reverse())];
+      return [cycleProblem(needed.map((key) => formatAbsResourceInstance({ module, resource, key })).reverse())];
     }
     const itself = own.filter((reference) => keyOf(reference) === undefined || keys.includes(keyOf(reference)));
     return keys.length === 0 ? [] : itself.map(selfReference);
   });
-}
-
-function keyOf({ subject }: Reference) {
-  return subject.kind === "resourceInstance" ? subject.key : undefined;
 }
 
 function selfReference({ subject, range }: Reference): Diagnostic {
