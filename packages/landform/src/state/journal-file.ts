@@ -46,6 +46,11 @@ export class JournalFile implements ApplyJournal {
     return this.#changes;
   }
 
+  /** The file exists, but a failed write ended it early. */
+  get isPartial(): boolean {
+    return this.#isStopped && this.#descriptor !== undefined;
+  }
+
   begin(operation: ProviderOperation): void {
     this.#open.add(nameOf(operation));
     this.#write({ kind: "begin", ...operation });
@@ -157,10 +162,10 @@ function createJournal(file: string, records: readonly JournalRecord[], writer: 
 }
 
 export function removeJournal(file: string): void {
-  rmSync(file, { force: true });
   try {
+    rmSync(file, { force: true });
     rmdirSync(path.dirname(file));
   } catch {
-    // Other workspaces have journals there.
+    // Other workspaces have journals there, or the directory has become read-only. The state is saved either way.
   }
 }

@@ -1,14 +1,15 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { Dialect } from "@landform/addrs";
 import { stringValue } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
-import { emptyState, type State } from "@landform/state";
+import { emptyState, readStateFile, type State } from "@landform/state";
 import { describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
 import { dialects } from "../dialects.js";
 import { initProject } from "../init/init-project.js";
 import { openProject } from "../project.js";
 import { applyPlan, importIntoState, planProject } from "../run-operation.js";
+import { JournalWriter } from "./journal-text.js";
 import { recoverJournal } from "./recover-journal.js";
 import { type StateOptions, StateSession } from "./state-session.js";
 
@@ -81,6 +82,38 @@ it("does not save the imports and moves of a plan that is rejected", async () =>
   expect((await apply()).diagnostics).toMatchObject([{ summary: "Cannot apply incomplete plan" }]);
   await session.close();
   expect(await addresses()).toEqual(["terraform_data.old"]);
+});
+
+it.each(["complete", "partial"])("accepts the errored.tfstate of a local state with a %s journal", async (journal) => {
+  await (await planned(resource("old"))).apply();
+  const { project, session, plan } = await planned(resource("old") + resource("a") + resource("b"), {
+    local: { backupPath: "main.tf/backup" },
+  });
+  const format = vi.spyOn(JournalWriter.prototype, "format");
+  // The journal ends after the first change.
+  vi.spyOn(session, "checkpoint").mockImplementation(() => {
+    if (journal === "partial")
+      format.mockImplementation(() => {
+        throw new Error("the disk is full");
+      });
+  });
+  await applyPlan(project, session, plan, { variables });
+  await session.close();
+  format.mockRestore();
+  if (journal === "partial") await open();
+  const { session: next } = await open();
+  const { value: file } = readStateFile(readFileSync("errored.tfstate"), dialects.tofu);
+  invariant(file !== undefined, "the errored state can be read");
+  expect(next.manager.replace(file, { force: next.completesRecovery(file) })).toBeUndefined();
+});
+
+it("finishes an apply whose journal cannot be deleted", async () => {
+  const { session, apply } = await planned(resource("a"));
+  vi.spyOn(session, "countChange").mockImplementation(() => {
+    rmSync(".terraform/journal", { recursive: true });
+    writeFileSync(".terraform/journal", "");
+  });
+  expect((await apply()).diagnostics).toEqual([]);
 });
 
 describe("a second interrupt", () => {

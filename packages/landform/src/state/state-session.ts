@@ -110,6 +110,8 @@ export class StateSession {
   /** Before the first change, and the changes since. */
   #firstSerial = 0;
   #changes = 0;
+  /** The serial of the last write, even if it failed. */
+  #attemptedSerial = 0;
   #timer: NodeJS.Timeout | undefined;
 
   private constructor(
@@ -287,7 +289,10 @@ export class StateSession {
     const countsSteps = this.#dialect.name === "terraform" && this.#store.writesUnchanged;
     return this.manager.persist({
       minimumSerial: countsSteps ? this.#firstSerial + steps : 0,
-      onWrite: (serial) => this.#journal?.saving(serial),
+      onWrite: (serial) => {
+        this.#attemptedSerial = serial;
+        this.#journal?.saving(serial);
+      },
     });
   }
 
@@ -322,8 +327,16 @@ export class StateSession {
       this.#journal?.finish(savedChanges);
       return { diagnostics };
     }
-    const errored = await saveErroredState(this.manager.file(), this.#directory, this.#dialect, this.#encryption.state);
+    const errored = await saveErroredState(this.#erroredFile(), this.#directory, this.#dialect, this.#encryption.state);
     return { ...errored, diagnostics: [...diagnostics, ...errored.diagnostics] };
+  }
+
+  /** `state push` must find this newer than the stored snapshot, and than one recovered from a partial journal. */
+  #erroredFile(): StateFile {
+    const file = this.manager.file();
+    // A failed write has already raised the serial, except for a local file.
+    const serial = Math.max(this.#attemptedSerial, file.serial + (this.#store.writesUnchanged ? 1 : 0));
+    return { ...file, serial: this.#journal?.isPartial === true ? serial + 1 : serial };
   }
 
   /** Wait for pending writes, including those of abandoned work, then release the lock. */
