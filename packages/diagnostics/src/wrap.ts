@@ -13,7 +13,7 @@ function wrapLine(line: string, width: number): string {
   const lines: string[] = [];
   let current = "";
   // A run of blanks stays with the word before it, so that double blanks inside a line survive.
-  for (const [, blanks = "", word = ""] of line.matchAll(/( *)([^ ]+)/g)) {
+  for (const [, blanks = "", word = ""] of line.matchAll(/( *)([^ ]+)/gy)) {
     if (current !== "" && length(current) + blanks.length + length(word) > width) {
       lines.push(current);
       current = word;
@@ -21,7 +21,8 @@ function wrapLine(line: string, width: number): string {
       current += blanks + word;
     }
   }
-  const trailing = / *$/.exec(line)?.[0] ?? "";
+  // The lookbehind, like the sticky flag above, avoids rescanning a long run of blanks from each of its positions.
+  const trailing = /(?<! ) *$/.exec(line)?.[0] ?? "";
   lines.push(length(current) + trailing.length > width ? current : current + trailing);
   return lines.join("\n");
 }
