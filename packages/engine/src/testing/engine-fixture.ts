@@ -33,6 +33,7 @@ export async function loadFiles(files: Files, dialect: Dialect = tofu): Promise<
   const { value, diagnostics } = await loadConfig(".", {
     dialect,
     files: filesIn(files),
+    queryFiles: true,
     resolveModule: ({ call, parentDirectory }) => ({ directory: join(parentDirectory, call.source) }),
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory: "." }),
   });

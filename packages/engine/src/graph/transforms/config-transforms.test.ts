@@ -1,26 +1,40 @@
+import { type Dialect, dialects } from "@landform/addrs";
 import { GraphDraft } from "@landform/dag";
 import { DiagnosticList } from "@landform/diagnostics";
 import { describe, expect, it } from "vitest";
-import { plan } from "../../operations/plan.js";
 import { loadSchemas } from "../../providers/load-schemas.js";
 import { withProviders } from "../../providers/with-providers.js";
 import { indexState } from "../../state-index.js";
-import { applied, contextFor, type Files, planRequest } from "../../testing/engine-fixture.js";
+import { action, trigger, object as triggering } from "../../testing/action-fixture.js";
+import {
+  applied,
+  contextFor,
+  type Files,
+  formatDiagnostics,
+  planRequest,
+  terraform,
+} from "../../testing/engine-fixture.js";
 import { changedLines, graphLines } from "../../testing/graph-text.js";
 import { TestCloud } from "../../testing/test-provider.js";
 import type { GraphTransform } from "../build-graph.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import { parseSelection } from "../selection.js";
 import type { ConfigVertex } from "../vertex.js";
+import { addActionBlocks } from "./add-action-blocks.js";
 import { addModuleCalls } from "./add-module-calls.js";
 import { addNamedValues } from "./add-named-values.js";
 import { addOrphans } from "./add-orphans.js";
 import { addProviders } from "./add-providers.js";
 import { addResources } from "./add-resources.js";
+import { addTriggers } from "./add-triggers.js";
+import { checkPassedProviders } from "./check-passed-providers.js";
 import { connectModules } from "./connect-modules.js";
+import { breakFunctionCycles, connectProviderFunctions } from "./connect-provider-functions.js";
 import { connectReferences } from "./connect-references.js";
 import { keepForDestroy } from "./keep-for-destroy.js";
+import { keepForQuery } from "./keep-for-query.js";
 import { keepSelected } from "./keep-selected.js";
+import { reportInvalidReferences } from "./report-invalid-references.js";
 
 type Step = GraphTransform<ConfigVertex, ConfigGraphInput>;
 
@@ -28,6 +42,11 @@ const object = (name: string, more = "") => `resource "test_object" "${name}" {\
 const module: Files = {
   "main.tf": `module "m" {\n  source = "./m"\n  in = "x"\n}\n`,
   "m/main.tf": `variable "in" {}\n${object("a", "value = var.in")}output "out" {\n  value = test_object.a.id\n}\n`,
+};
+const notifying: Files = { "main.tf": action("n") + triggering("a", trigger("after_create", ["n"])) };
+const required = 'terraform {\n  required_providers {\n    test = { source = "hashicorp/test" }\n  }\n}\n';
+const shouting: Files = {
+  "main.tf": `${required}locals {\n  l = provider::test::shout("x")\n}\nprovider "test" {\n  region = local.l\n}\n`,
 };
 
 describe("steps that make the graph of a configuration", () => {
@@ -57,6 +76,48 @@ describe("steps that make the graph of a configuration", () => {
       step: addProviders,
       before: [addResources],
       files: { "main.tf": `provider "test" {\n  alias = "x"\n}\n${object("a", "provider = test.x")}${object("b")}` },
+    },
+    {
+      name: "addActionBlocks",
+      step: addActionBlocks,
+      before: [],
+      files: notifying,
+      dialect: dialects["terraform-1.15"],
+    },
+    {
+      name: "addTriggers",
+      step: addTriggers,
+      before: [addResources, addActionBlocks],
+      files: notifying,
+      dialect: dialects["terraform-1.15"],
+    },
+    {
+      name: "connectProviderFunctions",
+      step: connectProviderFunctions,
+      before: [addNamedValues, addProviders],
+      files: shouting,
+    },
+    {
+      name: "breakFunctionCycles",
+      step: breakFunctionCycles,
+      before: [addNamedValues, addProviders, connectProviderFunctions, connectReferences],
+      files: shouting,
+    },
+    {
+      name: "checkPassedProviders",
+      step: checkPassedProviders,
+      before: [],
+      files: {
+        "main.tf": `${required}module "m" {\n  source    = "./m"\n  providers = { test = test.absent }\n}\n`,
+        "m/main.tf": required,
+      },
+    },
+    {
+      name: "reportInvalidReferences",
+      step: reportInvalidReferences,
+      before: [],
+      files: { "main.tf": object("a", "depends_on = [test_object]") },
+      dialect: terraform,
     },
     {
       name: "connectReferences",
@@ -90,6 +151,17 @@ describe("steps that make the graph of a configuration", () => {
       excludes: ["test_object.a"],
     },
     {
+      name: "keepForQuery",
+      step: keepForQuery,
+      before: [addResources, connectReferences],
+      files: {
+        "main.tf": object("needed") + object("other"),
+        "main.tfquery.hcl":
+          'list "test_object" "l" {\n  provider = test\n  count = length(test_object.needed.name)\n}\n',
+      },
+      dialect: dialects["terraform-1.15"],
+    },
+    {
       name: "keepForDestroy",
       step: keepForDestroy,
       before: [addModuleCalls, addNamedValues, addResources, addProviders, connectReferences],
@@ -113,15 +185,14 @@ interface Case {
   readonly state?: string;
   readonly targets?: readonly string[];
   readonly excludes?: readonly string[];
+  readonly dialect?: Dialect;
 }
 
-/** What a step adds to a draft and takes away from it. */
-async function changed({ step, before, files, state, targets = [], excludes = [] }: Case): Promise<string> {
+/** What a step adds to a draft and takes away from it, and what it reports. */
+async function changed({ step, before, files, state, targets = [], excludes = [], ...given }: Case): Promise<string> {
   const cloud = new TestCloud();
   const prior = state === undefined ? planRequest.priorState : (await applied(state, { cloud })).state;
-  const context = await contextFor(files, cloud);
-  const { diagnostics } = await plan(context, { ...planRequest, priorState: prior });
-  expect(diagnostics).toEqual([]);
+  const context = await contextFor(files, cloud, given.dialect);
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
     const schemas = await loadSchemas(context, prior, providers, diags);
@@ -130,9 +201,9 @@ async function changed({ step, before, files, state, targets = [], excludes = []
     const input: ConfigGraphInput = { config, state: indexState(prior), schemas, dialect, selection };
     const draft = new GraphDraft<ConfigVertex>();
     for (const earlier of before) earlier(draft, input, diags);
+    expect(diags.items).toEqual([]);
     const lines = graphLines(draft);
     step(draft, input, diags);
-    expect(diags.items).toEqual([]);
-    return changedLines(lines, graphLines(draft));
+    return changedLines(lines, graphLines(draft)) + formatDiagnostics(diags.items);
   });
 }
