@@ -291,7 +291,8 @@ const edits: Readonly<Record<string, OneEdit>> = {
   failLater(edit, { random }) {
     return changeResource(edit.stack, random, ({ item }) => {
       const fail = random.pick(["create", "half", "update", "delete", "lie"]) ?? "";
-      return item.type === "world_thing" ? { ...item, args: { ...item.args, fail: raw(`"${fail}"`) } } : item;
+      const value = item.id % 2 === 0 ? `${isFirstInstance(item.repeat)} ? null : "${fail}"` : `"${fail}"`;
+      return item.type === "world_thing" ? { ...item, args: { ...item.args, fail: raw(value) } } : item;
     });
   },
   replaceOption(edit, { random }) {
@@ -310,6 +311,12 @@ const edits: Readonly<Record<string, OneEdit>> = {
     return { options: [...edit.options, random.pick(modes) ?? ""] };
   },
 };
+
+/** References name the first instance, so sparing it shows whether they wait for the others. */
+function isFirstInstance(repeat: Repeat): string {
+  if (repeat.kind === "single") return "false";
+  return repeat.kind === "count" ? "count.index == 0" : `each.key == "${repeat.keys[0] ?? ""}"`;
+}
 
 const changeable = ["size", "text", "label", "kind", "part", "code"];
 const modes = ["-refresh-only", "-destroy", "-refresh=false"];

@@ -1,7 +1,9 @@
+import type { InstanceKey } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { Graph } from "@landform/dag";
+import { keyOf } from "../graph/own-references.js";
 import { referencesOf } from "../graph/references-of.js";
-import type { ConfigVertex, VariableVertex, Vertex } from "../graph/vertex.js";
+import { isConfigVertex, type VariableVertex, type Vertex } from "../graph/vertex.js";
 import { VertexIndex } from "../graph/vertex-index.js";
 import type { DrawingInput } from "./drawing-input.js";
 import type { DrawnVertex } from "./drawn-vertex.js";
@@ -14,7 +16,7 @@ export function connectParts(sketch: Sketch, graph: Graph<Vertex>, input: Drawin
     const part = sketch.parts.get(vertex);
     if (part === undefined) return;
     if (vertex.kind === "variable" && part.first !== part.last) {
-      connectVariable(vertex);
+      connectVariable(vertex, new Set((graph.dependencies[index] ?? []).flatMap((at) => graph.vertices[at] ?? [])));
       return;
     }
     if (vertex.kind === "expansion") sketch.connect(part.first, sketch.provider(vertex.resource.provider));
@@ -33,7 +35,7 @@ function asksProvider(vertex: Vertex): boolean {
 }
 
 function moduleOf(vertex: Vertex): ModuleNode | undefined {
-  return "module" in vertex ? vertex.module : undefined;
+  return isConfigVertex(vertex) ? vertex.module : undefined;
 }
 
 /** Inside of a module one waits for its expansion, outside until all of it is done. */
@@ -49,9 +51,9 @@ function variableConnector(
   sketch: Sketch,
   graph: Graph<Vertex>,
   input: DrawingInput,
-): (vertex: VariableVertex) => void {
+): (vertex: VariableVertex, dependencies: ReadonlySet<Vertex>) => void {
   const index = new VertexIndex(graph.vertices.filter(isConfigVertex), input.config);
-  return (vertex) => {
+  return (vertex, dependencies) => {
     const part = sketch.parts.get(vertex);
     if (part === undefined) return;
     for (const step of [part.first, part.last]) sketch.connect(step, sketch.openings.get(vertex.module));
@@ -62,7 +64,8 @@ function variableConnector(
     ] as const) {
       for (const reference of found?.references ?? []) {
         if (found === undefined) continue;
-        for (const other of index.referredTo(found.module, reference)) {
+        const referred = index.referredTo(found.module, reference);
+        for (const other of referred.flatMap((block) => narrowed(block, keyOf(reference), dependencies))) {
           sketch.connect(step, waitedFor(sketch, other, found.module));
         }
       }
@@ -70,6 +73,10 @@ function variableConnector(
   };
 }
 
-function isConfigVertex(vertex: Vertex): vertex is ConfigVertex {
-  return "module" in vertex;
+/** The block that a reference names, or the changes of one instance where the graph waits for those instead. */
+function narrowed(block: Vertex, key: InstanceKey, dependencies: ReadonlySet<Vertex>): readonly Vertex[] {
+  if (block.kind !== "resource" || dependencies.has(block)) return [block];
+  return [...dependencies].filter(
+    (other) => other.kind === "apply" && other.resource === block && other.change.address.key === key,
+  );
 }

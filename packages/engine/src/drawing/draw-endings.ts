@@ -1,7 +1,7 @@
 import { formatAbsProviderConfig, formatConfigResource } from "@landform/addrs";
 import { reachable } from "@landform/dag";
 import { addToGroup } from "@landform/diagnostics";
-import { isEphemeral, type ResourceVertex, type Vertex } from "../graph/vertex.js";
+import { isConfigVertex, isEphemeral, type ResourceVertex, type Vertex } from "../graph/vertex.js";
 import type { DrawnVertex } from "./drawn-vertex.js";
 import type { Sketch } from "./sketch.js";
 
@@ -24,7 +24,7 @@ function closeModules(sketch: Sketch, vertices: readonly Vertex[]): void {
       sketch.connect(sketch.closings.get(vertex.module), closing);
       continue;
     }
-    const closing = "module" in vertex ? sketch.closings.get(vertex.module) : undefined;
+    const closing = isConfigVertex(vertex) ? sketch.closings.get(vertex.module) : undefined;
     for (const step of [part.first, part.last]) sketch.connect(closing, step);
   }
 }

@@ -5,6 +5,7 @@ import { connectInstanceActions } from "../ordering/connect-instance-actions.js"
 import { connectOwnInstances } from "../ordering/connect-own-instances.js";
 import { connectTriggers } from "../ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "../ordering/drop-edges-between-providers.js";
+import { narrowInstanceReferences } from "../ordering/narrow-instance-references.js";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
 import type { GraphRecipe } from "./build-graph.js";
 import { addChanges } from "./transforms/add-changes.js";
@@ -18,6 +19,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
     start: config,
     steps: {
       addChanges,
+      narrowInstanceReferences,
       connectOwnInstances,
       connectDestroys,
       connectChecks,

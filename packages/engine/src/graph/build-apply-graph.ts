@@ -45,6 +45,6 @@ export function buildApplyGraph(
     ? buildGraph({ ...configGraph, start: whole, steps: { keepSelected } }, input, diags, log)
     : whole;
   const facts = resourceFacts(whole, input, { countsOrphans: false });
-  const graph = selected && buildGraph(applyGraph(selected), { plan, facts }, diags, log);
+  const graph = selected && buildGraph(applyGraph(selected), { config, schemas, dialect, plan, facts }, diags, log);
   return graph && { graph, facts, input, instanceActions: indexInstanceActions(whole.vertices, plan.invocations) };
 }

@@ -167,6 +167,10 @@ export interface BarrierVertex {
   readonly precedes?: ChangeVertex | undefined;
 }
 
+export function isConfigVertex(vertex: Vertex): vertex is ConfigVertex {
+  return "module" in vertex;
+}
+
 /** Is it opened and closed in every walk, and never stored? */
 export function isEphemeral({ config }: ResourceVertex): boolean {
   return config.mode === "ephemeral";

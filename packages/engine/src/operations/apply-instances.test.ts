@@ -1,5 +1,5 @@
 import { assert, describe, expect, it } from "vitest";
-import { applied, contextFor, planRequest } from "../testing/engine-fixture.js";
+import { applied, contextFor, formatState, planRequest, terraform, tofu } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { apply } from "./apply.js";
 import { plan } from "./plan.js";
@@ -25,6 +25,45 @@ describe("a provisioner that names its own resource", () => {
 }`);
     expect(log).toEqual(["create 1", "1 joins id1", "create 0", "0 joins id1"]);
   });
+});
+
+describe("when one instance of a resource fails", () => {
+  it.each([
+    { user: "value = test_object.a[1].id", isCreated: true },
+    { user: "value = local.second", isCreated: true },
+    { user: "depends_on = [test_object.a[1]]", isCreated: true },
+    { user: "value = test_object.a[0].id", isCreated: false },
+    { user: "value = [test_object.a[1].id, length(test_object.a)]", isCreated: false },
+    { user: "value = test_object.a[0 + 1].id", isCreated: false },
+    { user: 'value = test_object.a["1"].id', isCreated: false },
+  ])("a resource with $user is created: $isCreated", async ({ user, isCreated }) => {
+    const cloud = new TestCloud();
+    cloud.failing.add("create 0");
+    const config = `resource "test_object" "a" {
+  count = 2
+  name  = count.index
+}
+locals { second = test_object.a[1].id }
+resource "test_object" "b" {
+  name = "b"
+  ${user}
+}`;
+    const { log } = await applied(config, { cloud });
+    expect(log).toEqual(["create 0", "create 1", ...(isCreated ? ["create b"] : [])]);
+  });
+});
+
+it.each([
+  { dialect: terraform, want: ["test_object.a", "test_object.b"] },
+  { dialect: tofu, want: ["test_object.b"] },
+])("$dialect.name keeps $want if b depends on the forgotten a and cannot be destroyed", async ({ dialect, want }) => {
+  const cloud = new TestCloud();
+  const before = 'resource "test_object" "a" {}\nresource "test_object" "b" {\nname = "b"\nvalue = test_object.a.id\n}';
+  const { state: priorState } = await applied(before, { cloud, dialect });
+  cloud.failing.add("destroy b");
+  const after = "removed {\nfrom = test_object.a\nlifecycle { destroy = false }\n}";
+  const { state } = await applied(after, { cloud, dialect, priorState });
+  expect(formatState(state).match(/^\S+/gm)).toEqual(want);
 });
 
 it("orders resources by a connection block without provisioners", async () => {

@@ -8,11 +8,11 @@ import {
 } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
 import type { State } from "@landform/state";
-import type { ApplyVertex, DestroyVertex } from "../graph/vertex.js";
+import type { ApplyVertex, DestroyVertex, ForgetVertex } from "../graph/vertex.js";
 import { isDestroyedLate } from "./object-before.js";
 
-/** What happens to objects of one resource: they are made or changed, or destroyed before or after that. */
-export type Stage = "changed" | "destroyed early" | "destroyed late";
+/** What happens to objects of one resource: they are made or changed, destroyed before or after that, or forgotten. */
+export type Stage = "changed" | "destroyed early" | "destroyed late" | "forgotten";
 
 /** All that happens at one stage to the objects of one resource that count for some other object. */
 export interface ChangeGroup {
@@ -21,7 +21,7 @@ export interface ChangeGroup {
   readonly members: readonly Member[];
 }
 
-type Member = ApplyVertex | DestroyVertex;
+type Member = ApplyVertex | DestroyVertex | ForgetVertex;
 
 /** Finds what is going to happen to a resource. */
 export class ChangeGroups {
@@ -68,6 +68,7 @@ function groupChanges(vertices: readonly Member[], state: State): ReadonlyMap<st
 
 function stageOf(vertex: Member, state: State): Stage | undefined {
   if (vertex.kind === "apply") return vertex.change.change.action === "no-op" ? undefined : "changed";
+  if (vertex.kind === "forget") return "forgotten";
   return isDestroyedLate(vertex, state) ? "destroyed late" : "destroyed early";
 }
 

@@ -13,14 +13,16 @@ import { isDestroyedLate, objectBefore } from "./object-before.js";
  *
  * - B is destroyed before A is destroyed, and before A is changed;
  * - A is destroyed before B is changed;
- * - but what is destroyed late (because its successor is made first) waits until what is around it has been changed.
+ * - but what is destroyed late (because its successor is made first) waits until what is around it has been changed;
+ * - in Terraform, B is destroyed before A is forgotten, so A stays in the state if that fails.
  *
  * Needs all changes.
  */
-export function connectDestroys(draft: GraphDraft<Vertex>, { plan, facts }: ApplyGraphInput): void {
+export function connectDestroys(draft: GraphDraft<Vertex>, { plan, facts, dialect }: ApplyGraphInput): void {
   const actions = [...draft.vertices()].filter((vertex) => vertex.kind === "destroy" || vertex.kind === "apply");
   if (!actions.some(({ kind }) => kind === "destroy")) return;
-  const groups = new ChangeGroups(actions, plan.priorState);
+  const forgotten = dialect.name === "terraform" ? [...draft.vertices()].filter((each) => each.kind === "forget") : [];
+  const groups = new ChangeGroups([...actions, ...forgotten], plan.priorState);
   const edges = new GroupEdges(draft);
   for (const vertex of actions) {
     const { change } = vertex;
@@ -35,6 +37,7 @@ export function connectDestroys(draft: GraphDraft<Vertex>, { plan, facts }: Appl
         continue;
       }
       edges.allWaitFor(early, vertex);
+      edges.allWaitFor(find("forgotten"), vertex);
       if (!isDestroyedLate(vertex, plan.priorState)) edges.allWaitFor(find("changed"), vertex);
       else if (early === undefined || !isLeftOver(vertex)) edges.waitForAll(vertex, find("changed"));
     }

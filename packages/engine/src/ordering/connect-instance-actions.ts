@@ -69,7 +69,7 @@ function connectDestroyActions(draft: GraphDraft<Vertex>, index: InstanceActions
     const waitsFor = addAfter(draft, { kind: "barrier", label: `${formatActionBlock(action)} (destroy)` }, members);
     return [...reachable(graph, [action], "dependencies")]
       .flatMap((needed) =>
-        needed.kind === "resource" ? (byResource.get(formatConfigResource(needed.address)) ?? []) : [],
+        needed.kind === "expansion" ? (byResource.get(formatConfigResource(needed.resource.address)) ?? []) : [],
       )
       .map((vertex) => ({ vertex, waitsFor }));
   });

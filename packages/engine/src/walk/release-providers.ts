@@ -1,7 +1,7 @@
 import { type AbsProviderConfig, formatAbsProviderConfig } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { functionCallsOf } from "../graph/function-calls.js";
-import { isEphemeral, type Vertex } from "../graph/vertex.js";
+import { isConfigVertex, isEphemeral, type Vertex } from "../graph/vertex.js";
 import type { Run } from "./run.js";
 
 /** A provider configuration, and how many vertices that use it have not finished. */
@@ -35,7 +35,7 @@ function retainLongLived(graph: Graph<Vertex>, { providers, schemas, context: { 
   for (const vertex of graph.vertices) {
     if (vertex.kind === "resource") {
       if (isEphemeral(vertex)) providers.retain(vertex.provider);
-    } else if ("module" in vertex) {
+    } else if (isConfigVertex(vertex)) {
       for (const call of functionCallsOf(vertex, input)) {
         if (call.config === undefined) void providers.any(call.provider);
         else providers.retain(call.config);
