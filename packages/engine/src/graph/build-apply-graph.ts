@@ -5,6 +5,7 @@ import { type InstanceActions, indexInstanceActions } from "../invocations/index
 import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext } from "../operation.js";
 import type { Schemas } from "../providers/schemas.js";
+import { importsByTarget } from "../refactoring/import-targets.js";
 import { indexState } from "../state-index.js";
 import { applyGraph } from "./apply-graph.js";
 import type { ApplyGraphInput } from "./apply-graph-input.js";
@@ -13,6 +14,7 @@ import { configGraph, wholeGraph } from "./config-graph.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { resourceFacts } from "./resource-facts.js";
 import { parseSelection } from "./selection.js";
+import { disconnectImports } from "./transforms/disconnect-imports.js";
 import { keepSelected } from "./transforms/keep-selected.js";
 import type { Vertex } from "./vertex.js";
 
@@ -38,12 +40,14 @@ export function buildApplyGraph(
     dialect,
     ...(plan.mode !== "destroy" && { selection, invoke: parseInvoke(plan, dialect, diags), invokesTriggers: true }),
   };
-  const whole = buildGraph(wholeGraph, input, diags, log);
+  const asPlanned = buildGraph(wholeGraph, input, diags, log);
+  const derive = (steps: typeof configGraph.steps) =>
+    asPlanned && buildGraph({ ...configGraph, start: asPlanned, steps }, input, diags, log);
+  // The plan has done the importing. What `import` blocks refer to only tells what else a target has selected.
+  const whole = importsByTarget(config).size === 0 ? asPlanned : derive({ disconnectImports });
   if (whole === undefined) return undefined;
   const isLimited = input.selection !== undefined || input.invoke !== undefined;
-  const selected = isLimited
-    ? buildGraph({ ...configGraph, start: whole, steps: { keepSelected } }, input, diags, log)
-    : whole;
+  const selected = isLimited ? derive({ keepSelected, disconnectImports }) : whole;
   const facts = resourceFacts(whole, input, { countsOrphans: false });
   const graph = selected && buildGraph(applyGraph(selected), { config, schemas, dialect, plan, facts }, diags, log);
   return graph && { graph, facts, input, instanceActions: indexInstanceActions(whole.vertices, plan.invocations) };

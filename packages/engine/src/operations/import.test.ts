@@ -1,7 +1,7 @@
 import { attributeStep, dynamicNull } from "@landform/cty";
-import { emptyState, WorkingState } from "@landform/state";
-import { expect, it } from "vitest";
-import { applied, contextFor, planned, terraform, tofu } from "../testing/engine-fixture.js";
+import { emptyState, type State, WorkingState } from "@landform/state";
+import { describe, expect, it } from "vitest";
+import { applied, contextFor, formatState, planned, terraform, tofu } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
 import { importObject } from "./import.js";
 
@@ -82,3 +82,45 @@ resource "test_object" "b" {}`;
     expect(new WorkingState(state).getObject(address)?.createBeforeDestroy).toBe(want);
   },
 );
+
+describe("what only an import block refers to", () => {
+  const source = `import {
+  to = test_object.a[0]
+  id = test_object.first.name
+}
+resource "test_object" "first" { name = "x" }
+resource "test_object" "a" {
+  count = 2
+  name  = "a"
+  lifecycle { create_before_destroy = true }
+}
+resource "test_object" "last" { name = test_object.a[1].id }`;
+  const notes = (state: State) => formatState(state).replace(/ \{.*\}/g, "");
+
+  it("is a dependency of unchanged objects, not of those that are applied", async () => {
+    const { state } = await applied(source, { cloud: cloudWith("a"), dialect: terraform });
+    expect(notes(state)).toMatchInlineSnapshot(`
+      "test_object.a[0] (create before destroy, after test_object.first)
+      test_object.a[1] (create before destroy)
+      test_object.first
+      test_object.last (after test_object.a)"
+    `);
+  });
+
+  it("stays a dependency if the resource refers to it too", async () => {
+    const both = source.replace("count = 2", "count = length(test_object.first.name) + 1");
+    const { state } = await applied(both, { cloud: cloudWith("a") });
+    expect(notes(state)).toContain("test_object.a[1] (create before destroy, after test_object.first)");
+  });
+
+  it("does not keep the resource from being applied by failing", async () => {
+    const cloud = cloudWith("a");
+    cloud.failing.add("create x");
+    expect((await applied(source, { cloud })).log).toContain("create a");
+  });
+
+  it("is applied when the resource is targeted", async () => {
+    const { log } = await applied(source, { cloud: cloudWith("a"), targets: ["test_object.a"] });
+    expect(log.toSorted()).toEqual(["create a", "create x"]);
+  });
+});
