@@ -83,6 +83,32 @@ describe("provider configurations with for_each", () => {
     expect(log).toContain("destroy a");
   });
 
+  it("take over an unchanged object, while the former one destroys the deposed object", async () => {
+    const config = (key: string, fixed: string) => `${required}
+provider "test" {
+  alias    = "by"
+  for_each = toset(["a", "b"])
+}
+resource "test_object" "x" {
+  provider = test.by["${key}"]
+  name     = "x"
+  fixed    = "${fixed}"
+  lifecycle { create_before_destroy = true }
+}
+`;
+    const cloud = new TestCloud();
+    const first = await applied(config("a", "old"), { cloud });
+    cloud.failing.add("destroy x");
+    const { state: priorState } = await applied(config("a", "new"), { cloud, priorState: first.state });
+    // A destruction that fails records the provider instance that it used.
+    const failed = await applied(config("b", "new"), { cloud, priorState });
+    expect(managers(failed.state)).toEqual(["test_object.x : by[a]"]);
+    cloud.failing.clear();
+    const { state, log } = await applied(config("b", "new"), { cloud, priorState });
+    expect(log).toEqual(["destroy x"]);
+    expect(managers(state)).toEqual(["test_object.x : by[b]"]);
+  });
+
   it("must outlive their objects", async () => {
     const cloud = new TestCloud();
     const { state } = await applied(files('["a", "b"]'), { cloud });

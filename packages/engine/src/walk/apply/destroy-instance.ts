@@ -22,7 +22,9 @@ export async function destroyInstance({ change, deposedKey }: DestroyVertex, run
   const block = resourceBlockFor(address.resource, provider, run, noFacts, diags);
   if (block === undefined) return { ...nothingFound, diagnostics: diags.items };
   const name = formatAbsResourceInstance(address);
-  const recorded = run.plan.priorState.resources.get(formatAbsResource(address))?.instances.get(address.key);
+  // An object that an earlier run left deposed does not follow its instance to another provider key.
+  const state = change.deposedKey === undefined ? run.plan.priorState : run.plan.previousRunState;
+  const recorded = state.resources.get(formatAbsResource(address))?.instances.get(address.key);
   const management = { kind: "recorded", key: recorded?.providerKey, deposedKey } as const;
   const managed = instanceBlock(block, address, run, management, diags);
   if (managed === undefined) return { ...nothingFound, diagnostics: diags.items };

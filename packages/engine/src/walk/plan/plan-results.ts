@@ -110,14 +110,11 @@ export class PlanResults {
 
   setObject({ in: where, address, deposedKey, object, provider, providerKey }: ObjectChange): void {
     const state = where === "previousRun" ? this.previousRun : this.refreshed;
+    // An instance has one provider key. That of its deposed objects, which can be outdated, stays in `previousRun` only.
+    const instance = where === "refreshed" && deposedKey !== undefined ? state.getInstance(address) : undefined;
+    const key = instance?.current === undefined ? providerKey : instance.providerKey;
     if (object === undefined) state.removeObject(address, deposedKey);
-    else
-      state.setObject(
-        address,
-        object,
-        { config: provider, ...(providerKey !== undefined && { key: providerKey }) },
-        deposedKey,
-      );
+    else state.setObject(address, object, { config: provider, ...(key !== undefined && { key }) }, deposedKey);
   }
 }
 
