@@ -246,6 +246,18 @@ output "o" {
     expect(explanation).not.toContain("hush");
   });
 
+  it("does not take the other result of a conditional for the name of an argument", async () => {
+    const box = sandbox({
+      "main.tf": `resource "terraform_data" "a" {}
+data "terraform_remote_state" "d" {
+  backend   = "local"
+  workspace = sensitive(false ? "hush" : terraform_data.a.id)
+}`,
+    });
+    const { stdout } = await box.run(["why", "data.terraform_remote_state.d"]);
+    expect(stdout).toContain("main.tf:4  terraform_data.a\n");
+  });
+
   it("prints warnings on standard error", async () => {
     const box = sandbox({ "main.tf": before });
     const { stdout, stderr } = await box.run(["why", "-json", "-target=terraform_data.a", "terraform_data.a"]);

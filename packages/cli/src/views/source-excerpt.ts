@@ -1,7 +1,9 @@
 import type { SourceLookup, SourceRange } from "@landform/diagnostics";
 import { redactSource } from "@landform/hcl";
 
-const argumentName = /[\w"-]+\s*[=:]\s*\[?$/;
+/** Not with a colon, which can also follow the first result of a conditional. */
+const nativeName = /[\w"-]+\s*=\s*\[?$/;
+const jsonName = /"[\w-]+"\s*:\s*\[?$/;
 const blockOpening = /^\s*\{\s*$/;
 /** From the brace of an object constructor, as opposed to a template sequence or a `for` expression. */
 const objectItems = /(?<![$%])\{(?!\s*(?:for\s|\}|$)).*/;
@@ -21,6 +23,7 @@ export function sourceExcerpt(
   if (found === undefined) return "";
   const line = Buffer.from(found.code);
   const [from, to] = [start.byte - found.startByte, end.byte - found.startByte];
+  const argumentName = filename.endsWith(".json") ? jsonName : nativeName;
   const name = argumentName.exec(line.toString("utf8", Math.max(0, from - maxNameBytes), from))?.[0] ?? "";
   const rest = line.toString("utf8", to);
   const listEnd = rest.startsWith("]") ? "]" : ", ...";
