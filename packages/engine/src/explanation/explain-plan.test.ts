@@ -208,6 +208,51 @@ describe("why something is planned", () => {
       want: "test_object.a: new 5\nmodule.m.data.test_data.d: readLater (test_object.a 3 = test_object.a)",
     },
     {
+      name: "a read that uses an unchanged attribute of a changing resource",
+      ...edited((n) => `${object("a", `value = ${n}`)}data "test_data" "d" { name = test_object.a.name }`),
+      want: "data.test_data.d: readLater (test_object.a 5 = test_object.a)\ntest_object.a: value 3; computed result",
+    },
+    {
+      name: "a read whose count uses a changing resource",
+      ...edited(
+        (n) =>
+          `${object("a", `value = ${n}`)}data "test_data" "d" {\nname = "d"\ncount = length(test_object.a.name)\n}`,
+      ),
+      want: "data.test_data.d[0]: readLater (test_object.a 7 = test_object.a)\ntest_object.a: value 3; computed result",
+    },
+    {
+      name: "a read with a condition, and a change further upstream",
+      ...edited(
+        (n) => `${object("a", `value = ${n}`)}locals { l = test_object.a.name }
+data "test_data" "d" {
+name = "d"
+lifecycle {
+postcondition {
+condition = self.name != local.l
+error_message = "Equal."
+}
+}
+}`,
+      ),
+      want: "data.test_data.d: readLater (local.l 10)\ntest_object.a: value 3; computed result",
+    },
+    {
+      name: "the constant output of a module that is disabled",
+      ...edited((n) => ({
+        ...caller(`lifecycle { enabled = ${n} == 1 }`, `output "o" { value = module.m == null ? 0 : module.m.k }`),
+        "m/main.tf": `output "k" { value = 1 }`,
+      })),
+      want: "output.o: 5 (module.m.k m:1, module.m 3)",
+    },
+    {
+      name: "the constant output of a module instance that goes",
+      ...edited((n) => ({
+        ...caller(`count = ${2 - n}`, `output "o" { value = try(module.m[0].k, 0) }`),
+        "m/main.tf": `output "k" { value = 1 }\n${object("a")}`,
+      })),
+      want: "module.m[0].test_object.a: delete_because_no_module 3\noutput.o: 5 (module.m[0].k m:1, module.m 3)",
+    },
+    {
       name: "a duplicate key",
       ...edited((n) => object("a", `value = {\nk = 0\nk = ${n}\n}`)),
       want: "test_object.a: value.k 5; computed result",

@@ -3,12 +3,13 @@ import {
   formatModuleInstance,
   formatReferenceable,
   type InstanceKey,
+  type ModuleInstance,
   type Referenceable,
   type Resource,
 } from "@landform/addrs";
 import type { Type } from "@landform/cty";
 import { type Expression, functionCallsIn, traversalsIn } from "@landform/hcl";
-import type { Origin, Written } from "@landform/plan";
+import type { Action, Origin, Written } from "@landform/plan";
 import { resourceConfig } from "../evaluate/resource-config.js";
 import type { Place, PlacedReference, ReferenceSources } from "../relevance/reference-sources.js";
 import { findUses, type Use, useOf } from "./find-uses.js";
@@ -70,9 +71,7 @@ function originsOf({ reference: { subject }, selector }: Use, place: Place, oute
   if (outer.depth === maxDepth) return [{ name, changes: [], from: [] }];
   const trace = { ...outer, depth: outer.depth + 1 };
   const owner = subject.kind === "each" ? `${(place.call ?? place.block)?.name} ${place.key}` : "";
-  const id = `${name} ${owner} ${selectorId(selector)}`;
-  if (trace.seen.has(id)) return [];
-  trace.seen.add(id);
+  if (!isFirst(`${name} ${owner} ${selectorId(selector)}`, trace)) return [];
   const { node, module } = place;
   switch (subject.kind) {
     case "resource":
@@ -149,11 +148,27 @@ function outputOrigins(name: string, selector: Selector, place: Place, trace: Tr
   const outputs = [...node.module.outputs.values()].filter((output) => matches(wanted, output.name));
   const values = outputs.flatMap((output) => {
     const fullName = originName(place, { kind: "moduleCallOutput", name, key, output: output.name }, rest);
+    if (!isFirst(`output ${fullName} ${selectorId(rest)}`, trace)) return [];
     return hiddenIfSecret(output, definedBy(fullName, output.expression, rest, called, trace));
   });
-  if (key !== undefined && wanted !== existence) return values;
+  if (key !== undefined && wanted !== existence && !comesOrGoes(called.module, trace)) return values;
   const callName = originName(place, { kind: "moduleCall", name });
-  return [...values, ...definedBy(callName, node.call.count ?? node.call.forEach, [anyKey, existence], place, trace)];
+  if (!isFirst(`call ${callName}`, trace)) return values;
+  const { count, forEach, enabled } = node.call;
+  const repetition = definedBy(callName, count ?? forEach, [anyKey, existence], place, trace);
+  return [...values, ...repetition, ...definedBy(callName, enabled, [], place, trace)];
+}
+
+function comesOrGoes(module: ModuleInstance, { changes }: Trace): boolean {
+  const actions = changes.actionsIn(module);
+  const hasOnly = (...wanted: readonly Action[]) => actions.every((action) => wanted.includes(action));
+  return actions.length > 0 && (hasOnly("create", "read") || hasOnly("delete", "forget"));
+}
+
+function isFirst(id: string, { seen }: Trace): boolean {
+  if (seen.has(id)) return false;
+  seen.add(id);
+  return true;
 }
 
 function resourceOrigins(resource: Resource, selector: Selector, place: Place, trace: Trace): readonly Origin[] {

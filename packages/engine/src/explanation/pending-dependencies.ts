@@ -1,4 +1,8 @@
 import { childModuleInstance } from "@landform/addrs";
+import type { ResourceConfig } from "@landform/config";
+import { DiagnosticList } from "@landform/diagnostics";
+import type { Expression } from "@landform/hcl";
+import { referencesIn } from "@landform/lang";
 import type { Origin } from "@landform/plan";
 import type { PlacedReference } from "../relevance/reference-sources.js";
 import type { Explaining } from "./explaining.js";
@@ -12,12 +16,19 @@ export function pendingDependencies(explaining: Explaining): readonly Origin[] {
   const seen = new Set<string>();
   const trace = (placed: PlacedReference) =>
     findOrigins([placed], explaining, seen).map((origin) => ({ range: placed.reference.range, ...origin }));
+  const inBody = sources.ofResource(place, change.address.resource);
   const pending = [
     ...explicit.flatMap((placed) => wholeModule(placed, explaining) ?? trace(placed)),
-    ...sources.ofResource(place, change.address.resource).flatMap(trace),
+    ...inBody.flatMap(trace),
   ].filter(leadsToChange);
-  // Otherwise the change is further upstream of one of these.
-  return pending.length > 0 ? pending : explicit.map(mention);
+  if (pending.length > 0) return pending;
+  if (change.reason !== "read_because_dependency_pending") return explicit.map(mention);
+  const implicit = [...inBody, ...inMetaArguments(place)];
+  const changing = implicit.flatMap(wholeResource).flatMap(trace).filter(leadsToChange);
+  if (changing.length > 0) return changing;
+  // The change is further upstream of one of these. With conditions, everything upstream counts.
+  const candidates = [...explicit, ...(conditionsOf(place.block).length > 0 ? implicit : [])].filter(canLeadUpstream);
+  return [...new Map(candidates.map(mention).map((origin) => [origin.name, origin])).values()];
 }
 
 export function leadsToChange({ changes, from }: Origin): boolean {
@@ -26,6 +37,31 @@ export function leadsToChange({ changes, from }: Origin): boolean {
 
 function dependsOn(place: PlacedReference["place"]): readonly PlacedReference[] {
   return (place.call ?? place.block)?.dependsOn.map((reference) => ({ place, reference })) ?? [];
+}
+
+function inMetaArguments(place: NonNullable<Explaining["place"]>): readonly PlacedReference[] {
+  const { block } = place;
+  return [block.count, block.forEach, block.lifecycle.enabled, ...conditionsOf(block)]
+    .flatMap((expression) => (expression === undefined ? [] : referencesIn(expression, new DiagnosticList())))
+    .map((reference) => ({ place, reference }));
+}
+
+function conditionsOf({ preconditions, postconditions }: ResourceConfig): readonly Expression[] {
+  return [...preconditions, ...postconditions].flatMap(({ condition, errorMessage }) => [condition, errorMessage]);
+}
+
+/** Any change of a managed resource puts off a read that refers to it, whichever instance and attribute it uses. */
+function wholeResource({ place, reference: { subject, range } }: PlacedReference): readonly PlacedReference[] {
+  if ((subject.kind !== "resource" && subject.kind !== "resourceInstance") || subject.resource.mode !== "managed")
+    return [];
+  return [{ place, reference: { subject: { kind: "resource", resource: subject.resource }, range, remaining: [] } }];
+}
+
+function canLeadUpstream({ place, reference: { subject } }: PlacedReference): boolean {
+  if (subject.kind === "variable") return place.module.length > 0;
+  return ["resource", "resourceInstance", "moduleCall", "moduleCallInstance", "moduleCallOutput", "local"].includes(
+    subject.kind,
+  );
 }
 
 /** To depend on a module is to depend on all its resources, not just its outputs. */
