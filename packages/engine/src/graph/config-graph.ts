@@ -12,6 +12,7 @@ import { checkPassedProviders } from "./transforms/check-passed-providers.js";
 import { connectModules } from "./transforms/connect-modules.js";
 import { breakFunctionCycles, connectProviderFunctions } from "./transforms/connect-provider-functions.js";
 import { connectReferences } from "./transforms/connect-references.js";
+import { disconnectImports } from "./transforms/disconnect-imports.js";
 import { keepSelected } from "./transforms/keep-selected.js";
 import { reportInvalidReferences } from "./transforms/report-invalid-references.js";
 import { type ConfigVertex, formatVariable, formatVertex, type VariableVertex } from "./vertex.js";
@@ -41,6 +42,12 @@ export const wholeGraph: GraphRecipe<ConfigVertex, ConfigGraphInput> = {
 
 /** What is selected of it. */
 export const configGraph: typeof wholeGraph = { ...wholeGraph, steps: { ...mirrorSteps, keepSelected } };
+
+/** As `configGraph`, for a refresh-only plan, which imports nothing. */
+export const refreshGraph: typeof wholeGraph = {
+  ...wholeGraph,
+  steps: { ...mirrorSteps, disconnectImports, keepSelected },
+};
 
 /** The reference tools find a variable's value and check it in two steps, of which one or both may be in a circle. */
 function variableInCycle(vertex: VariableVertex, { name }: Dialect): readonly string[] {

@@ -107,6 +107,13 @@ resource "test_object" "last" { name = test_object.a[1].id }`;
     `);
   });
 
+  it("is no dependency in a refresh-only plan", async () => {
+    const cloud = cloudWith("a");
+    const { state: priorState } = await applied(source, { cloud });
+    const { state } = await applied(source, { cloud, priorState, mode: "refresh-only" });
+    expect(notes(state)).toBe(notes(priorState));
+  });
+
   it("stays a dependency if the resource refers to it too", async () => {
     const both = source.replace("count = 2", "count = length(test_object.first.name) + 1");
     const { state } = await applied(both, { cloud: cloudWith("a") });
