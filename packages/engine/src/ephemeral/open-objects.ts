@@ -38,6 +38,7 @@ class ObjectLife {
   #private: Uint8Array;
   #timer: NodeJS.Timeout | undefined;
   #renewing: Promise<void> = Promise.resolve();
+  #isClosing = false;
 
   constructor({ instance, private: handle, renewAt }: OpenedObject) {
     this.#instance = instance;
@@ -46,6 +47,7 @@ class ObjectLife {
   }
 
   async close(): Promise<readonly Diagnostic[]> {
+    this.#isClosing = true;
     clearTimeout(this.#timer);
     const { name } = this.#instance;
     const late = new Promise<"late">((resolve) => {
@@ -69,7 +71,7 @@ class ObjectLife {
   }
 
   #schedule(renewAt: Date | undefined): void {
-    if (renewAt === undefined) return;
+    if (renewAt === undefined || this.#isClosing) return;
     const waitMs = Math.min(Math.max(renewAt.getTime() - Date.now(), 0), longestWaitMs);
     this.#timer = setTimeout(() => {
       this.#renewing = this.#renew();
