@@ -1,3 +1,5 @@
+import { expect } from "vitest";
+
 /** One thing that the provider did: from which line of its record to which. */
 interface Call {
   readonly what: string;
@@ -8,13 +10,24 @@ interface Call {
 }
 
 interface Instance {
+  readonly address: string;
   readonly resource: string;
   readonly module: string;
   readonly dependencies: readonly string[];
 }
 
-/** `create x before delete y` for each two calls about objects of which one depends on the other; `undefined`: at once. */
-export type CallOrder = ReadonlyMap<string, string | undefined>;
+/** By `create x, delete y`, for each two calls about objects of which the first depends on the second. */
+export type CallOrder = ReadonlyMap<string, Pair>;
+
+interface Pair {
+  /** `undefined`: at once. */
+  readonly order: string | undefined;
+  /** The addresses of the two instances, unless one is deleted. */
+  readonly changed: readonly [dependent: string, dependency: string] | undefined;
+}
+
+/** Whether one vertex of Terraform's apply graph waits for another. */
+export type WaitsFor = (dependent: string, dependency: string) => Promise<boolean>;
 
 /**
  * In which order things were done to objects that depend on each other, as the states before and after say. In one
@@ -31,7 +44,7 @@ export function orderOfCalls(
   const lost = new Set(moved.map(withoutKeys));
   const instances = new Map(states.flatMap(instancesIn));
   const calls = callsIn(lines);
-  const order = new Map<string, string | undefined>();
+  const order = new Map<string, Pair>();
   for (const one of calls) {
     for (const other of calls) {
       const [dependent, dependency] = [instances.get(one.object), instances.get(other.object)];
@@ -40,7 +53,10 @@ export function orderOfCalls(
       if (one.what === "delete" && planned.get(one.object)?.includes(dependency.resource) === false) continue;
       if (one.what === "create" && isLeftover(other.object)) continue;
       const pair = `${one.what} ${one.object}, ${other.what} ${other.object}`;
-      order.set(pair, one.to < other.from ? "in this order" : other.to < one.from ? "the other way round" : undefined);
+      order.set(pair, {
+        order: one.to < other.from ? "in this order" : other.to < one.from ? "the other way round" : undefined,
+        changed: one.what === "delete" || other.what === "delete" ? undefined : [dependent.address, dependency.address],
+      });
     }
   }
   return order;
@@ -59,14 +75,33 @@ export function plannedDependencies(planDocument: unknown): ReadonlyMap<unknown,
   return new Map(entriesIn(isObject(planDocument) ? planDocument.prior_state : undefined));
 }
 
-/** Where two orders contradict each other. What one program did at once may be in order by chance in the other. */
-export function contradictions(theirs: CallOrder, ours: CallOrder): readonly string[] {
-  return [...theirs].flatMap(([pair, order]) => {
-    const other = ours.get(pair);
-    return order === undefined || other === undefined || order === other
-      ? []
-      : [`${pair}: terraform ${order}, landform ${other}`];
-  });
+/**
+ * Where two orders contradict each other. What one program did at once may be in order by chance in the other. So may
+ * the changes of two instances, if the one refers to a sibling of the other: `waitsFor` decides that.
+ */
+export async function contradictions(
+  theirs: CallOrder,
+  ours: CallOrder,
+  waitsFor: WaitsFor,
+): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const [pair, { order, changed }] of theirs) {
+    const other = ours.get(pair)?.order;
+    if (order === undefined || other === undefined || order === other) continue;
+    if (changed === undefined || (await waitsFor(...changed)))
+      found.push(`${pair}: terraform ${order}, landform ${other}`);
+  }
+  return found;
+}
+
+/** Whether there is a path between two vertices in the output of `graph -plan`. Both must be in it. */
+export function hasPath(dot: string, from: string, to: string): boolean {
+  const edges = Array.from(dot.matchAll(/^\s*(".*") -> (".*")$/gm), ([, vertex, waitsFor]) => ({ vertex, waitsFor }));
+  const [start, end] = [from, to].map((address) => JSON.stringify(`[root] ${address}`));
+  expect(edges.map(({ vertex }) => vertex)).toEqual(expect.arrayContaining([start, end]));
+  const reached = new Set([start]);
+  for (const each of reached) for (const { vertex, waitsFor } of edges) if (vertex === each) reached.add(waitsFor);
+  return reached.has(end);
 }
 
 /** `play.ts` makes those, with such ids. */
@@ -98,9 +133,11 @@ function instancesIn(state: unknown): readonly (readonly [string, Instance])[] {
     const module = typeof resource.module === "string" ? resource.module : "";
     const name = [withoutKeys(module), `${resource.type}.${resource.name}`].filter((part) => part !== "").join(".");
     const instances = Array.isArray(resource.instances) ? resource.instances.filter(isObject) : [];
-    return instances.flatMap(({ attributes, dependencies }) => {
+    return instances.flatMap(({ attributes, dependencies, index_key }) => {
       const known = Array.isArray(dependencies) ? dependencies.map(String) : [];
-      const instance: Instance = { resource: name, module, dependencies: known };
+      const key = index_key === undefined ? "" : `[${JSON.stringify(index_key)}]`;
+      const address = `${module === "" ? "" : `${module}.`}${resource.type}.${resource.name}${key}`;
+      const instance: Instance = { address, resource: name, module, dependencies: known };
       if (!isObject(attributes)) return [];
       return [attributes.name, attributes.id].flatMap((key) =>
         typeof key === "string" ? [[key, instance] as const] : [],

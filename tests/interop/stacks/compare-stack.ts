@@ -3,7 +3,7 @@ import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { createRandom } from "../../conformance/differential/random.js";
 import { ourTerraform, realTerraform } from "../programs.js";
-import { contradictions, orderOfCalls, plannedDependencies } from "./call-order.js";
+import { contradictions, hasPath, orderOfCalls, plannedDependencies, type WaitsFor } from "./call-order.js";
 import { changesIn, comparable, differences, isObject, isReplaced } from "./comparable.js";
 import { type Performance, perform, type Run, setUp } from "./play.js";
 import { type Edit, randomEdit, unedited } from "./random-edit.js";
@@ -29,10 +29,14 @@ export async function compareStack(seed: number, playground: string, stage: stri
     const [expected, actual] = await Promise.all(performances);
     const known = stateText(before);
     const isTargeted = options.some((option) => option.startsWith("-target="));
+    const waitsFor: WaitsFor = async (dependent, dependency) => {
+      const { stdout } = await realTerraform(before, ["graph", `-plan=${path.join(theirs, "plan")}`]);
+      return hasPath(stdout, dependent, dependency);
+    };
     const found =
       isExplained(expected, edit) || importsBesideDeposed(actual) || isSecretFoundLate(expected, actual)
         ? []
-        : allDifferences(withUnsavedDrift(expected, known), actual, known, isTargeted).filter(
+        : (await allDifferences(withUnsavedDrift(expected, known), actual, { known, isTargeted, waitsFor })).filter(
             (difference) => !isTargeted || !unchecked.test(difference),
           );
     if (found.length > 0) return [`step ${step}: ${description.join(", ")} ${options.join(" ")}`, ...found];
@@ -138,12 +142,30 @@ function diagnosticsOnly({ plan, ...rest }: Performance): Performance {
   return { ...rest, plan: { ...plan, messages }, planDocument: undefined };
 }
 
-function allDifferences(
+/** When a deletion fails, Terraform drops the object's `create_before_destroy`. We keep it for the next attempt. */
+function withoutOrderOfUndeleted(performance: Performance): Performance {
+  const { state, calls } = performance;
+  if (state === undefined) return performance;
+  const isUndeleted = (part: unknown) =>
+    isObject(part) && isObject(part.attributes) && calls.includes(`delete ${part.attributes.id}`);
+  const text = JSON.stringify(state, function (this: unknown, key, value: unknown) {
+    return key === "create_before_destroy" && isUndeleted(this) ? undefined : value;
+  });
+  return { ...performance, state: JSON.parse(text) };
+}
+
+interface Step {
+  /** The text of the state that both programs start from. */
+  readonly known: string;
+  readonly isTargeted: boolean;
+  readonly waitsFor: WaitsFor;
+}
+
+async function allDifferences(
   expected: Performance,
   actual: Performance,
-  known: string,
-  isTargeted: boolean,
-): readonly string[] {
+  { known, isTargeted, waitsFor }: Step,
+): Promise<readonly string[]> {
   if (plansDeposedDespiteError(expected, actual)) {
     return differences(comparable(diagnosticsOnly(expected), known), comparable(diagnosticsOnly(actual), known));
   }
@@ -157,8 +179,11 @@ function allDifferences(
   const planned = plannedDependencies(expected.planDocument);
   const [theirs, ours] = [expected, actual].map(({ calls }) => orderOfCalls(calls, states, moved, planned));
   return [
-    ...differences(comparable(expected, known), comparable(actual, known)),
-    ...(theirs && ours ? contradictions(theirs, ours) : []),
+    ...differences(
+      comparable(withoutOrderOfUndeleted(expected), known),
+      comparable(withoutOrderOfUndeleted(actual), known),
+    ),
+    ...(theirs && ours ? await contradictions(theirs, ours, waitsFor) : []),
   ];
 }
 
