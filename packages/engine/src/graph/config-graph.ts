@@ -43,8 +43,8 @@ export const wholeGraph: GraphRecipe<ConfigVertex, ConfigGraphInput> = {
 /** What is selected of it. */
 export const configGraph: typeof wholeGraph = { ...wholeGraph, steps: { ...mirrorSteps, keepSelected } };
 
-/** As `configGraph`, for a refresh-only plan, which imports nothing. */
-export const refreshGraph: typeof wholeGraph = {
+/** As `configGraph`, for operations that import nothing. */
+export const graphWithoutImports: typeof wholeGraph = {
   ...wholeGraph,
   steps: { ...mirrorSteps, disconnectImports, keepSelected },
 };

@@ -1,4 +1,3 @@
-import type { ModuleNode } from "@landform/config";
 import { findCycles, type Graph, reduceTransitively } from "@landform/dag";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
@@ -7,7 +6,7 @@ import { drawApplyGraph, drawDestroyGraph, drawDestroyPlanGraph, drawPlanGraph }
 import type { DrawnVertex } from "../drawing/drawn-vertex.js";
 import { applyGraph } from "../graph/apply-graph.js";
 import { buildGraph, cycleProblem, takeSteps } from "../graph/build-graph.js";
-import { configGraph } from "../graph/config-graph.js";
+import { configGraph, graphWithoutImports } from "../graph/config-graph.js";
 import type { ConfigGraphInput } from "../graph/config-graph-input.js";
 import { resourceFacts } from "../graph/resource-facts.js";
 import { parseInvoke } from "../invocations/parse-invoke.js";
@@ -35,9 +34,7 @@ export function drawGraph(
     const diags = new DiagnosticList();
     const schemas = await loadSchemas(context, request.state, providers, diags);
     const { operation, plan, state } = request;
-    const { dialect } = context;
-    const config =
-      operation === "plan" || operation === "plan-destroy" ? context.config : withoutImports(context.config);
+    const { config, dialect } = context;
     const stored = operation === "apply" && plan === undefined ? emptyState : (plan?.priorState ?? state);
     const invokesTriggers = operation === "apply" && plan?.mode !== "destroy";
     const invoke = plan && parseInvoke(plan, dialect, diags);
@@ -52,18 +49,13 @@ export function drawGraph(
   });
 }
 
-/** Only a normal plan imports. */
-function withoutImports(node: ModuleNode): ModuleNode {
-  const children = new Map(Array.from(node.children, ([name, child]) => [name, withoutImports(child)]));
-  return { ...node, children, module: { ...node.module, imports: [] } };
-}
-
 function drawn(
   input: ConfigGraphInput,
   { operation, plan, state }: DrawRequest,
   diags: DiagnosticList,
 ): Graph<DrawnVertex> | undefined {
-  const mirrored = takeSteps(configGraph, input, diags);
+  const imports = operation === "plan" || operation === "plan-destroy";
+  const mirrored = takeSteps(imports ? configGraph : graphWithoutImports, input, diags);
   if (mirrored === undefined) return undefined;
   const drawing = { ...input, state: plan?.priorState ?? state };
   if (operation === "plan" || operation === "plan-refresh-only") return drawPlanGraph(mirrored, drawing);

@@ -126,6 +126,15 @@ resource "test_object" "last" { name = test_object.a[1].id }`;
     expect((await applied(source, { cloud })).log).toContain("create a");
   });
 
+  it("is not waited for if it is one instance either", async () => {
+    const cloud = cloudWith("a");
+    cloud.failing.add("create x");
+    const keyed = source
+      .replace("first.name", "first[0].name")
+      .replace('{ name = "x" }', '{\ncount = 1\nname = "x"\n}');
+    expect((await applied(keyed, { cloud })).log).toContain("create a");
+  });
+
   it("is applied when the resource is targeted", async () => {
     const { log } = await applied(source, { cloud: cloudWith("a"), targets: ["test_object.a"] });
     expect(log.toSorted()).toEqual(["create a", "create x"]);

@@ -16,7 +16,7 @@ import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
 import { withPlaceholders } from "../generated-config/placeholders.js";
 import { buildGraph } from "../graph/build-graph.js";
-import { configGraph, refreshGraph } from "../graph/config-graph.js";
+import { configGraph, graphWithoutImports } from "../graph/config-graph.js";
 import { destroyPlanGraph } from "../graph/destroy-plan-graph.js";
 import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
@@ -164,7 +164,12 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   const { context, schemas, request, moves, selection } = planning;
   const { config, dialect } = context;
   const input = { config, state: indexState(moves.state), schemas, dialect, selection, invoke: planning.invoke };
-  const graph = buildGraph(request.mode === "refresh-only" ? refreshGraph : configGraph, input, diags, context.log);
+  const graph = buildGraph(
+    request.mode === "refresh-only" ? graphWithoutImports : configGraph,
+    input,
+    diags,
+    context.log,
+  );
   if (graph === undefined || diags.hasErrors) return undefined;
   const run = createPlanRun(planning, moves.state, resourceFacts(graph, input, { countsOrphans: true }));
   declareChecks(config, run.results.checks);

@@ -23,8 +23,10 @@ export function narrowInstanceReferences(draft: GraphDraft<Vertex>, input: Apply
   const changes = keyedChanges(vertices);
   const index = new VertexIndex(vertices.filter(isConfigVertex), input.config);
   for (const vertex of referrers) {
+    const dependencies = draft.dependenciesOf(vertex);
     const narrowed = new Set<Vertex>();
     for (const [resource, keys] of referredKeys(vertex, index, input)) {
+      if (!dependencies.has(resource)) continue;
       const wanted = Array.from(keys, (key) => changes.get(resource)?.get(key));
       if (!wanted.every((group) => group !== undefined)) continue;
       narrowed.add(resource);
@@ -49,18 +51,17 @@ function keyedChanges(vertices: readonly Vertex[]): KeyedChanges {
   return changes;
 }
 
-/** The keys by which `vertex` refers to each other resource. `undefined` stands for the resource as a whole. */
+/** The keys by which `vertex` refers to each resource. `undefined` stands for the resource as a whole. */
 function referredKeys(
   vertex: ConfigVertex,
   index: VertexIndex,
   input: ApplyGraphInput,
 ): ReadonlyMap<Vertex, ReadonlySet<InstanceKey>> {
-  const own = vertex.kind === "expansion" ? vertex.resource : undefined;
   const keys = new Map<Vertex, Set<InstanceKey>>();
   for (const { module, references } of referencesOf(vertex, input)) {
     for (const reference of references) {
       const [target] = index.referredTo(module, reference);
-      if (target?.kind !== "resource" || target === own) continue;
+      if (target?.kind !== "resource") continue;
       keys.set(target, (keys.get(target) ?? new Set<InstanceKey>()).add(keyOf(reference)));
     }
   }
