@@ -167,6 +167,24 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       expect(text.slice(text.indexOf("plan: 0"))).toMatch(/- value += \(sensitive value\)/);
     });
 
+    it.each([
+      { name: "removed", configuration: "", stored: [{ attributes: { id: "one" } }] },
+      {
+        name: "deposed",
+        configuration: thing.replace('"one"', '"two"\n  lifecycle { create_before_destroy = true }'),
+        stored: [{ attributes: { id: "two" } }, { attributes: { id: "one" } }],
+      },
+    ])("a $name object that is upgraded to null stays in the state", async ({ configuration, stored }) => {
+      const steps = [
+        ...create(""),
+        { configuration, command: "plan -out=saved" },
+        { command: "apply saved", breaks: "upgrade-null" },
+      ];
+      const { text, state } = await traceOf("landform", providers, steps);
+      expect(text).toContain("Error: Invalid resource state upgrade");
+      expect(state).toMatchObject({ resources: [{ instances: stored }] });
+    });
+
     it("importing an object of another type is refused", async () => {
       const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));
       expect(text).toContain("Error: Provider produced invalid object");

@@ -1,7 +1,8 @@
 import { markAtPaths, nullValue } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
+import { errorAt } from "../diagnostics.js";
 import { type Provisioning, runProvisioners } from "../provisioners/run-provisioners.js";
 import type { Effect } from "../walk/findings.js";
 import { applyResourceChange, type Outcome } from "./apply-change.js";
@@ -11,7 +12,7 @@ import type { PlannedChange } from "./plan-change.js";
 import { planDestroy } from "./plan-destroy.js";
 import { withProgress } from "./progress.js";
 import { readStored } from "./read-stored.js";
-import type { ResourceInstance } from "./resource-block.js";
+import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 import { storedForm } from "./stored-form.js";
 
 export interface DestroyTask {
@@ -30,14 +31,25 @@ export async function destroyObject(
   diags: DiagnosticSink,
 ): Promise<readonly Effect[]> {
   const object = await readStored(instance, stored, diags);
-  const plan = object && (await destroyPlan(instance, object, planned, deposedKey, diags));
-  if (object === undefined || plan === undefined) return [];
+  if (object === undefined) return [];
+  if (object.value.kind === "null" && stored.attributesJson !== "null") {
+    diags.add(upgradedToNothing(instance));
+    return [];
+  }
+  const plan = await destroyPlan(instance, object, planned, deposedKey, diags);
+  if (plan === undefined) return [];
   const outcome = await withProgress(instance, plan.change, deposedKey, async () => {
     const isReady = provisioning === undefined || object.status === "tainted";
     if (!isReady && !(await runProvisioners(instance, provisioning, object.value, diags))) return untouched(object);
     return applyResourceChange(instance, plan, nullValue(instance.block.type), {}, diags);
   });
   return afterDestroying(instance, object, outcome, deposedKey, diags);
+}
+
+/** A provider that is asked to destroy null succeeds, and the real object would leave the state. */
+function upgradedToNothing({ block, name }: ResourceInstance): Diagnostic {
+  const detail = `Provider ${providerName(block)} returned null when it upgraded the state for ${name}, so the object cannot be destroyed. It stays in the state.\n\n${providerBug}`;
+  return errorAt(undefined, "Invalid resource state upgrade", detail);
 }
 
 function untouched({ value, private: kept }: DecodedObject): Outcome {
