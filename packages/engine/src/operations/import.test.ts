@@ -140,3 +140,13 @@ resource "test_object" "last" { name = test_object.a[1].id }`;
     expect(log.toSorted()).toEqual(["create a", "create x"]);
   });
 });
+
+it.each([
+  { dialect: terraform, source: "id = var.e", noun: "ID" },
+  { dialect: terraform, source: "for_each = [var.e]\nid = each.value", noun: "ID" },
+  { dialect: tofu, source: "id = var.e", noun: "id" },
+])("keeps an ephemeral id out of the plan in $dialect.name: $source", async ({ dialect, source, noun }) => {
+  const config = `${target}variable "e" {\nephemeral = true\ndefault = "x"\n}\nimport {\nto = test_object.a\n${source}\n}`;
+  const plan = await planned(config, { dialect, cloud: cloudWith("a") });
+  expect(plan).toContain(`Invalid import id argument; The import ${noun} cannot be ephemeral.`);
+});

@@ -115,7 +115,7 @@ export function importIdentity(
   return convertArgument(value, type, expression, run.scopes.in(data.module), diags);
 }
 
-/** The value of `id` or `identity`: known, and in OpenTofu nobody's secret. */
+/** The value of `id` or `identity`: known, not ephemeral, and in OpenTofu nobody's secret. */
 function importValue(
   expression: Expression,
   field: "id" | "identity",
@@ -139,9 +139,8 @@ function importValue(
       `The import block "${field}" argument depends on resource attributes that cannot be determined until apply, so ${productName} cannot plan to import this resource.`,
     );
   }
-  // An identity is saved in the plan. Terraform crashes on an ephemeral one.
-  const refusedByTerraform = field === "identity" ? ["ephemeral"] : [];
-  for (const mark of name === "tofu" ? ["sensitive", "ephemeral"] : refusedByTerraform) {
+  // Both are saved in the plan. Terraform saves an ephemeral id, and crashes on an ephemeral identity.
+  for (const mark of name === "tofu" ? ["sensitive", "ephemeral"] : ["ephemeral"]) {
     if (containsMark(value, mark)) return refuse(`The import ${noun} cannot be ${mark}.`);
   }
   return value;
