@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { State, StateFile, StoredObject } from "../state.js";
 import { emptyState, WorkingState } from "../working-state.js";
 import { formatJournalRecord, type JournalRecord } from "./journal-record.js";
+import { moveRecords } from "./move-records.js";
 import { readJournal } from "./read-journal.js";
 import { replayJournal } from "./replay-journal.js";
 
@@ -64,6 +65,23 @@ describe("readJournal", () => {
 
   it.each(["", "nonsense\n", "{}\n", formatJournalRecord(end("test_a.b"))])("finds nothing in %j", (text) => {
     expect(readJournal(text, dialect)).toEqual([]);
+  });
+});
+
+describe("moveRecords", () => {
+  function stateWith(deposedKeys: readonly (string | undefined)[]): State {
+    const working = new WorkingState(emptyState);
+    for (const key of deposedKeys) working.setObject(at("test_a.b"), object("{}"), provider, key);
+    return working.snapshot();
+  }
+
+  it.each([
+    { name: "alone", deposed: [] },
+    { name: "beside a deposed one", deposed: ["01234567"] },
+  ])("drops an object that has vanished $name", ({ deposed }) => {
+    const [stored, prior] = [stateWith([undefined, ...deposed]), stateWith(deposed)];
+    const file: StateFile = { terraformVersion: "1.12.6", lineage: "l", serial: 3, state: stored };
+    expect(replayJournal([start, ...moveRecords(stored, prior)], file)?.state).toEqual(prior);
   });
 });
 

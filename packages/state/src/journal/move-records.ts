@@ -4,19 +4,23 @@ import { instancesEqual } from "../states-equal.js";
 import type { JournalRecord } from "./journal-record.js";
 
 /**
- * The records that turn the `stored` state into a plan's `prior` state, if the plan has moved objects. Later records use
+ * The records that turn the `stored` state into a plan's `prior` state, if objects have moved or vanished. Later records use
  * the new addresses, so without these a replay would leave one object at two addresses, and the next plan would destroy it.
+ * A vanished object would pass for the one that was being created in its place.
  */
 export function moveRecords(stored: State, prior: State): readonly JournalRecord[] {
   if (!vacatesAddress(stored, prior)) return [];
   return [...changedInstances(stored, prior).flatMap(removals), ...changedInstances(prior, stored).flatMap(additions)];
 }
 
-/** Moves have no cycles, so they leave at least one address empty. */
+/** Moves have no cycles, so they leave at least one address empty. One that keeps only deposed objects counts too. */
 function vacatesAddress(stored: State, prior: State): boolean {
   for (const [name, { instances }] of stored.resources) {
     const remaining = prior.resources.get(name)?.instances;
-    for (const key of instances.keys()) if (!remaining?.has(key)) return true;
+    for (const [key, { current }] of instances) {
+      const left = remaining?.get(key);
+      if (left === undefined || (current !== undefined && left.current === undefined)) return true;
+    }
   }
   return false;
 }
