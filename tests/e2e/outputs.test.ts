@@ -11,6 +11,18 @@ it.each([
   expect(result.code).toBe(code);
 });
 
+it("exits with 2 for a change of outputs alone, and prints only a primitive one raw", async () => {
+  const box = sandbox({ "main.tf": "output list { value = [1] }\n" });
+  for (const mode of [[], ["-refresh-only"]]) {
+    expect((await box.run(["plan", "-detailed-exitcode", "-out=p", ...mode])).code).toBe(2);
+  }
+  expect((await box.run(["apply", "p"])).code).toBe(0);
+  expect((await box.run(["plan", "-detailed-exitcode"])).code).toBe(0);
+  const raw = await box.run(["output", "-raw", "list"]);
+  expect(raw).toMatchObject({ code: 1, stdout: "" });
+  expect(raw.stderr).toContain("Unsupported value for raw output");
+});
+
 it("says in providers that a folder of tests is not there", async () => {
   const box = sandbox({ "main.tf": "locals {}\n" });
   const { code, stdout } = await box.run(["providers", "-no-color", "-test-directory=x"]);

@@ -24,6 +24,16 @@ describe("a saved plan", () => {
     expect(code).toBe(1);
   });
 
+  it("is refused for the state of another directory", async () => {
+    const [here, there] = [sandbox(files), sandbox(files)];
+    for (const box of [here, there]) await box.run(["apply", "-auto-approve"]);
+    await there.run(["plan", "-destroy", "-out=p"]);
+    const before = here.read("terraform.tfstate");
+    const { code, stderr } = await here.run(["apply", `${there.directory}/p`]);
+    expect(stderr).toContain("Saved plan does not match the given state");
+    expect({ code, state: here.read("terraform.tfstate") }).toEqual({ code: 1, state: before });
+  });
+
   it("is refused where the lock file selects others than it did", async () => {
     const box = sandbox(files);
     expect(await box.run(["plan", "-out=p"], { dialect: "terraform" })).toMatchObject({ code: 0 });

@@ -1,0 +1,103 @@
+import { stringValue } from "@landform/cty";
+import { describe, expect, it } from "vitest";
+import { applied, planned, terraform, tofu } from "../testing/engine-fixture.js";
+import { TestCloud } from "../testing/test-provider.js";
+
+const object = (name: string, more = "") => `resource "test_object" "${name}" {\nname = "${name}"\n${more}\n}\n`;
+const importing = (to: string, id: string) => `import {\nto = test_object.${to}\nid = ${id}\n}\n`;
+const rename = "moved {\nfrom = test_object.a\nto = test_object.b\n}\n";
+const follower = object("b", "lifecycle { replace_triggered_by = [test_object.a] }");
+const targeting = "warning: Resource targeting is in effect";
+
+describe("plans that often surprise users", () => {
+  it.each([
+    {
+      name: "creating a trigger replaces nothing in Terraform",
+      before: object("b"),
+      after: object("a") + follower,
+      want: ["+ test_object.a", "= test_object.b"],
+    },
+    {
+      name: "creating a trigger replaces its follower in OpenTofu",
+      before: object("b"),
+      after: object("a") + follower,
+      options: { dialect: tofu },
+      want: ["+ test_object.a", "-/+ test_object.b replace_by_triggers"],
+    },
+    {
+      name: "a target that matches nothing is no error",
+      after: object("a"),
+      options: { targets: ["test_object.other", 'test_object.a["key"]'] },
+      want: [targeting],
+    },
+    {
+      name: "a sensitive set is no for_each",
+      after: object("a", 'for_each = toset([sensitive("hush")])'),
+      want: ["no plan", "error: Invalid for_each argument"],
+    },
+    {
+      name: "targets must cover a move",
+      before: object("a"),
+      after: object("b") + object("c") + rename,
+      options: { targets: ["test_object.c"] },
+      want: ["no plan", targeting, "error: Moved resource instances excluded by targeting"],
+    },
+    {
+      name: "gaining for_each implies no move",
+      before: object("a"),
+      after: object("a", "for_each = { key = 1 }"),
+      want: ["- test_object.a delete_because_wrong_repetition", '+ test_object.a["key"]'],
+    },
+    {
+      name: "a resource cannot be both declared and removed",
+      after: `${object("a")}removed {\nfrom = test_object.a\nlifecycle { destroy = false }\n}`,
+      want: ["no plan", "error: Removed resource still exists"],
+    },
+    {
+      name: "an import id cannot come from its own target",
+      after: object("a") + importing("a", "test_object.a.id"),
+      want: ["no plan", "error: Invalid import id argument"],
+    },
+    {
+      name: "one id can be imported twice",
+      before: object("a"),
+      after: object("a") + object("b") + object("c") + importing("b", '"id1"') + importing("c", '"id1"'),
+      want: ["= test_object.a", "~ test_object.b (import id1)", "~ test_object.c (import id1)"],
+    },
+  ])("$name", async ({ before = "", after, options, want }) => {
+    const shared = { cloud: new TestCloud(), dialect: terraform, ...options };
+    const { state: priorState } = await applied(before, { ...shared, targets: [] });
+    expect(headings(await planned(after, { ...shared, priorState }))).toEqual(want);
+  });
+});
+
+describe.each([terraform, tofu])("a destroy plan in $name", (dialect) => {
+  const rule = 'condition = var.mood == "good"\nerror_message = "bad mood"';
+  const variable = (more = "") => `variable "mood" {\ndefault = "good"\n${more}\n}\n`;
+
+  it.each([
+    {
+      name: "stops at an invalid variable",
+      source: variable(`validation {\n${rule}\n}`) + object("a"),
+      want: ["no plan", "error: Invalid value for variable [var.mood]"],
+    },
+    {
+      name: "ignores a precondition",
+      source: variable() + object("a", `lifecycle {\nprecondition {\n${rule}\n}\n}`),
+      want: ["- test_object.a"],
+    },
+  ])("$name", async ({ source, want }) => {
+    const cloud = new TestCloud();
+    const { state: priorState } = await applied(source, { cloud, dialect });
+    const variables = new Map([["mood", { value: stringValue("bad"), source: "caller" } as const]]);
+    expect(headings(await planned(source, { cloud, dialect, priorState, variables, mode: "destroy" }))).toEqual(want);
+  });
+});
+
+/** The changes of a plan without their attributes, and the summaries of its diagnostics. */
+function headings(plan: string): readonly string[] {
+  return plan
+    .split("\n")
+    .filter((line) => /^(no plan|errored|(error|warning):|[-+~=/]+ )/.test(line))
+    .map((line) => line.replace(/main\.tf:\S+ /, "").replace(/;.*/, ""));
+}
