@@ -32,3 +32,16 @@ describe("an object that Terraform is to forget", () => {
     expect((await run("plan", "-no-color", option)).stdout).toContain(shows);
   });
 });
+
+it("leaves a forgotten object out of planned_values", async () => {
+  const kept = 'resource "terraform_data" "kept" {}';
+  const box = sandbox({ "main.tf": declared + kept });
+  await box.run(["init"]);
+  await box.run(["apply", "-auto-approve"]);
+  box.write({ "main.tf": removed + kept });
+  await box.run(["plan", "-out=p"]);
+  expect(JSON.parse((await box.run(["show", "-json", "p"])).stdout)).toMatchObject({
+    resource_changes: [{ address: "local_file.a", change: { actions: ["forget"] } }, {}],
+    planned_values: { root_module: { resources: [{ address: "terraform_data.kept" }] } },
+  });
+});

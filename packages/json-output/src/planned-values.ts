@@ -12,7 +12,8 @@ export function plannedValues(plan: Plan, schemas: SchemaSource, fail: (detail: 
   const tree = new ModuleTree();
   for (const change of plan.changes) {
     // A deposed object always goes, even if the change says that nothing is left to do.
-    if (change.deposedKey !== undefined || change.change.action === "delete") continue;
+    const { action } = change.change;
+    if (change.deposedKey !== undefined || action === "delete" || action === "forget") continue;
     const values = resourceValues(change, schemas);
     if (typeof values === "string") fail(values);
     else tree.resourcesOf(change.address.module).push(values);

@@ -32,7 +32,7 @@ export function comparablePlan(document: JsonObject): unknown {
       .filter(isReplaced)
       .map(({ address }) => address),
   );
-  const planned = JSON.stringify(document.planned_values ?? null);
+  const planned = JSON.stringify(withoutForgotten(document));
   const values: unknown = JSON.parse(planned, (_, part: unknown) =>
     isObject(part) && replaced.has(part.address) ? { ...part, sensitive_values: undefined } : part,
   );
@@ -45,6 +45,24 @@ export function comparablePlan(document: JsonObject): unknown {
     prior_state: isEmptyState(prior) ? null : prior,
     ...(isRefreshing && { applyable: undefined }),
   };
+}
+
+/** Terraform lists the objects that it forgets in `planned_values`, and so the modules that have no others. */
+function withoutForgotten(document: JsonObject): unknown {
+  const isForgotten = ({ change }: JsonObject) => isObject(change) && String(change.actions) === "forget";
+  const forgotten = new Set(
+    changesIn(document)
+      .filter(isForgotten)
+      .map(({ address }) => address),
+  );
+  if (forgotten.size === 0) return document.planned_values ?? null;
+  return JSON.parse(JSON.stringify(document.planned_values), (key, part: unknown) => {
+    if (key !== "resources" || !Array.isArray(part)) return withoutRemains(key, part);
+    return withoutRemains(
+      key,
+      part.filter((one) => !isObject(one) || !forgotten.has(one.address)),
+    );
+  });
 }
 
 /** We keep a resource without instances until the apply, and with it an empty root module (seed 41610). */
