@@ -46,7 +46,8 @@ export function stateDocument(
   const format = { format_version: "1.0" };
   if (state === undefined || isEmpty(state)) return { value: format, diagnostics: [] };
   const diags = new DiagnosticList();
-  const fail = (detail: string) => diags.add({ severity: "error", summary: "Failed to marshal state to json", detail });
+  const fail = (detail: string) =>
+    diags.add({ severity: "error", summary: "Failed to marshal state to json", detail, note: mismatchAdvice });
   const checks = state.checkResults ?? [];
   const value = {
     ...format,
@@ -56,6 +57,9 @@ export function stateDocument(
   };
   return { value, diagnostics: diags.items };
 }
+
+const mismatchAdvice =
+  'The object does not fit the schema of the installed provider. Select the provider version that wrote it, or let a newer one upgrade it with "apply -refresh-only". "state pull" shows it as it is stored.';
 
 function isEmpty({ outputs, resources }: State): boolean {
   return outputs.size === 0 && resources.size === 0;
