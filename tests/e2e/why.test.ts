@@ -258,6 +258,20 @@ data "terraform_remote_state" "d" {
     expect(stdout).toContain("main.tf:4  terraform_data.a\n");
   });
 
+  it("finds an object by the address that it moves away from", async () => {
+    const box = sandbox({ "main.tf": 'resource "terraform_data" "old" {}' });
+    await box.run(["apply", "-auto-approve"]);
+    box.write({
+      "main.tf": 'resource "terraform_data" "new" {}\nmoved {\nfrom = terraform_data.old\nto = terraform_data.new\n}',
+    });
+    expect((await box.run(["why", "terraform_data.old"])).stdout).toMatchInlineSnapshot(`
+      "terraform_data.new stays as it is:
+        - it was terraform_data.old before it was moved
+              main.tf:2  moved {
+      "
+    `);
+  });
+
   it("prints warnings on standard error", async () => {
     const box = sandbox({ "main.tf": before });
     const { stdout, stderr } = await box.run(["why", "-json", "-target=terraform_data.a", "terraform_data.a"]);

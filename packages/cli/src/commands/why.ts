@@ -135,10 +135,11 @@ function explainObjects(plan: Plan, target: Target, explainer: Explainer): reado
 
 /**
  * Those of the very instance; without a key, those of all instances where there is no such one. In a module, those of what
- * does not stay as it is.
+ * does not stay as it is. If nothing is planned there, those of the objects that move away from there.
  */
 function changesAt({ changes }: Plan, target: Target): readonly ResourceInstanceChange[] {
   const inside = changes.filter(({ address }) => targetContains(target, address));
+  if (inside.length === 0) return changes.filter(({ previousAddress }) => targetContains(target, previousAddress));
   const preferred = inside.filter(({ address, change }) =>
     target.kind === "module" ? change.action !== "no-op" : address.key === undefined,
   );
