@@ -19,8 +19,16 @@ export interface Trace {
 
 const header = 'terraform {\n  required_providers {\n    raw = { source = "landform.test/fixtures/raw" }\n  }\n}\n';
 
-/** Run the steps with one of the programs in a folder of its own. `providers` has the binary `terraform-provider-raw`. */
-export async function traceOf(program: Tool["program"], providers: string, steps: readonly Step[]): Promise<Trace> {
+/**
+ * Run the steps with one of the programs in a folder of its own. `providers` has the binary `terraform-provider-raw`.
+ * `select` chooses what to keep of the calls that it records.
+ */
+export async function traceOf(
+  program: Tool["program"],
+  providers: string,
+  steps: readonly Step[],
+  select = comparableCalls,
+): Promise<Trace> {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-trace-"));
   try {
     const texts: string[] = [];
@@ -32,7 +40,7 @@ export async function traceOf(program: Tool["program"], providers: string, steps
     }
     return {
       text: withoutNoise(texts.join("\n"), directory),
-      calls: callsIn(path.join(directory, "journal")),
+      calls: select(callsIn(path.join(directory, "journal"))),
       state: stateIn(path.join(directory, "terraform.tfstate")),
     };
   } finally {
@@ -69,8 +77,12 @@ function withoutNoise(text: string, directory: string): string {
     .replaceAll(/\n{2,}/g, "\n\n");
 }
 
-interface Call {
+interface Call extends Readonly<Record<string, unknown>> {
   readonly rpc: string;
+}
+
+function callsIn(file: string): readonly Call[] {
+  return (readIfThere(file)?.trim().split("\n") ?? []).map((line): Call => JSON.parse(line));
 }
 
 /**
@@ -78,10 +90,8 @@ interface Call {
  * ready: terraform does that for plans too that have nothing to do. This terraform asks for
  * deferral where nothing comes of it.
  */
-function callsIn(file: string): readonly unknown[] {
-  const lines = readIfThere(file)?.trim().split("\n") ?? [];
-  return lines
-    .map((line): Call & Record<string, unknown> => JSON.parse(line))
+function comparableCalls(calls: readonly Call[]): readonly unknown[] {
+  return calls
     .filter(({ rpc }) => !/Schema|ValidateProviderConfig|ConfigureProvider/.test(rpc))
     .map(({ process: _, capabilities: __, ...call }) => call);
 }
