@@ -57,6 +57,12 @@ it.each([
   expect(summaries(await applyPlan(project, session, plan, { variables }))).toEqual(want);
 });
 
+it("leaves the relevant attributes of a plan to be computed on demand", async () => {
+  const { plan } = await planned(`${resource}\noutput "o" { value = terraform_data.a.id }`);
+  expect(Object.getOwnPropertyDescriptor(plan, "relevantAttributes")).not.toHaveProperty("value");
+  expect(plan.relevantAttributes.map(({ resource }) => resource)).toEqual(["terraform_data.a"]);
+});
+
 it("does not apply after the session is closed", async () => {
   const { session, apply } = await planned();
   await session.close();

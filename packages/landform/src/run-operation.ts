@@ -103,7 +103,8 @@ export async function planProject(
       ...(options.generateConfigPath !== undefined && { generateConfigPath: options.generateConfigPath }),
     },
   );
-  return { value: value && { ...value, origin }, diagnostics };
+  // A copy would compute `relevantAttributes`, which most plans are never asked for.
+  return { value: value && Object.assign(value, { origin }), diagnostics };
 }
 
 /** That nothing would be left if an empty folder were the configuration: hardly what anybody means. */
