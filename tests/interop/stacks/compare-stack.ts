@@ -147,7 +147,10 @@ function withoutOrderOfUndeleted(performance: Performance): Performance {
   const { state, calls } = performance;
   if (state === undefined) return performance;
   const isUndeleted = (part: unknown) =>
-    isObject(part) && isObject(part.attributes) && calls.includes(`delete ${part.attributes.id}`);
+    isObject(part) &&
+    isObject(part.attributes) &&
+    part.attributes.fail === "delete" &&
+    calls.includes(`delete ${part.attributes.id}`);
   const text = JSON.stringify(state, function (this: unknown, key, value: unknown) {
     return key === "create_before_destroy" && isUndeleted(this) ? undefined : value;
   });

@@ -3,6 +3,7 @@ import { connectChecks } from "../ordering/connect-checks.js";
 import { connectDestroys } from "../ordering/connect-destroys.js";
 import { connectInstanceActions } from "../ordering/connect-instance-actions.js";
 import { connectOwnInstances } from "../ordering/connect-own-instances.js";
+import { connectReads } from "../ordering/connect-reads.js";
 import { connectTriggers } from "../ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "../ordering/drop-edges-between-providers.js";
 import { narrowInstanceReferences } from "../ordering/narrow-instance-references.js";
@@ -24,6 +25,7 @@ export function applyGraph(config: Graph<ConfigVertex>): GraphRecipe<Vertex, App
       connectDestroys,
       connectChecks,
       dropEdgesBetweenProviders,
+      connectReads,
       connectTriggers,
       connectInstanceActions,
       dropIdleProviders,

@@ -53,6 +53,39 @@ resource "test_object" "b" {
   });
 });
 
+describe("a data source that is read during apply", () => {
+  const objects = (more: string) => `resource "test_object" "a" {\nname = count.index\n${more}\n}\n`;
+  const reading = (dependency: string) => `data "test_data" "d" {\nname = "d"\ndepends_on = [${dependency}]\n}\n`;
+
+  it.each([
+    { edit: "count = 2\nfixed = 1", dependency: "test_object.a[0]" },
+    { edit: "count = 1", dependency: "test_object.a" },
+  ])("waits for every destruction behind $dependency", async ({ edit, dependency }) => {
+    const cloud = new TestCloud();
+    const { state: priorState } = await applied(objects("count = 2"), { cloud });
+    cloud.failing.add("destroy 1");
+    const { log } = await applied(objects(edit) + reading(dependency), { cloud, priorState });
+    expect(log).toContain("destroy 1");
+    expect(log).not.toContain("read d");
+  });
+
+  it("comes first if the provider of the destroyed object needs it", async () => {
+    const cloud = new TestCloud();
+    const config = (count: number, region: string) =>
+      `provider "test" {\nalias = "x"\nregion = ${region}\n}\nresource "test_object" "b" {\nprovider = test.x\nname = "b"\ncount = ${count}\n}\n`;
+    const inner = 'resource "test_object" "a" {\nname = "a"\ncount = 1\n}\n';
+    const before = `${inner + config(1, '"r"').replace('name = "b"', 'name = "b"\ndepends_on = [test_object.a]')}`;
+    const { state: priorState } = await applied(before, { cloud });
+    const after =
+      inner.replace("count = 1", "count = 0") + reading("test_object.a") + config(0, "data.test_data.d.result");
+    const { log, diagnostics } = await applied(after, { cloud, priorState, refresh: false });
+    expect({ log, diagnostics }).toEqual({
+      log: ["read d", "configure data of d", "destroy b", "destroy a"],
+      diagnostics: "",
+    });
+  });
+});
+
 it.each([
   { dialect: terraform, want: ["test_object.a", "test_object.b"] },
   { dialect: tofu, want: ["test_object.b"] },

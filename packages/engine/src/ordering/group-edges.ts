@@ -12,10 +12,13 @@ export class GroupEdges {
   }
 
   waitForAll(vertex: Vertex, group: ChangeGroup | undefined): void {
-    if (group === undefined) return;
-    const [only, second] = group.members;
-    const waitsFor = second === undefined ? only : this.#after(group);
+    const waitsFor = this.endOf(group);
     if (waitsFor !== undefined) this.#draft.connect({ vertex, waitsFor });
+  }
+
+  /** A vertex that is done when all members are. */
+  endOf(group: ChangeGroup | undefined): Vertex | undefined {
+    return group === undefined || group.members.length < 2 ? group?.members[0] : this.#after(group);
   }
 
   allWaitFor(group: ChangeGroup | undefined, waitsFor: Vertex): void {

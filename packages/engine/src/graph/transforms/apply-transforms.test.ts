@@ -8,6 +8,7 @@ import { connectChecks } from "../../ordering/connect-checks.js";
 import { connectDestroys } from "../../ordering/connect-destroys.js";
 import { connectInstanceActions } from "../../ordering/connect-instance-actions.js";
 import { connectOwnInstances } from "../../ordering/connect-own-instances.js";
+import { connectReads } from "../../ordering/connect-reads.js";
 import { connectTriggers } from "../../ordering/connect-triggers.js";
 import { dropEdgesBetweenProviders } from "../../ordering/drop-edges-between-providers.js";
 import { narrowInstanceReferences } from "../../ordering/narrow-instance-references.js";
@@ -96,6 +97,13 @@ describe("steps that make the graph of an apply", () => {
       before: [addChanges, connectDestroys],
       state: cluster(1) + object("b", "provider = test.inner"),
       config: cluster(2),
+    },
+    {
+      name: "connectReads",
+      step: connectReads,
+      before: [addChanges],
+      state: object("a", "count = 3"),
+      config: `${object("a", "count = 1")}data "test_data" "d" {\n  name = "d"\n  depends_on = [test_object.a]\n}\n`,
     },
     {
       name: "connectTriggers",
