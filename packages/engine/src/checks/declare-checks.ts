@@ -21,3 +21,11 @@ export function declareChecks(config: ModuleNode, checks: CheckResults): void {
     for (const { name } of module.checks.values()) checks.declare("check", inModule(`check.${name}`));
   }
 }
+
+/** A destroy plan has a change for each output of the root module, and leaves its preconditions unevaluated. */
+export function expectRootOutputs({ module }: ModuleNode, checks: CheckResults): void {
+  for (const { name, preconditions } of module.outputs.values()) {
+    const address = `output.${name}`;
+    if (preconditions.length > 0) checks.expect({ objectKind: "output", configAddress: address, addresses: [address] });
+  }
+}

@@ -145,17 +145,12 @@ async function act(vertex: Vertex, run: ApplyRun, { onChangeEnd }: ApplyRequest)
   return findings;
 }
 
-/**
- * What was checked while planning is checked again. Where a plan does no more than note what it found, that goes for
- * `check` blocks alone.
- */
-function expectChecks({ mode, checkResults }: Plan, checks: CheckResults): void {
+/** What was checked while planning is checked again. */
+function expectChecks({ checkResults }: Plan, checks: CheckResults): void {
   for (const { objectKind, configAddress, status, objects } of checkResults) {
     // In a plan file, what was not looked at has no objects either.
     if (objects === undefined || (objects.length === 0 && status === "unknown")) continue;
     checks.expect({ objectKind, configAddress, addresses: objects.map(({ address }) => address) });
-    if (mode !== "refresh-only" || objectKind === "check") continue;
-    for (const result of objects) checks.add({ objectKind, configAddress, result });
   }
 }
 
@@ -178,6 +173,7 @@ function conclude({ plan, working, checks, context }: ApplyRun, diags: Diagnosti
   for (const { name, action } of plan.outputChanges) if (action === "delete") working.removeOutput(name);
   // A failed apply of Terraform leaves such resources behind.
   working.pruneEmptyResources();
-  working.setCheckResults(checks.results());
+  // Applying a refresh-only plan reads no data sources and checks no resources: only the plan knows the results.
+  working.setCheckResults(plan.mode === "refresh-only" ? plan.checkResults : checks.results());
   if (context.signal?.aborted === true) diags.add(executionHalted);
 }

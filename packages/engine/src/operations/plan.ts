@@ -9,7 +9,7 @@ import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
-import { declareChecks } from "../checks/declare-checks.js";
+import { declareChecks, expectRootOutputs } from "../checks/declare-checks.js";
 import { checkInvocations } from "../deferral/check-invocations.js";
 import { deferDeletions } from "../deferral/defer-deletions.js";
 import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
@@ -242,6 +242,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
     ...(destroying && { isSelected: (_block, address) => destroying.includes(address) }),
   };
   declareChecks(config, run.results.checks);
+  if (selection === undefined) expectRootOutputs(config, run.results.checks);
   await walk(
     graph,
     {

@@ -79,8 +79,8 @@ const object = defineResource({
 const data = defineDataSource({
   type: "test_data",
   schema: { name: attr.string({ required: true }), result: attr.string({ computed: true }) },
-  read({ config, client }) {
-    client.log.push(`read ${config.name}`);
+  read({ config, client, error }) {
+    if (client.does(`read ${config.name}`)) error("Read failed", `${config.name} can't be read.`);
     return { ...config, result: `data of ${config.name}` };
   },
 });
