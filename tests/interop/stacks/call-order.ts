@@ -33,22 +33,23 @@ export type WaitsFor = (dependent: string, dependency: string) => Promise<boolea
  * In which order things were done to objects that depend on each other, as the states before and after say. In one
  * module, objects of different instances of it do not count for each other. When leftover objects go is chance where
  * what depends on their successors is only being made, and what has moved (by its address before) is not found any more
- * by what depended on it.
+ * by what depended on it. `moved` also gives the module instance that such an object is in now.
  */
 export function orderOfCalls(
   lines: readonly string[],
   states: readonly unknown[],
-  moved: readonly string[],
+  moved: ReadonlyMap<string, string>,
   planned: ReadonlyMap<unknown, readonly unknown[]>,
 ): CallOrder {
-  const lost = new Set(moved.map(withoutKeys));
+  const lost = new Set(Array.from(moved.keys(), withoutKeys));
   const instances = new Map(states.flatMap(instancesIn));
   const calls = callsIn(lines);
   const order = new Map<string, Pair>();
   for (const one of calls) {
     for (const other of calls) {
       const [dependent, dependency] = [instances.get(one.object), instances.get(other.object)];
-      if (dependent === undefined || dependency === undefined || !dependsOn(dependent, dependency)) continue;
+      if (dependent === undefined || dependency === undefined) continue;
+      if (!dependsOn({ ...dependent, module: moved.get(dependent.address) ?? dependent.module }, dependency)) continue;
       if (lost.has(dependency.resource)) continue;
       if (one.what === "delete" && planned.get(one.object)?.includes(dependency.resource) === false) continue;
       if (one.what === "create" && isLeftover(other.object)) continue;

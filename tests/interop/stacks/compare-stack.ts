@@ -176,8 +176,10 @@ async function allDifferences(
     return differences(comparable(planOnly(expected), known), comparable(planOnly(actual), known));
   }
   const states = [known === "" ? undefined : JSON.parse(known), expected.state];
-  const moved = changesIn(expected.planDocument).flatMap(({ previous_address }) =>
-    typeof previous_address === "string" ? [previous_address] : [],
+  const moved = new Map(
+    changesIn(expected.planDocument).flatMap(({ previous_address, module_address = "" }) =>
+      typeof previous_address === "string" ? [[previous_address, String(module_address)] as const] : [],
+    ),
   );
   const planned = plannedDependencies(expected.planDocument);
   const [theirs, ours] = [expected, actual].map(({ calls }) => orderOfCalls(calls, states, moved, planned));

@@ -85,7 +85,10 @@ function changeState(folder: string, { drift, tainted, deposed, forgotten, found
       if (instance.deposed !== undefined) continue;
       for (const change of drift)
         if (change.address === address) changeObject(folder, instance.attributes.id, change.fields);
-      if (deposed.includes(address)) {
+      const hasLeftover = instances.some(
+        (other) => other.index_key === instance.index_key && other.deposed === "01234567",
+      );
+      if (deposed.includes(address) && !hasLeftover) {
         const id = `${instance.attributes.id}-old`;
         cpSync(objectFile(folder, instance.attributes.id), objectFile(folder, id));
         changeObject(folder, id, { id });
