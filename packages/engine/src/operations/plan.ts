@@ -5,6 +5,7 @@ import {
   formatConfigResource,
   hasFeature,
 } from "@landform/addrs";
+import type { CheckConfig } from "@landform/config";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
@@ -205,13 +206,20 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   return run.results;
 }
 
-/** Checks are told of also where errors kept them from being evaluated. */
+/** Checks are told of also where errors kept them from being evaluated, or a target selected only their data source. */
 function expectUnevaluated(graph: Graph<ConfigVertex>, run: PlanRun): void {
   for (const vertex of graph.vertices) {
-    if (vertex.kind !== "check") continue;
-    const objects = checkableObjects(vertex, run);
+    const config = checkOf(vertex);
+    if (config === undefined) continue;
+    const objects = checkableObjects({ module: vertex.module, config }, run);
     if (objects.addresses.length > 0) run.results.checks.expect(objects);
   }
+}
+
+function checkOf(vertex: ConfigVertex): CheckConfig | undefined {
+  if (vertex.kind === "check") return vertex.config;
+  const name = vertex.kind === "resource" ? vertex.config.checkName : undefined;
+  return name === undefined ? undefined : vertex.module.module.checks.get(name);
 }
 
 /** Plan that everything goes away. Objects are brought up to date first, which takes a complete plan. */

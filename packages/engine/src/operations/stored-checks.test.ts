@@ -2,18 +2,27 @@ import { expect, it } from "vitest";
 import { applied } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
 
-it("stores the failure of a check whose data source a refresh-only plan could not read", async () => {
-  const config = `check "c" {
+const check = `check "c" {
   data "test_data" "d" { name = "d" }
   assert {
     condition     = data.test_data.d.result != ""
     error_message = "Empty."
   }
 }`;
+
+it("stores a check as unknown if a target selects only its data source", async () => {
+  const files = { "main.tf": 'module "m" { source = "./m" }', "m/main.tf": check };
+  const { state } = await applied(files, { targets: ["module.m"] });
+  expect(state.checkResults?.flatMap(({ objects }) => objects)).toEqual([
+    { address: "module.m.check.c", status: "unknown", failureMessages: [] },
+  ]);
+});
+
+it("stores the failure of a check whose data source a refresh-only plan could not read", async () => {
   const cloud = new TestCloud();
-  const { state: priorState } = await applied(config, { cloud });
+  const { state: priorState } = await applied(check, { cloud });
   cloud.failing.add("read d");
-  const { state } = await applied(config, { cloud, priorState, mode: "refresh-only" });
+  const { state } = await applied(check, { cloud, priorState, mode: "refresh-only" });
   expect(state.checkResults?.flatMap(({ objects }) => objects)).toEqual([
     { address: "check.c", status: "fail", failureMessages: ["Read failed: d can't be read."] },
   ]);

@@ -31,7 +31,10 @@ export function evaluateCheck(vertex: CheckVertex, run: Run, options: CheckOptio
 }
 
 /** The check in each instance of its module, as far as those are known. */
-export function checkableObjects({ module, config }: CheckVertex, run: Run): CheckableObjects {
+export function checkableObjects(
+  { module, config }: Pick<CheckVertex, "module" | "config">,
+  run: Run,
+): CheckableObjects {
   const name = `check.${config.name}`;
   const addresses = run.modules.instancesOf(module).map(({ address }) => inModule(formatModuleInstance(address), name));
   return { objectKind: "check", configAddress: inModule(formatModule(module.path), name), addresses };
