@@ -27,7 +27,8 @@ export function pendingDependencies(explaining: Explaining): readonly Origin[] {
   const changing = implicit.flatMap(wholeResource).flatMap(trace).filter(leadsToChange);
   if (changing.length > 0) return changing;
   // The change is further upstream of one of these. With conditions, everything upstream counts.
-  const candidates = [...explicit, ...(conditionsOf(place.block).length > 0 ? implicit : [])].filter(canLeadUpstream);
+  const counted = conditionsOf(place.block).length > 0 ? implicit : implicit.filter(isModuleWithDependsOn);
+  const candidates = [...explicit, ...counted].filter(canLeadUpstream);
   return [...new Map(candidates.map(mention).map((origin) => [origin.name, origin])).values()];
 }
 
@@ -55,6 +56,11 @@ function wholeResource({ place, reference: { subject, range } }: PlacedReference
   if ((subject.kind !== "resource" && subject.kind !== "resourceInstance") || subject.resource.mode !== "managed")
     return [];
   return [{ place, reference: { subject: { kind: "resource", resource: subject.resource }, range, remaining: [] } }];
+}
+
+function isModuleWithDependsOn({ place, reference: { subject } }: PlacedReference): boolean {
+  if (subject.kind !== "moduleCall" && subject.kind !== "moduleCallInstance") return false;
+  return (place.node.children.get(subject.name)?.call?.dependsOn.length ?? 0) > 0;
 }
 
 function canLeadUpstream({ place, reference: { subject } }: PlacedReference): boolean {

@@ -9,6 +9,7 @@ import type { VertexIndex } from "./vertex-index.js";
 /**
  * The resources (by `formatConfigResource`) that must have no pending changes for a data source to be read while
  * planning: what `depends_on` names, that of the module calls around it, and managed resources it refers to directly.
+ * In Terraform, a reference to a whole module also brings the `depends_on` of its call.
  * `dependenciesOf` gives all resources that a vertex depends on.
  */
 export function readDependencies(
@@ -23,21 +24,23 @@ export function readDependencies(
     if (vertex.kind !== "resource") for (const address of dependenciesOf(vertex)) found.add(address);
     else if (vertex.config.mode !== resource.config.mode) found.add(formatConfigResource(vertex.address));
   };
-  const { config } = resource;
-  for (const reference of config.dependsOn) index.referredTo(module, reference).forEach(needUnchanged);
-  for (const reference of referencesOf(expansion, input).flatMap(({ references }) => references)) {
-    for (const vertex of index.referredTo(module, reference)) {
-      if (vertex.kind === "resource" && vertex.config.mode === "managed") needUnchanged(vertex);
-    }
-  }
-  for (const { caller, called } of callsAround(input.config, module)) {
+  const inheritFrom = (caller: ModuleNode, called: ModuleNode): void => {
     for (const reference of called.call?.dependsOn ?? []) {
       for (const vertex of index.referredTo(caller, reference)) {
         needUnchanged(vertex);
         for (const address of dependenciesOf(vertex)) found.add(address);
       }
     }
+  };
+  const { config } = resource;
+  for (const reference of config.dependsOn) index.referredTo(module, reference).forEach(needUnchanged);
+  for (const reference of referencesOf(expansion, input).flatMap(({ references }) => references)) {
+    for (const vertex of index.referredTo(module, reference)) {
+      if (vertex.kind === "resource" && vertex.config.mode === "managed") needUnchanged(vertex);
+      else if (vertex.kind === "moduleCall" && input.dialect.name === "terraform") inheritFrom(module, vertex.called);
+    }
   }
+  for (const { caller, called } of callsAround(input.config, module)) inheritFrom(caller, called);
   return [...found];
 }
 

@@ -69,6 +69,21 @@ describe("a data source that is read during apply", () => {
     expect(log).not.toContain("read d");
   });
 
+  it.each([
+    { dialect: terraform, name: "length(module.m)", want: ["create a", "read 1"] },
+    { dialect: terraform, name: "module.m.o", want: ["create a"] },
+    { dialect: tofu, name: "length(module.m)", want: ["create a"] },
+  ])("in $dialect.name, with $name and the depends_on of that module: $want", async ({ dialect, name, want }) => {
+    const main = `resource "test_object" "a" { name = "a" }
+module "m" {
+  source     = "./m"
+  depends_on = [test_object.a]
+}
+data "test_data" "d" { name = ${name} }`;
+    const { log } = await applied({ "main.tf": main, "m/main.tf": 'output "o" { value = 1 }' }, { dialect });
+    expect(log).toEqual(want);
+  });
+
   it("comes first if the provider of the destroyed object needs it", async () => {
     const cloud = new TestCloud();
     const config = (count: number, region: string) =>
