@@ -160,12 +160,20 @@ function ofRun({ code, messages, other }: Run, mixedUp = nobody, deposed = nobod
   const lines = messages.filter(isObject).flatMap((message): readonly JsonObject[] => {
     const { type } = message;
     if ((typeof type === "string" && untold.includes(type)) || isAboutMixedUp(message)) return [];
+    if (suggestsOtherModuleInstance(message)) return [];
     if (type === "change_summary" && mixedUp.size > 0) return [{ type }];
     if (code !== 0 && (isClosing(message) || message["@message"] === terraformBug)) return [];
     return [{ ...message, "@timestamp": undefined, hook: withoutTimes(message.hook), ...placeless(message) }];
   });
   const texts = lines.map((line) => JSON.stringify(line, sortedLists).replaceAll(/after \d+s/g, "after Ns"));
   return { code, messages: texts.map((text): unknown => JSON.parse(text)), other };
+}
+
+/** Terraform repeats the warning about a `-replace` without a key for the other instances of the module (seed 60793). */
+function suggestsOtherModuleInstance({ diagnostic }: JsonObject): boolean {
+  const detail = isObject(diagnostic) ? String(diagnostic.detail).replaceAll("\\", "") : "";
+  const [, requested, suggested] = /^Your force-replace request for (\S+) .*?-replace="(\S+)"/s.exec(detail) ?? [];
+  return requested !== undefined && suggested?.startsWith(requested) === false;
 }
 
 /** What an ephemeral resource is closed after Terraform waits for in vain where that fails: it is never closed then. */

@@ -25,6 +25,16 @@ export class LiveModules {
     return this.#instances.get(node) ?? [];
   }
 
+  /** Whether a call on the way to a module was expanded and has no instances, as opposed to not being expanded. */
+  isWithoutInstances({ path }: ModuleNode): boolean {
+    let node: ModuleNode | undefined = this.root.node;
+    for (const name of path) {
+      node = node?.children.get(name);
+      if (node !== undefined && this.#instances.get(node)?.length === 0) return true;
+    }
+    return false;
+  }
+
   expand(parent: LiveModule, callName: string, repetition: Repetition): void {
     const node = parent.node.children.get(callName);
     if (node === undefined) return;

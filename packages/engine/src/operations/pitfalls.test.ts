@@ -59,6 +59,11 @@ describe("plans that often surprise users", () => {
       want: ["no plan", "error: Invalid import id argument"],
     },
     {
+      name: "a wrong move is reported instead of a missing import target",
+      after: object("a") + object("b") + rename + importing("c", '"id1"'),
+      want: ["no plan", "error: Moved object still exists"],
+    },
+    {
       name: "one id can be imported twice",
       before: object("a"),
       after: object("a") + object("b") + object("c") + importing("b", '"id1"') + importing("c", '"id1"'),

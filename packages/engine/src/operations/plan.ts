@@ -89,7 +89,7 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
       functionResults,
     };
     const results = request.mode === "destroy" ? await planDestroy(planning, diags) : await planConfig(planning, diags);
-    diags.addAll(lost);
+    if (results !== undefined) diags.addAll(lost);
     if (context.signal?.aborted === true) diags.add(executionHalted);
     const value =
       results &&
@@ -212,7 +212,8 @@ function expectUnevaluated(graph: Graph<ConfigVertex>, run: PlanRun): void {
     const config = checkOf(vertex);
     if (config === undefined) continue;
     const objects = checkableObjects({ module: vertex.module, config }, run);
-    if (objects.addresses.length > 0) run.results.checks.expect(objects);
+    if (objects.addresses.length > 0 || run.modules.isWithoutInstances(vertex.module))
+      run.results.checks.expect(objects);
   }
 }
 

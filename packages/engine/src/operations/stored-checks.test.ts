@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
-import { applied } from "../testing/engine-fixture.js";
+import { applied, contextFor, planRequest } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
+import { plan } from "./plan.js";
 
 const check = `check "c" {
   data "test_data" "d" { name = "d" }
@@ -43,4 +44,22 @@ output "o" {
   expect(state.checkResults?.flatMap(({ objects }) => objects)).toEqual([
     { address: "output.o", status: "unknown", failureMessages: [] },
   ]);
+});
+
+it.each([
+  { count: "0", want: "pass" },
+  { count: "local.broken", want: "unknown" },
+])("a failed plan has a check in a module with count = $count as $want", async ({ count, want }) => {
+  const files = {
+    "main.tf": `resource "test_object" "a" { count = 0 }
+locals { broken = test_object.a[0].id }
+module "m" {
+  source = "./m"
+  count  = ${count}
+  v      = local.broken
+}`,
+    "m/main.tf": `variable "v" {}\n${check.replace('"d" }', "var.v }")}`,
+  };
+  const { value } = await plan(await contextFor(files, new TestCloud()), planRequest);
+  expect(value).toMatchObject({ errored: true, checkResults: [{ configAddress: "module.m.check.c", status: want }] });
 });
