@@ -5,7 +5,7 @@ import type { ConfigGraphInput } from "./config-graph-input.js";
 import { ownReferenceKeys } from "./own-references.js";
 import { readDependencies } from "./read-dependencies.js";
 import { isOfResource } from "./transforms/keep-selected.js";
-import type { ConfigVertex, ExpansionVertex, OrphanVertex, ResourceVertex } from "./vertex.js";
+import { type ConfigVertex, type ExpansionVertex, isInCalledModule, type ResourceVertex } from "./vertex.js";
 import { VertexIndex } from "./vertex-index.js";
 
 /** What follows for a resource block from its place in the graph. */
@@ -61,10 +61,6 @@ export function resourceFacts(
     });
   }
   return facts;
-}
-
-function isInCalledModule({ address, module }: OrphanVertex): boolean {
-  return address.module.length === module.path.length;
 }
 
 function createsBeforeDestroy(vertex: ConfigVertex): boolean {

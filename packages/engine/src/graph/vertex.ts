@@ -171,6 +171,11 @@ export function isConfigVertex(vertex: Vertex): vertex is ConfigVertex {
   return "module" in vertex;
 }
 
+/** Otherwise the call of its module is gone too, and `module` is the nearest one around it. */
+export function isInCalledModule({ address, module }: OrphanVertex): boolean {
+  return address.module.length === module.path.length;
+}
+
 /** Is it opened and closed in every walk, and never stored? */
 export function isEphemeral({ config }: ResourceVertex): boolean {
   return config.mode === "ephemeral";

@@ -76,6 +76,18 @@ describe("plans that often surprise users", () => {
   });
 });
 
+it("targets a removed module without what the call around it depends on", async () => {
+  const files = (value: number, inner: string) => ({
+    "main.tf": `${object("a", `value = ${value}`)}module "m" {\nsource = "./m"\ndepends_on = [test_object.a]\n}`,
+    "m/main.tf": inner,
+    "m/n/main.tf": object("b"),
+  });
+  const cloud = new TestCloud();
+  const { state: priorState } = await applied(files(1, 'module "n" { source = "./n" }'), { cloud });
+  const { log } = await applied(files(2, ""), { cloud, priorState, targets: ["module.m.module.n"] });
+  expect(log).toEqual(["destroy b"]);
+});
+
 describe.each([terraform, tofu])("a destroy plan in $name", (dialect) => {
   const rule = 'condition = var.mood == "good"\nerror_message = "bad mood"';
   const variable = (more = "") => `variable "mood" {\ndefault = "good"\n${more}\n}\n`;

@@ -1,6 +1,6 @@
 import type { ModuleNode } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
-import type { ConfigVertex, ModuleCallVertex, ModuleEndVertex } from "../vertex.js";
+import { type ConfigVertex, isInCalledModule, type ModuleCallVertex, type ModuleEndVertex } from "../vertex.js";
 
 /** Make everything inside a module wait until the calls of the module are expanded, and their end wait for everything. */
 export function connectModules(draft: GraphDraft<ConfigVertex>): void {
@@ -13,7 +13,9 @@ export function connectModules(draft: GraphDraft<ConfigVertex>): void {
   if (starts.size === 0) return;
   for (const vertex of draft.vertices()) {
     const start = starts.get(vertex.module);
-    if (start !== undefined) draft.connect({ vertex, waitsFor: start });
+    // An object of a removed module needs no instances, so targeting it selects nothing else.
+    const needsInstances = vertex.kind !== "orphan" || isInCalledModule(vertex);
+    if (start !== undefined && needsInstances) draft.connect({ vertex, waitsFor: start });
     const end = ends.get(vertex.module);
     if (end !== undefined) draft.connect({ vertex: end, waitsFor: vertex });
   }
