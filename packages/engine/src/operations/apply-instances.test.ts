@@ -84,6 +84,15 @@ data "test_data" "d" { name = ${name} }`;
     expect(log).toEqual(want);
   });
 
+  it("keeps the old object of a create_before_destroy replacement by failing", async () => {
+    const cloud = new TestCloud();
+    const first = (fixed: number) => objects(`count = 1\nfixed = ${fixed}\nlifecycle { create_before_destroy = true }`);
+    const { state: priorState } = await applied(first(1), { cloud });
+    cloud.failing.add("read d");
+    const { log } = await applied(first(2) + reading("test_object.a"), { cloud, priorState });
+    expect(log).toEqual(["create 0", "read d"]);
+  });
+
   it("comes first if the provider of the destroyed object needs it", async () => {
     const cloud = new TestCloud();
     const config = (count: number, region: string) =>

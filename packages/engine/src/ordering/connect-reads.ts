@@ -2,12 +2,13 @@ import type { GraphDraft } from "@landform/dag";
 import type { ApplyGraphInput } from "../graph/apply-graph-input.js";
 import type { Vertex } from "../graph/vertex.js";
 import { ChangeGroups } from "./change-groups.js";
-import { connectUnlessCyclic } from "./connect-unless-cyclic.js";
+import { connectUnlessCyclic, type OptionalEdge } from "./connect-unless-cyclic.js";
 import { GroupEdges } from "./group-edges.js";
 
 /**
- * Read a data source after the objects of its dependencies are destroyed, so that it does not find them. That order is
- * given up where the destruction needs the read, for example to configure its provider. Needs the edges between changes.
+ * Order a read like any other dependent: after the objects of its dependencies are destroyed, so that it does not find
+ * them, but before those that are destroyed late. An edge that would close a cycle is left out, for example where the
+ * read configures the provider of the destroyed object. Needs the edges between changes.
  */
 export function connectReads(draft: GraphDraft<Vertex>, { plan, facts }: ApplyGraphInput): void {
   const vertices = [...draft.vertices()];
@@ -17,11 +18,16 @@ export function connectReads(draft: GraphDraft<Vertex>, { plan, facts }: ApplyGr
   const destroys = vertices.filter((each) => each.kind === "destroy");
   const groups = new ChangeGroups(destroys, plan.priorState);
   const edges = new GroupEdges(draft);
-  const wanted = reads.flatMap((vertex) =>
-    (facts.get(vertex.resource)?.dependencies ?? []).flatMap((dependency) => {
-      const waitsFor = edges.endOf(groups.find("destroyed early", dependency, vertex.change.address));
-      return waitsFor === undefined ? [] : [{ vertex, waitsFor }];
-    }),
-  );
-  connectUnlessCyclic(draft, wanted);
+  const after: OptionalEdge[] = [];
+  const before: OptionalEdge[] = [];
+  for (const read of reads) {
+    for (const dependency of facts.get(read.resource)?.dependencies ?? []) {
+      const early = edges.endOf(groups.find("destroyed early", dependency, read.change.address));
+      const late = edges.startOf(groups.find("destroyed late", dependency, read.change.address));
+      if (early !== undefined) after.push({ vertex: read, waitsFor: early });
+      if (late !== undefined) before.push({ vertex: late, waitsFor: read });
+    }
+  }
+  connectUnlessCyclic(draft, after);
+  connectUnlessCyclic(draft, before);
 }

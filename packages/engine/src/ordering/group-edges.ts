@@ -22,10 +22,13 @@ export class GroupEdges {
   }
 
   allWaitFor(group: ChangeGroup | undefined, waitsFor: Vertex): void {
-    if (group === undefined) return;
-    const [only, second] = group.members;
-    const vertex = second === undefined ? only : this.#before(group);
+    const vertex = this.startOf(group);
     if (vertex !== undefined) this.#draft.connect({ vertex, waitsFor });
+  }
+
+  /** A vertex that no member starts before. */
+  startOf(group: ChangeGroup | undefined): Vertex | undefined {
+    return group === undefined || group.members.length < 2 ? group?.members[0] : this.#before(group);
   }
 
   /** What waits for all members. */
