@@ -272,6 +272,22 @@ data "terraform_remote_state" "d" {
     `);
   });
 
+  it("finds an object by an address in the middle of its moves", async () => {
+    const box = sandbox({ "main.tf": 'resource "terraform_data" "a" {}' });
+    await box.run(["apply", "-auto-approve"]);
+    const moved = (from: string, to: string) =>
+      `moved {\nfrom = terraform_data.${from}\nto = terraform_data.${to}\n}\n`;
+    box.write({ "main.tf": `resource "terraform_data" "c" {}\n${moved("a", "b")}${moved("b", "c")}` });
+    expect((await box.run(["why", "terraform_data.b"])).stdout).toMatchInlineSnapshot(`
+      "terraform_data.c stays as it is:
+        - it was terraform_data.a before it was moved
+              main.tf:2  moved {
+        - it was terraform_data.b before it was moved
+              main.tf:6  moved {
+      "
+    `);
+  });
+
   it("prints warnings on standard error", async () => {
     const box = sandbox({ "main.tf": before });
     const { stdout, stderr } = await box.run(["why", "-json", "-target=terraform_data.a", "terraform_data.a"]);

@@ -24,7 +24,8 @@ function managedPart({ resources }: State): State {
   return { outputs: new Map(), resources: new Map(managed), checkResults: undefined };
 }
 
-function isMove({ address, previousAddress }: Plan["changes"][number]): boolean {
+/** Does the object have another address than in the previous run? */
+export function isMove({ address, previousAddress }: Plan["changes"][number]): boolean {
   return formatAbsResourceInstance(address) !== formatAbsResourceInstance(previousAddress);
 }
 

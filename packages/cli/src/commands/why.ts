@@ -1,7 +1,15 @@
-import { formatTarget, parseTarget, type Target, targetContains } from "@landform/addrs";
+import { formatTarget, parseAbsResourceInstance, parseTarget, type Target, targetContains } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { explanationsDocument, formatDocument } from "@landform/json-output";
-import type { Cause, Explanation, Origin, OutputExplanation, Plan, ResourceInstanceChange } from "@landform/plan";
+import {
+  type Cause,
+  type Explanation,
+  isMove,
+  type Origin,
+  type OutputExplanation,
+  type Plan,
+  type ResourceInstanceChange,
+} from "@landform/plan";
 import { type Explainer, explainPlan, openPlanFile, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { planFlags, planOptions } from "../arguments/operation-flags.js";
@@ -130,7 +138,17 @@ function explainOutput({ outputChanges }: Plan, asked: string, explainer: Explai
 }
 
 function explainObjects(plan: Plan, target: Target, explainer: Explainer): readonly Explanation[] {
-  return withUpstream(changesAt(plan, target), explainer);
+  const changes = changesAt(plan, target);
+  return withUpstream(changes.length > 0 ? changes : movedThrough(plan, target, explainer), explainer);
+}
+
+/** The changes of objects that a chain of moves takes through `target`. */
+function movedThrough({ changes }: Plan, target: Target, explainer: Explainer): readonly ResourceInstanceChange[] {
+  const leavesTarget = (cause: Cause): boolean => {
+    const from = cause.kind === "moved" ? parseAbsResourceInstance(cause.from) : undefined;
+    return from !== undefined && targetContains(target, from);
+  };
+  return changes.filter((change) => isMove(change) && explainer.resource(change).causes.some(leavesTarget));
 }
 
 /**

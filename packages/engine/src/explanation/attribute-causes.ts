@@ -25,10 +25,22 @@ export function attributeCauses(explaining: Explaining): readonly Cause[] {
     written !== undefined ||
     forcesReplacement ||
     (!isNew && (changedOutside || valueAt(change.after, path)?.kind === "null"));
-  const causes: Cause[] = all.filter(isCause).sort((a, b) => Number(b.forcesReplacement) - Number(a.forcesReplacement));
-  const computed = all.filter((cause) => !isCause(cause)).map(({ path }) => path);
+  const evident = all.filter(isCause);
+  const defaulted = isNew ? [] : all.filter((cause) => !isCause(cause) && isDefault(cause, evident, explaining));
+  const direct = new Set([...evident, ...defaulted]);
+  const causes: Cause[] = [...direct].sort((a, b) => Number(b.forcesReplacement) - Number(a.forcesReplacement));
+  const computed = all.filter((cause) => !direct.has(cause)).map(({ path }) => path);
   if (computed.length > 0 && !isNew) causes.push({ kind: "computed", paths: computed });
   return causes.length === 0 && !isNew ? [{ kind: "sensitivity" }] : causes;
+}
+
+/**
+ * Does an argument that is not written fall back to the provider's default? One that is also computed may only follow
+ * other causes, as `tags_all` follows `tags`.
+ */
+function isDefault({ path, isUnknown }: AttributeCause, others: readonly Cause[], { schema }: Explaining): boolean {
+  const attribute = schema && attributeAtPath(schema, path);
+  return !isUnknown && attribute?.optional === true && (attribute.computed !== true || others.length === 0);
 }
 
 function attributeCause(path: Path, drifted: readonly Path[], explaining: Explaining): AttributeCause {

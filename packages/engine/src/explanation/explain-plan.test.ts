@@ -63,6 +63,18 @@ describe("why something is planned", () => {
       want: "test_object.a: value; computed result",
     },
     {
+      name: "an argument that falls back to its default",
+      before: 'resource "test_disk" "a" { size = 5 }',
+      after: 'resource "test_disk" "a" {}',
+      want: "test_disk.a: size",
+    },
+    {
+      name: "a computed argument that may follow another",
+      before: 'resource "test_disk" "a" { size = 5 }',
+      after: 'resource "test_disk" "a" { name = "a" }',
+      want: "test_disk.a: name 1; computed size",
+    },
+    {
       name: "a variable",
       before: `${object("a", "value = local.l")}locals {\n  l = var.v\n}\nvariable "v" {\n  default = 1\n}\n`,
       after: `${object("a", "value = local.l")}locals {\n  l = var.v\n}\nvariable "v" {\n  default = 2\n}\n`,

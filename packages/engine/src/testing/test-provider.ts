@@ -76,6 +76,15 @@ const object = defineResource({
   import: ({ id }) => ({ id }),
 });
 
+const disk = defineResource({
+  type: "test_disk",
+  schema: { name: attr.string({ optional: true }), size: attr.integer({ default: 1 }) },
+  create: ({ planned }) => planned,
+  update: ({ planned }) => planned,
+  read: ({ prior }) => prior,
+  delete: () => undefined,
+});
+
 const data = defineDataSource({
   type: "test_data",
   schema: { name: attr.string({ required: true }), result: attr.string({ computed: true }) },
@@ -102,7 +111,10 @@ const shout = defineFunction({
   call: ([word]) => (word === "" ? argumentError(0, "there is nothing to shout") : `${word.toUpperCase()}!`),
 });
 
-/** A provider with `test_object`, whose `result` is its `value` once applied, `data.test_data`, `action.test_notify` and the function `shout`. */
+/**
+ * A provider with `test_object`, whose `result` is its `value` once applied, `test_disk`, whose `size` has a default,
+ * `data.test_data`, `action.test_notify` and the function `shout`.
+ */
 export function testProvider(cloud: TestCloud, { requiresRegion = false } = {}): ProviderFactory {
   const definition = defineProvider({
     name: "test",
@@ -112,7 +124,7 @@ export function testProvider(cloud: TestCloud, { requiresRegion = false } = {}):
       if (config.region !== null) cloud.log.push(`configure ${isUnknown(config.region) ? "(unknown)" : config.region}`);
       return cloud;
     },
-    resources: [object],
+    resources: [object, disk],
     dataSources: [data],
     actions: [notify],
     functions: [shout],
