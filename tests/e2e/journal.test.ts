@@ -24,6 +24,19 @@ async function killedAfter(box: Sandbox, milliseconds: number): Promise<void> {
   });
 }
 
+const sleeper = `resource "time_sleep" "s" {\n  create_duration = "60s"\n}\n`;
+
+/** Apply `sleeper`, and kill the process while the provider is creating it. */
+async function killedWhileCreating(box: Sandbox, argument = "-auto-approve"): Promise<void> {
+  await box.run(["apply", "-no-color", argument], {
+    onStart: (child) => {
+      child.stdout?.on("data", (chunk: Buffer) => {
+        if (chunk.toString().includes("Creating...")) child.kill("SIGKILL");
+      });
+    },
+  });
+}
+
 const journals = (box: Sandbox): readonly string[] => {
   try {
     return readdirSync(path.join(box.directory, ".terraform", "journal"));
@@ -59,16 +72,9 @@ describe("a run that is killed", () => {
   });
 
   it("tells of objects that may have been created, until they are there", async () => {
-    const sleeper = `resource "time_sleep" "s" {\n  create_duration = "60s"\n}\n`;
     const box = sandbox({ "main.tf": sleeper });
     await box.run(["init"]);
-    await box.run(["apply", "-auto-approve", "-no-color"], {
-      onStart: (child) => {
-        child.stdout?.on("data", (chunk: Buffer) => {
-          if (chunk.toString().includes("Creating...")) child.kill("SIGKILL");
-        });
-      },
-    });
+    await killedWhileCreating(box);
     for (let run = 0; run < 2; run++) {
       const { code, stdout } = await box.run(["plan", "-no-color"]);
       expect(code).toBe(0);
@@ -79,6 +85,36 @@ describe("a run that is killed", () => {
     box.write({ "main.tf": sleeper.replace("60s", "0s") });
     expect((await box.run(["apply", "-auto-approve", "-no-color"])).code).toBe(0);
     expect((await box.run(["plan", "-no-color"])).stdout).not.toContain("interrupted");
+  });
+
+  it.each([
+    { name: "no state", before: "" },
+    { name: "a state", before: 'resource "terraform_data" "a" {}\n' },
+  ])("makes its saved plan stale, but not a later one, with $name before", async ({ before }) => {
+    const box = sandbox({ "main.tf": before });
+    if (before !== "") await box.run(["apply", "-auto-approve"]);
+    box.write({ "main.tf": before + sleeper });
+    await box.run(["init"]);
+    await box.run(["plan", "-out=old"]);
+    await killedWhileCreating(box, "old");
+    const refused = await box.run(["apply", "-no-color", "old"]);
+    expect(refused.stdout + refused.stderr).toContain("These objects may have been created");
+    expect(refused.stdout + refused.stderr).not.toContain("have been added to the state");
+    expect(refused.stderr).toContain("Saved plan is stale");
+    box.write({ "main.tf": before + sleeper.replace("60s", "0s") });
+    await box.run(["plan", "-out=new"]);
+    expect((await box.run(["apply", "-no-color", "new"])).stdout).toContain("1 added");
+  });
+
+  it("leaves no journal behind a deleted workspace", async () => {
+    const box = sandbox({ "main.tf": sleeper });
+    await box.run(["init"]);
+    await box.run(["workspace", "new", "other"]);
+    await killedWhileCreating(box);
+    await box.run(["workspace", "select", "default"]);
+    const { stdout, stderr } = await box.run(["workspace", "delete", "-no-color", "other"]);
+    expect(stdout + stderr).toContain("time_sleep.s (create)");
+    expect(journals(box)).toEqual([]);
   });
 
   it("leaves no journal when it comes to its end", async () => {

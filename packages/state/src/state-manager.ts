@@ -12,6 +12,8 @@ import { formatStateFile, unstorableOutputs } from "./write-state-file.js";
 interface PersistOptions {
   /** The state and its serial come from another store; see `StateStore.writesUnchanged`. */
   readonly isCopy?: boolean;
+  /** Raise the serial even if the state is unchanged, which makes all earlier plans stale. */
+  readonly raisesSerial?: boolean;
   /** The lowest serial for a state that has changed since it was read. */
   readonly minimumSerial?: number;
   /** Called with the serial of the snapshot just before it is written. */
@@ -114,11 +116,12 @@ export class StateManager {
    * Write the state to the store. The serial rises when it differs from what is stored, and before the first such
    * write the snapshot that was there is backed up.
    */
-  async persist({ isCopy = false, minimumSerial = 0, onWrite }: PersistOptions = {}): Promise<readonly Diagnostic[]> {
+  async persist(options: PersistOptions = {}): Promise<readonly Diagnostic[]> {
+    const { isCopy = false, raisesSerial = false, minimumSerial = 0, onWrite } = options;
     const file = this.file();
     const differs = this.#stored === undefined || !statesEqual(file.state, this.#stored.state);
     // Where the store is not written without need, another encryption is a change like any other.
-    const changed = differs || (this.#isOldEncryption && !this.#store.writesUnchanged);
+    const changed = differs || raisesSerial || (this.#isOldEncryption && !this.#store.writesUnchanged);
     if (!changed && !this.#store.writesUnchanged && isSamePlace(file, this.#stored)) return [];
     const others = await this.#madeByOthers();
     if (others.length > 0) return others;

@@ -138,6 +138,7 @@ export const workspaceDelete = command(
     if (report(context, await session.value.close())) return 1;
     if (name === defaultWorkspace) return refuse(context, { text: noDefault, line: noDefault });
     if (report(context, await backend.deleteWorkspace(name, { force: job.flags.force }))) return 1;
+    session.value.discardJournal();
     const { style } = context.terminal;
     const line = `Deleted workspace "${name}"`;
     tell(context, { text: style.green(`${line}!\n`), line });

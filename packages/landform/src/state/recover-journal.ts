@@ -8,6 +8,7 @@ import {
   replayJournal,
   type State,
   type StateManager,
+  statesEqual,
 } from "@landform/state";
 import type { JournalEncryption } from "../encryption/journal-cipher.js";
 import { readJournalFile, removeJournal, rewriteJournal } from "./journal-file.js";
@@ -47,16 +48,15 @@ export async function recoverJournal(
   }
   // A first snapshot gets the lineage that the run chose, which its errored.tfstate has too.
   if (before === undefined && start.lineage !== "") manager.replace({ ...manager.file(), lineage: start.lineage });
-  const { serial } = manager;
-  const problems = await saveReplayed(replay.state, manager);
-  if (hasErrors(problems)) return problems;
+  const wasChanged = !statesEqual(replay.state, manager.state);
   const open = replay.open.filter((operation) => mayBeUnknown(operation, replay.state));
+  // A plan from before the interruption would create these objects again, and its reviewer has not been told of them.
+  const raisesSerial = open.length > 0 && start.pid !== undefined;
+  const problems = await saveReplayed(replay.state, manager, raisesSerial);
+  if (hasErrors(problems)) return problems;
   if (open.length === 0) removeJournal(file);
   else await keepOpen({ file, backend }, open, manager, encryption);
-  const wasChanged = manager.serial !== serial;
-  return wasChanged || open.length > 0 || replay.open.length > 0
-    ? [interrupted(wasChanged, replay.open, replay.state)]
-    : [];
+  return wasChanged || replay.open.length > 0 ? [interrupted(wasChanged, replay.open, replay.state)] : [];
 }
 
 /** About a journal that was not recovered, because the run that writes it may still be under way. */
@@ -91,11 +91,15 @@ async function keepOpen(
   rewriteJournal(file, [{ kind: "start", lineage, serial, backend }, ...open], cipher);
 }
 
-/** No file is made for a state in which there is nothing. */
-async function saveReplayed(state: State, manager: StateManager): Promise<readonly Diagnostic[]> {
-  if (!manager.exists && state.resources.size === 0) return [];
+/** An empty first snapshot is stored only for its serial. */
+async function saveReplayed(
+  state: State,
+  manager: StateManager,
+  raisesSerial: boolean,
+): Promise<readonly Diagnostic[]> {
+  if (!manager.exists && state.resources.size === 0 && !raisesSerial) return [];
   manager.setState(state);
-  return manager.persist();
+  return manager.persist({ raisesSerial });
 }
 
 function removed(file: string): readonly Diagnostic[] {

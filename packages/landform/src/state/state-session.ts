@@ -27,7 +27,7 @@ import type { Encryption } from "../encryption/encryption.js";
 import type { JournalCipher } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
 import { type JournalStatus, journalPath, journalStatus } from "./find-journal.js";
-import { JournalFile } from "./journal-file.js";
+import { JournalFile, removeJournal } from "./journal-file.js";
 import { type JournalTarget, recoverJournal, unreadJournal } from "./recover-journal.js";
 
 export interface StateOptions {
@@ -199,6 +199,11 @@ export class StateSession {
       const others = file.state.resources.get(address)?.instances;
       return resource.mode !== "managed" || [...instances.keys()].every((key) => others?.has(key));
     });
+  }
+
+  /** Call when the workspace has been deleted: its journal must not outlive it into another one of the same name. */
+  discardJournal(): void {
+    removeJournal(this.#journalTarget.file);
   }
 
   /** Obtain the encryption keys before any change is made, so that a key failure cannot prevent saving it. */
