@@ -97,7 +97,17 @@ export function comparableState(document: JsonObject): unknown {
     ({ instances }) =>
       Array.isArray(instances) && instances.some((one) => !isObject(one) || !isOfNulls(one.attributes)),
   );
-  return { ...document, lineage: undefined, serial: undefined, resources: held.map(withOneOrder).map(withDeposedLast) };
+  const ordered = held.map(withOneOrder).map(withMixedKeysSorted).map(withDeposedLast);
+  return { ...document, lineage: undefined, serial: undefined, resources: ordered };
+}
+
+/** Terraform's order of a resource that has both numbers and strings as keys varies between runs (seed 63200). */
+function withMixedKeysSorted(resource: JsonObject): JsonObject {
+  const instances = Array.isArray(resource.instances) ? resource.instances.filter(isObject) : [];
+  const kinds = new Set(instances.map(({ index_key }) => typeof index_key));
+  if (!kinds.has("number") || !kinds.has("string")) return resource;
+  const keyOf = ({ index_key }: JsonObject) => JSON.stringify(index_key ?? null);
+  return { ...resource, instances: instances.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b))) };
 }
 
 /** The state orders deposed objects by their random keys (seed 40476). */

@@ -37,7 +37,7 @@ export async function compareStack(seed: number, playground: string, stage: stri
       isExplained(expected, edit) || importsBesideDeposed(actual) || isSecretFoundLate(expected, actual)
         ? []
         : (await allDifferences(withUnsavedDrift(expected, known), actual, { known, isTargeted, waitsFor })).filter(
-            (difference) => !isTargeted || !unchecked.test(difference),
+            (difference) => !(isTargeted && unchecked.test(difference)) && !isSecretOfReplaced(difference, expected),
           );
     if (found.length > 0) return [`step ${step}: ${description.join(", ")} ${options.join(" ")}`, ...found];
     for (const done of [before, ours]) rmSync(done, { recursive: true });
@@ -108,6 +108,13 @@ function isSecretFoundLate(expected: Performance, actual: Performance): boolean 
   const rejects = (run: Run | undefined) =>
     JSON.stringify(run?.messages ?? "").includes("Output refers to sensitive values");
   return rejects(expected.apply) && rejects(actual.plan) && changesIn(expected.planDocument).some(isReplaced);
+}
+
+/** For the same reason, a copy of a whole replaced object lacks the mark of its `secret` (seed 63200). */
+function isSecretOfReplaced(difference: string, { planDocument }: Performance): boolean {
+  const lostMark = /\.after_sensitive\.(input|triggers_replace)\S*\.secret: terraform nothing, landform true$/;
+  const hasSecret = ({ type }: Readonly<Record<string, unknown>>) => type === "world_thing";
+  return lostMark.test(difference) && changesIn(planDocument).filter(hasSecret).some(isReplaced);
 }
 
 /**
