@@ -185,6 +185,11 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       expect(state).toMatchObject({ resources: [{ instances: stored }] });
     });
 
+    it("failing to upgrade an object without a block names the object", async () => {
+      const { text } = await traceOf("landform", providers, [...create(""), ...once("", "error-UpgradeResourceState")]);
+      expect(text).toContain("This error is about raw_thing.a.");
+    });
+
     it("importing an object of another type is refused", async () => {
       const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));
       expect(text).toContain("Error: Provider produced invalid object");

@@ -39,6 +39,14 @@ describe("consolidate", () => {
     ]);
   });
 
+  it("merges those without a place that differ only in their note", () => {
+    const noted = (detail: string, note: string): Diagnostic => ({ severity: "error", summary: "E", detail, note });
+    expect(consolidate([noted("d", "a"), noted("d", "b"), noted("other", "c")], ["error"])).toMatchObject([
+      { detail: "d\n\n(and one more similar error elsewhere)", note: "a" },
+      { detail: "other", note: "c" },
+    ]);
+  });
+
   it("merges errors where that is asked for", () => {
     expect(consolidate(both, ["error"]).map((d) => `${d.summary}: ${d.detail}`)).toEqual([
       "A: d",

@@ -48,7 +48,8 @@ export interface ConsolidatedDiagnostic extends Diagnostic {
 
 /**
  * Show the first of the diagnostics of these severities that have one summary and tell how many more there are. Those
- * without a place are never merged: they would not say where else to look. Nor are failed assertions of `check` blocks.
+ * without a place would not say where else to look, and are merged only if they differ in nothing but their note.
+ * Failed assertions of `check` blocks are never merged.
  */
 export function consolidate(
   diagnostics: readonly Diagnostic[],
@@ -57,8 +58,8 @@ export function consolidate(
   const groups = new Map<string, Diagnostic[]>();
   const result: (Diagnostic | readonly Diagnostic[])[] = [];
   for (const diagnostic of diagnostics) {
-    const { severity, subject } = diagnostic;
-    if (!severities.includes(severity) || subject === undefined || isOfCheckBlock(diagnostic)) {
+    const { severity, subject, note } = diagnostic;
+    if (!severities.includes(severity) || (subject ?? note) === undefined || isOfCheckBlock(diagnostic)) {
       result.push(diagnostic);
       continue;
     }
@@ -75,7 +76,8 @@ export function consolidate(
   return result.flatMap((entry) => (isGroup(entry) ? mergeGroup(entry) : [entry]));
 }
 
-function mergeKeyOf({ severity, summary, extra }: Diagnostic): string {
+function mergeKeyOf({ severity, summary, detail, subject, extra }: Diagnostic): string {
+  if (subject === undefined) return JSON.stringify([severity, summary, detail]);
   return `${severity} ${summary}${extra?.kind === "deprecation" ? extra.mergeKey : ""}`;
 }
 

@@ -10,11 +10,13 @@ export interface ProviderDiagnosticContext {
   /** The block that the provider was given, for pointing into it. */
   readonly body?: Body | undefined;
   readonly address?: string;
+  /** Added to errors, which would otherwise name no object. */
+  readonly note?: string;
 }
 
-/** An instance as what an answer is about. The reference does not name one that has left the configuration. */
+/** An instance as what an answer is about. The reference does not name one without a block, so only a note does. */
 export function aboutInstance({ config, name }: ResourceInstance): ProviderDiagnosticContext {
-  return config === undefined ? {} : { address: name, body: config.body };
+  return config === undefined ? { note: `This error is about ${name}.` } : { address: name, body: config.body };
 }
 
 /** Hand on what a provider reports, pointing at the argument it means, or at the block. */
@@ -33,6 +35,7 @@ function located(
   if (isPlaceless === true) return diagnostic;
   const subject = diagnostic.subject ?? rangeOf(path, context.body);
   return {
+    ...(context.note !== undefined && diagnostic.severity === "error" && { note: context.note }),
     ...diagnostic,
     ...(subject === undefined ? {} : { subject }),
     ...(context.address === undefined ? {} : { address: context.address }),
