@@ -88,6 +88,37 @@ it("targets a removed module without what the call around it depends on", async 
   expect(log).toEqual(["destroy b"]);
 });
 
+it("keeps a removed module when a target depends on the module around it", async () => {
+  const call = 'module "m" { source = "./m" }\n';
+  const cloud = new TestCloud();
+  const before = { "main.tf": call, "m/main.tf": 'module "n" { source = "./n" }', "m/n/main.tf": object("b") };
+  const { state: priorState } = await applied(before, { cloud });
+  const after = { "main.tf": call + object("a", "depends_on = [module.m]"), "m/main.tf": "" };
+  const { log } = await applied(after, { cloud, priorState, targets: ["test_object.a"] });
+  expect(log).toEqual(["create a"]);
+});
+
+it("keeps the instances of a removed data source that are not targeted", async () => {
+  const { state: priorState } = await applied('data "test_data" "d" {\ncount = 2\nname = "d"\n}');
+  const { state } = await applied("", { priorState, targets: ["data.test_data.d[0]"] });
+  expect([...state.resources.values()].flatMap(({ instances }) => [...instances.keys()])).toEqual([1]);
+});
+
+describe("a variable that no target needs", () => {
+  const created = ["+ test_object.a", targeting];
+  const rejected = ["errored", ...created, "error: Invalid value for variable [var.v]"];
+  it.each([
+    { dialect: tofu, refersTo: "test_object.a.name", want: rejected },
+    { dialect: tofu, refersTo: "test_object.b.name", want: created },
+    { dialect: tofu, refersTo: "[test_object.a.name, test_object.b.name][0]", want: created },
+    { dialect: terraform, refersTo: "test_object.a.name", want: created },
+  ])("with a rule about $refersTo in $dialect.name", async ({ dialect, refersTo, want }) => {
+    const rule = `validation {\ncondition = var.v == ${refersTo}\nerror_message = "Differs."\n}`;
+    const config = `${object("a")}${object("b")}variable "v" {\ndefault = "other"\n${rule}\n}`;
+    expect(headings(await planned(config, { dialect, targets: ["test_object.a"] }))).toEqual(want);
+  });
+});
+
 describe.each([terraform, tofu])("a destroy plan in $name", (dialect) => {
   const rule = 'condition = var.mood == "good"\nerror_message = "bad mood"';
   const variable = (more = "") => `variable "mood" {\ndefault = "good"\n${more}\n}\n`;

@@ -12,10 +12,10 @@ export function connectModules(draft: GraphDraft<ConfigVertex>): void {
   }
   if (starts.size === 0) return;
   for (const vertex of draft.vertices()) {
+    // An object of a removed module is no part of the module around it: targeting one must not select the other.
+    if (vertex.kind === "orphan" && !isInCalledModule(vertex)) continue;
     const start = starts.get(vertex.module);
-    // An object of a removed module needs no instances, so targeting it selects nothing else.
-    const needsInstances = vertex.kind !== "orphan" || isInCalledModule(vertex);
-    if (start !== undefined && needsInstances) draft.connect({ vertex, waitsFor: start });
+    if (start !== undefined) draft.connect({ vertex, waitsFor: start });
     const end = ends.get(vertex.module);
     if (end !== undefined) draft.connect({ vertex: end, waitsFor: vertex });
   }

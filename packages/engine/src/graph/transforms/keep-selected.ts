@@ -1,4 +1,4 @@
-import type { Target } from "@landform/addrs";
+import type { Dialect, Target } from "@landform/addrs";
 import { GraphDraft, reachable } from "@landform/dag";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import type { Selection } from "../selection.js";
@@ -6,28 +6,38 @@ import { TargetSet } from "../target-set.js";
 import type { ConfigVertex } from "../vertex.js";
 
 /**
- * Drop all but the chosen resources, what they need, and outputs of the root module that depend on these and nothing else.
+ * Drop all but the chosen resources, what they need, and the results that depend on these and nothing else.
  * Chosen are the action to invoke, targets, or all that is neither excluded nor depends on what is. Needs all edges.
  */
-export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection, invoke }: ConfigGraphInput): void {
+export function keepSelected(draft: GraphDraft<ConfigVertex>, { selection, invoke, dialect }: ConfigGraphInput): void {
   if (selection === undefined && invoke === undefined) return;
   const graph = draft.finish();
   const kept = new Set(
     reachable(withTriggersNeeded(graph), chosen(graph, invoke === undefined ? selection : undefined), "dependencies"),
   );
-  for (const vertex of reachable(graph, coveredOutputs(graph, kept), "dependencies")) kept.add(vertex);
+  for (const vertex of reachable(graph, coveredResults(graph, kept, dialect), "dependencies")) kept.add(vertex);
   draft.retain(kept);
 }
 
-/** The root outputs that depend on kept resources and on no others. */
-function coveredOutputs(graph: ConfigGraph, kept: ReadonlySet<ConfigVertex>): readonly ConfigVertex[] {
+/** The results that depend on kept resources and on no others. */
+function coveredResults(
+  graph: ConfigGraph,
+  kept: ReadonlySet<ConfigVertex>,
+  dialect: Dialect,
+): readonly ConfigVertex[] {
   const resources = graph.vertices.filter(isOfResource);
   const keptResources = resources.filter((vertex) => kept.has(vertex));
   const droppedResources = resources.filter((vertex) => !kept.has(vertex));
   const incomplete = reachable(graph, droppedResources, "dependents");
   return [...reachable(graph, keptResources, "dependents")].filter(
-    (vertex) => vertex.kind === "output" && vertex.module.path.length === 0 && !incomplete.has(vertex),
+    (vertex) => isResult(vertex, dialect) && !incomplete.has(vertex),
   );
+}
+
+/** Is it evaluated for its own sake? Outputs of the root module are, and in OpenTofu variables with validation rules. */
+function isResult(vertex: ConfigVertex, dialect: Dialect): boolean {
+  if (vertex.kind === "variable") return dialect.name === "tofu" && vertex.config.validations.length > 0;
+  return vertex.kind === "output" && vertex.module.path.length === 0;
 }
 
 type ConfigGraph = ReturnType<GraphDraft<ConfigVertex>["finish"]>;

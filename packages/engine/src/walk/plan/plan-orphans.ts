@@ -1,4 +1,10 @@
-import { configResourceOf, formatAbsResourceInstance, formatResource, type InstanceKey } from "@landform/addrs";
+import {
+  type AbsResourceInstance,
+  configResourceOf,
+  formatAbsResourceInstance,
+  formatResource,
+  type InstanceKey,
+} from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { ActionReason } from "@landform/plan";
@@ -24,7 +30,8 @@ import { objectsOf, type StateObject } from "./state-objects.js";
 /** Plan what happens to a resource whose block is gone. */
 export async function planOrphans(vertex: OrphanVertex, run: PlanRun): Promise<Findings> {
   if (vertex.address.resource.mode !== "managed") {
-    return { diagnostics: [], effects: vertex.states.flatMap(objectsOf).map(dropData) };
+    const selected = vertex.states.flatMap(objectsOf).filter((each) => run.isSelected(vertex.address, addressOf(each)));
+    return { diagnostics: [], effects: selected.map(dropData) };
   }
   const diags = new DiagnosticList();
   const block = resourceBlockFor(vertex.address.resource, vertex.provider, run, noFacts, diags);
@@ -36,9 +43,18 @@ export async function planOrphans(vertex: OrphanVertex, run: PlanRun): Promise<F
 }
 
 /** What was read from a data source that is no longer there is not kept. */
-function dropData({ state, key }: StateObject): Effect {
-  const address = { module: state.module, resource: state.resource, key };
-  return { kind: "object", in: "refreshed", address, provider: state.provider, object: undefined };
+function dropData(data: StateObject): Effect {
+  return {
+    kind: "object",
+    in: "refreshed",
+    address: addressOf(data),
+    provider: data.state.provider,
+    object: undefined,
+  };
+}
+
+function addressOf({ state, key }: StateObject): AbsResourceInstance {
+  return { module: state.module, resource: state.resource, key };
 }
 
 /** For a block that is there: the objects that it does not declare any more, and all deposed ones. */
@@ -80,7 +96,7 @@ function orphanTask(
   const { state, key, deposedKey, stored } = object;
   return async () => {
     const diags = new DiagnosticList();
-    const address = { module: state.module, resource: state.resource, key };
+    const address = addressOf(object);
     if (!run.isSelected(configResourceOf(address), address)) {
       return { diagnostics: [], effects: valueOfStaying(object, stored, block, declared) };
     }
