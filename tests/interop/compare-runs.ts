@@ -8,6 +8,8 @@ export interface Step {
   readonly command: string;
   readonly breaks?: string;
   readonly configuration?: string;
+  /** Fields to overwrite in the first object of the state before the command; `undefined` removes one. */
+  readonly stored?: Readonly<Record<string, unknown>>;
 }
 
 /** What a program printed, asked of the provider and left behind, without what may differ from run to run. */
@@ -32,8 +34,9 @@ export async function traceOf(
   const directory = mkdtempSync(path.join(tmpdir(), "landform-trace-"));
   try {
     const texts: string[] = [];
-    for (const { command, breaks = "", configuration } of steps) {
+    for (const { command, breaks = "", configuration, stored } of steps) {
       if (configuration !== undefined) writeFileSync(path.join(directory, "main.tf"), header + configuration);
+      if (stored !== undefined) editFirstObject(path.join(directory, "terraform.tfstate"), stored);
       const tool = toolIn(directory, program, environment(directory, providers, breaks));
       const { code, stdout, stderr } = await tool.run(...command.split(" "), "-no-color");
       texts.push(`${command}: ${code}\n${stdout}${stderr}`);
@@ -46,6 +49,12 @@ export async function traceOf(
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
+}
+
+function editFirstObject(file: string, fields: Step["stored"]): void {
+  const state = JSON.parse(readFileSync(file, "utf8"));
+  Object.assign(state.resources[0].instances[0], fields);
+  writeFileSync(file, JSON.stringify(state));
 }
 
 function environment(directory: string, providers: string, breaks: string): Readonly<Record<string, string>> {

@@ -62,8 +62,8 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
     expect(entries.map(({ message }) => message)).toContain("Received request");
   });
 
-  it("do not keep schemas whose identities could not be read", async () => {
-    const rules = { ...env, RAW_MISBEHAVE: "fail-GetResourceIdentitySchemas" };
+  it.each(["fail", "error"])("do not keep schemas whose identities could not be read: %s", async (how) => {
+    const rules = { ...env, RAW_MISBEHAVE: `${how}-GetResourceIdentitySchemas` };
     const start = createPluginProvider({ executable: path.join(fixtures, "raw"), name, env: rules });
     for (const hasIdentity of [false, true]) {
       const provider = await start();

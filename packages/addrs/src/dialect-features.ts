@@ -38,6 +38,8 @@ export const featureReleases = {
   forgetErrors: { tofu: "1.12" },
   generateResourceConfig: { terraform: "1.14" },
   graphFormats: { terraform: "1.16" },
+  /** A provider that fails to tell its identity schemas is an error, instead of a provider without identities. */
+  identitySchemaErrors: { terraform: "1.12" },
   identityVersionInState: { terraform: "1.12" },
   ignoreNestedDeprecations: { terraform: "1.15" },
   /** Adding or removing `count` moves the instance of a module, as it does that of a resource. */

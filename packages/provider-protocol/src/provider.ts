@@ -66,6 +66,8 @@ export interface ProviderSchemas {
   readonly dataSources: SchemaMap<Schema>;
   readonly ephemeralResourceTypes: SchemaMap<Schema>;
   readonly identities: SchemaMap<IdentitySchema>;
+  /** Why `identities` is empty although the provider may have some. Whether that is an error depends on the dialect. */
+  readonly identitiesProblem?: Diagnostic;
   /** How to search for objects, by the type of what is found. */
   readonly listResourceTypes: SchemaMap<Schema>;
   readonly actions: SchemaMap<Schema>;

@@ -1,4 +1,4 @@
-import { type Dialect, formatProvider, type Provider } from "@landform/addrs";
+import { type Dialect, formatProvider, hasFeature, type Provider } from "@landform/addrs";
 import { allResources, type ModuleNode } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { joinSchemaProblems, type ProviderDiagnostic, type ProviderSchemas } from "@landform/provider-protocol";
@@ -31,7 +31,9 @@ export async function loadSchemas(
       const schemas = await providers.schemasOf(provider);
       if (schemas === undefined) return [missingProvider(provider, context.dialect, "state")];
       loaded.set(name, schemas);
-      return schemas.diagnostics;
+      const { diagnostics, identitiesProblem } = schemas;
+      const isFatal = identitiesProblem !== undefined && hasFeature(context.dialect, "identitySchemaErrors");
+      return isFatal ? [...diagnostics, identitiesProblem] : diagnostics;
     }),
   );
   for (const diagnostic of joinSchemaProblems([...problems, ...unusable].flat())) diags.add(diagnostic);

@@ -5,7 +5,7 @@ import { createSchemaDecoder } from "../wire/decode-schema.js";
 import { decodeDiagnostics } from "../wire/diagnostics.js";
 import type { Message } from "../wire/message.js";
 import { decodeProviderSchemas, decodeResponses, noSchemas, type SchemaResponses } from "../wire/provider-schemas.js";
-import { functionsResponse } from "../wire/schema-messages.js";
+import { functionsResponse, identitySchemasResponse } from "../wire/schema-messages.js";
 import { diagnosticsResponse, empty } from "../wire/shared-messages.js";
 import { decoded, encodedRequest } from "./call-encoding.js";
 import type { Protocol, RpcName } from "./protocol.js";
@@ -144,17 +144,27 @@ export class RunningSession implements ProviderSession {
     const result = this.#decodeSchemas(() => decodeResponses(fresh));
     if (hasErrors(result.diagnostics)) return this.#withoutSchemas(result.diagnostics);
     // A call that failed by accident must not be remembered as "no identities".
-    const isComplete = identities.kind === "reply" || identities.code === "unimplemented";
-    if (isComplete && result.diagnostics.length === 0 && result.capabilities.getProviderSchemaOptional === true) {
+    const problems = await this.#identityProblems(identities);
+    if (hasErrors(problems)) return { ...result, identitiesProblem: this.#schemaProblem(problems) };
+    if (result.diagnostics.length === 0 && result.capabilities.getProviderSchemaOptional === true) {
       await schemaStore.save(fresh);
     }
     return result;
   }
 
+  /** A provider that is older than identities has none. Terraform names a failure after the call for the other schemas. */
+  async #identityProblems(result: RpcResult): Promise<readonly ProviderDiagnostic[]> {
+    if (result.kind === "reply") return decodeDiagnostics(identitySchemasResponse.decode(result.bytes).diagnostics);
+    return result.code === "unimplemented" ? [] : [await this.#failure("GetProviderSchema", result)];
+  }
+
   #withoutSchemas(problems: readonly ProviderDiagnostic[]): ProviderSchemas {
+    return noSchemas([this.#schemaProblem(problems)]);
+  }
+
+  #schemaProblem(problems: readonly ProviderDiagnostic[]): ProviderDiagnostic {
     const { name } = this.#options;
-    const reason = `failed to retrieve schema from provider "${name}": ${errorText(problems)}.`;
-    return noSchemas([schemaProblem(name, reason)]);
+    return schemaProblem(name, `failed to retrieve schema from provider "${name}": ${errorText(problems)}.`);
   }
 
   #decodeSchemas(responses: () => SchemaResponses): ProviderSchemas {
