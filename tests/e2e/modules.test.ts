@@ -138,6 +138,7 @@ describe.skipIf(!haveTerraform)("with the real terraform", () => {
     { title: "every source", config: everySource },
     { title: "an unknown module", config: () => call("m", "absent/b/c") },
     { title: "a registry that refuses", config: () => call("m", "broken/b/c") },
+    { title: "a null version", config: () => 'module "m" {\n  source = "a/b/c"\n  version = null\n}\n' },
     { title: "no such version", config: () => call("m", "a/b/c", "3.0") },
     { title: "a pre-release out of reach", config: () => call("m", "a/b/c", ">= 2.0.0-beta1") },
     { title: "no such archive", config: ({ url }: ModuleHost) => call("m", `${url}/absent.zip`) },

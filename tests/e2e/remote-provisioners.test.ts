@@ -1,7 +1,12 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, readdirSync, symlinkSync } from "node:fs";
+import { createServer } from "node:http";
+import { connect } from "node:net";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { haveTerraform, type Sandbox, sandbox } from "./sandbox.js";
+import { pipeline } from "node:stream";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { cleanEnvironment, haveTerraform, type Sandbox, sandbox } from "./sandbox.js";
 import { freePort, type SshServer, sshd, startSshServer } from "./ssh-server.js";
 
 describe.skipIf(sshd === undefined)("provisioners on a machine behind a real sshd", () => {
@@ -144,6 +149,18 @@ resource "terraform_data" "a" {
     },
     { name: "a bastion", connection: `bastion_host = "127.0.0.1"`, want: "Using configured bastion host..." },
     {
+      name: "a bastion with a certificate of its own",
+      connection: `bastion_host = "127.0.0.1"
+bastion_private_key = file("KEY_OF(certified)")
+bastion_certificate = file("KEY_OF(certified)-cert.pub")`,
+      want: "): hi",
+    },
+    {
+      name: "a bastion that does not know its key",
+      connection: `bastion_host = "127.0.0.1"\nbastion_private_key = file("KEY_OF(stranger)")\ntimeout = "700ms"`,
+      want: "Error connecting to bastion: ssh: handshake failed: ssh: unable to authenticate",
+    },
+    {
       name: "a bastion that does not listen",
       connection: `bastion_host = "127.0.0.1"\nbastion_port = CLOSED\ntimeout = "700ms"`,
       want: "Error connecting to bastion: dial tcp 127.0.0.1:CLOSED: connect: connection refused",
@@ -243,6 +260,48 @@ resource "terraform_data" "a" {
     const other = sandbox({ "main.tf": box.read("main.tf"), "script.sh": "echo from a file\n" });
     const { stdout, stderr } = other.terraform(["apply", "-auto-approve", "-no-color"]);
     expect(withoutRepeats(shown)).toBe(withoutRepeats(told(stdout + stderr).replaceAll(other.directory, directory)));
+  });
+
+  // Not compared: Terraform checks the bastion against `host_key`.
+  it.each([
+    { key: '"HOST_KEY"', want: "): hi" },
+    { key: 'file("KEY_OF(known).pub")\ntimeout = "700ms"', want: "knownhosts: key mismatch" },
+  ])("checks a bastion against its own host key: $want", async ({ key, want }) => {
+    const box = project(remote, `bastion_host = "127.0.0.1"\nbastion_host_key = ${key}`);
+    expect((await applied(box)).replaceAll(/\s+/g, " ")).toContain(want);
+  });
+
+  it("puts scripts where script_path says", async () => {
+    const box = project(
+      `provisioner "remote-exec" { inline = ["echo $0"] }`,
+      `script_path = "\${path.cwd}/own_%RAND%.sh"`,
+    );
+    expect(await applied(box)).toMatch(/\): \/.*\/own_\d+\.sh\n/);
+  });
+
+  it("logs in with the keys of an agent, and forwards it", async () => {
+    const box = project(`provisioner "remote-exec" { inline = ["ssh-add -l"] }`, "private_key = null\nagent = true");
+    const env = { SSH_AUTH_SOCK: path.join(box.directory, "agent") };
+    const agent = spawn("ssh-agent", ["-D", "-a", env.SSH_AUTH_SOCK], { stdio: "ignore" });
+    onTestFinished(() => void agent.kill());
+    await expect.poll(() => spawnSync("ssh-add", [server.key("known")], { env: cleanEnvironment(env) }).status).toBe(0);
+    expect((await box.run(["apply", "-auto-approve", "-no-color"], { env })).stdout).toMatch(/\): 256 SHA256:/);
+  });
+
+  it("connects through an HTTP proxy", async () => {
+    const asked: unknown[] = [];
+    const proxy = createServer().on("connect", ({ url, headers }, client) => {
+      asked.push([url, headers["proxy-authorization"]]);
+      client.write("HTTP/1.1 200 OK\r\n\r\n");
+      pipeline(client, connect(server.port, "127.0.0.1"), client, () => undefined);
+    });
+    const port = await freePort();
+    await once(proxy.listen(port, "127.0.0.1"), "listening");
+    onTestFinished(() => void proxy.close());
+    const login = 'proxy_user_name = "u"\nproxy_user_password = "p"';
+    const box = project(remote, `proxy_scheme = "http"\nproxy_host = "127.0.0.1"\nproxy_port = ${port}\n${login}`);
+    expect(await applied(box)).toContain("): hi");
+    expect(asked).toEqual([[`127.0.0.1:${server.port}`, `Basic ${btoa("u:p")}`]]);
   });
 
   it("runs before an object is destroyed", async () => {

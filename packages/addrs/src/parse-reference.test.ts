@@ -20,6 +20,9 @@ describe("parseReference", () => {
     { text: 'module.m["k"].out', kind: "moduleCallOutput", want: 'module.m["k"].out' },
     { text: "each.value.x", kind: "each", want: "each.value.x" },
     { text: "tofu.workspace", kind: "terraform", want: "tofu.workspace" },
+    { text: "terraform.workspace", kind: "terraform", want: "terraform.workspace" },
+    { text: "count.index", kind: "count", want: "count.index" },
+    { text: "path.module", kind: "path", want: "path.module" },
     { text: "self.id", kind: "self", want: "self.id" },
     { text: "output.x", kind: "resource", want: "output.x" },
   ])("$text", ({ text, kind, want }) => {
@@ -58,6 +61,8 @@ describe("parseReference", () => {
 
   it("knows names of tests in tests only, and `tofu` in OpenTofu only", () => {
     expect(parsed("output.x.y", { inTest: true }).reference?.subject).toEqual({ kind: "output", name: "x" });
+    expect(parsed("check.x", { inTest: true }).reference?.subject).toEqual({ kind: "check", name: "x" });
+    expect(parsed("run.x.y", { inTest: true }).reference?.subject).toEqual({ kind: "run", name: "x" });
     const terraform = { name: "terraform", productName: "Terraform", version: "1.11.4" } as const;
     expect(parsed("tofu.workspace", { dialect: terraform }).reference?.subject.kind).toBe("resource");
   });

@@ -29,6 +29,26 @@ describe("apply", () => {
     `);
   });
 
+  it("configures the provider from a variable, then reads and makes what each object needs", async () => {
+    const { log } = await applied(`
+      resource "test_object" "instance" {
+        name  = "instance"
+        value = [test_object.subnet.id, data.test_data.image.result]
+      }
+      resource "test_object" "subnet" {
+        name  = "subnet"
+        value = test_object.network.id
+      }
+      resource "test_object" "network" { name = "network" }
+      data "test_data" "image" { name = timestamp() == "" ? "" : "image" }
+      provider "test" { region = var.region }
+      variable "region" { default = "west" }
+    `);
+    const without = (entry: RegExp) => log.filter((each) => !entry.test(each)).join(", ");
+    expect(without(/image/)).toBe("configure west, create network, create subnet, create instance");
+    expect(without(/net/)).toBe("configure west, read image, create instance");
+  });
+
   it("leaves things alone once they are as configured", async () => {
     const cloud = new TestCloud();
     const { state } = await applied(pair, { cloud });

@@ -23,6 +23,15 @@ describe("traversalsIn", () => {
     expect(shown(traversalsIn(parseExpression(source, "test.tf").value))).toEqual(want);
   });
 
+  it.each([
+    { source: "a.b[0].c", want: ["attribute", "index", "attribute"] },
+    { source: 'a["k"]', want: ["index"] },
+    { source: "a.0.b", want: ["index", "attribute"] },
+  ])("tells the steps of $source", ({ source, want }) => {
+    const [traversal] = traversalsIn(parseExpression(source, "test.tf").value);
+    expect(traversal?.steps.map(({ kind }) => kind)).toEqual(want);
+  });
+
   it("finds those in JSON strings and property names", () => {
     const { value } = parseJsonExpression('["${a}", {"${b.c}": "d"}, 1]', "test.json");
     expect(shown(traversalsIn(value))).toEqual(["a", "b.c"]);
