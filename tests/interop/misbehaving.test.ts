@@ -124,7 +124,13 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
 
 /** Only landform adds this note, and only in these cases. An empty line precedes it if the error has a detail. */
 const lostObjectNote = /(?:(?<!Error: .*\n)\n)?A new object for raw_thing\.a may have been created[\s\S]*?hand\.\n/;
-const losingObject = ["null", "missing", "wrong-type", "write-only"].map((rule) => `creating: apply-${rule}`);
+const losingObject = [
+  "apply-null",
+  "apply-missing",
+  "apply-wrong-type",
+  "apply-write-only",
+  "fail-ApplyResourceChange",
+].map((rule) => `creating: ${rule}`);
 
 function table(
   doing: string,

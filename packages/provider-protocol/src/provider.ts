@@ -211,7 +211,7 @@ export interface ApplyResourceRequest {
 }
 /** With errors, `newState` is what is known to exist now (partial), or null for nothing. */
 export interface ApplyResourceResponse extends DiagnosticsResponse {
-  /** The connection ended during the call or the object cannot be decoded, so the change may or may not have been made. */
+  /** The call itself failed or the object cannot be decoded, so the change may or may not have been made. */
   readonly isOutcomeUnknown?: boolean;
   readonly newState: Value;
   readonly private: Uint8Array;

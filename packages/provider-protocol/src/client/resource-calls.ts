@@ -25,7 +25,7 @@ import { encodedMeta, type ObjectTypes, objectTypes } from "./object-type.js";
 import { kept } from "./private-data.js";
 import type { RpcName } from "./protocol.js";
 import { decodedValue, type EncodeValue, type ProviderSession, type WithDiagnosticsField } from "./provider-session.js";
-import { isLostConnection } from "./rpc-failure.js";
+import { isLostAnswer } from "./rpc-failure.js";
 
 type ResourceCalls = Pick<Provider, "readResource" | "planResourceChange" | "applyResourceChange">;
 
@@ -135,7 +135,7 @@ function applyResourceChange(session: ProviderSession, request: ApplyResourceReq
       // Null with an error means that nothing is known of the object, not that it is gone.
       newState: plannedState.kind === "null" ? plannedState : priorState,
       private: plannedPrivate,
-      isOutcomeUnknown: diagnostics.some(isLostConnection),
+      isOutcomeUnknown: diagnostics.some(isLostAnswer),
       diagnostics,
     }),
   });

@@ -31,10 +31,11 @@ export function joinSchemaProblems(found: readonly ProviderDiagnostic[]): readon
 
 const noResponse = "Plugin did not respond";
 const cancelled = "Request cancelled";
+const pluginError = "Plugin error";
 
-/** Whether an `rpcFailure` means that the connection ended during the call, as when the plugin crashes. */
-export function isLostConnection({ summary }: ProviderDiagnostic): boolean {
-  return summary === noResponse || summary === cancelled;
+/** Whether the plugin may have done what a failed call asked for, and only its answer is missing or unreadable. */
+export function isLostAnswer({ summary }: ProviderDiagnostic): boolean {
+  return summary === noResponse || summary === cancelled || summary === pluginError;
 }
 
 /** Why a call failed, in the reference's words. `callName` as it names calls: `plugin6.(*GRPCProvider).ReadResource`. */
@@ -53,13 +54,13 @@ export function rpcFailure(
     case "unimplemented":
       return problem("Unsupported plugin method", `The ${callName} method is not supported by this plugin.`);
     default:
-      return problem("Plugin error", `The plugin returned an unexpected error from ${callName}: ${error.message}`);
+      return problem(pluginError, `The plugin returned an unexpected error from ${callName}: ${error.message}`);
   }
 }
 
 export function unreadableReply(error: unknown): ProviderDiagnostic {
   const reason = messageOf(error);
-  return problem("Plugin error", `The plugin's answer is no message of the plugin protocol: ${reason}`);
+  return problem(pluginError, `The plugin's answer is no message of the plugin protocol: ${reason}`);
 }
 
 /** The errors among `diagnostics` as one message. */
