@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { invariant, noBytes } from "@landform/diagnostics";
 import type {
   ActionEvent,
@@ -69,6 +70,8 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     this.#parts = parts;
     this.#log = log;
     this.#configured = parts.initial;
+    // Every running call may listen, and Node 20 warns from the 11th listener on.
+    setMaxListeners(0, this.#stop.signal);
   }
 
   async schemas(): Promise<ProviderSchemas> {
