@@ -6,13 +6,16 @@ const tasksPerTurn = 50;
  */
 export class Limiter {
   readonly #limit: number;
+  readonly #outer: Limiter | undefined;
   #free: number;
   readonly #line: (() => void)[] = [];
   #served = 0;
   #started = 0;
   #nextTurn: Promise<void> | undefined;
 
-  constructor(limit: number) {
+  /** A task also needs a place in `outer`, which it does not take while it waits for one here. */
+  constructor(limit: number, outer?: Limiter) {
+    this.#outer = outer;
     this.#limit = Math.max(1, limit);
     this.#free = this.#limit;
   }
@@ -23,7 +26,7 @@ export class Limiter {
     if (++this.#started % tasksPerTurn === 0) this.#nextTurn ??= this.#yield();
     if (this.#nextTurn !== undefined) await this.#nextTurn;
     try {
-      return await task();
+      return await (this.#outer === undefined ? task() : this.#outer.run(task));
     } finally {
       this.#leave();
     }

@@ -27,6 +27,7 @@ export { noBytes } from "./no-bytes.js";
 export { quoted } from "./quoted.js";
 export { type RenderOptions, renderDiagnostic } from "./render-text.js";
 export { DiagnosticList, type DiagnosticSink, hasErrors, type WithDiagnostics } from "./sink.js";
+export { sleepUnlessEnded } from "./sleep-unless-ended.js";
 export { type Snippet, type SourceLookup, snippetOf } from "./snippet.js";
 export { formatRange, nowhere, rangeBetween, type SourcePosition, type SourceRange } from "./source-range.js";
 export { lastAtMost, SourceText, utf8Length } from "./source-text.js";

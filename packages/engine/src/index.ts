@@ -2,6 +2,7 @@ export type { DrawnVertex } from "./drawing/drawn-vertex.js";
 export { resourceGraph } from "./drawing/resource-graph.js";
 export { createExplainer, type Explainer, type ExplainInput } from "./explanation/explain-plan.js";
 export type { ApplyJournal, ObjectChange, ProviderOperation } from "./journal.js";
+export { limitFor, type ResourceLimit } from "./limits/resource-limit.js";
 export type {
   ApplyRequest,
   ApplyResult,

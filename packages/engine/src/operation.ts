@@ -8,6 +8,7 @@ import type { Action, InvocationEvent, Plan, PlanMode } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
 import type { ApplyJournal } from "./journal.js";
+import type { ResourceLimit } from "./limits/resource-limit.js";
 import type { Mocks } from "./mocks/mocks.js";
 import type { ProviderInputs } from "./providers/provider-inputs.js";
 import type { ProvisionerSource } from "./provisioners/provisioner-instances.js";
@@ -31,6 +32,7 @@ export interface OperationContext {
   readonly test?: TestSetting;
   /** The maximum number of concurrent provider operations. */
   readonly parallelism: number;
+  readonly limits?: readonly ResourceLimit[];
   readonly onEvent?: (event: EngineEvent) => void;
   /** Nothing is logged when not given. */
   readonly log?: Log;

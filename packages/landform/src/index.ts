@@ -1,5 +1,11 @@
 export { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-export { type AskProviderArgument, type DrawnVertex, type DrawRequest, resourceGraph } from "@landform/engine";
+export {
+  type AskProviderArgument,
+  type DrawnVertex,
+  type DrawRequest,
+  type ResourceLimit,
+  resourceGraph,
+} from "@landform/engine";
 export { sourceLookup } from "@landform/hcl";
 export type { EmbeddedProvider } from "@landform/installer";
 export type { ActionInvocation, FoundResource, InvocationEvent, ListResults, ListSearch } from "@landform/plan";

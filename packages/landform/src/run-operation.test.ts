@@ -63,6 +63,16 @@ it("leaves the relevant attributes of a plan to be computed on demand", async ()
   expect(plan.relevantAttributes.map(({ resource }) => resource)).toEqual(["terraform_data.a"]);
 });
 
+it("runs many provisioners under the caller's signal without a warning from Node", async () => {
+  const warn = vi.spyOn(process, "emitWarning");
+  const { apply } = await planned(
+    'resource "terraform_data" "a" {\ncount = 15\nprovisioner "local-exec" { command = "sleep 1" }\n}',
+  );
+  expect(summaries(await apply({ parallelism: 15, signal: new AbortController().signal }))).toEqual([]);
+  expect(warn).not.toHaveBeenCalled();
+  warn.mockRestore();
+});
+
 it("does not apply after the session is closed", async () => {
   const { session, apply } = await planned();
   await session.close();

@@ -3,6 +3,7 @@ import { type AbsResourceInstance, type Dialect, hasFeature } from "@landform/ad
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
+import type { ResourceLimit } from "@landform/engine";
 import {
   apply,
   type DrawnVertex,
@@ -30,12 +31,16 @@ import { functionAccess, type Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
 import { translateProviders } from "./providers/translate-providers.js";
 import { provisionersOf } from "./provisioners/index.js";
+import { sharedSignal } from "./shared-signal.js";
 import { type AppliedPlan, changeState, unchanged } from "./state/change-state.js";
 import type { StateSession } from "./state/state-session.js";
+import { withTimeouts } from "./with-timeouts.js";
 
 export interface RunOptions {
   /** The maximum number of concurrent provider operations: 10 if omitted or not positive. */
   readonly parallelism?: number;
+  /** Lower parallelism, retries and timeouts for some resources. */
+  readonly limits?: readonly ResourceLimit[];
   readonly onEvent?: (event: EngineEvent) => void;
   readonly signal?: AbortSignal;
   /** The value of `path.cwd`. Defaults to the project's directory. */
@@ -143,7 +148,8 @@ async function applyAndSave(
 ): Promise<AppliedPlan> {
   project.log.info?.("backend/local: apply calling Apply");
   let hasStarted = false;
-  const result = await apply(operationContext(project, options), {
+  const timeouts = new DiagnosticList();
+  const result = await apply(withTimeouts(operationContext(project, options), timeouts), {
     plan: planned,
     variables: options.variables,
     onStart: () => {
@@ -160,7 +166,11 @@ async function applyAndSave(
   // The prior state of a rejected plan must not be saved: it already has the plan's imports and moves.
   if (!hasStarted) return unchanged(session, result.diagnostics);
   const saved = await session.save(result.state);
-  return { ...saved, state: result.state, diagnostics: [...result.diagnostics, ...saved.diagnostics] };
+  return {
+    ...saved,
+    state: result.state,
+    diagnostics: [...timeouts.items, ...result.diagnostics, ...saved.diagnostics],
+  };
 }
 
 /** Save a plan's refreshed objects and known outputs without applying its changes, as the `refresh` command does. */
@@ -250,7 +260,8 @@ export function operationContext(project: Project, options: RunOptions): Operati
     log: project.log,
     provisioners: provisionersOf(project),
     parallelism: parallelism > 0 ? parallelism : 10,
+    ...(options.limits && { limits: options.limits }),
     ...(onEvent && { onEvent }),
-    ...(options.signal && { signal: options.signal }),
+    ...(options.signal && { signal: sharedSignal([options.signal]) }),
   };
 }

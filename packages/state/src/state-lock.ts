@@ -1,5 +1,5 @@
 import type { Dialect } from "@landform/addrs";
-import { type Diagnostic, timeoutSignal, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, sleepUnlessEnded, timeoutSignal, type WithDiagnostics } from "@landform/diagnostics";
 import { describeLock, type LockInfo } from "./lock-info.js";
 import type { LockAttempt, StateLocking } from "./state-store.js";
 
@@ -53,21 +53,6 @@ async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOpti
     if (!(await sleepUnlessEnded(delayMs, ended))) return attempt;
     delayMs = Math.min(delayMs * 2, longestDelayMs);
   }
-}
-
-/** False when `ended` came first. */
-function sleepUnlessEnded(delayMs: number, ended: AbortSignal): Promise<boolean> {
-  if (ended.aborted) return Promise.resolve(false);
-  return new Promise((resolve) => {
-    const finish = (slept: boolean) => {
-      clearTimeout(timer);
-      ended.removeEventListener("abort", onEnd);
-      resolve(slept);
-    };
-    const onEnd = () => finish(false);
-    const timer = setTimeout(() => finish(true), delayMs);
-    ended.addEventListener("abort", onEnd, { once: true });
-  });
 }
 
 async function withSlowNotice<T>(onSlow: (() => void) | undefined, work: () => Promise<T>): Promise<T> {

@@ -1,6 +1,7 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import type { OptionHelp } from "../command.js";
 import { type FlagValues, flag } from "./flags.js";
+import { parallelismForFlag, parallelismForOption } from "./limit-flags.js";
 
 /** Flags that plan, apply, destroy and refresh share. */
 export const stateFlags = {
@@ -47,6 +48,7 @@ export const planFlags = {
   "var-file": flag.list(),
   input: flag.bool(true),
   ...parallelismFlag,
+  ...parallelismForFlag,
   json: flag.bool(),
 };
 
@@ -83,6 +85,7 @@ export const planOptions: readonly OptionHelp[] = [
   { flag: "-var-file=FILE", text: "Read variable values from a file. Can be repeated." },
   { flag: "-input=false", text: "Do not prompt for missing variables." },
   { flag: "-parallelism=n", text: "The maximum number of concurrent operations. Defaults to 10." },
+  parallelismForOption,
   { flag: "-no-color", text: "Disable coloured output." },
   { flag: "-compact-warnings", text: "Show warnings by their summaries only, unless there are errors too." },
   ...stateOptions,

@@ -4,6 +4,7 @@ import { changeSummaryLine, outputsLine, savedPlanLines } from "@landform/json-o
 import { isApplyable, type Plan } from "@landform/plan";
 import { type AppliedPlan, applyPlan, openPlanFile, type Project, type StateSession, saveRefreshed } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
+import { applyLimits, changeLimitFlags, changeLimitOptions } from "../arguments/limit-flags.js";
 import { planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import { withVariablePrompts } from "../ask-variable.js";
@@ -26,12 +27,13 @@ import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
-const flags = { ...planFlags, "auto-approve": flag.bool(), "suppress-forget-errors": flag.bool() };
+const flags = { ...planFlags, ...changeLimitFlags, "auto-approve": flag.bool(), "suppress-forget-errors": flag.bool() };
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 
 const applyOptions = [
   { flag: "-auto-approve", text: "Skip the approval prompt." },
   { flag: "-suppress-forget-errors", text: "Succeed even if a destroy only forgets some objects." },
+  ...changeLimitOptions,
   ...planOptions,
 ];
 
@@ -253,6 +255,7 @@ async function applyAndShow(
   const options = {
     variables,
     parallelism: values.parallelism,
+    limits: applyLimits(values),
     originalDirectory: context.originalDirectory,
     signal: interrupts.graceful,
     onEvent: (event: EngineEvent) => {

@@ -105,6 +105,7 @@ async function showPlan(
     ...args,
     variables,
     parallelism: flags.parallelism,
+    limits: flags["parallelism-for"],
     originalDirectory: context.originalDirectory,
     signal: interrupts.graceful,
     onEvent: showProgress(context),

@@ -14,6 +14,7 @@ import type { ApplyResourceResponse } from "@landform/provider-protocol";
 import { assertObjectCompatible, formatProblem, withoutWriteOnly } from "@landform/schema";
 import { unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
+import { withRetries } from "../limits/with-retries.js";
 import { keepsToItself } from "./check-write-only.js";
 import { knownIdentity } from "./identity.js";
 import { withConfigMarks } from "./marks.js";
@@ -41,7 +42,7 @@ export async function applyResourceChange(
 ): Promise<Outcome> {
   const { block } = instance;
   const { value: plannedState, paths } = withoutMarksDeepWithPaths(change.after);
-  const response = await block.provider.provider.applyResourceChange({
+  const request = {
     typeName: block.typeName,
     priorState: withoutMarksDeep(change.before).value,
     plannedState,
@@ -49,7 +50,9 @@ export async function applyResourceChange(
     plannedPrivate,
     ...(change.afterIdentity === undefined ? {} : { plannedIdentity: change.afterIdentity }),
     ...providerMetaOf(instance, diags),
-  });
+  };
+  const call = () => block.provider.provider.applyResourceChange(request);
+  const response = await withRetries(instance, request.priorState, call, diags);
   const found = new DiagnosticList();
   reportFromProvider(response.diagnostics, context, found);
   const identity = knownIdentity(instance, response.newIdentity, found);

@@ -7,6 +7,7 @@ import type { ResourceCapabilities } from "@landform/provider-protocol";
 import type { IdentitySchema, Schema } from "@landform/schema";
 import type { DeferralSink } from "../deferral/deferral-sink.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
+import type { ResourceLimit } from "../limits/resource-limit.js";
 import type { EngineEvent } from "../operation.js";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { ConfiguredProvider } from "../providers/provider-instances.js";
@@ -28,6 +29,8 @@ export interface ResourceBlock {
   readonly dependencies: readonly string[];
   readonly createBeforeDestroy: boolean;
   readonly limiter: Limiter;
+  /** Decides whether a failed change is repeated. */
+  readonly retry: ResourceLimit | undefined;
   readonly functions: ProviderFunctions;
   readonly emit: (event: EngineEvent) => void;
   readonly provisioners: ProvisionerInstances;

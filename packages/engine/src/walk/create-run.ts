@@ -5,6 +5,7 @@ import type { ConstantLocals } from "../evaluate/constant-locals.js";
 import { functionsFor } from "../evaluate/functions.js";
 import { LiveModules } from "../evaluate/live-modules.js";
 import { createScopes } from "../evaluate/module-scope.js";
+import { resourceLimiters } from "../limits/resource-limiters.js";
 import type { InputValues, OperationContext } from "../operation.js";
 import { ProviderFunctions } from "../providers/provider-functions.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
@@ -38,6 +39,7 @@ export function createRun(input: RunInput): Run {
     dialect,
     isValidation,
   });
+  const limiter = new Limiter(context.parallelism);
   return {
     context,
     schemas,
@@ -53,7 +55,8 @@ export function createRun(input: RunInput): Run {
     ),
     providerFunctions,
     openObjects: new OpenObjects(),
-    limiter: new Limiter(context.parallelism),
+    limiter,
+    limiterFor: resourceLimiters(limiter, context.limits),
     unexpanded: input.unexpanded ?? new Set(),
     deferralAllowed: input.deferralAllowed ?? false,
   };

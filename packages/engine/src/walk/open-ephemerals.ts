@@ -62,5 +62,5 @@ export async function openEphemerals(vertex: ResourceVertex, run: Run, options: 
     const repetition = module.resource(resource)?.repetition;
     return (repetition === undefined ? [] : instanceKeys(repetition)).map((key) => () => open(module, key));
   });
-  return runTasks(tasks, run);
+  return runTasks(tasks, block);
 }

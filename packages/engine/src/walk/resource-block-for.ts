@@ -3,6 +3,7 @@ import { type DiagnosticSink, memoize } from "@landform/diagnostics";
 import { impliedType, withoutComputedBlocks } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
 import type { ResourceFacts } from "../graph/resource-facts.js";
+import { limitFor } from "../limits/resource-limit.js";
 import { schemasByMode } from "../providers/schemas.js";
 import type { ResourceBlock } from "../resource/resource-block.js";
 import type { Run } from "./run.js";
@@ -36,7 +37,8 @@ export function resourceBlockFor(
     root: run.context.config,
     dependencies: facts.dependencies,
     createBeforeDestroy: facts.createBeforeDestroy,
-    limiter: run.limiter,
+    limiter: run.limiterFor(resource),
+    retry: limitFor("retries", resource, run.context.limits),
     functions: run.providerFunctions,
     emit: (event) => run.context.onEvent?.(event),
     provisioners: run.providers.provisioners,

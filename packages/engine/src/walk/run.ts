@@ -1,3 +1,4 @@
+import type { Resource } from "@landform/addrs";
 import type { Limiter } from "@landform/dag";
 import type { OpenObjects } from "../ephemeral/open-objects.js";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
@@ -20,6 +21,8 @@ export interface Run {
   readonly constants: ConstantLocals | undefined;
   /** For provider operations. */
   readonly limiter: Limiter;
+  /** For the operations on the objects of a resource, within `limiter`. */
+  readonly limiterFor: (resource: Resource) => Limiter;
   /** Closed when the walk is over. */
   readonly openObjects: OpenObjects;
   /** The addresses of blocks and module calls whose instances are unknown; `"any"` if that may be true of all. */

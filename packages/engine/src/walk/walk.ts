@@ -25,6 +25,12 @@ export interface Walk<V extends Vertex> {
  */
 const verticesPerOperation = 4;
 
+/** Vertices that wait for the lower limit of their resource must not keep the others from starting. */
+function verticesAtOnce({ parallelism, limits = [] }: Run["context"]): number {
+  const mayQueue = limits.some((limit) => limit.parallelism !== undefined);
+  return mayQueue ? Number.POSITIVE_INFINITY : verticesPerOperation * parallelism;
+}
+
 /** Walk a graph in dependency order, skipping the dependents of a vertex with errors. */
 export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, diags: DiagnosticSink): Promise<void> {
   const log = openWalkLog(walking.name, graph, walking.run.context);
@@ -45,7 +51,7 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
     },
     ...(log && { onSkip: log.skip }),
     ...(walking.releasesProviders === true && { onSettled: releaseProviders(graph, walking.run) }),
-    atOnce: verticesPerOperation * context.parallelism,
+    atOnce: verticesAtOnce(context),
     ...(context.signal === undefined ? {} : { signal: context.signal }),
   });
 }

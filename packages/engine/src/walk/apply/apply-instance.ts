@@ -50,7 +50,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
     value,
   });
   const actions = run.instanceActions.get(instance.name);
-  const found = await run.limiter.run(async () => {
+  const found = await block.limiter.run(async () => {
     // It may have waited for its turn until after an interrupt: nothing new begins then.
     if (run.context.signal?.aborted === true) return undefined;
     return resource.config.mode === "data"

@@ -34,7 +34,7 @@ export async function destroyInstance({ change, deposedKey }: DestroyVertex, run
   const task = { planned: change, stored, provisioning, ...key };
   const operation = { address, action: "delete", ...key } as const;
   const actions = change.deposedKey === undefined ? run.instanceActions.get(name) : undefined;
-  const effects = await run.limiter.run(async () => {
+  const effects = await block.limiter.run(async () => {
     if (run.context.signal?.aborted === true) return undefined;
     if (actions && (await invokeInOrder(actions.beforeDestroy, undefined, run, diags)) !== "continue") return undefined;
     run.record({ kind: "asking", operation });

@@ -39,7 +39,7 @@ export async function planOrphans(vertex: OrphanVertex, run: PlanRun): Promise<F
   const tasks = vertex.states.flatMap((state) =>
     objectsOf(state).map((object) => orphanTask(object, block, undefined, "delete_because_no_resource_config", run)),
   );
-  return runTasks(tasks, run);
+  return runTasks(tasks, block);
 }
 
 /** What was read from a data source that is no longer there is not kept. */

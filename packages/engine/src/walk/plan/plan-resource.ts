@@ -62,7 +62,7 @@ async function planBlock(vertex: ResourceVertex, run: PlanRun): Promise<Findings
   const states = run.state.byConfigResource.get(name) ?? [];
   const planning: BlockPlanning = { vertex, block, facts, imports, stateIn: statesByModule(states), run };
   const tasks = [...planInstances(planning), ...orphanTasks(vertex, block, states, run)];
-  return combineFindings([{ diagnostics: diags.items, effects: [] }, await runTasks(tasks, run)]);
+  return combineFindings([{ diagnostics: diags.items, effects: [] }, await runTasks(tasks, block)]);
 }
 
 /** Imports to instances that the block does not have. */

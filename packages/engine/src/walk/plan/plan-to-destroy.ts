@@ -34,7 +34,7 @@ export async function planToDestroy(vertex: ResourceVertex | OrphanVertex, run: 
     .filter(({ state: { module, resource }, key }) => run.isSelected(vertex.address, { module, resource, key }));
   const planned = await runTasks(
     objects.map((object) => () => planObject(object, vertex, block, run)),
-    run,
+    block,
   );
   const values =
     vertex.kind === "resource"

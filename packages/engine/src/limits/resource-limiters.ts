@@ -1,0 +1,16 @@
+import type { Resource } from "@landform/addrs";
+import { Limiter } from "@landform/dag";
+import { memoize } from "@landform/diagnostics";
+import { limitFor, type ResourceLimit } from "./resource-limit.js";
+
+/** Returns the limiter for the operations of a resource: the one that it shares with its pattern, or else `overall`. */
+export function resourceLimiters(
+  overall: Limiter,
+  limits: readonly ResourceLimit[] | undefined,
+): (resource: Resource) => Limiter {
+  const limiterOf = memoize(({ parallelism = 1 }: ResourceLimit) => new Limiter(parallelism, overall));
+  return (resource) => {
+    const limit = limitFor("parallelism", resource, limits);
+    return limit === undefined ? overall : limiterOf(limit);
+  };
+}
