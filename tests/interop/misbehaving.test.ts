@@ -132,6 +132,9 @@ const losingObject = [
   "fail-ApplyResourceChange",
 ].map((rule) => `creating: ${rule}`);
 
+/** Terraform does not say which deletion failed. */
+const objectNote = "\nThis error is about raw_thing.a.\n";
+
 function table(
   doing: string,
   steps: (breaks: string) => readonly Step[],
@@ -151,6 +154,13 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
     it("dying during a create names the object that may exist", async () => {
       const { text } = await traceOf("landform", providers, once(thing, "exit-ApplyResourceChange"));
       expect(text).toContain("A new object for raw_thing.a may have been created");
+    });
+
+    it("names every object that may exist, even if errors are consolidated", async () => {
+      const configuration = 'resource "raw_thing" "a" {\n  count = 2\n  name = "one"\n}\n';
+      const step = { configuration, command: `${apply} -consolidate-errors`, breaks: "fail-ApplyResourceChange" };
+      const { text } = await traceOf("landform", providers, [inTofu(step)]);
+      expect(text.match(/(?<=A new object for )\S+/g)?.toSorted()).toEqual(["raw_thing.a[0]", "raw_thing.a[1]"]);
     });
 
     it.each([
@@ -224,7 +234,8 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
         traceOf("terraform", providers, steps),
       ]);
       expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
-      expect({ ...ours, text: ours.text.replace(lostObjectNote, "") }).toEqual(theirs);
+      expect(ours.text.includes(objectNote)).toBe(name === "destroying: error-ApplyResourceChange");
+      expect({ ...ours, text: ours.text.replace(lostObjectNote, "").replace(objectNote, "") }).toEqual(theirs);
     });
   },
 );

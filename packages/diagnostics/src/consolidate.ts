@@ -49,7 +49,7 @@ export interface ConsolidatedDiagnostic extends Diagnostic {
 /**
  * Show the first of the diagnostics of these severities that have one summary and tell how many more there are. Those
  * without a place would not say where else to look, and are merged only if they differ in nothing but their note.
- * Failed assertions of `check` blocks are never merged.
+ * Failed assertions of `check` blocks are never merged, nor are errors that name a lost object: nothing else records it.
  */
 export function consolidate(
   diagnostics: readonly Diagnostic[],
@@ -59,7 +59,7 @@ export function consolidate(
   const result: (Diagnostic | readonly Diagnostic[])[] = [];
   for (const diagnostic of diagnostics) {
     const { severity, subject, note } = diagnostic;
-    if (!severities.includes(severity) || (subject ?? note) === undefined || isOfCheckBlock(diagnostic)) {
+    if (!severities.includes(severity) || (subject ?? note) === undefined || standsAlone(diagnostic)) {
       result.push(diagnostic);
       continue;
     }
@@ -81,8 +81,8 @@ function mergeKeyOf({ severity, summary, detail, subject, extra }: Diagnostic): 
   return `${severity} ${summary}${extra?.kind === "deprecation" ? extra.mergeKey : ""}`;
 }
 
-function isOfCheckBlock({ extra }: Diagnostic): boolean {
-  return extra?.kind === "check" && extra.objectKind === "check";
+function standsAlone({ extra }: Diagnostic): boolean {
+  return extra?.kind === "lostObject" || (extra?.kind === "check" && extra.objectKind === "check");
 }
 
 function isGroup(entry: Diagnostic | readonly Diagnostic[]): entry is readonly Diagnostic[] {

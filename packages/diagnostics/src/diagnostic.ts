@@ -63,6 +63,8 @@ export type DiagnosticExtra =
   | { readonly kind: "expression"; readonly causedByUnknown?: boolean; readonly causedBySensitive?: boolean }
   /** A check (condition) failed; `address` of what was checked. */
   | { readonly kind: "check"; readonly address: string; readonly objectKind: CheckedKind }
+  /** The note names an object that may exist without being in the state. */
+  | { readonly kind: "lostObject" }
   /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */
   | { readonly kind: "deprecatedValue"; readonly origin: string }
   /**

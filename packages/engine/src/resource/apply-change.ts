@@ -77,7 +77,9 @@ function isResultLost({ diagnostics, isOutcomeUnknown }: ApplyResourceResponse, 
 function withAdvice(diagnostics: readonly Diagnostic[], { name }: ResourceInstance): readonly Diagnostic[] {
   const note = `A new object for ${name} may have been created, but is not in the state. Look for it before you apply again, and import it or delete it by hand.`;
   const last = diagnostics.findLast(({ severity }) => severity === "error");
-  return diagnostics.map((diagnostic) => (diagnostic === last ? { ...diagnostic, note } : diagnostic));
+  return diagnostics.map((diagnostic) =>
+    diagnostic === last ? { ...diagnostic, note, extra: { kind: "lostObject" } } : diagnostic,
+  );
 }
 
 /** The object that the provider says there is, as far as it can be kept; what is wrong with it is reported. */

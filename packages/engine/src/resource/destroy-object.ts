@@ -11,6 +11,7 @@ import { sensitiveMarks } from "./marks.js";
 import type { PlannedChange } from "./plan-change.js";
 import { planDestroy } from "./plan-destroy.js";
 import { withProgress } from "./progress.js";
+import { notingObject } from "./provider-diagnostics.js";
 import { readStored } from "./read-stored.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 import { storedForm } from "./stored-form.js";
@@ -41,7 +42,13 @@ export async function destroyObject(
   const outcome = await withProgress(instance, plan.change, deposedKey, async () => {
     const isReady = provisioning === undefined || object.status === "tainted";
     if (!isReady && !(await runProvisioners(instance, provisioning, object.value, diags))) return untouched(object);
-    return applyResourceChange(instance, plan, nullValue(instance.block.type), {}, diags);
+    return applyResourceChange(
+      instance,
+      plan,
+      nullValue(instance.block.type),
+      notingObject(instance, deposedKey),
+      diags,
+    );
   });
   return afterDestroying(instance, object, outcome, deposedKey, diags);
 }

@@ -15,8 +15,14 @@ export interface ProviderDiagnosticContext {
 }
 
 /** An instance as what an answer is about. The reference does not name one without a block, so only a note does. */
-export function aboutInstance({ config, name }: ResourceInstance): ProviderDiagnosticContext {
-  return config === undefined ? { note: `This error is about ${name}.` } : { address: name, body: config.body };
+export function aboutInstance(instance: ResourceInstance): ProviderDiagnosticContext {
+  const { config, name } = instance;
+  return config === undefined ? notingObject(instance) : { address: name, body: config.body };
+}
+
+/** For an answer that the reference reports without an address. */
+export function notingObject({ name }: ResourceInstance, deposedKey?: string): ProviderDiagnosticContext {
+  return { note: `This error is about ${name}${deposedKey === undefined ? "" : ` (deposed object ${deposedKey})`}.` };
 }
 
 /** Hand on what a provider reports, pointing at the argument it means, or at the block. */
