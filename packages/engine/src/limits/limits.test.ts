@@ -141,7 +141,7 @@ describe("retries", () => {
   it("say what failed", async () => {
     const cloud = Object.assign(new FlakyCloud(), { failures: 1 });
     expect(formatDiagnostics((await run(object("a"), cloud, { limits })).diagnostics)).toBe(
-      `${retried}; Attempt 1 of 3 to change test_object.a failed.\n\nCreation failed: a can't be created.`,
+      `warning: main.tf:1,28-28: Change was retried [test_object.a]; Attempt 1 of 3 to change test_object.a failed.\n\nCreation failed: a can't be created.`,
     );
   });
 

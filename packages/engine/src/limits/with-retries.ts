@@ -1,5 +1,5 @@
 import { rawEquals, type Value } from "@landform/cty";
-import { type Diagnostic, type DiagnosticSink, hasErrors, sleepUnlessEnded } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, sleepUnlessEnded } from "@landform/diagnostics";
 import type { ApplyResourceResponse } from "@landform/provider-protocol";
 import type { ResourceInstance } from "../resource/resource-block.js";
 
@@ -10,7 +10,7 @@ export async function withRetries(
   instance: ResourceInstance,
   prior: Value,
   call: () => Promise<ApplyResourceResponse>,
-  diags: DiagnosticSink,
+  warn: (retried: Diagnostic) => void,
 ): Promise<ApplyResourceResponse> {
   const { retry, signal } = instance.block;
   const { retries = 0, retryDelayMs = 1000 } = retry ?? {};
@@ -19,7 +19,7 @@ export async function withRetries(
     if (attempt > retries || !failedWithoutEffect(response, prior)) return response;
     const delayMs = Math.min(retryDelayMs * 2 ** (attempt - 1), longestDelayMs);
     if (!(await sleepUnlessEnded(delayMs, signal))) return response;
-    diags.add(retried(instance, `${attempt} of ${retries + 1}`, response));
+    warn(retried(instance, `${attempt} of ${retries + 1}`, response));
   }
 }
 

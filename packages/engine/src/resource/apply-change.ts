@@ -52,7 +52,9 @@ export async function applyResourceChange(
     ...providerMetaOf(instance, diags),
   };
   const call = () => block.provider.provider.applyResourceChange(request);
-  const response = await withRetries(instance, request.priorState, call, diags);
+  const response = await withRetries(instance, request.priorState, call, (warning) =>
+    reportFromProvider([warning], context, diags),
+  );
   const found = new DiagnosticList();
   reportFromProvider(response.diagnostics, context, found);
   const identity = knownIdentity(instance, response.newIdentity, found);
