@@ -82,18 +82,23 @@ function importsBesideDeposed({ planDocument }: Performance): boolean {
   return changes.some(({ address, change }) => isObject(change) && "importing" in change && deposed.has(address));
 }
 
-/** Terraform applies only those instances of a targeted plan that the target refers to (seeds 40493 and 40749). */
+/** Terraform applies only those instances of a targeted plan that the target refers to (seeds 40493, 40749, 70654). */
 function appliesPartOfPlan({ plan, planDocument, apply, state }: Performance): boolean {
   const changeCount = ({ messages }: Run): number => {
     const counts = messages.filter(isObject).find(({ type }) => type === "change_summary")?.changes;
     return isObject(counts) ? Number(counts.add) + Number(counts.change) : 0;
   };
-  const isNotForgotten = ({ change }: Readonly<Record<string, unknown>>): boolean =>
+  const isStillThere = ({ change }: Readonly<Record<string, unknown>>): boolean =>
     isObject(change) &&
-    isDeepStrictEqual(change.actions, ["forget"]) &&
+    ["forget", "delete"].includes(String(change.actions)) &&
     isObject(change.before) &&
     JSON.stringify(state).includes(`"id":${JSON.stringify(change.before.id)}`);
-  return apply?.code === 0 && (changeCount(apply) < changeCount(plan) || changesIn(planDocument).some(isNotForgotten));
+  return apply?.code === 0 && (changeCount(apply) < changeCount(plan) || changesIn(planDocument).some(isStillThere));
+}
+
+/** Terraform reports a precondition twice and panics in the middle of the apply (seed 70152). */
+function crashesOnCheck({ apply }: Performance): boolean {
+  return apply?.other.includes("panic: duplicate status report") === true;
 }
 
 function planOnly(performance: Performance): Performance {
@@ -179,7 +184,7 @@ async function allDifferences(
   if (plansDeposedDespiteError(expected, actual)) {
     return differences(comparable(diagnosticsOnly(expected), known), comparable(diagnosticsOnly(actual), known));
   }
-  if (isTargeted && appliesPartOfPlan(expected)) {
+  if (crashesOnCheck(expected) || (isTargeted && appliesPartOfPlan(expected))) {
     return differences(comparable(planOnly(expected), known), comparable(planOnly(actual), known));
   }
   const states = [known === "" ? undefined : JSON.parse(known), expected.state];
