@@ -44,23 +44,33 @@ export function resourceFacts(
   const createFirst = reachable(graph, graph.vertices.filter(createsBeforeDestroy), "dependencies");
   let index: VertexIndex | undefined;
   const dependenciesOf = (vertex: ConfigVertex) => dependencies.get(vertex) ?? noDependencies;
+  const dataSources = dataSourcesIn(graph);
   const readsAfter = (vertex: ExpansionVertex) => {
+    const { resource } = vertex;
     index ??= new VertexIndex(graph.vertices, input.config);
-    return readDependencies(vertex, input, index, dependenciesOf);
+    const all = hasConditions(resource)
+      ? dependenciesOf(resource)
+      : readDependencies(vertex, input, index, dependenciesOf);
+    // A read changes nothing, so it never puts off another.
+    return resource.config.mode === "data" ? all.filter((address) => !dataSources.has(address)) : all;
   };
   const facts = new Map<ResourceVertex, ResourceFacts>();
   for (const vertex of graph.vertices) {
     if (vertex.kind !== "expansion") continue;
     const { resource } = vertex;
-    const sorted = dependenciesOf(resource);
     facts.set(resource, {
-      dependencies: sorted,
+      dependencies: dependenciesOf(resource),
       createBeforeDestroy: createFirst.has(resource),
-      readsAfter: resource.config.mode === "managed" ? [] : hasConditions(resource) ? sorted : readsAfter(vertex),
+      readsAfter: resource.config.mode === "managed" ? [] : readsAfter(vertex),
       ownReferenceKeys: ownReferenceKeys(vertex, input),
     });
   }
   return facts;
+}
+
+function dataSourcesIn({ vertices }: Graph<ConfigVertex>): ReadonlySet<string> {
+  const blocks = vertices.filter((vertex) => vertex.kind === "resource").filter(({ config }) => config.mode === "data");
+  return new Set(blocks.map(({ address }) => formatConfigResource(address)));
 }
 
 function createsBeforeDestroy(vertex: ConfigVertex): boolean {

@@ -104,6 +104,26 @@ it("keeps the instances of a removed data source that are not targeted", async (
   expect([...state.resources.values()].flatMap(({ instances }) => [...instances.keys()])).toEqual([1]);
 });
 
+describe.each([terraform, tofu])("a read that is put off does not put off another in $name", (dialect) => {
+  const data = (name: string, more = "") => `data "test_data" "${name}" {\nname = "${name}"\n${more}\n}\n`;
+  const assertion = 'condition = data.test_data.late.name != ""\nerror_message = "Empty."';
+  const postcondition = 'lifecycle {\npostcondition {\ncondition = self.name != ""\nerror_message = "Empty."\n}\n}';
+  it.each([
+    { name: "through depends_on", main: data("now", "depends_on = [module.m]") },
+    { name: "with a condition", main: data("now", `depends_on = [module.m]\n${postcondition}`) },
+    { name: "through a module call", main: 'module "n" {\nsource = "./n"\ndepends_on = [module.m]\n}' },
+  ])("$name", async ({ main }) => {
+    const files = {
+      "main.tf": `module "m" { source = "./m" }\n${main}`,
+      "m/main.tf": `check "c" {\n${data("late")}assert {\n${assertion}\n}\n}`,
+      "n/main.tf": data("now"),
+    };
+    const text = await planned(files, { dialect });
+    expect(text).toContain("test_data.late");
+    expect(text).not.toContain("test_data.now");
+  });
+});
+
 describe("a variable that no target needs", () => {
   const created = ["+ test_object.a", targeting];
   const rejected = ["errored", ...created, "error: Invalid value for variable [var.v]"];
