@@ -101,6 +101,19 @@ function crashesOnCheck({ apply }: Performance): boolean {
   return apply?.other.includes("panic: duplicate status report") === true;
 }
 
+/** During apply, Terraform takes a resource that has only a deposed object left for unknown (seed 71989). */
+function losesEmptyResource({ apply, planDocument }: Performance): boolean {
+  const changes = changesIn(planDocument);
+  const resourceOf = ({ address }: (typeof changes)[number]) => String(address).replace(/\[[^[]*\]$/, "");
+  const staying = changes
+    .filter(({ change }) => isObject(change) && String(change.actions) !== "delete")
+    .map(resourceOf);
+  return (
+    /was known, but now unknown|Configuration contains unknown value/.test(JSON.stringify(apply?.messages ?? "")) &&
+    changes.some((each) => each.deposed !== undefined && !staying.includes(resourceOf(each)))
+  );
+}
+
 function planOnly(performance: Performance): Performance {
   return { ...performance, apply: undefined, state: undefined, calls: [] };
 }
@@ -184,7 +197,7 @@ async function allDifferences(
   if (plansDeposedDespiteError(expected, actual)) {
     return differences(comparable(diagnosticsOnly(expected), known), comparable(diagnosticsOnly(actual), known));
   }
-  if (crashesOnCheck(expected) || (isTargeted && appliesPartOfPlan(expected))) {
+  if (crashesOnCheck(expected) || losesEmptyResource(expected) || (isTargeted && appliesPartOfPlan(expected))) {
     return differences(comparable(planOnly(expected), known), comparable(planOnly(actual), known));
   }
   const states = [known === "" ? undefined : JSON.parse(known), expected.state];
