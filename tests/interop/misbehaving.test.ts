@@ -201,10 +201,13 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       expect(state).toMatchObject({ resources: [{ instances: stored }] });
     });
 
-    it("failing to upgrade an object without a block names the object", async () => {
-      const { text } = await traceOf("landform", providers, [...create(""), ...once("", "error-UpgradeResourceState")]);
-      expect(text).toContain("This error is about raw_thing.a.");
-    });
+    it.each(["error-UpgradeResourceState", "fail-ReadResource", "exit-ReadResource"])(
+      "%s names an object without a block",
+      async (breaks) => {
+        const { text } = await traceOf("landform", providers, [...create(""), ...once("", breaks)]);
+        expect(text).toContain("This error is about raw_thing.a.");
+      },
+    );
 
     it("importing an object of another type is refused", async () => {
       const { text } = await traceOf("landform", providers, once(importing, "import-other-resource"));

@@ -38,11 +38,14 @@ function located(
   { path, isPlaceless, ...diagnostic }: ProviderDiagnostic,
   context: ProviderDiagnosticContext,
 ): Diagnostic {
-  if (isPlaceless === true) return diagnostic;
-  const subject = diagnostic.subject ?? rangeOf(path, context.body);
-  return {
+  const noted = {
     ...(context.note !== undefined && diagnostic.severity === "error" && { note: context.note }),
     ...diagnostic,
+  };
+  if (isPlaceless === true) return noted;
+  const subject = diagnostic.subject ?? rangeOf(path, context.body);
+  return {
+    ...noted,
     ...(subject === undefined ? {} : { subject }),
     ...(context.address === undefined ? {} : { address: context.address }),
   };
