@@ -9,7 +9,8 @@ import { writtenAt } from "./written-argument.js";
 
 /**
  * Why an object gets other values: the attributes that the configuration speaks of, that somebody else changed, or that
- * the provider can't change. What only follows from that is told as a whole, and not at all when all of it is new.
+ * the provider can't change, and arguments that get a default. What only follows from that is told as a whole, and not at
+ * all when all of it is new.
  */
 export function attributeCauses(explaining: Explaining): readonly Cause[] {
   const { change } = explaining.change;
@@ -26,7 +27,7 @@ export function attributeCauses(explaining: Explaining): readonly Cause[] {
     forcesReplacement ||
     (!isNew && (changedOutside || valueAt(change.after, path)?.kind === "null"));
   const evident = all.filter(isCause);
-  const defaulted = isNew ? [] : all.filter((cause) => !isCause(cause) && isDefault(cause, evident, explaining));
+  const defaulted = isNew ? [] : all.filter((cause) => !isCause(cause) && isDefault(cause, explaining));
   const direct = new Set([...evident, ...defaulted]);
   const causes: Cause[] = [...direct].sort((a, b) => Number(b.forcesReplacement) - Number(a.forcesReplacement));
   const computed = all.filter((cause) => !direct.has(cause)).map(({ path }) => path);
@@ -35,12 +36,12 @@ export function attributeCauses(explaining: Explaining): readonly Cause[] {
 }
 
 /**
- * Does an argument that is not written fall back to the provider's default? One that is also computed may only follow
- * other causes, as `tags_all` follows `tags`.
+ * Does an argument that is not written get a known value? A plan does not have the previous configuration, so a deleted
+ * argument that falls back to its default looks like one that follows others, as `tags_all` follows `tags`.
  */
-function isDefault({ path, isUnknown }: AttributeCause, others: readonly Cause[], { schema }: Explaining): boolean {
-  const attribute = schema && attributeAtPath(schema, path);
-  return !isUnknown && attribute?.optional === true && (attribute.computed !== true || others.length === 0);
+function isDefault({ path, isUnknown }: AttributeCause, { schema }: Explaining): boolean {
+  const enclosing = path.map((_, index) => schema && attributeAtPath(schema, path.slice(0, index + 1)));
+  return !isUnknown && enclosing.findLast((attribute) => attribute !== undefined)?.optional === true;
 }
 
 function attributeCause(path: Path, drifted: readonly Path[], explaining: Explaining): AttributeCause {

@@ -69,10 +69,16 @@ describe("why something is planned", () => {
       want: "test_disk.a: size",
     },
     {
-      name: "a computed argument that may follow another",
+      name: "an argument that falls back to its default while another changes",
       before: 'resource "test_disk" "a" { size = 5 }',
       after: 'resource "test_disk" "a" { name = "a" }',
-      want: "test_disk.a: name 1; computed size",
+      want: "test_disk.a: name 1; size",
+    },
+    {
+      name: "a map that falls back to its default",
+      before: 'resource "test_disk" "a" { labels = { tier = "high" } }',
+      after: 'resource "test_disk" "a" {}',
+      want: 'test_disk.a: labels["tier"]',
     },
     {
       name: "a variable",

@@ -78,7 +78,11 @@ const object = defineResource({
 
 const disk = defineResource({
   type: "test_disk",
-  schema: { name: attr.string({ optional: true }), size: attr.integer({ default: 1 }) },
+  schema: {
+    name: attr.string({ optional: true }),
+    size: attr.integer({ default: 1 }),
+    labels: attr.map(types.string, { default: { tier: "low" } }),
+  },
   create: ({ planned }) => planned,
   update: ({ planned }) => planned,
   read: ({ prior }) => prior,
@@ -112,7 +116,7 @@ const shout = defineFunction({
 });
 
 /**
- * A provider with `test_object`, whose `result` is its `value` once applied, `test_disk`, whose `size` has a default,
+ * A provider with `test_object`, whose `result` is its `value` once applied, `test_disk`, whose `size` and `labels` have defaults,
  * `data.test_data`, `action.test_notify` and the function `shout`.
  */
 export function testProvider(cloud: TestCloud, { requiresRegion = false } = {}): ProviderFactory {
