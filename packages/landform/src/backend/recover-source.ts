@@ -22,7 +22,8 @@ export async function recoverSource(
   const diagnostics: Diagnostic[] = [];
   for (const workspace of listed.value) {
     const file = await journalPath({ ...project, workspace }, from.backend);
-    if (journalStatus(file, dialect) !== "abandoned") continue;
+    const status = journalStatus(file, dialect);
+    if (status === "none" || status === "active") continue;
     // With `-reconfigure` or without a record of the backend, the source is local whichever backend was in use.
     if (from.digest === undefined && journalBackend(file, dialect) !== undefined) continue;
     const source = await openState(from, workspace, migration);

@@ -16,14 +16,19 @@ export async function journalPath({ dataDirectory, directory, workspace }: Proje
   return named(`${workspace}.${Buffer.from(digest).toString("hex", 0, 8)}`);
 }
 
-/** `active`: its run is still under way. Only Linux can tell; elsewhere every journal counts as `abandoned`. */
-export type JournalStatus = "none" | "active" | "abandoned";
+/**
+ * `active`: its run is still under way. Only Linux can tell; elsewhere such a journal counts as `abandoned`.
+ * `reminder`: it has been recovered, and only lists objects that may have been created.
+ */
+export type JournalStatus = "none" | "active" | "abandoned" | "reminder";
 
 export function journalStatus(file: string, dialect: Dialect): JournalStatus {
   const text = readJournalFile(file);
   if (text === undefined) return "none";
-  const pid = startOf(text, dialect)?.pid;
-  return pid !== undefined && hasOpen(pid, file) ? "active" : "abandoned";
+  const start = startOf(text, dialect);
+  if (start === undefined) return "abandoned";
+  if (start.pid === undefined) return "reminder";
+  return hasOpen(start.pid, file) ? "active" : "abandoned";
 }
 
 /** The `backendDigest` that a journal was written for. */

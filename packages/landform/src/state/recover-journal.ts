@@ -59,6 +59,23 @@ export async function recoverJournal(
   return wasChanged || replay.open.length > 0 ? [interrupted(wasChanged, replay.open, replay.state)] : [];
 }
 
+/** Tell of the objects in a reminder that are still not in the state, and change neither. */
+export async function readReminder(
+  { file, backend }: JournalTarget,
+  manager: StateManager,
+  dialect: Dialect,
+  encryption?: JournalEncryption,
+): Promise<readonly Diagnostic[]> {
+  const text = await decryptJournal(readJournalFile(file) ?? "", encryption);
+  if (typeof text !== "string") return [unreadable(file, text)];
+  const records = updateReminder(readJournal(text, dialect), manager);
+  const [start] = records;
+  const open = openIn(records);
+  if (start?.kind !== "start" || open.length === 0) return [];
+  if (start.lineage === manager.lineage) return [interrupted(false, open, manager.state)];
+  return [start.backend === backend ? doesNotFit(open) : ofOtherBackend(open)];
+}
+
 /** About a journal that was not recovered, because the run that writes it may still be under way. */
 export function unreadJournal(severity: Diagnostic["severity"]): Diagnostic {
   const detail =

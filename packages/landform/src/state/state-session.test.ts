@@ -156,6 +156,22 @@ describe("the journal of an unsaved apply", () => {
     expect(reported).toEqual([["terraform_data.b"], []]);
   });
 
+  it("is only a reminder of unfinished creates to a reader, once it has been recovered", async () => {
+    const { project, session: killed, plan } = await planned(resource("a"));
+    const [change] = plan.changes;
+    invariant(change !== undefined, "an object is to be created");
+    killed.startApply(plan.priorState)?.begin({ address: change.address, action: "create" });
+    await killed.close();
+    const warnings = async () => (await open({ writesUnlocked: false })).session.journalWarnings;
+    expect(await warnings()).toMatchObject([{ summary: "The state may be incomplete" }]);
+    const { session } = await open();
+    expect(await warnings()).toMatchObject([
+      { summary: "An earlier run was interrupted", detail: expect.stringContaining("terraform_data.a (create)") },
+    ]);
+    await importIntoState(project, session, change.address, "id", { variables });
+    expect(await warnings()).toEqual([]);
+  });
+
   it("does not leave a moved object at its old address too", async () => {
     await (await planned(resource("old") + resource("other"))).apply();
     const source = resource("new", "changed") + resource("other") + moved("old", "new");

@@ -28,7 +28,7 @@ import type { JournalCipher } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
 import { type JournalStatus, journalPath, journalStatus } from "./find-journal.js";
 import { JournalFile, removeJournal } from "./journal-file.js";
-import { type JournalTarget, recoverJournal, unreadJournal } from "./recover-journal.js";
+import { type JournalTarget, readReminder, recoverJournal, unreadJournal } from "./recover-journal.js";
 
 export interface StateOptions {
   /** `-state`, `-state-out`, `-backup`. */
@@ -94,6 +94,7 @@ export class StateSession {
   #hasRecovered = false;
   /** The journal of another run that this session has not recovered. */
   #unreadJournal: JournalStatus = "none";
+  #journalWarnings: readonly Diagnostic[] = [];
   #lockId: string | undefined;
   #writing: Promise<readonly Diagnostic[]> | undefined;
   /** The last call of `save`, which follows all earlier ones. */
@@ -166,15 +167,20 @@ export class StateSession {
     return this.#store.checkUse?.(use) ?? [];
   }
 
-  /** A warning if the snapshot may lack changes that are in a journal, which a session that only reads leaves alone. */
+  /** What the snapshot may lack according to a journal, which a session that only reads leaves alone. */
   get journalWarnings(): readonly Diagnostic[] {
-    return this.#unreadJournal === "none" ? [] : [unreadJournal("warning")];
+    return this.#journalWarnings;
   }
 
   async #recover({ lock, writesUnlocked }: StateOptions): Promise<readonly Diagnostic[]> {
     const status = journalStatus(this.#journalTarget.file, this.#dialect);
-    if (status !== "abandoned" || (lock === undefined && writesUnlocked !== true)) {
+    if (status === "none") return [];
+    if (status === "active" || (lock === undefined && writesUnlocked !== true)) {
       this.#unreadJournal = status;
+      this.#journalWarnings =
+        status === "reminder"
+          ? await readReminder(this.#journalTarget, this.manager, this.#dialect, this.#encryption.journal)
+          : [unreadJournal("warning")];
       return [];
     }
     const before = this.manager.serial;
