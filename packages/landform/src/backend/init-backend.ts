@@ -1,4 +1,3 @@
-import { LocalBackend } from "@landform/backends";
 import type { BackendConfig } from "@landform/config";
 import { valueToJson, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
@@ -9,6 +8,7 @@ import { backendDigest } from "./backend-digest.js";
 import { type BackendRecord, writeBackendRecord } from "./backend-record.js";
 import { checkBackendType } from "./check-backend-type.js";
 import { invalidCloudOption } from "./cloud-messages.js";
+import { emptyLocalStates, interruptedWorkspaces } from "./empty-local-states.js";
 import { findBackendType } from "./find-backend-type.js";
 import { choiceNeeded } from "./init-needed.js";
 import { failure, type Migration, type MigrationResult, migrateStates, type NamedBackend } from "./migrate-states.js";
@@ -107,10 +107,11 @@ async function configure({ given, hash }: Configured, project: Project, options:
   // Recording a misspelled bucket would make its correction a change of backend.
   const listed = to.backend.hasWorkspaces ? (await to.backend.workspaces()).diagnostics : [];
   if (hasErrors(listed)) return listed;
+  const interrupted = await interruptedWorkspaces(from, project);
   const migrated = await migrate(from, to, project, options);
   if (hasErrors(migrated.diagnostics)) return migrated.diagnostics;
   if (!migrated.isDeclined) {
-    const problems = await emptyStates(from, to);
+    const problems = await emptyLocalStates(from, to, interrupted, project);
     if (hasErrors(problems)) return problems;
   }
   return finish({ given, hash }, project, options, [...to.warnings, ...migrated.diagnostics]);
@@ -185,22 +186,6 @@ async function migrate(
   const selected = hasErrors(result.diagnostics) ? undefined : result.selected;
   const problems = selected === undefined ? [] : await selectWorkspace(dataDirectory, selected);
   return { ...result, diagnostics: [...recovered, ...result.diagnostics, ...problems] };
-}
-
-/** Two places for one state confuse people. What was there is kept as a backup. */
-async function emptyStates({ backend: from }: NamedBackend, { backend: to }: NamedBackend) {
-  if (from instanceof LocalBackend && to instanceof LocalBackend && (await from.sharesFilesWith(to))) return [];
-  const { value: names, diagnostics } = await from.workspaces();
-  const problems: Diagnostic[] = [...diagnostics];
-  for (const name of hasErrors(problems) ? [] : names) {
-    const { value: store, diagnostics: opening } = await from.open(name);
-    const content = await store?.read();
-    problems.push(...opening, ...(content?.diagnostics ?? []));
-    if (content?.value === undefined || content.value.length === 0 || store === undefined) continue;
-    problems.push(...((await store.writeBackup?.(content.value)) ?? []));
-    if (!hasErrors(problems)) problems.push(...(await store.write(new Uint8Array())));
-  }
-  return problems;
 }
 
 async function named(

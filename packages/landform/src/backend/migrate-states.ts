@@ -157,7 +157,7 @@ export async function openState(
   return hasErrors(problems) ? problems.map((problem) => notLoaded(problem, type, dialect)) : { store, manager };
 }
 
-function isEmpty({ resources, outputs }: State): boolean {
+export function isEmpty({ resources, outputs }: State): boolean {
   return resources.size === 0 && outputs.size === 0;
 }
 

@@ -7,6 +7,7 @@ import { describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
 import { dialects } from "../dialects.js";
 import { initProject } from "../init/init-project.js";
+import { stateMismatches } from "../plan/plan-origin.js";
 import { openProject } from "../project.js";
 import { applyPlan, importIntoState, planProject } from "../run-operation.js";
 import { JournalWriter } from "./journal-text.js";
@@ -211,6 +212,24 @@ describe("the journal of an unsaved apply", () => {
     const { diagnostics } = await initProject({ dialect: dialects.tofu, changedBackend: "copyStates" });
     expect(diagnostics).toMatchObject([{ summary: "An earlier run was interrupted" }]);
     expect(await addresses()).toEqual(["terraform_data.a"]);
+  });
+
+  it.each(["begun", "finished"])("keeps a first plan stale after a migration, with a create %s", async (create) => {
+    const { session: killed, plan } = await planned(resource("a"));
+    const journal = killed.startApply(plan.priorState);
+    if (create === "finished") await (await unsavedApply(resource("a"))).close();
+    else for (const { address } of plan.changes) journal?.begin({ address, action: "create" });
+    await killed.close();
+    const { project } = await open({ writesUnlocked: false });
+    writeFileSync("backend.tf", 'terraform {\nbackend "local" { path = "moved.tfstate" }\n}');
+    // The second init is that of a new checkout, which finds the local file again.
+    for (let run = 0; run < 2; run++) {
+      await initProject({ dialect: dialects.tofu, changedBackend: "copyStates" });
+      rmSync(".terraform/terraform.tfstate");
+      const { value: session } = await StateSession.open({ ...project, plannedBackend: plan.backend }, {});
+      expect(session && stateMismatches(plan, session)).toMatchObject([{ summary: "Saved plan is stale" }]);
+      expect(session?.manager.state.resources.size).toBe(0);
+    }
   });
 
   it("is recovered before -reconfigure offers to copy the local state", async () => {
