@@ -100,6 +100,16 @@ export class WorkingState {
     return true;
   }
 
+  /** As `moveInstance` for all instances of a resource; false unless there are none at `to` yet. */
+  moveResource(from: AbsResource, to: AbsResource): boolean {
+    const moved = this.getResource(from);
+    if (moved === undefined || (this.getResource(to)?.instances.size ?? 0) > 0) return false;
+    this.#unshare();
+    this.#resources.delete(formatAbsResource(from));
+    this.#resources.set(formatAbsResource(to), { ...moved, module: to.module, resource: to.resource });
+    return true;
+  }
+
   get outputs(): ReadonlyMap<string, OutputState> {
     return this.#outputs;
   }

@@ -11,7 +11,7 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, invariant, type SourceRange } from "@landform/diagnostics";
-import { type State, WorkingState } from "@landform/state";
+import { type ResourceState, type State, WorkingState } from "@landform/state";
 import { warningAt } from "../diagnostics.js";
 import { impliedMoves } from "./implied-moves.js";
 import { patternOf, patternOfResource } from "./move-pattern.js";
@@ -78,34 +78,45 @@ class Mover {
   }
 
   apply(statement: MoveStatement, isImplied: boolean): void {
+    const step = { isImplied, range: statement.range };
     const wholeOf = wholes[statement.scope];
-    const present = wholeOf && new Set(this.#instancesAt(statement, statement.to).map(wholeOf));
-    for (const from of this.#instancesAt(statement, statement.from)) {
-      const to = destinationOf(statement, from);
+    const sources = this.#resourcesAt(statement, statement.from);
+    if (wholeOf === undefined) {
+      const key = statement.from.kind === "module" ? undefined : statement.from.address.key;
+      for (const { module, resource, instances } of sources) {
+        const from = { module, resource, key };
+        const to = instances.has(key) ? destinationOf(statement, from) : undefined;
+        if (to === undefined) continue;
+        if (this.#working.moveInstance(from, to)) this.#record(from, to, step);
+        else this.#blocked.set(formatAbsResourceInstance(from), formatAbsResourceInstance(to));
+      }
+      return;
+    }
+    const present = new Set(this.#resourcesAt(statement, statement.to).map(wholeOf));
+    for (const from of sources) {
+      const { module, resource } = from;
+      const to = destinationOf(statement, { module, resource, key: undefined });
       if (to === undefined) continue;
       // A whole module or resource moves only where there is none yet.
-      if (wholeOf !== undefined && present?.has(wholeOf(to)) === true) this.#blocked.set(wholeOf(from), wholeOf(to));
-      else this.#move({ from, to, isImplied, range: statement.range });
+      if (present.has(wholeOf(to)) || !this.#working.moveResource(from, to)) {
+        this.#blocked.set(wholeOf(from), wholeOf(to));
+        continue;
+      }
+      for (const key of from.instances.keys())
+        this.#record({ module, resource, key }, { module: to.module, resource: to.resource, key }, step);
     }
   }
 
-  #instancesAt(statement: MoveStatement, endpoint: MoveEndpoint): readonly AbsResourceInstance[] {
+  /** The resources with instances that an end of a statement may mean. */
+  #resourcesAt(statement: MoveStatement, endpoint: MoveEndpoint): readonly ResourceState[] {
     this.#resources ??= indexResources(this.#working.resources());
-    const isOne = statement.scope === "resourceInstance" && endpoint.kind !== "module";
-    return this.#resources.overlapping(patternOf(statement, endpoint)).flatMap(({ module, resource }) => {
-      const instances = this.#working.getResource({ module, resource })?.instances;
-      if (instances === undefined) return [];
-      const keys = isOne ? [endpoint.address.key].filter((key) => instances.has(key)) : [...instances.keys()];
-      return keys.map((key) => ({ module, resource, key }));
+    return this.#resources.overlapping(patternOf(statement, endpoint)).flatMap((address) => {
+      const state = this.#working.getResource(address);
+      return state === undefined || state.instances.size === 0 ? [] : [state];
     });
   }
 
-  #move(step: Omit<Move, "provider">): void {
-    const { from, to, range } = step;
-    if (!this.#working.moveInstance(from, to)) {
-      this.#blocked.set(formatAbsResourceInstance(from), formatAbsResourceInstance(to));
-      return;
-    }
+  #record(from: AbsResourceInstance, to: AbsResourceInstance, step: Pick<Move, "isImplied" | "range">): void {
     const arrived = this.#moved.get(formatAbsResource(from));
     const earlier = arrived?.get(from.key);
     arrived?.delete(from.key);
@@ -113,7 +124,8 @@ class Mover {
     const recorded = this.#start.resources.get(formatAbsResource(origin));
     invariant(recorded !== undefined, "a move starts at an instance of the state");
     const isImplied = step.isImplied && earlier?.isImplied !== false;
-    this.#movesInto(to).set(to.key, { from: origin, to, range, provider: recorded.provider.provider, isImplied });
+    const { provider } = recorded.provider;
+    this.#movesInto(to).set(to.key, { from: origin, to, range: step.range, provider, isImplied });
   }
 
   #movesInto(address: AbsResource): Map<InstanceKey, Move> {
@@ -149,7 +161,7 @@ function indexResources(resources: Iterable<AbsResource>): PatternIndex<AbsResou
 }
 
 /** What moves as one thing. */
-const wholes: Readonly<Record<MoveStatement["scope"], ((address: AbsResourceInstance) => string) | undefined>> = {
+const wholes: Readonly<Record<MoveStatement["scope"], ((address: AbsResource) => string) | undefined>> = {
   moduleCall: ({ module }) => formatModuleInstance(module),
   moduleInstance: ({ module }) => formatModuleInstance(module),
   resource: formatAbsResource,

@@ -60,5 +60,7 @@ export function destinationOf(statement: MoveStatement, address: AbsResourceInst
   if (!isHere || !resourcesEqual(wanted.resource, address.resource)) return undefined;
   if (scope === "resourceInstance" && wanted.key !== address.key) return undefined;
   const key = scope === "resourceInstance" ? to.address.key : address.key;
-  return { module: [...outer, ...to.address.module], resource: to.address.resource, key };
+  const staysInModule = inner.length === 0 && to.address.module.length === 0;
+  const module = staysInModule ? address.module : [...outer, ...to.address.module];
+  return { module, resource: to.address.resource, key };
 }
