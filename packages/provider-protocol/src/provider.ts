@@ -159,6 +159,8 @@ export interface UpgradeStateRequest {
   readonly typeName: string;
   readonly version: number;
   readonly rawState: RawState;
+  /** The value that `rawState` was just encoded from, if it is of the present schema. It is not sent to plugins. */
+  readonly decodedState?: Value | undefined;
 }
 export interface UpgradeStateResponse extends DiagnosticsResponse {
   readonly upgradedState: Value;

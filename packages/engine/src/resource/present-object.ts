@@ -1,5 +1,5 @@
 import { type AbsResourceInstance, providersEqual } from "@landform/addrs";
-import { compareStrings, nullValue, rawEquals, type Value } from "@landform/cty";
+import { compareStrings, nullValue, type Path, rawEquals, type Value } from "@landform/cty";
 import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
@@ -70,7 +70,7 @@ export function presentEffects(
     current === undefined
       ? undefined
       : keepsForm
-        ? withMetadataOf(instance, current, before)
+        ? withMetadataOf(current, before)
         : storedForm(instance, current, diags);
   const effects: Effect[] = [
     { kind: "object", in: "previousRun", object: before, ...place },
@@ -83,11 +83,14 @@ export function presentEffects(
     previousAddress,
     provider: block.provider.address,
     change: { action, before: recorded.value, after: current?.value ?? nullValue(block.type) },
-    requiredReplace: [],
+    requiredReplace: noPaths,
     private: noBytes,
   };
-  return [...effects, { kind: "drift", change }];
+  effects.push({ kind: "drift", change });
+  return effects;
 }
+
+const noPaths: readonly Path[] = [];
 
 function isSameIdentity(a: Value | undefined, b: Value | undefined): boolean {
   return a === undefined || b === undefined ? a === b : rawEquals(a, b);

@@ -9,7 +9,7 @@ import { keepsToItself } from "./check-write-only.js";
 import { readIdentity } from "./identity.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import type { ResourceInstance } from "./resource-block.js";
-import { isEncodedAs } from "./stored-form.js";
+import { encodedValue } from "./stored-form.js";
 import { withoutRemovedAttributes } from "./without-removed-attributes.js";
 
 /** Decode an object of the state. Its provider is always asked to bring it up to the present schema. */
@@ -24,15 +24,21 @@ export async function readStored(
     diags.add(errorAt(undefined, "Resource instance managed by newer provider version", newerVersion(instance)));
     return undefined;
   }
+  const { attributesJson, attributesFlat } = stored;
+  const isPresent = stored.schemaVersion === block.schema.version;
+  const decodedState = isPresent ? encodedValue(stored, block.type) : undefined;
+  // What an older schema had is for the provider to see, which may make something of it.
+  const dropsRemoved = isPresent && decodedState === undefined;
   const response = await block.provider.provider.upgradeResourceState({
     typeName: block.typeName,
     version: stored.schemaVersion,
     rawState: {
-      ...(stored.attributesJson === undefined
-        ? {}
-        : { json: presentAttributes(stored.attributesJson, stored, instance) }),
-      ...(stored.attributesFlat === undefined ? {} : { flatmap: stored.attributesFlat }),
+      ...(attributesJson !== undefined && {
+        json: dropsRemoved ? withoutRemovedAttributes(attributesJson, block.type) : attributesJson,
+      }),
+      ...(attributesFlat !== undefined && { flatmap: attributesFlat }),
     },
+    decodedState,
   });
   const ofIdentity = new DiagnosticList();
   const identity = await readIdentity(instance, stored, ofIdentity);
@@ -49,12 +55,6 @@ export async function readStored(
     }
     return decoded(instance, stored, value, identity);
   });
-}
-
-/** What an older schema had is for the provider to see, which may make something of it. */
-function presentAttributes(json: string, stored: StoredObject, { block: { schema, type } }: ResourceInstance): string {
-  if (stored.schemaVersion !== schema.version || isEncodedAs(stored, type)) return json;
-  return withoutRemovedAttributes(json, type);
 }
 
 const invalidUpgrade = "Invalid resource state upgrade";

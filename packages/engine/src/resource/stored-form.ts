@@ -1,6 +1,6 @@
-import type { Type } from "@landform/cty";
+import { conforms, type Type, type Value, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type DecodedObject, encodeObject, type StoredObject } from "@landform/state";
+import { type DecodedObject, encodeObject, type StoredObject, unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import type { ResourceInstance } from "./resource-block.js";
 
@@ -11,13 +11,13 @@ export function storedForm(
   diags: DiagnosticSink,
 ): StoredObject | undefined {
   const encoded = encodeObject(object, block);
-  if (!("kind" in encoded)) return rememberType(encoded, block.type);
+  if (!("kind" in encoded)) return remember(encoded, object.value);
   diags.add(errorAt(undefined, `failed to encode ${name} in state: ${encoded.message}`, ""));
   return undefined;
 }
 
 /** The stored form of `object`, whose value and identity `stored` already holds. */
-export function withMetadataOf({ block }: ResourceInstance, object: DecodedObject, stored: StoredObject): StoredObject {
+export function withMetadataOf(object: DecodedObject, stored: StoredObject): StoredObject {
   const { private: data, dependencies, createBeforeDestroy, skipDestroy = false } = object;
   const isSame =
     data === stored.private &&
@@ -27,20 +27,21 @@ export function withMetadataOf({ block }: ResourceInstance, object: DecodedObjec
     dependencies.every((address, index) => address === stored.dependencies[index]);
   if (isSame) return stored;
   const { skipDestroy: _, ...rest } = stored;
-  return rememberType(
+  return remember(
     { ...rest, private: data, dependencies, createBeforeDestroy, ...(skipDestroy && { skipDestroy }) },
-    block.type,
+    object.value,
   );
 }
 
-const encodedTypes = new WeakMap<StoredObject, Type>();
+const sources = new WeakMap<StoredObject, Value>();
 
-/** Whether this process encoded `stored` for `type`, so that it cannot have other attributes. */
-export function isEncodedAs(stored: StoredObject, type: Type): boolean {
-  return encodedTypes.get(stored) === type;
+/** The value of `stored`, without marks, if this process encoded it and it is of `type`. */
+export function encodedValue(stored: StoredObject, type: Type): Value | undefined {
+  const source = sources.get(stored);
+  return source && conforms(source.type, type) ? unknownAsNull(withoutMarksDeep(source).value) : undefined;
 }
 
-function rememberType(stored: StoredObject, type: Type): StoredObject {
-  encodedTypes.set(stored, type);
+function remember(stored: StoredObject, source: Value): StoredObject {
+  sources.set(stored, source);
   return stored;
 }

@@ -22,7 +22,7 @@ export async function upgradeState<S extends SchemaDefinition, Client>(
   const report = new Report();
   const upgradedState =
     request.version === version
-      ? readStored(model, request.rawState, report)
+      ? (request.decodedState ?? readStored(model, request.rawState, report))
       : await upgrade(model, type, upgrades?.[request.version], request, report);
   return { upgradedState: upgradedState ?? nullValue(model.type), diagnostics: report.diagnostics };
 }
