@@ -1,7 +1,7 @@
 import type { AbsProviderConfig, AbsResourceInstance, InstanceKey } from "@landform/addrs";
 import type { StoredObject } from "@landform/state";
 
-/** Keeps what must not be lost should the process be killed. What it is told must be safe when it returns. */
+/** Keeps what must not be lost should the process be killed. What `begin` and `change` are told must be safe when they return. */
 export interface ApplyJournal {
   /** A provider is about to be asked to change an object. */
   begin(operation: ProviderOperation): void;

@@ -28,6 +28,9 @@ export class JournalFile implements ApplyJournal {
   readonly #header: readonly JournalRecord[];
   readonly #writer: JournalWriter;
   readonly #open = new Set<string>();
+  /** An end adds nothing to the state, so it goes with the next record, or alone before the event loop goes on. */
+  readonly #ends: JournalRecord[] = [];
+  #areEndsDue = false;
   #descriptor: number | undefined;
   #changes = 0;
   #isStopped = false;
@@ -67,7 +70,14 @@ export class JournalFile implements ApplyJournal {
 
   end(operation: ProviderOperation): void {
     const { address, deposedKey } = operation;
-    if (this.#open.delete(nameOf(operation))) this.#write({ kind: "end", address, deposedKey });
+    if (!this.#open.delete(nameOf(operation))) return;
+    this.#ends.push({ kind: "end", address, deposedKey });
+    if (this.#areEndsDue) return;
+    this.#areEndsDue = true;
+    process.nextTick(() => {
+      this.#areEndsDue = false;
+      this.#write();
+    });
   }
 
   /** A snapshot with this serial is about to be written. */
@@ -81,12 +91,13 @@ export class JournalFile implements ApplyJournal {
    */
   finish(savedChanges: number): void {
     if (this.#descriptor === undefined || this.#open.size > 0 || this.#changes > savedChanges) return;
-    removeJournal(this.#file);
     this.close();
+    removeJournal(this.#file);
   }
 
   /** Stop writing and leave the file for the next run to recover. */
   close(): void {
+    this.#write();
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
     this.#descriptor = undefined;
     this.#isStopped = true;
@@ -96,11 +107,13 @@ export class JournalFile implements ApplyJournal {
    * On a full disk or in a folder that is read-only the run goes on without a journal: it only helps when a run is
    * killed, and what was done so far must still get into the state.
    */
-  #write(record: JournalRecord): void {
-    if (this.#isStopped) return;
+  #write(record?: JournalRecord): void {
+    const records = this.#ends.splice(0);
+    if (record !== undefined) records.push(record);
+    if (this.#isStopped || records.length === 0) return;
     try {
       this.#descriptor ??= createJournal(this.#file, this.#header, this.#writer);
-      writeWhole(this.#descriptor, this.#writer.format(record));
+      writeWhole(this.#descriptor, records.map((each) => this.#writer.format(each)).join(""));
     } catch {
       this.#isStopped = true;
       return;
