@@ -65,10 +65,10 @@ export class GraphDraft<V> {
 
   /** Drop every vertex that is not in `wanted`, and its edges. */
   retain(wanted: ReadonlySet<V>): void {
-    for (const vertex of this.#entries.keys()) {
-      if (wanted.has(vertex)) this.disconnect(vertex, (other) => !wanted.has(other));
-      else this.#entries.delete(vertex);
-    }
+    const { size } = this.#entries;
+    for (const vertex of this.#entries.keys()) if (!wanted.has(vertex)) this.#entries.delete(vertex);
+    if (this.#entries.size === size) return;
+    for (const vertex of this.#entries.keys()) this.disconnect(vertex, (other) => !wanted.has(other));
   }
 
   /** The graph as it is now; later changes to the draft do not reach it. */

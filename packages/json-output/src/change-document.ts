@@ -34,21 +34,26 @@ function changeDocument(
   schema: BlockSchema | undefined,
   requiredReplace: readonly Path[],
 ): ChangeDocument {
-  const before = withSchemaMarks(change.before, schema);
-  const after = withSchemaMarks(change.after, schema);
+  const before = sideOf(change.before, schema);
+  const after = change.after === change.before ? before : sideOf(change.after, schema);
   return {
     actions: actionWords(change.action),
-    before: valueJson(before) ?? null,
-    after: valueJson(after) ?? null,
-    after_unknown: isWhollyKnown(after) ? {} : unknownJson(after),
-    before_sensitive: sensitiveJson(before),
-    after_sensitive: sensitiveJson(after),
+    before: before.json,
+    after: after.json,
+    after_unknown: isWhollyKnown(change.after) ? {} : unknownJson(change.after),
+    before_sensitive: before.sensitive,
+    after_sensitive: after.sensitive,
     ...(requiredReplace.length > 0 && { replace_paths: requiredReplace.map(pathSteps) }),
     ...(change.importing !== undefined && { importing: importingDocument(change.importing) }),
     ...(change.generatedConfig !== undefined && { generated_config: change.generatedConfig }),
     ...identity("before_identity", change.beforeIdentity),
     ...identity("after_identity", change.afterIdentity),
   };
+}
+
+function sideOf(value: Value, schema: BlockSchema | undefined): { readonly json: Json; readonly sensitive: Json } {
+  const marked = withSchemaMarks(value, schema);
+  return { json: valueJson(marked) ?? null, sensitive: sensitiveJson(marked) };
 }
 
 /** Marks of configuration are on the value; what the schema calls sensitive is added. */

@@ -47,11 +47,12 @@ function numberJson(number: CtyNumber): Json {
 }
 
 function membersJson(value: KnownValue, of: (member: Value) => Json | undefined): JsonObject {
-  const members: Record<string, Json> = Object.create(null);
-  for (const [name, member] of asMap(value)) {
+  // `Object.create(null)` would make a hash table, which is several times as large.
+  const members: Record<string, Json> = Object.setPrototypeOf({}, null);
+  asMap(value).forEach((member, name) => {
     const json = of(member);
     if (json !== undefined) members[name] = json;
-  }
+  });
   return members;
 }
 

@@ -1,4 +1,4 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { compareAbsResourceInstances } from "@landform/addrs";
 import { type State, statesEqual } from "@landform/state";
 import type { OutputChange, Plan, PlanMode } from "./plan.js";
 
@@ -26,7 +26,7 @@ function managedPart({ resources }: State): State {
 
 /** Does the object have another address than in the previous run? */
 export function isMove({ address, previousAddress }: Plan["changes"][number]): boolean {
-  return formatAbsResourceInstance(address) !== formatAbsResourceInstance(previousAddress);
+  return address !== previousAddress && compareAbsResourceInstances(address, previousAddress) !== 0;
 }
 
 /** Would applying bring everything to what the configuration says? Not where parts were left out or failed. */

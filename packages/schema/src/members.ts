@@ -5,7 +5,7 @@ import { invariant } from "@landform/diagnostics";
 export function memberOf(object: Value, name: string, type: Type): Value {
   if (object.kind === "null") return nullValue(type);
   if (object.kind === "unknown") return unknownValue(type);
-  const value = entriesOf(object).get(name);
+  const value = asMap(object).get(name);
   invariant(value !== undefined, `the object has no attribute "${name}"`);
   return value;
 }

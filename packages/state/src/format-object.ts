@@ -28,7 +28,8 @@ export function formatObject(
   add("schema_version", `${object.schemaVersion}`);
   if (object.attributesJson !== undefined) add("attributes", layout.raw(object.attributesJson, objectDepth));
   if (object.attributesFlat !== undefined) add("attributes_flat", formatFlat(object.attributesFlat, layout));
-  add("sensitive_attributes", layout.raw(formatSensitivePaths(object.sensitivePaths), objectDepth));
+  const { sensitivePaths: paths } = object;
+  add("sensitive_attributes", paths.length === 0 ? "[]" : layout.raw(formatSensitivePaths(paths), objectDepth));
   // Terraform writes the version for every object, and both members earlier than OpenTofu does.
   const isAlwaysVersioned = dialect !== undefined && hasFeature(dialect, "identityVersionInState");
   if (isAlwaysVersioned) {

@@ -139,14 +139,14 @@ function formatResource(state: ResourceState, layout: Layout, dialect: Dialect |
     [...state.instances.values()].some((instance) => instance.providerKey !== undefined);
   const header = resourceHeader(state, hasProviderKeys ? undefined : state.provider, layout);
   const objects: string[] = [];
-  const instances = [...state.instances].sort(([a], [b]) => compareInstanceKeys(a, b));
-  for (const [key, instance] of instances) {
+  const instances = Array.from(state.instances, ([key, instance]) => ({ key, instance }));
+  for (const { key, instance } of instances.sort((a, b) => compareInstanceKeys(a.key, b.key))) {
     const provider = hasProviderKeys ? providerOf(state, instance) : undefined;
     const add = (object: StoredObject, deposed?: string) => {
       objects.push(formatObject({ key, object, deposed, provider }, layout, dialect));
     };
     if (instance.current !== undefined) add(instance.current);
-    for (const [deposed, object] of sortedByKey(instance.deposed)) add(object, deposed);
+    if (instance.deposed.size > 0) for (const [deposed, object] of sortedByKey(instance.deposed)) add(object, deposed);
   }
   return layout.object([...header, layout.member("instances", layout.array(objects, 4))], 3);
 }

@@ -133,7 +133,7 @@ function fromNullResource(stored: Readonly<Record<string, unknown>>): Data & { r
 }
 
 async function validateReadOnly({ config }: TypedConfigRequest): Promise<DiagnosticsResponse> {
-  const store = attributesOf(config).get("store") ?? dynamicNull;
+  const store = attributeOf(config, "store");
   const set = [...givenIn(config, ["id", "output"]), ...givenIn(store, ["output", "sensitive_output"])];
   return {
     diagnostics: set.map((name) => ({
@@ -146,9 +146,9 @@ async function validateReadOnly({ config }: TypedConfigRequest): Promise<Diagnos
 }
 
 function givenIn(object: Value, names: readonly string[]): readonly string[] {
-  return names.filter((name) => (attributesOf(object).get(name) ?? dynamicNull).kind !== "null");
+  return names.filter((name) => attributeOf(object, name).kind !== "null");
 }
 
-function attributesOf(object: Value): ReadonlyMap<string, Value> {
-  return object.kind === "known" ? asMap(object) : new Map();
+function attributeOf(object: Value, name: string): Value {
+  return (object.kind === "known" ? asMap(object).get(name) : undefined) ?? dynamicNull;
 }

@@ -33,7 +33,7 @@ import {
 import { unknownValue } from "../values/refine.js";
 import type { Value } from "../values/value.js";
 import { type JsonError, jsonError, jsonErrorWithin } from "./json-error.js";
-import { type JsonNode, parseJsonTree, plainJson } from "./json-tree.js";
+import { type JsonMember, type JsonNode, parseJsonTree, plainJson } from "./json-tree.js";
 import { isTypeJsonError, typeFromJson } from "./type-json.js";
 
 /**
@@ -108,7 +108,7 @@ function decodeElements(node: JsonNode, type: CollectionType): Value | JsonError
 function decodeMap(node: JsonNode, type: CollectionType): Value | JsonError {
   if (node.kind !== "object") return jsonError("missing expected {");
   const entries: [string, Value][] = [];
-  for (const [key, item] of node.entries) {
+  for (const { name: key, item } of node.members) {
     const element = decode(item, type.element);
     if (element.kind === "jsonError") return jsonErrorWithin(indexStep(key), element);
     entries.push([normalizeString(key), element]);
@@ -140,8 +140,8 @@ function decodeObject(node: JsonNode, type: ObjectType): Value | JsonError {
   if (node.kind !== "object") return jsonError("missing expected {");
   const given = new Map<string, Value>();
   const names = type.attributes.keys();
-  let isInOrder = node.entries.length === type.attributes.size;
-  for (const [name, item] of node.entries) {
+  let isInOrder = node.members.length === type.attributes.size;
+  for (const { name, item } of node.members) {
     const attributeType = type.attributes.get(name);
     if (attributeType === undefined) return jsonError(`unsupported attribute ${quoted(name)}`);
     const value = decode(item, attributeType);
@@ -166,7 +166,7 @@ function decodeDynamic(node: JsonNode): Value | JsonError {
   if (node.kind !== "object") return jsonError("missing expected {");
   let type: Type | undefined;
   let content: JsonNode | undefined;
-  for (const [name, item] of node.entries) {
+  for (const { name, item } of node.members) {
     if (name === "type") {
       const decoded = typeFromJson(plainJson(item));
       if (isTypeJsonError(decoded)) return jsonError(`failed to decode type for dynamic value: ${decoded.message}`);
@@ -208,15 +208,15 @@ function impliedType(node: JsonNode): Type | JsonError {
       return tupleOf(elements);
     }
     case "object":
-      return impliedObjectType(node.entries);
+      return impliedObjectType(node.members);
     default:
       return unreachable(node);
   }
 }
 
-function impliedObjectType(entries: readonly (readonly [string, JsonNode])[]): Type | JsonError {
+function impliedObjectType(members: readonly JsonMember[]): Type | JsonError {
   const attributes = new Map<string, Type>();
-  for (const [name, item] of entries) {
+  for (const { name, item } of members) {
     const attribute = impliedType(item);
     if (attribute.kind === "jsonError") return attribute;
     const existing = attributes.get(name);

@@ -13,7 +13,7 @@ import { boolValue, dynamicNull, normalizeString, numberValue, stringValue } fro
 import { noMarks, type Value } from "../values/value.js";
 import { valueFromJson } from "./decode-json.js";
 import { type JsonError, jsonError } from "./json-error.js";
-import { type JsonNode, parseJsonTree } from "./json-tree.js";
+import { type JsonMember, type JsonNode, parseJsonTree } from "./json-tree.js";
 
 /**
  * What to do about a name that an object has twice with values of different types; of values of one type the last one
@@ -69,7 +69,7 @@ class ImpliedReader {
       case "array":
         return this.#readArray(node.items);
       case "object":
-        return this.#readObject(node.entries);
+        return this.#readObject(node.members);
       default:
         return unreachable(node);
     }
@@ -97,10 +97,10 @@ class ImpliedReader {
     return type;
   }
 
-  #readObject(entries: readonly (readonly [string, JsonNode])[]): Value | JsonError {
+  #readObject(members: readonly JsonMember[]): Value | JsonError {
     const values: Value[] = [];
     let key = "";
-    for (const [name, item] of entries) {
+    for (const { name, item } of members) {
       const value = this.read(item);
       if (value.kind === "jsonError") return value;
       values.push(value);
@@ -108,7 +108,7 @@ class ImpliedReader {
     }
     let shape = this.#shapes.get(key);
     if (shape === undefined) {
-      const made = makeShape(entries, values, this.#duplicates);
+      const made = makeShape(members, values, this.#duplicates);
       shape = made.shape;
       this.hasConflict ||= made.hasConflict;
       this.#shapes.set(key, shape);
@@ -128,14 +128,14 @@ class ImpliedReader {
 }
 
 function makeShape(
-  entries: readonly (readonly [string, JsonNode])[],
+  members: readonly JsonMember[],
   values: readonly Value[],
   duplicates: DuplicateRule,
 ): { readonly shape: Shape | JsonError; readonly hasConflict: boolean } {
   let hasConflict = false;
   const places = new Map<string, number>();
   const types = new Map<string, Type>();
-  for (const [place, [name]] of entries.entries()) {
+  for (const [place, { name }] of members.entries()) {
     const type = values[place]?.type ?? dynamicNull.type;
     const existing = types.get(name);
     if (existing !== undefined && !typesEqual(existing, type)) {

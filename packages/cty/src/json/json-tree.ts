@@ -7,7 +7,12 @@ export type JsonNode =
   | { readonly kind: "number"; readonly text: string }
   | { readonly kind: "string"; readonly text: string }
   | { readonly kind: "array"; readonly items: readonly JsonNode[] }
-  | { readonly kind: "object"; readonly entries: readonly (readonly [string, JsonNode])[] };
+  | { readonly kind: "object"; readonly members: readonly JsonMember[] };
+
+export interface JsonMember {
+  readonly name: string;
+  readonly item: JsonNode;
+}
 
 /** The text is not JSON, in the words of Go's decoder. */
 export interface JsonSyntaxError {
@@ -32,11 +37,9 @@ const number = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
 const stringPart = /[^"\\\u0000-\u001f]*/y;
 const notPlain = /[\\\u0000-\u001f]/;
 const loneSurrogates = /[\ud800-\udfff]/gu;
-const words: ReadonlyMap<string, readonly [string, JsonNode]> = new Map([
-  ["n", ["null", { kind: "null" }]],
-  ["t", ["true", { kind: "bool", value: true }]],
-  ["f", ["false", { kind: "bool", value: false }]],
-]);
+const nullNode: JsonNode = { kind: "null" };
+const trueNode: JsonNode = { kind: "bool", value: true };
+const falseNode: JsonNode = { kind: "bool", value: false };
 const escapes: ReadonlyMap<string, string> = new Map([
   ['"', '"'],
   ["\\", "\\"],
@@ -88,8 +91,14 @@ class JsonParser {
         return depth < maxDepth ? this.#object(depth + 1) : this.#fail("exceeded max depth");
       case "[":
         return depth < maxDepth ? this.#array(depth + 1) : this.#fail("exceeded max depth");
+      case "n":
+        return this.#word("null", nullNode);
+      case "t":
+        return this.#word("true", trueNode);
+      case "f":
+        return this.#word("false", falseNode);
       default:
-        return words.has(first) ? this.#word(first) : this.#number(context);
+        return this.#number(context);
     }
   }
 
@@ -104,9 +113,9 @@ class JsonParser {
     return this.#fail(`invalid character ${quoteCharacter(this.#text, this.#position)}${context}`);
   }
 
-  #word(first: string): JsonNode | undefined {
-    const [word, node] = words.get(first) ?? ["", undefined];
-    for (const expected of word) {
+  #word(word: string, node: JsonNode): JsonNode | undefined {
+    for (let index = 0; index < word.length; index++) {
+      const expected = word.charAt(index);
       if (this.#text.charAt(this.#position) !== expected) {
         return this.#unexpected(` in literal ${word} (expecting '${expected}')`);
       }
@@ -196,19 +205,19 @@ class JsonParser {
 
   #object(depth: number): JsonNode | undefined {
     this.#position++;
-    const entries: (readonly [string, JsonNode])[] = [];
-    if (this.#skip("}")) return { kind: "object", entries };
+    const members: JsonMember[] = [];
+    if (this.#skip("}")) return { kind: "object", members };
     for (;;) {
       const first = this.peek();
       if (first === "") return this.#fail("EOF");
       if (first !== '"')
-        return this.#unexpected(entries.length === 0 ? "" : " looking for beginning of object key string");
+        return this.#unexpected(members.length === 0 ? "" : " looking for beginning of object key string");
       const name = this.#string();
       if (name === undefined || !this.#expect(":", " after object key")) return undefined;
       const item = this.value(" looking for beginning of value", depth);
       if (item === undefined) return undefined;
-      entries.push([name, item]);
-      if (this.#skip("}")) return { kind: "object", entries };
+      members.push({ name, item });
+      if (this.#skip("}")) return { kind: "object", members };
       if (!this.#expect(",", " after object key:value pair")) return undefined;
     }
   }
@@ -254,6 +263,6 @@ export function plainJson(node: JsonNode): unknown {
     case "array":
       return node.items.map(plainJson);
     case "object":
-      return Object.fromEntries(node.entries.map(([name, item]) => [name, plainJson(item)]));
+      return Object.fromEntries(node.members.map(({ name, item }) => [name, plainJson(item)]));
   }
 }

@@ -48,11 +48,11 @@ function tupleNonconformance(given: TupleType, wanted: TupleType): string | unde
 }
 
 export function conforms(given: Type, wanted: Type): boolean {
-  if (given === wanted || knownToConform.get(wanted) === given) return true;
+  if (given === wanted || knownToConform.get(given) === wanted) return true;
   if (nonconformance(given, wanted) !== undefined) return false;
-  knownToConform.set(wanted, given);
+  knownToConform.set(given, wanted);
   return true;
 }
 
-/** The last type that conformed to each: every answer of a provider is checked, and most share their type object. */
+/** What each type last conformed to: every answer of a provider is checked, and most share their type object. */
 const knownToConform = new WeakMap<Type, Type>();

@@ -131,16 +131,20 @@ export function objectOfType(type: ObjectType, values: ReadonlyMap<string, Value
   return knownValue(type, values);
 }
 
-/** For each type with `dynamic` in it, the type of the last object made for it: the next one mostly has that too. */
-const lastConcreteTypes = new WeakMap<ObjectType, ObjectType>();
+/**
+ * For each type with `dynamic` in it, the types of the last objects made for it, latest first. The next object mostly has
+ * one of them: the configurations, plans and states of a resource take turns.
+ */
+const recentConcreteTypes = new WeakMap<ObjectType, readonly ObjectType[]>();
+const recentTypesKept = 3;
 
 /** As `objectOfType`, for a type that may have `dynamic` in it: the object then has the types of its values. */
 export function conformingObject(type: ObjectType, values: ReadonlyMap<string, Value>): KnownValue {
   if (!hasDynamic(type)) return objectOfType(type, values);
-  const last = lastConcreteTypes.get(type);
-  if (last !== undefined && haveTypes(values, last)) return objectOfType(last, values);
+  const recent = recentConcreteTypes.get(type) ?? [];
+  for (const known of recent) if (haveTypes(values, known)) return objectOfType(known, values);
   const concrete = typeOfAttributes(values);
-  lastConcreteTypes.set(type, concrete);
+  recentConcreteTypes.set(type, [concrete, ...recent.slice(0, recentTypesKept - 1)]);
   return objectOfType(concrete, values);
 }
 

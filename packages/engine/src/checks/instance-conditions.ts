@@ -13,14 +13,14 @@ import { checkRules } from "./check-rules.js";
  * Evaluate the pre- or postconditions of an instance; `self` is its value, or why there is none. False when one has an
  * error.
  */
-export async function conditionsHold(
+export function conditionsHold(
   instance: ConfiguredInstance,
   kind: "precondition" | "postcondition",
   self: Value | StepProblem | undefined,
   severity: Severity,
   effects: Effect[],
   diags: DiagnosticSink,
-): Promise<boolean> {
+): boolean | Promise<boolean> {
   const { config, address, name, block } = instance;
   const rules = kind === "precondition" ? config.preconditions : config.postconditions;
   if (rules.length === 0) return true;
@@ -29,11 +29,13 @@ export async function conditionsHold(
   const configAddress = formatConfigResource(configResourceOf(address));
   const context = { scope, dialect: block.dialect, address: name, severity };
   const object = { objectKind: "resource", configAddress } as const;
-  const check = await settled(block.functions, (sink) => checkRules(rules, object, context, sink), found);
+  const checking = settled(block.functions, (sink) => checkRules(rules, object, context, sink), found);
   const awaitsObject = kind === "precondition" && config.postconditions.length > 0;
-  effects.push({ kind: "check", check: { ...check, ...(awaitsObject && { awaitsObject }) } });
-  found.addTo(diags);
-  return !found.hasErrors;
+  return Promise.resolve(checking).then((check) => {
+    effects.push({ kind: "check", check: { ...check, ...(awaitsObject && { awaitsObject }) } });
+    found.addTo(diags);
+    return !found.hasErrors;
+  });
 }
 
 export function withSelf(parent: Scope, self: Value | StepProblem): Scope {

@@ -52,9 +52,8 @@ export async function applyResourceChange(
     ...providerMetaOf(instance, diags),
   };
   const call = () => block.provider.provider.applyResourceChange(request);
-  const response = await withRetries(instance, request.priorState, call, (warning) =>
-    reportFromProvider([warning], context, diags),
-  );
+  const warn = (warning: Diagnostic) => reportFromProvider([warning], context, diags);
+  const response = await (block.retry === undefined ? call() : withRetries(instance, request.priorState, call, warn));
   const found = new DiagnosticList();
   reportFromProvider(response.diagnostics, context, found);
   const identity = knownIdentity(instance, response.newIdentity, found);

@@ -29,7 +29,7 @@ export interface ApplyTask {
   /** What a postcondition finds when no object came to be. */
   readonly missing: () => StepProblem | undefined;
   /** Set when that object stays until the new one is there: the key it then has. */
-  readonly deposedKey?: string;
+  readonly deposedKey: string | undefined;
   /** Writes down at once what must not be forgotten while provisioners run. */
   readonly record: (effect: Effect) => void;
   /** Makes a new object visible under its address, which its provisioners may use instead of `self`. */
@@ -156,7 +156,8 @@ async function change(
       { body: written.body, address: name },
       found,
     );
-    return making.action === "create" ? provision(instance, task, made, found) : made;
+    const provisions = making.action === "create" && written.provisioners.length > 0;
+    return provisions ? provision(instance, task, made, found) : made;
   });
   const object = objectAfter(outcome, making.action, prior, block);
   if (object !== undefined && object !== prior) keep(instance, task, object, effects, found);

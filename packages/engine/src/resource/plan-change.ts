@@ -1,5 +1,6 @@
 import {
   conforms,
+  containsMarked,
   nullValue,
   type Path,
   type PathMarks,
@@ -73,17 +74,20 @@ export async function planChange(
   const last = isReplace(decided.action) ? await planReplacement(instance, first, config, diags) : first;
   if (last === undefined) return undefined;
   const before = prior?.value ?? nullValue(block.type);
-  const tainted = { action: replaceAction(instance), reason: "replace_because_tainted" as const };
-  const { action, reason: found } = isTainted ? tainted : decided;
+  const { action, reason: found }: Decision = isTainted
+    ? { action: replaceAction(instance), reason: "replace_because_tainted" }
+    : decided;
   // Told also where something else decides, and of new objects.
   const reason = options.forced === "replace_by_triggers" ? options.forced : found;
   const beforeIdentity = (block.dialect.name === "terraform" ? start : prior)?.identity;
   const afterIdentity = answeredIdentity(instance, last.response.plannedIdentity);
+  // Most objects of a large plan stay as they are, and need not be held twice.
+  const isSame = action === "no-op" && !containsMarked(before) && !containsMarked(last.planned);
   return {
     change: {
       action: action === "no-op" && !sameSensitivity(before, last.planned) ? "update" : action,
       before,
-      after: last.planned,
+      after: isSame ? before : last.planned,
       ...(beforeIdentity && { beforeIdentity }),
       ...(afterIdentity && { afterIdentity }),
     },

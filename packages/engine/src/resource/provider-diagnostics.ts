@@ -31,7 +31,7 @@ export function reportFromProvider(
   context: ProviderDiagnosticContext,
   diags: DiagnosticSink,
 ): void {
-  for (const diagnostic of diagnostics) diags.add(located(diagnostic, context));
+  if (diagnostics.length > 0) for (const diagnostic of diagnostics) diags.add(located(diagnostic, context));
 }
 
 function located(

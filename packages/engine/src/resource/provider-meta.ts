@@ -13,7 +13,7 @@ export function providerMetaOf(instance: ResourceInstance, diags: DiagnosticSink
   const { block, address } = instance;
   const { provider } = block.provider.address;
   const module = moduleAt(block.root, moduleOf(address.module))?.module;
-  if (module === undefined) return {};
+  if (module === undefined || module.providerMetas.size === 0) return {};
   const meta = [...module.providerMetas.values()].find((each) => providersEqual(each.provider, provider));
   if (meta === undefined || resourceConfig(module, address.resource) === undefined) return {};
   const schema = block.provider.schemas.providerMeta;

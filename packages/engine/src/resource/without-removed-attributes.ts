@@ -15,11 +15,10 @@ function hasRemoved(value: unknown, type: Type): boolean {
   if (typeof value !== "object" || value === null) return false;
   switch (type.kind) {
     case "object":
-      for (const [name, member] of Object.entries(value)) {
+      return Object.keys(value).some((name) => {
         const attribute = type.attributes.get(name);
-        if (attribute === undefined || hasRemoved(member, attribute)) return true;
-      }
-      return false;
+        return attribute === undefined || hasRemoved(Reflect.get(value, name), attribute);
+      });
     case "list":
     case "set":
     case "map":
@@ -48,8 +47,8 @@ function written(node: JsonNode, type: Type | undefined): string {
     case "array":
       return `[${node.items.map((item, index) => written(item, elementAt(type, index))).join(",")}]`;
     case "object": {
-      const kept = node.entries.filter(([name]) => type?.kind !== "object" || type.attributes.has(name));
-      return `{${kept.map(([name, item]) => `${JSON.stringify(name)}:${written(item, memberType(type, name))}`).join(",")}}`;
+      const kept = node.members.filter(({ name }) => type?.kind !== "object" || type.attributes.has(name));
+      return `{${kept.map(({ name, item }) => `${JSON.stringify(name)}:${written(item, memberType(type, name))}`).join(",")}}`;
     }
   }
 }

@@ -95,7 +95,7 @@ export function combineFindings(all: readonly Findings[]): Findings {
   const diagnostics: Diagnostic[] = [];
   const effects: Effect[] = [];
   for (const findings of all) {
-    for (const diagnostic of findings.diagnostics) diagnostics.push(diagnostic);
+    if (findings.diagnostics.length > 0) for (const diagnostic of findings.diagnostics) diagnostics.push(diagnostic);
     for (const effect of findings.effects) effects.push(effect);
   }
   return { diagnostics, effects };

@@ -12,6 +12,8 @@ export function diffBlock(view: ChangeView, schema: BlockSchema, given: DiffOpti
   const options = { ...given, blanks: blanksInBlock(given.blanks, schema) };
   const attributes = diffAttributes(view, schema.attributes, options, "block");
   const blocks = new Map<string, readonly NestedBlockDiff[]>();
+  if (schema.blockTypes.size === 0)
+    return nodeOf(view, actionOf(view, attributes.values()), { kind: "block", attributes, blocks });
   for (const [name, nested] of schema.blockTypes) {
     const member = memberOf(view, name);
     // A list of blocks that has none is there all the same.
@@ -45,14 +47,14 @@ function diffAttributes(
 ): ReadonlyMap<string, DiffNode> {
   const attributes = new Map<string, DiffNode>();
   const writeOnly = new Map<string, ChangeView>();
-  for (const [name, attribute] of schemas) {
+  schemas.forEach((attribute, name) => {
     const whole = memberOf(view, name);
     const member = withoutNull(
       options.blanks === "leftOutOfBlocks" && container === "block" ? withoutBlanks(whole) : whole,
     );
     if (attribute.writeOnly === true) writeOnly.set(name, member);
     else if (!isAbsent(member)) attributes.set(name, diffAttribute(member, attribute, options));
-  }
+  });
   if (writeOnly.size === 0) return attributes;
   const around = { container, own: actionOf(view, []), withSiblings: actionOf(view, attributes.values()) };
   for (const [name, member] of writeOnly) {

@@ -107,16 +107,16 @@ export function diffSpecial(
   options: DiffOptions,
   inside: (view: ChangeView, options: DiffOptions) => DiffNode,
 ): DiffNode | undefined {
-  const within = { ...options, blanks: blanksInside(options.blanks) };
   const wasSensitive = view.beforeSensitive === true;
   const isSensitive = view.afterSensitive === true;
+  if (!wasSensitive && !isSensitive && view.unknown !== true) return undefined;
+  const within = { ...options, blanks: blanksInside(options.blanks) };
   if (wasSensitive || isSensitive) {
     const inner = inside({ ...view, beforeSensitive: false, afterSensitive: false }, within);
     const isThere = view.before !== undefined || view.after !== undefined;
     const isMarked = inner.action === "no-op" && wasSensitive !== isSensitive && isThere;
     return nodeOf(view, isMarked ? "update" : inner.action, { kind: "sensitive", inner, wasSensitive, isSensitive });
   }
-  if (view.unknown !== true) return undefined;
   return diffUnknown(view, options, (gone) => inside(gone, within));
 }
 

@@ -22,6 +22,6 @@ function toJson(node: JsonNode): Json {
     case "array":
       return node.items.map(toJson);
     case "object":
-      return Object.fromEntries(node.entries.map(([name, value]) => [name, toJson(value)]));
+      return Object.fromEntries(node.members.map(({ name, item }) => [name, toJson(item)]));
   }
 }

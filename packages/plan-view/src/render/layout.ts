@@ -84,5 +84,6 @@ export function longest(names: Iterable<string>): number {
 
 /** `name` with blanks up to `width` characters: of those, and not of bytes or columns, as in both reference tools. */
 export function padded(name: string, width: number): string {
-  return name + " ".repeat(Math.max(0, width - [...name].length));
+  const length = /[\ud800-\udfff]/.test(name) ? [...name].length : name.length;
+  return name + " ".repeat(Math.max(0, width - length));
 }

@@ -44,11 +44,11 @@ function attributeLines(
   const lines: string[] = [];
   const width = longest([...node.attributes.keys()].map(attributeName));
   let hidden = 0;
-  for (const [name, attribute] of node.attributes) {
+  node.attributes.forEach((attribute, name) => {
     const identifies = isIdentifying(name);
     if (attribute.action === "no-op" && !context.showUnchanged && !context.plain && !identifies) {
       hidden++;
-      continue;
+      return;
     }
     const within = identifies ? { ...inside, showUnchanged: true } : inside;
     lines.push(...sensitivityWarning(attribute, inside));
@@ -56,7 +56,7 @@ function attributeLines(
     lines.push(
       `${indentation(inside.depth)}${symbolCell(attribute.action, inside)}${key} = ${renderNode(attribute, within)}`,
     );
-  }
+  });
   if (hidden > 0)
     lines.push(`${indentation(inside.depth)}${symbolCell("no-op", inside)}${hiddenNote(hidden, "attribute", inside)}`);
   return lines;

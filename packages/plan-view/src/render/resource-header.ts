@@ -24,7 +24,8 @@ export type ResourceAction =
   | "forget-create";
 
 export function resourceAction(actions: readonly ActionWord[]): ResourceAction {
-  const [first = "no-op", second] = actions;
+  const first = actions[0] ?? "no-op";
+  const second = actions[1];
   if (second === undefined) return first;
   if (first === "create") return second === "forget" ? "create-forget" : "create-delete";
   return first === "forget" ? "forget-create" : "delete-create";

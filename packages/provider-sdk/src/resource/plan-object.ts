@@ -50,19 +50,19 @@ interface Pass {
  * outlive updates, and changes that mean replacement. Without `computes`, what is computed stays as it is.
  */
 export function planObject(shape: PlanShape, stage: Stage, { computes = true } = {}): DraftPlan {
+  const { prior, config } = stage;
   let planned = withoutWriteOnly(shape, stage.planned);
-  planned = runPass(shape, { ...stage, planned }, undefined, defaults);
-  planned = writtenAs(shape, planned, stage.prior);
-  if (computes && !rawEquals(planned, stage.prior))
-    planned = runPass(shape, { ...stage, planned }, undefined, unknowns);
+  planned = runPass(shape, { prior, config, planned }, undefined, defaults);
+  planned = writtenAs(shape, planned, prior);
+  if (computes && !rawEquals(planned, prior)) planned = runPass(shape, { prior, config, planned }, undefined, unknowns);
   const requiresReplace: Path[] = [];
-  const isUpdate = stage.prior.kind !== "null";
-  planned = runPass(shape, { ...stage, planned }, undefined, {
+  if (prior.kind === "null") return { planned, requiresReplace };
+  planned = runPass(shape, { prior, config, planned }, undefined, {
     members: "modified",
     apply(attribute, inner, place) {
-      const value = isUpdate ? keepPrior(attribute, inner) : inner.planned;
+      const value = keepPrior(attribute, inner);
       const { requiresReplace: isReplace } = attribute;
-      if (isUpdate && isReplace !== undefined && !rawEquals(value, inner.prior))
+      if (isReplace !== undefined && !rawEquals(value, inner.prior))
         if (isReplace({ ...inner, planned: value })) requiresReplace.push(untilSet(pathTo(place)));
       return value;
     },
@@ -72,17 +72,16 @@ export function planObject(shape: PlanShape, stage: Stage, { computes = true } =
 
 /** `object` as it may be planned and stored: write-only attributes are seen in the configuration alone. */
 export function withoutWriteOnly(shape: PlanShape, object: Value): Value {
-  const stage = { prior: object, config: object, planned: object };
-  return runPass(shape, stage, undefined, { members: "writeOnly", apply: forgotten });
+  return runPass(shape, { prior: object, config: object, planned: object }, undefined, writeOnly);
 }
 
 /** `object`, with what is the same in `known` written as it is there. */
 export function writtenAs(shape: PlanShape, object: Value, known: Value): Value {
-  return runPass(shape, { prior: known, config: object, planned: object }, undefined, {
-    members: "equated",
-    apply: asKnown,
-  });
+  return runPass(shape, { prior: known, config: object, planned: object }, undefined, equated);
 }
+
+const writeOnly: Pass = { members: "writeOnly", apply: forgotten };
+const equated: Pass = { members: "equated", apply: asKnown };
 
 function asKnown({ meansSame }: Attribute, { prior, planned }: Stage): Value {
   const isSame = prior.kind === "known" && planned.kind === "known" && meansSame?.(prior, planned) === true;
@@ -131,9 +130,10 @@ function keepPrior({ useStateForUnknown }: Attribute, { prior, config, planned }
 /** The planned object after a pass over its members, outer ones first; the same object where nothing changed. */
 function runPass(shape: PlanShape, stage: Stage, parent: Place | undefined, pass: Pass): Value {
   const { prior, config, planned } = stage;
-  if (planned.kind !== "known") return planned;
+  const members = shape[pass.members];
+  if (planned.kind !== "known" || members.length === 0) return planned;
   let changed: Map<string, Value> | undefined;
-  for (const member of shape[pass.members]) {
+  for (const member of members) {
     const { name, absent } = member;
     const before = attributeOf(planned, name) ?? absent;
     const inner = {

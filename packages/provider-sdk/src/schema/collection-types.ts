@@ -92,20 +92,22 @@ export function objectType<F extends Fields>(
 }
 
 /** Fields in name order. */
-export type NamedFields = readonly (readonly [name: string, field: ValueType<unknown, unknown, unknown>])[];
+export type NamedFields = readonly { readonly name: string; readonly field: ValueType<unknown, unknown, unknown> }[];
 
 export function namedFields(fields: Fields): NamedFields {
-  return Object.entries(fields).sort(([a], [b]) => compareStrings(a, b));
+  return Object.entries(fields)
+    .map(([name, field]) => ({ name, field }))
+    .sort((a, b) => compareStrings(a.name, b.name));
 }
 
 /** An object by its fields; the caller knows what the views of an object with these fields are. */
 export function recordType<W, P, C>(fields: Fields): ValueType<W, P, C> {
   const named = namedFields(fields);
-  const checked = named.filter(([, field]) => field.check !== undefined);
+  const checked = named.filter(({ field }) => field.check !== undefined);
   return {
-    type: objectOf(new Map(named.map(([name, field]) => [name, field.type]))),
+    type: objectOf(new Map(named.map(({ name, field }) => [name, field.type]))),
     ...(checked.length > 0 && {
-      check: (value) => firstProblem(checked.map(([name, field]) => [field, asMap(value).get(name)])),
+      check: (value) => firstProblem(checked.map(({ name, field }) => [field, asMap(value).get(name)])),
     }),
     decode: (value) => decodeRecord<C>(named, value),
     encode: (input) => {
@@ -119,7 +121,7 @@ export function recordType<W, P, C>(fields: Fields): ValueType<W, P, C> {
 export function decodeRecord<T>(fields: NamedFields, value: Value): T {
   const decoded: Record<string, unknown> = {};
   const entries = asMap(value);
-  for (const [name, field] of fields) {
+  for (const { name, field } of fields) {
     const part = entries.get(name);
     if (part !== undefined) decoded[name] = decodePart(field, part);
   }
@@ -139,7 +141,7 @@ export function encodeRecord(
 ): ReadonlyMap<string, Value> | EncodeProblem {
   if (!isRecord(input)) return encodeProblem(`expected an object, got ${describeInput(input)}`);
   const encoded = new Map<string, Value>();
-  for (const [name, field] of fields) {
+  for (const { name, field } of fields) {
     const part = input[name];
     const value = kept(name, part) ?? encodePart(field, part);
     if (value.kind === "encodeProblem") return inside(name, value);

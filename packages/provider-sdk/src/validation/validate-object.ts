@@ -46,7 +46,7 @@ function validateMembers(
   validation: Validation,
 ): void {
   if (object.kind !== "known") return;
-  for (const [name, member] of entriesOf(members)) {
+  for (const { name, member } of namedMembers(members)) {
     const value = attributeOf(object, name);
     if (value === undefined) continue;
     const place = { parent, step: name };
@@ -55,7 +55,9 @@ function validateMembers(
   }
 }
 
-const entriesOf = memoize((members: SchemaDefinition) => Object.entries(members));
+const namedMembers = memoize((members: SchemaDefinition) =>
+  Object.entries(members).map(([name, member]) => ({ name, member })),
+);
 
 function validateAttribute(attribute: Attribute, value: Value, place: Place, validation: Validation): void {
   const { schema, valueType, nested, deprecated } = attribute;

@@ -33,10 +33,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
   const managed = instanceBlock(block, address, run, management, diags);
   if (managed === undefined) return { ...nothingFound, diagnostics: diags.items };
   const instance: ConfiguredInstance = {
-    block: {
-      ...managed,
-      createBeforeDestroy: facts.createBeforeDestroy || change.change.action === "create-then-delete",
-    },
+    block: change.change.action === "create-then-delete" ? { ...managed, createBeforeDestroy: true } : managed,
     address,
     name: formatAbsResourceInstance(address),
     config: resource.config,
@@ -65,23 +62,17 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
             publish: (value) => run.record(valueEffect(value)),
             beforeChange:
               actions && (async (value) => (await invokeInOrder(actions.before, value, run, diags)) === "continue"),
-            ...deposing(vertex),
+            deposedKey: vertex.deposedKey,
           },
           diags,
         );
   });
   if (found === undefined) return { ...nothingFound, diagnostics: diags.items };
-  const value = found.value === undefined ? [] : [valueEffect(found.value)];
-  const answered = {
-    kind: "answered",
-    operation: operationOf(instance, change.change.action, vertex.deposedKey),
-  } as const;
-  const ended = resource.config.mode === "managed" ? [answered] : [];
-  return { diagnostics: diags.items, effects: [...found.effects, ...value, ...ended] };
-}
-
-function deposing({ deposedKey }: ApplyVertex) {
-  return deposedKey === undefined ? {} : { deposedKey };
+  const effects = [...found.effects];
+  if (found.value !== undefined) effects.push(valueEffect(found.value));
+  if (resource.config.mode === "managed")
+    effects.push({ kind: "answered", operation: operationOf(instance, change.change.action, vertex.deposedKey) });
+  return { diagnostics: diags.items, effects };
 }
 
 function lacksEachValue(repetition: Repetition, key: InstanceKey): boolean {

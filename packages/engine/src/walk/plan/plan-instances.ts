@@ -80,13 +80,13 @@ async function planInstance(planning: BlockPlanning, place: Place): Promise<Find
     { isDeferred: reason !== undefined, ...place },
     diags,
   );
-  const seen: readonly Effect[] =
-    value === undefined ? [] : [{ kind: "instanceValue", module, resource: vertex.localName, key, value }];
   const told =
     reason !== undefined && effects.some(isChange)
       ? deferEffects(instance, effects, reason, formatUnexpanded(module, address))
       : deferIfAsked(instance, effects);
-  return { diagnostics: diags.items, effects: [...told, ...seen] };
+  if (value === undefined) return { diagnostics: diags.items, effects: told };
+  const seen: Effect = { kind: "instanceValue", module, resource: vertex.localName, key, value };
+  return { diagnostics: diags.items, effects: told.concat(seen) };
 }
 
 function reasonToDefer({ facts, run }: BlockPlanning, { module, repetition }: Place): DeferredReason | undefined {
@@ -132,11 +132,12 @@ function planByMode(
   const found = new DiagnosticList();
   const forced = isDeferred ? undefined : forcedReplacement(instance, module, run, found);
   found.addTo(diags);
+  const move = run.moveTo(address);
   const history = {
     stored: state?.instances.get(address.key)?.current,
     missing: () => missingSelf(address.key, state?.instances, run.context.dialect),
-    previousAddress: run.previousAddress(address),
-    move: run.moveTo(address),
+    previousAddress: move?.from ?? address,
+    move,
     forced,
     isUndecided: found.hasErrors,
     importing: imports.get(name),
