@@ -58,6 +58,8 @@ export function moveObjects(config: ModuleNode, state: State, dialect: Dialect):
   return mover.moves(statements);
 }
 
+type Step = Pick<Move, "isImplied" | "range">;
+
 /** A state whose instances are being moved. */
 class Mover {
   readonly #working: WorkingState;
@@ -80,20 +82,25 @@ class Mover {
   apply(statement: MoveStatement, isImplied: boolean): void {
     const step = { isImplied, range: statement.range };
     const wholeOf = wholes[statement.scope];
-    const sources = this.#resourcesAt(statement, statement.from);
-    if (wholeOf === undefined) {
-      const key = statement.from.kind === "module" ? undefined : statement.from.address.key;
-      for (const { module, resource, instances } of sources) {
-        const from = { module, resource, key };
-        const to = instances.has(key) ? destinationOf(statement, from) : undefined;
-        if (to === undefined) continue;
-        if (this.#working.moveInstance(from, to)) this.#record(from, to, step);
-        else this.#blocked.set(formatAbsResourceInstance(from), formatAbsResourceInstance(to));
-      }
-      return;
+    if (wholeOf === undefined) this.#moveInstances(statement, step);
+    else this.#moveResources(statement, wholeOf, step);
+  }
+
+  /** One instance in each instance of the module that has the statement. */
+  #moveInstances(statement: MoveStatement, step: Step): void {
+    const key = statement.from.kind === "module" ? undefined : statement.from.address.key;
+    for (const { module, resource, instances } of this.#resourcesAt(statement, statement.from)) {
+      const from = { module, resource, key };
+      const to = instances.has(key) ? destinationOf(statement, from) : undefined;
+      if (to === undefined) continue;
+      if (this.#working.moveInstance(from, to)) this.#record(from, to, step);
+      else this.#blocked.set(formatAbsResourceInstance(from), formatAbsResourceInstance(to));
     }
+  }
+
+  #moveResources(statement: MoveStatement, wholeOf: WholeOf, step: Step): void {
     const present = new Set(this.#resourcesAt(statement, statement.to).map(wholeOf));
-    for (const from of sources) {
+    for (const from of this.#resourcesAt(statement, statement.from)) {
       const { module, resource } = from;
       const to = destinationOf(statement, { module, resource, key: undefined });
       if (to === undefined) continue;
@@ -116,7 +123,7 @@ class Mover {
     });
   }
 
-  #record(from: AbsResourceInstance, to: AbsResourceInstance, step: Pick<Move, "isImplied" | "range">): void {
+  #record(from: AbsResourceInstance, to: AbsResourceInstance, step: Step): void {
     const arrived = this.#moved.get(formatAbsResource(from));
     const earlier = arrived?.get(from.key);
     arrived?.delete(from.key);
@@ -160,8 +167,10 @@ function indexResources(resources: Iterable<AbsResource>): PatternIndex<AbsResou
   return index;
 }
 
+type WholeOf = (address: AbsResource) => string;
+
 /** What moves as one thing. */
-const wholes: Readonly<Record<MoveStatement["scope"], ((address: AbsResource) => string) | undefined>> = {
+const wholes: Readonly<Record<MoveStatement["scope"], WholeOf | undefined>> = {
   moduleCall: ({ module }) => formatModuleInstance(module),
   moduleInstance: ({ module }) => formatModuleInstance(module),
   resource: formatAbsResource,
