@@ -91,8 +91,8 @@ export class JournalFile implements ApplyJournal {
    */
   finish(savedChanges: number): void {
     if (this.#descriptor === undefined || this.#open.size > 0 || this.#changes > savedChanges) return;
-    this.close();
     removeJournal(this.#file);
+    this.close();
   }
 
   /** Stop writing and leave the file for the next run to recover. */
