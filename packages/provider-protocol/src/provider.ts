@@ -159,7 +159,7 @@ export interface UpgradeStateRequest {
   readonly typeName: string;
   readonly version: number;
   readonly rawState: RawState;
-  /** The value that `rawState` was just encoded from, if it is of the present schema. It is not sent to plugins. */
+  /** What decoding `rawState` with the present schema gives, if the caller knows. It is not sent to plugins. */
   readonly decodedState?: Value | undefined;
 }
 export interface UpgradeStateResponse extends DiagnosticsResponse {

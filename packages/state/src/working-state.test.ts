@@ -83,6 +83,18 @@ describe("WorkingState", () => {
     expect(contentOf(state.snapshot())).toBe("a.c=2, a.d[0]=1");
   });
 
+  it("moves a whole resource, unless the other has an instance", () => {
+    const state = new WorkingState();
+    state.setObject(at("a.b[0]"), object("1"), provider);
+    state.setObject(at("a.b[1]"), object("2"), provider);
+    state.setObject(at("a.c[2]"), object("3"), provider);
+    const before = state.snapshot();
+    expect(state.moveResource(at("a.b"), at("a.c"))).toBe(false);
+    expect(state.moveResource(at("a.b"), at("a.d"))).toBe(true);
+    state.removeObject(at("a.d[0]"));
+    expect([before, state.snapshot()].map(contentOf)).toEqual(["a.b[0]=1, a.b[1]=2, a.c[2]=3", "a.c[2]=3, a.d[1]=2"]);
+  });
+
   it("never changes a snapshot, nor the state it came from", () => {
     const { state: first } = stateFileOf(
       `{"version":4,"resources":[{"mode":"managed","type":"a","name":"b","provider":"provider[\\"x/y/z\\"]","instances":[{"index_key":0,"attributes":{"id":"1"}},{"index_key":1,"attributes":{"id":"2"}}]}]}`,

@@ -9,7 +9,7 @@ import { keepsToItself } from "./check-write-only.js";
 import { readIdentity } from "./identity.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import type { ResourceInstance } from "./resource-block.js";
-import { encodedValue } from "./stored-form.js";
+import { decodedValue, noteDecoded } from "./stored-form.js";
 import { withoutRemovedAttributes } from "./without-removed-attributes.js";
 
 /** Decode an object of the state. Its provider is always asked to bring it up to the present schema. */
@@ -26,7 +26,7 @@ export async function readStored(
   }
   const { attributesJson, attributesFlat } = stored;
   const isPresent = stored.schemaVersion === block.schema.version;
-  const decodedState = isPresent ? encodedValue(stored, block.type) : undefined;
+  const decodedState = isPresent ? decodedValue(stored, block.type) : undefined;
   // What an older schema had is for the provider to see, which may make something of it.
   const dropsRemoved = isPresent && decodedState === undefined;
   const response = await block.provider.provider.upgradeResourceState({
@@ -53,7 +53,9 @@ export async function readStored(
       const intro = `While attempting to upgrade state of resource ${name}, the provider ${quoted(block.provider.address.provider.type)}`;
       keepsToItself(instance, value, invalidUpgrade, { intro }, found);
     }
-    return decoded(instance, stored, value, identity);
+    const object = decoded(instance, stored, value, identity);
+    if (isPresent) noteDecoded(object.value);
+    return object;
   });
 }
 

@@ -1,6 +1,6 @@
 import { conforms, type Type, type Value, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type DecodedObject, encodeObject, type StoredObject, unknownAsNull } from "@landform/state";
+import { type DecodedObject, encodeObject, type StoredObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import type { ResourceInstance } from "./resource-block.js";
 
@@ -33,15 +33,24 @@ export function withMetadataOf(object: DecodedObject, stored: StoredObject): Sto
   );
 }
 
+const decodedValues = new WeakSet<Value>();
 const sources = new WeakMap<StoredObject, Value>();
 
-/** The value of `stored`, without marks, if this process encoded it and it is of `type`. */
-export function encodedValue(stored: StoredObject, type: Type): Value | undefined {
+/**
+ * Note that `value` was decoded from a state, so that encoding and decoding it again gives the same. That is not so for
+ * other values: a floating-point number comes back with more precision.
+ */
+export function noteDecoded(value: Value): void {
+  decodedValues.add(value);
+}
+
+/** What decoding `stored` as `type` gives, without marks, if that is known already. */
+export function decodedValue(stored: StoredObject, type: Type): Value | undefined {
   const source = sources.get(stored);
-  return source && conforms(source.type, type) ? unknownAsNull(withoutMarksDeep(source).value) : undefined;
+  return source && conforms(source.type, type) ? withoutMarksDeep(source).value : undefined;
 }
 
 function remember(stored: StoredObject, source: Value): StoredObject {
-  sources.set(stored, source);
+  if (decodedValues.has(source)) sources.set(stored, source);
   return stored;
 }
