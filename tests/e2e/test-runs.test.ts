@@ -103,3 +103,13 @@ it("overrides one instance of a module by its key", async () => {
   const [made = ""] = stdout.split('run "none"');
   expect(made).not.toContain('module.m["x"].terraform_data.t');
 });
+
+it("gives a later run a floating-point number as the state has it, as OpenTofu does", async () => {
+  const box = sandbox({
+    "main.tf":
+      'resource "terraform_data" "a" { input = pow(10, -1) }\noutput "o" { value = terraform_data.a.output * 3 }\n',
+    "a.tftest.hcl":
+      'run "a" {}\nrun "b" {\n  assert {\n    condition = output.o == 0.3\n    error_message = "differs"\n  }\n}\n',
+  });
+  expect((await box.run(["test", "-no-color"])).stdout).toContain("Success! 2 passed, 0 failed.");
+});
