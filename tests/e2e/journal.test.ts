@@ -106,6 +106,18 @@ describe("a run that is killed", () => {
     expect((await box.run(["apply", "-no-color", "new"])).stdout).toContain("1 added");
   });
 
+  it("still tells of them after the state has moved to another local file", async () => {
+    const box = sandbox({ "main.tf": sleeper });
+    await box.run(["init"]);
+    await killedWhileCreating(box);
+    box.write({ "backend.tf": 'terraform {\n  backend "local" { path = "other.tfstate" }\n}\n' });
+    expect((await box.run(["init", "-force-copy"])).code).toBe(0);
+    for (const flag of ["-lock=true", "-lock=false", "-lock=true"])
+      expect((await box.run(["plan", "-no-color", flag])).stdout).toContain(
+        "are not in the state:\n  - time_sleep.s (create)",
+      );
+  });
+
   it("leaves no journal behind a deleted workspace", async () => {
     const box = sandbox({ "main.tf": sleeper });
     await box.run(["init"]);

@@ -22,7 +22,7 @@ import {
   recordedSettings,
 } from "./open-backend.js";
 import { readOverrides } from "./read-overrides.js";
-import { recoverSource } from "./recover-source.js";
+import { moveReminders, recoverSource } from "./recover-source.js";
 import { selectWorkspace } from "./select-workspace.js";
 
 export interface InitBackendOptions extends Pick<Migration, "ask" | "askName" | "lock" | "ignoreRemoteVersion"> {
@@ -185,7 +185,8 @@ async function migrate(
   const result = await (hasDefault ? migrateStates(migration) : migrateToNamed(migration));
   const selected = hasErrors(result.diagnostics) ? undefined : result.selected;
   const problems = selected === undefined ? [] : await selectWorkspace(dataDirectory, selected);
-  return { ...result, diagnostics: [...recovered, ...result.diagnostics, ...problems] };
+  const unmoved = hasErrors(result.diagnostics) || result.isDeclined ? [] : await moveReminders(migration, project);
+  return { ...result, diagnostics: [...recovered, ...result.diagnostics, ...unmoved, ...problems] };
 }
 
 async function named(

@@ -1,5 +1,5 @@
-import { existsSync } from "node:fs";
-import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { existsSync, renameSync } from "node:fs";
+import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
 import type { JournalEncryption } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
 import { journalBackend, journalPath, journalStatus } from "../state/find-journal.js";
@@ -33,6 +33,24 @@ export async function recoverSource(
       isDeclined: false,
     }));
     diagnostics.push(...result.diagnostics);
+  }
+  return diagnostics;
+}
+
+/** After the migration: a list of objects that may have been created follows its state to a local file with another name. */
+export async function moveReminders({ from, to }: Migration, project: Project): Promise<readonly Diagnostic[]> {
+  if (!existsSync(project.dataDirectory.journals)) return [];
+  const diagnostics: Diagnostic[] = [];
+  for (const workspace of (await from.backend.workspaces()).value) {
+    const source = await journalPath({ ...project, workspace }, from.backend);
+    const target = await journalPath({ ...project, workspace }, to.backend);
+    if (journalStatus(source, project.dialect) !== "reminder" || existsSync(target)) continue;
+    try {
+      renameSync(source, target);
+    } catch (error) {
+      const detail = `Later runs will not list the objects that may have been created: ${fileProblem(error)}`;
+      diagnostics.push({ severity: "warning", summary: "Failed to move the journal of an interrupted run", detail });
+    }
   }
   return diagnostics;
 }

@@ -72,7 +72,8 @@ export async function readReminder(
   const [start] = records;
   const open = openIn(records);
   if (start?.kind !== "start" || open.length === 0) return [];
-  if (start.lineage === manager.lineage) return [interrupted(false, open, manager.state)];
+  const isOfThisState = manager.exists ? start.lineage === manager.lineage : start.backend === backend;
+  if (isOfThisState) return [interrupted(false, open, manager.state)];
   return [start.backend === backend ? doesNotFit(open) : ofOtherBackend(open)];
 }
 
@@ -84,15 +85,15 @@ export function unreadJournal(severity: Diagnostic["severity"]): Diagnostic {
 }
 
 /**
- * A journal from `keepOpen` has no process and no changes, so it also holds for later snapshots. Drop the objects that
- * have been imported since.
+ * A journal from `keepOpen` has no process and no changes, so it also holds for later snapshots, and where there is
+ * none: a migration does not copy an empty state. Drop the objects that have been imported since.
  */
 function updateReminder(
   records: readonly JournalRecord[],
-  { lineage, serial, state }: StateManager,
+  { exists, lineage, serial, state }: StateManager,
 ): readonly JournalRecord[] {
   const [start, ...rest] = records;
-  if (start?.kind !== "start" || start.pid !== undefined || start.lineage !== lineage) return records;
+  if (start?.kind !== "start" || start.pid !== undefined || (exists && start.lineage !== lineage)) return records;
   if (!rest.every((record) => record.kind === "begin")) return records;
   return [{ ...start, serial }, ...rest.filter((operation) => mayBeUnknown(operation, state))];
 }
