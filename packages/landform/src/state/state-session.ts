@@ -258,7 +258,7 @@ export class StateSession {
   /** OpenTofu raises the serial once in a short apply, which therefore gets no intermediate snapshot. */
   #initialDelayMs(): number {
     const isFirst = this.manager.serial === this.#firstSerial;
-    return isFirst && this.#dialect.name === "tofu" && this.#signal?.aborted !== true ? shortApplyMs : 0;
+    return isFirst && this.#dialect.name === "tofu" && this.#signal?.aborted !== true ? minimumRestMs : 0;
   }
 
   /** Local files are cheap to write; with others the tools wait for a while, but not once they are told to stop. */
@@ -400,7 +400,6 @@ const sessionClosed: Diagnostic = {
 /** Intermediate snapshots take at most a tenth of the time. */
 const restPerWrite = 10;
 const minimumRestMs = 200;
-const shortApplyMs = 1000;
 
 /** Seconds between intermediate snapshots of states that are not local files; never fewer than 20. */
 function persistIntervalMs({ TF_STATE_PERSIST_INTERVAL: given = "" }: Project["env"]): number {
