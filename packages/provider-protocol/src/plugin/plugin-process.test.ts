@@ -63,6 +63,15 @@ describe.skipIf(process.platform === "win32")("PluginProcess", () => {
     ]);
   });
 
+  it("gives the trace of a panic to only one of the calls that fail together", async () => {
+    const file = program("dies", "#!/bin/sh\necho '1|6|unix|/tmp/x|grpc|'\necho 'panic: oh no' >&2\nexit 2\n");
+    const started = PluginProcess.start(file, {}, undefined);
+    invariant(started instanceof PluginProcess, "a shell script starts");
+    await started.handshake();
+    const reports = await Promise.all([started.crashReport(), started.crashReport(), started.crashReport()]);
+    expect(reports).toEqual([expect.stringContaining("panic: oh no"), undefined, undefined]);
+  });
+
   it("does not wait for a process that inherited the pipes of a plugin", async () => {
     const pipes = () => process.getActiveResourcesInfo().filter((kind) => kind === "PipeWrap").length;
     const before = pipes();

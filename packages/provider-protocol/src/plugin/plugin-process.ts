@@ -87,9 +87,8 @@ export class PluginProcess {
 
   /** After a call failed: the trace of the panic that ended the plugin, if one did; told once. */
   async crashReport(): Promise<string | undefined> {
-    if (this.#hasReportedCrash) return undefined;
     await within(drainTimeoutMs, this.#drained);
-    if (this.#stderr.panic.length === 0) return undefined;
+    if (this.#hasReportedCrash || this.#stderr.panic.length === 0) return undefined;
     this.#hasReportedCrash = true;
     return crashReport(basename(this.#executable), this.#stderr.panic);
   }
