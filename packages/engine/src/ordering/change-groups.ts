@@ -3,10 +3,11 @@ import {
   configResourceOf,
   formatConfigResource,
   formatModuleInstance,
+  type Module,
   moduleOf,
   modulesEqual,
 } from "@landform/addrs";
-import { addToGroup } from "@landform/diagnostics";
+import { groupBy } from "@landform/diagnostics";
 import type { State } from "@landform/state";
 import type { ApplyVertex, DestroyVertex, ForgetVertex } from "../graph/vertex.js";
 import { isDestroyedLate } from "./object-before.js";
@@ -23,12 +24,19 @@ export interface ChangeGroup {
 
 type Member = ApplyVertex | DestroyVertex | ForgetVertex;
 
-/** Finds what is going to happen to a resource. */
+/** The changes of one resource at one stage: all of them, and those in each module instance. */
+interface ResourceGroups {
+  readonly module: Module;
+  readonly all: ChangeGroup;
+  readonly byModuleInstance: ReadonlyMap<string, ChangeGroup>;
+}
+
+/** Finds what is going to happen to a resource. It is asked for each pair of dependent blocks, so it builds no names. */
 export class ChangeGroups {
   readonly #vertices: readonly Member[];
   readonly #state: State;
   /** Built on first use: objects without dependencies never ask. */
-  #groups: ReadonlyMap<string, readonly Member[]> | undefined;
+  readonly #stages = new Map<Stage, ReadonlyMap<string, ResourceGroups>>();
 
   constructor(vertices: readonly Member[], state: State) {
     this.#vertices = vertices;
@@ -39,43 +47,34 @@ export class ChangeGroups {
    * What happens to `resource` (by `formatConfigResource`) as far as it counts for an object at `address`: inside the
    * same module only objects of the same instance of it do.
    */
-  find(stage: Stage, resource: string, address: AbsResourceInstance): ChangeGroup | undefined {
-    const name = groupName(stage, resource);
-    this.#groups ??= groupChanges(this.#vertices, this.#state);
-    const members = this.#groups.get(name);
-    const first = members?.[0];
-    if (members === undefined || first === undefined) return undefined;
-    if (!modulesEqual(moduleOf(first.change.address.module), moduleOf(address.module))) return { name, members };
-    const narrowName = nameInModule(name, address);
-    const narrow = this.#groups.get(narrowName);
-    return narrow && { name: narrowName, members: narrow };
+  find(stage: Stage, resource: string, { module }: AbsResourceInstance): ChangeGroup | undefined {
+    const groups = this.#resourcesAt(stage).get(resource);
+    if (groups === undefined || !modulesEqual(groups.module, moduleOf(module))) return groups?.all;
+    return groups.byModuleInstance.get(formatModuleInstance(module));
+  }
+
+  #resourcesAt(stage: Stage): ReadonlyMap<string, ResourceGroups> {
+    const known = this.#stages.get(stage);
+    if (known !== undefined) return known;
+    const atStage = this.#vertices.filter((vertex) => stageOf(vertex, this.#state) === stage);
+    const byResource = groupBy(atStage, ({ change }) => formatConfigResource(configResourceOf(change.address)));
+    const resources = new Map<string, ResourceGroups>();
+    for (const [resource, members] of byResource)
+      resources.set(resource, resourceGroups(`${resource} ${stage}`, members));
+    this.#stages.set(stage, resources);
+    return resources;
   }
 }
 
-/** Each vertex is in the group of its resource, and in that of its resource in one module instance. */
-function groupChanges(vertices: readonly Member[], state: State): ReadonlyMap<string, readonly Member[]> {
-  const groups = new Map<string, Member[]>();
-  for (const vertex of vertices) {
-    const stage = stageOf(vertex, state);
-    if (stage === undefined) continue;
-    const { address } = vertex.change;
-    const name = groupName(stage, formatConfigResource(configResourceOf(address)));
-    addToGroup(groups, name, vertex);
-    addToGroup(groups, nameInModule(name, address), vertex);
-  }
-  return groups;
+function resourceGroups(name: string, all: readonly Member[]): ResourceGroups {
+  const byModuleInstance = new Map<string, ChangeGroup>();
+  for (const [instance, members] of groupBy(all, ({ change }) => formatModuleInstance(change.address.module)))
+    byModuleInstance.set(instance, { name: `${name} in ${instance}`, members });
+  return { module: moduleOf(all[0]?.change.address.module ?? []), all: { name, members: all }, byModuleInstance };
 }
 
 function stageOf(vertex: Member, state: State): Stage | undefined {
   if (vertex.kind === "apply") return vertex.change.change.action === "no-op" ? undefined : "changed";
   if (vertex.kind === "forget") return "forgotten";
   return isDestroyedLate(vertex, state) ? "destroyed late" : "destroyed early";
-}
-
-function groupName(stage: Stage, resource: string): string {
-  return `${resource} ${stage}`;
-}
-
-function nameInModule(name: string, address: AbsResourceInstance): string {
-  return `${name} in ${formatModuleInstance(address.module)}`;
 }
