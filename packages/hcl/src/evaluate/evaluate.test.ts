@@ -300,3 +300,15 @@ describe("a splat of the same long list, taken again", () => {
     );
   });
 });
+
+it.each([
+  ["terraform", "unknown any", 0],
+  ["tofu", "unknown any", 0],
+  ["terraform-1.15", "unknown string", 1],
+  [undefined, "unknown string", 1],
+] as const)("indexes an unknown object in the dialect %s", (dialect, element, errors) => {
+  const variables = new Map([["o", unknownValue(objectValue({ a: text("") }).type)]]);
+  const inDialect: Scope = { variables, ...(dialect && { dialect }) };
+  expect(evaluated('o["a"]', inDialect)).toEqual([element]);
+  expect(evaluated('o["nope"]', inDialect).slice(1)).toHaveLength(errors);
+});

@@ -21,10 +21,15 @@ export function variableNamesIn({ element, variables }: Scope): readonly string[
 }
 
 export function dialectOf(scope: Scope | undefined): Dialect {
+  return namedDialectOf(scope) ?? "tofu";
+}
+
+/** `undefined` where HCL is used on its own. */
+export function namedDialectOf(scope: Scope | undefined): Dialect | undefined {
   for (let current = scope; current !== undefined; current = current.parent) {
     if (current.dialect !== undefined) return current.dialect;
   }
-  return "tofu";
+  return undefined;
 }
 
 export function functionNamed(name: string, scope: Scope | undefined): CtyFunction | undefined {

@@ -19,7 +19,7 @@ import {
 import { quoted } from "@landform/diagnostics";
 import { conversionMessage } from "./conversion-message.js";
 import type { Scope } from "./scope.js";
-import { dialectOf } from "./scope-lookup.js";
+import { namedDialectOf } from "./scope-lookup.js";
 
 /** Why a step can't be taken from a value, in the words of a diagnostic. */
 export interface StepProblem {
@@ -165,8 +165,7 @@ function whyNoPosition(sequence: Value, position: Value): StepProblem {
 
 function objectElement(object: Value, type: ObjectType, key: Value, scope: Scope | undefined): Value | StepProblem {
   return withKey(key, { kind: "string" }, scope, (name) => {
-    // Terraform's version of the language asks an object that is not known yet no questions.
-    const isLeftForLater = object.kind === "unknown" && dialectOf(scope) === "terraform";
+    const isLeftForLater = object.kind === "unknown" && ignoresTypeOfUnknownObjects(scope);
     if (name.kind !== "known" || isLeftForLater) return unknownLike(object, dynamicUnknown.type);
     const attribute = asString(name);
     if (type.attributes.has(attribute)) return attributeStep(object, attribute);
@@ -174,6 +173,12 @@ function objectElement(object: Value, type: ObjectType, key: Value, scope: Scope
       key.type.kind === "number" ? " An object only supports looking up attributes by name, not by numeric index." : "";
     return invalidIndex(`${noSuchKey}${hint}`);
   });
+}
+
+/** The releases of HCL in Terraform 1.11 and OpenTofu accept any key for an object that is not known yet. */
+function ignoresTypeOfUnknownObjects(scope: Scope | undefined): boolean {
+  const dialect = namedDialectOf(scope);
+  return dialect === "terraform" || dialect === "tofu";
 }
 
 function unknownLike(source: Value, type: Type): Value {
