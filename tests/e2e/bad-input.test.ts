@@ -312,3 +312,20 @@ describe("bad input", () => {
     },
   );
 });
+
+it.each([
+  [
+    "terraform",
+    "terraform_remote_state.r",
+    "root module.\n\nDid you mean the data resource data.terraform_remote_state.r?",
+  ],
+  ["terraform", "data.terraform_data.a", "has not been declared in the root module."],
+  ["tofu", "data.terraform_data.a", "Did you mean the resource resource terraform_data.a?"],
+  ["terraform", "ephemeral.a", "the ephemeral resource type and the resource name."],
+  ["tofu", "ephemeral.a", "the ephemeral resource type and its name."],
+])("words the error as %s does for %s", async (dialect, reference, ending) => {
+  const blocks = `${one}data "terraform_remote_state" "r" { backend = "local" }\n`;
+  const box = sandbox({ "main.tf": `${blocks}locals { a = ${reference} }\n` });
+  const { stdout } = await box.run([`-dialect=${dialect}`, "validate", "-json"]);
+  expect(JSON.parse(stdout).diagnostics[0].detail.slice(-ending.length)).toBe(ending);
+});

@@ -43,7 +43,7 @@ export function parseReference(
     case "data":
     case "ephemeral":
     case "resource":
-      return prefixedResourceReference(traversal, root, diags);
+      return prefixedResourceReference(traversal, root, diags, options);
     case "terraform":
       return namedReference(traversal, diags, options, (attribute) => ({ kind: "terraform", attribute, root }));
     case "template":
@@ -62,7 +62,7 @@ export function parseReference(
     return { subject: { kind: "caller" }, range: traversal.rootRange, remaining: traversal.steps };
   }
   if (root === "list" && options.dialect !== undefined && hasFeature(options.dialect, "queries")) {
-    return prefixedResourceReference(traversal, root, diags);
+    return prefixedResourceReference(traversal, root, diags, options);
   }
   if (options.inTest && (root === "output" || root === "check" || root === "run")) {
     return namedReference(traversal, diags, options, (name) => ({ kind: root, name }));
@@ -100,7 +100,7 @@ function namedReference(
 
 const whatFollows = {
   data: "the data source type and the resource name",
-  ephemeral: "the ephemeral resource type and its name",
+  ephemeral: "the ephemeral resource type and the resource name",
   list: "the list resource type and the list resource name",
   resource: "the resource type and the resource name",
 } as const;
@@ -109,10 +109,13 @@ function prefixedResourceReference(
   traversal: Traversal,
   prefix: keyof typeof whatFollows,
   diags: DiagnosticSink,
+  { dialect }: ReferenceOptions,
 ): Reference | undefined {
   const [typeStep, ...steps] = traversal.steps;
   if (typeStep === undefined || steps.length === 0) {
-    const detail = `The "${prefix}" object must be followed by two attribute names: ${whatFollows[prefix]}.`;
+    const isOfTofu = prefix === "ephemeral" && dialect?.name !== "terraform";
+    const names = isOfTofu ? "the ephemeral resource type and its name" : whatFollows[prefix];
+    const detail = `The "${prefix}" object must be followed by two attribute names: ${names}.`;
     diags.add(addressError("Invalid reference", detail, traversal.range));
     return undefined;
   }

@@ -35,7 +35,11 @@ export function undeclaredResource(
     dialect.name === "terraform"
       ? `${mode === "ephemeral" ? "An" : "A"} ${mode} resource "${type}" "${name}" has not been declared in ${where}.`
       : `There is no ${mode} resource "${type}" "${name}" definition in ${where}.`;
-  const problem = errorAt(range, "Reference to undeclared resource", statement + otherMode(node.module, resource));
+  const problem = errorAt(
+    range,
+    "Reference to undeclared resource",
+    statement + otherMode(node.module, resource, dialect),
+  );
   if (mode === "managed" && type === "caller" && !hasFeature(dialect, "actionCaller")) {
     return { ...problem, note: featureNote("actionCaller", '"caller" in actions', dialect) };
   }
@@ -57,10 +61,11 @@ export function callerUnavailable(range: SourceRange): Diagnostic {
   return errorAt(range, 'Invalid "caller" reference', detail);
 }
 
-/** Forgetting `data.` before a reference is a common mistake. */
-function otherMode(module: ModuleConfig, resource: Resource): string {
-  if (resource.mode === "list") return "";
-  for (const mode of ["managed", "data", "ephemeral"] as const) {
+/** Forgetting `data.` before a reference is a common mistake. OpenTofu suggests the other modes too. */
+function otherMode(module: ModuleConfig, resource: Resource, dialect: Dialect): string {
+  const isTofu = dialect.name === "tofu";
+  if (!isTofu && resource.mode !== "managed") return "";
+  for (const mode of isTofu ? (["managed", "data", "ephemeral"] as const) : (["data"] as const)) {
     if (mode === resource.mode || resourceConfig(module, { ...resource, mode }) === undefined) continue;
     const words = mode === "managed" ? "resource" : mode;
     return `\n\nDid you mean the ${words} resource ${formatResource({ ...resource, mode })}?`;
