@@ -1,7 +1,6 @@
 import process from "node:process";
 import type { Value } from "@landform/cty";
 import type { Project } from "../project.js";
-import { shellQuote } from "../ssh/shell-quote.js";
 import { winrmNote } from "../winrm/winrm-settings.js";
 import { textArgument } from "./arguments.js";
 import { connectionNotes } from "./connect.js";
@@ -18,8 +17,6 @@ export interface Connection {
   readonly targetPlatform: "unix" | "windows";
   /** `%RAND%` stands for a number. */
   readonly scriptPath: string;
-  /** The command line that runs an uploaded script. */
-  readonly commandFor: (path: string) => string;
 }
 
 export type ConnectionContext = Pick<Project, "dialect" | "env" | "directory">;
@@ -38,7 +35,6 @@ async function openSsh(connection: Value): Promise<Connection> {
     ...settings,
     connector: createConnector(settings),
     notes: connectionNotes(settings),
-    commandFor: (path) => shellQuote([path], "unix"),
   };
 }
 
@@ -51,6 +47,5 @@ async function openWinrm(connection: Value, context: ConnectionContext): Promise
     connector: createWinrmConnector(settings, context),
     notes: [winrmNote(settings)],
     targetPlatform: "windows",
-    commandFor: (path) => (/^[^"]* [^"]*$/.test(path) ? `"${path}"` : path),
   };
 }

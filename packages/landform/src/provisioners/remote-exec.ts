@@ -12,6 +12,7 @@ import { type Connection, type ConnectionContext, openConnection } from "./open-
 import { OutputLines } from "./output-lines.js";
 import { problem } from "./problem.js";
 import type { RemoteMachine } from "./remote-machine.js";
+import { scriptCommand } from "./script-command.js";
 
 /** Runs scripts on another machine, with what they write handed on line by line. */
 export function createRemoteExec(context: ConnectionContext): Provisioner {
@@ -73,7 +74,9 @@ async function runScripts(
     const path = connection.scriptPath.replaceAll("%RAND%", String(randomInt(2 ** 31)));
     await uploadScript(machine, path, script, connection);
     const written = new OutputLines(output);
-    await machine.run(connection.commandFor(path), (chunk) => written.add(chunk)).finally(() => written.end());
+    await machine
+      .run(scriptCommand(path, connection.targetPlatform), (chunk) => written.add(chunk))
+      .finally(() => written.end());
     // What was in the script is nobody's business any more; it is no failure if it stays.
     await machine.upload(path, { size: 0, chunks: [] }).catch(() => {});
   }
