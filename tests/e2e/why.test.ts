@@ -255,7 +255,7 @@ data "terraform_remote_state" "d" {
 }`,
     });
     const { stdout } = await box.run(["why", "data.terraform_remote_state.d"]);
-    expect(stdout).toContain("main.tf:4  terraform_data.a\n");
+    expect(stdout).toContain("main.tf:4  terraform_data.a.id\n");
   });
 
   it("finds an object by the address that it moves away from", async () => {
@@ -293,6 +293,34 @@ data "terraform_remote_state" "d" {
     const { stdout, stderr } = await box.run(["why", "-json", "-target=terraform_data.a", "terraform_data.a"]);
     expect(JSON.parse(stdout).explanations).toHaveLength(1);
     expect(stderr).toContain("Resource targeting is in effect");
+  });
+
+  it("quotes keys and references in full", async () => {
+    const box = sandbox({
+      "main.tf": `variable "v" { default = 1 }
+resource "terraform_data" "a" {
+  input = { "kubernetes.io/role" = var.v, other = "hidden", "a \\"b" = var.v, größe = var.v }
+}
+data "local_file" "d" { filename = terraform_data.a.output.other }
+`,
+      hidden: "",
+    });
+    await box.run(["apply", "-auto-approve"]);
+    const { stdout } = await box.run(["why", "-var=v=2", "data.local_file.d"]);
+    expect(
+      stdout
+        .split("\n")
+        .map((line) => line.trim())
+        .filter((line) => /^(- input|main.tf:[35])/.test(line)),
+    ).toEqual([
+      "main.tf:5  filename = terraform_data.a.output.other",
+      '- input["a \\"b"] is to change',
+      'main.tf:3  "a \\"b" = var.v',
+      "- input.größe is to change",
+      "main.tf:3  größe = var.v",
+      '- input["kubernetes.io/role"] is to change',
+      'main.tf:3  "kubernetes.io/role" = var.v',
+    ]);
   });
 
   it("warns of a saved plan that failed", async () => {

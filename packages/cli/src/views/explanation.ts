@@ -1,6 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { formatPath, type Path } from "@landform/cty";
+import { formatPath, type Path, type PathStep, stringValue } from "@landform/cty";
 import type { SourceLookup, SourceRange } from "@landform/diagnostics";
+import { isValidIdentifier } from "@landform/hcl";
 import type {
   Action,
   ActionReason,
@@ -108,7 +109,16 @@ function causeLines(cause: Cause, sources: SourceLookup): readonly string[] {
 
 const noSources: SourceLookup = { source: () => undefined };
 
-const attributeName = (path: Path): string => formatPath(path).replace(/^\./, "");
+/** As an expression would name it: `tags["a.b"]`, also where `tags` is an object. */
+function attributeName(path: Path): string {
+  const steps = path.map(
+    (step): PathStep =>
+      step.kind === "attribute" && !isValidIdentifier(step.name)
+        ? { kind: "index", key: stringValue(step.name) }
+        : step,
+  );
+  return formatPath(steps).replace(/^\./, "");
+}
 
 function attributeWords({ path, forcesReplacement, isUnknown, changedOutside, written }: AttributeCause): string {
   const notes = [

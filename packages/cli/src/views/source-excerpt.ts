@@ -2,8 +2,8 @@ import type { SourceLookup, SourceRange } from "@landform/diagnostics";
 import { redactSource } from "@landform/hcl";
 
 /** Not with a colon, which can also follow the first result of a conditional. */
-const nativeName = /[\w"-]+\s*=\s*\[?$/;
-const jsonName = /"[\w-]+"\s*:\s*\[?$/;
+const nativeName = /(?:[\p{ID_Continue}-]+|"(?:[^"\\{}]|\\.)*")\s*=\s*\[?$/u;
+const jsonName = /"(?:[^"\\{}]|\\.)*"\s*:\s*\[?$/;
 const blockOpening = /^\s*\{\s*$/;
 /** From the brace of an object constructor, as opposed to a template sequence or a `for` expression. */
 const objectItems = /(?<![$%])\{(?!\s*(?:for\s|\}|$)).*/;

@@ -1,7 +1,7 @@
-import { childModuleInstance } from "@landform/addrs";
+import { childModuleInstance, type Reference } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
-import { DiagnosticList } from "@landform/diagnostics";
-import type { Expression } from "@landform/hcl";
+import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import { type Expression, span } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import type { Origin } from "@landform/plan";
 import type { PlacedReference } from "../relevance/reference-sources.js";
@@ -15,7 +15,7 @@ export function pendingDependencies(explaining: Explaining): readonly Origin[] {
   const explicit = [place, ...sources.callsAround(place)].flatMap(dependsOn);
   const seen = new Set<string>();
   const trace = (placed: PlacedReference) =>
-    findOrigins([placed], explaining, seen).map((origin) => ({ range: placed.reference.range, ...origin }));
+    findOrigins([placed], explaining, seen).map((origin) => ({ range: wholeRange(placed.reference), ...origin }));
   const inBody = sources.ofResource(place, change.address.resource);
   const pending = [
     ...explicit.flatMap((placed) => wholeModule(placed, explaining) ?? trace(placed)),
@@ -52,7 +52,9 @@ function conditionsOf({ preconditions, postconditions }: ResourceConfig): readon
 }
 
 /** Any change of a managed resource puts off a read that refers to it, whichever instance and attribute it uses. */
-function wholeResource({ place, reference: { subject, range } }: PlacedReference): readonly PlacedReference[] {
+function wholeResource({ place, reference }: PlacedReference): readonly PlacedReference[] {
+  const { subject } = reference;
+  const range = wholeRange(reference);
   if ((subject.kind !== "resource" && subject.kind !== "resourceInstance") || subject.resource.mode !== "managed")
     return [];
   return [{ place, reference: { subject: { kind: "resource", resource: subject.resource }, range, remaining: [] } }];
@@ -79,5 +81,9 @@ function wholeModule(placed: PlacedReference, { changes }: Explaining): readonly
 }
 
 function mention({ place, reference }: PlacedReference): Origin {
-  return { name: originName(place, reference.subject), range: reference.range, changes: [], from: [] };
+  return { name: originName(place, reference.subject), range: wholeRange(reference), changes: [], from: [] };
+}
+
+function wholeRange({ range, remaining }: Reference): SourceRange {
+  return span(range, remaining.at(-1)?.range ?? range);
 }
