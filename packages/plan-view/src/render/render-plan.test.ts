@@ -65,6 +65,14 @@ function body(text: string): string {
 
 describe("renderPlan, as terraform 1.11 prints it", () => {
   it.each([
+    [update(1, 1, { actions: ["no-op"], importing: { id: "1" } }), true],
+    [update(1, 2), false],
+  ])("says that only outputs change if no object does: %#", (change, says) => {
+    const outputs = { o: { actions: ["create"], before: null, after: 1, after_unknown: false } } as const;
+    expect(planOf(change, { outputs }).includes("without changing any real infrastructure")).toBe(says);
+  });
+
+  it.each([
     [
       "names are aligned by their bytes, and filled up to that by characters",
       update({ a: 1, 日本: 1, "🎉": 1 }, { a: 2, 日本: 2, "🎉": 2 }),

@@ -46,7 +46,8 @@ export function renderPlan(plan: PlanDocument, options: PlanRenderOptions): stri
     );
   parts.push(deferred);
   if (outputs !== "") parts.push(`\nChanges to Outputs:\n${outputs}\n`);
-  if (outputs !== "" && changes.length === 0) parts.push(onlyOutputs(product, options));
+  const changesNoObject = changes.every(({ change }) => resourceAction(change.actions) === "no-op");
+  if (outputs !== "" && changesNoObject) parts.push(onlyOutputs(product, options));
   return parts.join("");
 }
 
