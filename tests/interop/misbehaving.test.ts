@@ -132,8 +132,15 @@ const losingObject = [
   "fail-ApplyResourceChange",
 ].map((rule) => `creating: ${rule}`);
 
-/** Terraform does not say which deletion failed. */
-const objectNote = "\nThis error is about raw_thing.a.\n";
+/** Terraform does not say which deletion failed, nor for which object an answer could not be decoded. */
+const objectNote = /(?:(?<!Error: .*\n)\n)?This error is about (?:raw_thing\.a|data\.raw_echo\.d)\.\n/;
+const namingObject = [
+  "destroying: error-ApplyResourceChange",
+  "creating: plan-wrong-type",
+  "applying again: read-wrong-type",
+  "applying again: upgrade-wrong-type",
+  "reading: data-wrong-type",
+];
 
 function table(
   doing: string,
@@ -237,7 +244,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
         traceOf("terraform", providers, steps),
       ]);
       expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
-      expect(ours.text.includes(objectNote)).toBe(name === "destroying: error-ApplyResourceChange");
+      expect(objectNote.test(ours.text)).toBe(namingObject.includes(name));
       expect({ ...ours, text: ours.text.replace(lostObjectNote, "").replace(objectNote, "") }).toEqual(theirs);
     });
   },

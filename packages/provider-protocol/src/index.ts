@@ -1,5 +1,5 @@
 export { createDiskSchemaStore } from "./client/disk-schema-store.js";
-export { errorText, joinSchemaProblems } from "./client/rpc-failure.js";
+export { errorText, isLostAnswer, joinSchemaProblems } from "./client/rpc-failure.js";
 export { createMemorySchemaStore, type SchemaStore } from "./client/schema-store.js";
 export type { PluginLog } from "./plugin/plugin-log.js";
 export type { PluginOptions, ReattachOptions } from "./plugin/plugin-options.js";

@@ -1,7 +1,7 @@
 import type { Path } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { Body } from "@landform/hcl";
-import type { ProviderDiagnostic } from "@landform/provider-protocol";
+import { isLostAnswer, type ProviderDiagnostic } from "@landform/provider-protocol";
 import { rangeAtPath } from "./range-at-path.js";
 import type { ResourceInstance } from "./resource-block.js";
 
@@ -22,8 +22,10 @@ export function aboutInstance(instance: ResourceInstance): ProviderDiagnosticCon
 
 /** For an answer that the reference reports without an address. */
 export function notingObject({ name }: ResourceInstance, deposedKey?: string): ProviderDiagnosticContext {
-  return { note: `This error is about ${name}${deposedKey === undefined ? "" : ` (deposed object ${deposedKey})`}.` };
+  return { note: objectNote(deposedKey === undefined ? name : `${name} (deposed object ${deposedKey})`) };
 }
+
+const objectNote = (name: string): string => `This error is about ${name}.`;
 
 /** Hand on what a provider reports, pointing at the argument it means, or at the block. */
 export function reportFromProvider(
@@ -38,8 +40,12 @@ function located(
   { path, isPlaceless, ...diagnostic }: ProviderDiagnostic,
   context: ProviderDiagnosticContext,
 ): Diagnostic {
+  const { address } = context;
+  // A provider that is gone fails for every object alike, which is one error.
+  const isUnnamed = isPlaceless === true && address !== undefined && !isLostAnswer(diagnostic);
+  const note = context.note ?? (isUnnamed ? objectNote(address) : undefined);
   const noted = {
-    ...(context.note !== undefined && diagnostic.severity === "error" && { note: context.note }),
+    ...(note !== undefined && diagnostic.severity === "error" && { note }),
     ...diagnostic,
   };
   if (isPlaceless === true) return noted;
@@ -47,7 +53,7 @@ function located(
   return {
     ...noted,
     ...(subject === undefined ? {} : { subject }),
-    ...(context.address === undefined ? {} : { address: context.address }),
+    ...(address === undefined ? {} : { address }),
   };
 }
 
