@@ -118,6 +118,20 @@ describe("a run that is killed", () => {
       );
   });
 
+  it("warns if the list cannot follow the state, because the other file has its own", async () => {
+    const backend = (name: string) => ({ "backend.tf": `terraform {\n  backend "local" { path = "${name}" }\n}\n` });
+    const box = sandbox({ "main.tf": sleeper });
+    for (const name of ["a.tfstate", "b.tfstate"]) {
+      box.write(backend(name));
+      await box.run(["init", "-reconfigure"]);
+      await killedWhileCreating(box);
+    }
+    box.write(backend("a.tfstate"));
+    expect((await box.run(["init", "-no-color", "-force-copy"])).stdout).toContain(
+      "Later runs will not list the objects",
+    );
+  });
+
   it("leaves no journal behind a deleted workspace", async () => {
     const box = sandbox({ "main.tf": sleeper });
     await box.run(["init"]);

@@ -44,13 +44,22 @@ export async function moveReminders({ from, to }: Migration, project: Project): 
   for (const workspace of (await from.backend.workspaces()).value) {
     const source = await journalPath({ ...project, workspace }, from.backend);
     const target = await journalPath({ ...project, workspace }, to.backend);
-    if (journalStatus(source, project.dialect) !== "reminder" || existsSync(target)) continue;
-    try {
-      renameSync(source, target);
-    } catch (error) {
-      const detail = `Later runs will not list the objects that may have been created: ${fileProblem(error)}`;
-      diagnostics.push({ severity: "warning", summary: "Failed to move the journal of an interrupted run", detail });
-    }
+    if (source === target || journalStatus(source, project.dialect) !== "reminder") continue;
+    const problem = moveJournal(source, target);
+    if (problem === undefined) continue;
+    const detail = `Later runs will not list the objects that may have been created, so look for them now: ${problem}`;
+    diagnostics.push({ severity: "warning", summary: "Failed to move the journal of an interrupted run", detail });
   }
   return diagnostics;
+}
+
+/** Returns the reason if it fails. */
+function moveJournal(source: string, target: string): string | undefined {
+  if (existsSync(target)) return "the new state file has a journal of its own.";
+  try {
+    renameSync(source, target);
+    return undefined;
+  } catch (error) {
+    return fileProblem(error);
+  }
 }
