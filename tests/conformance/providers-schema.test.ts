@@ -1,4 +1,4 @@
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { attr, defineFunction, defineProvider, defineResource, parameter, types } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
@@ -38,6 +38,20 @@ const testProvider = defineProvider({
 });
 
 useOwnFolders();
+
+it.each([
+  ["terraform", {}],
+  ["terraform-1.15", { deprecation_message: "Use another." }],
+  ["tofu", { deprecation_message: "Use another." }],
+])("tells why an attribute is deprecated if the dialect does: %s", async (dialect, message) => {
+  const schema = { old: attr.string({ optional: true, deprecated: "Use another." }) };
+  const providers = [defineProvider({ name: "test", version: "1.2.3", schema, resources: [] })];
+  writeFileSync("main.tf", 'provider "test" {}\n');
+  await runTofu([`-dialect=${dialect}`, "init"], providers);
+  const { stdout } = await runTofu([`-dialect=${dialect}`, "providers", "schema", "-json"], providers);
+  const old = { type: "string", description_kind: "plain", deprecated: true, ...message, optional: true };
+  expect(stdout).toContain(JSON.stringify(old));
+});
 
 describe.skipIf(!haveSuites)("providers schema -json (needs the shared suites)", () => {
   it.each(["empty", "required"])("%s", async (name) => {

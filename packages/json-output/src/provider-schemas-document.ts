@@ -12,6 +12,8 @@ import {
 } from "@landform/schema";
 import { sortedByName } from "./expressions-document.js";
 
+type Release = Pick<Dialect, "name" | "version">;
+
 /** What `providers schema -json` prints. */
 export interface ProviderSchemasDocument {
   readonly format_version: string;
@@ -41,6 +43,7 @@ export interface BlockDocument {
   readonly description?: string;
   readonly description_kind: "plain" | "markdown";
   readonly deprecated?: boolean;
+  readonly deprecation_message?: string;
   readonly computed?: boolean;
 }
 
@@ -61,6 +64,7 @@ export interface AttributeDocument {
   readonly description?: string;
   readonly description_kind: "plain" | "markdown";
   readonly deprecated?: boolean;
+  readonly deprecation_message?: string;
   readonly required?: boolean;
   readonly optional?: boolean;
   readonly computed?: boolean;
@@ -101,7 +105,7 @@ export interface IdentitySchemaDocument {
 
 export function providerSchemasDocument(
   providers: Iterable<readonly [Provider, ProviderSchemas]>,
-  dialect: Pick<Dialect, "name" | "version">,
+  dialect: Release,
 ): ProviderSchemasDocument {
   const documents = new Map(
     [...providers].map(([provider, schemas]) => [
@@ -115,21 +119,19 @@ export function providerSchemasDocument(
   };
 }
 
-function providerDocument(
-  provider: Provider,
-  schemas: ProviderSchemas,
-  dialect: Pick<Dialect, "name" | "version">,
-): ProviderSchemaDocument {
+function providerDocument(provider: Provider, schemas: ProviderSchemas, dialect: Release): ProviderSchemaDocument {
   const { version, block } = schemas.provider;
   const typeDocument = (schema: Schema) =>
-    schemaDocument(hasFeature(dialect, "computedBlocks") ? schema : withoutComputedBlocks(schema));
+    schemaDocument(hasFeature(dialect, "computedBlocks") ? schema : withoutComputedBlocks(schema), dialect);
   const resources = schemaDocuments(schemas.resourceTypes, typeDocument);
   const dataSources = schemaDocuments(schemas.dataSources, typeDocument);
   const ephemeral = schemaDocuments(schemas.ephemeralResourceTypes, typeDocument);
   const actions = hasFeature(dialect, "actions")
-    ? schemaDocuments(schemas.actions, (action) => ({ block: blockDocument(action.block) }))
+    ? schemaDocuments(schemas.actions, (action) => ({ block: blockDocument(action.block, dialect) }))
     : undefined;
-  const lists = hasFeature(dialect, "queries") ? schemaDocuments(schemas.listResourceTypes, schemaDocument) : undefined;
+  const lists = hasFeature(dialect, "queries")
+    ? schemaDocuments(schemas.listResourceTypes, (list) => schemaDocument(list, dialect))
+    : undefined;
   const identities = hasFeature(dialect, "resourceIdentity")
     ? schemaDocuments(schemas.identities, identityDocument)
     : undefined;
@@ -138,7 +140,7 @@ function providerDocument(
   );
   return {
     // The built-in provider takes no configuration at all.
-    provider: isBuiltInProvider(provider) ? { version } : schemaDocument({ version, block }),
+    provider: isBuiltInProvider(provider) ? { version } : schemaDocument({ version, block }, dialect),
     ...(resources !== undefined && { resource_schemas: resources }),
     ...(dataSources !== undefined && { data_source_schemas: dataSources }),
     ...(ephemeral !== undefined && { ephemeral_resource_schemas: ephemeral }),
@@ -158,50 +160,69 @@ function schemaDocuments<T, D>(schemas: SchemaMap<T>, document: (schema: T) => D
   return documents.size === 0 ? undefined : Object.fromEntries(sortedByName(documents));
 }
 
-function schemaDocument({ version, block }: Schema): SchemaDocument {
-  return { version, block: blockDocument(block) };
+function schemaDocument({ version, block }: Schema, dialect: Release): SchemaDocument {
+  return { version, block: blockDocument(block, dialect) };
 }
 
-function blockDocument({ attributes, blockTypes, ...block }: BlockSchema): BlockDocument {
+function blockDocument({ attributes, blockTypes, ...block }: BlockSchema, dialect: Release): BlockDocument {
   return {
-    ...(attributes.size > 0 && { attributes: attributeDocuments(attributes) }),
+    ...(attributes.size > 0 && { attributes: attributeDocuments(attributes, dialect) }),
     ...(blockTypes.size > 0 && {
-      block_types: Object.fromEntries(sortedByName(blockTypes).map(([type, each]) => [type, blockTypeDocument(each)])),
+      block_types: Object.fromEntries(
+        sortedByName(blockTypes).map(([type, each]) => [type, blockTypeDocument(each, dialect)]),
+      ),
     }),
     ...(block.description && { description: block.description }),
     description_kind: block.descriptionKind ?? "plain",
-    ...(block.deprecated === true && { deprecated: true }),
+    ...deprecationOf(block, dialect),
     ...(block.computed === true && { computed: true }),
   };
 }
 
-function blockTypeDocument({ nesting, block, minItems, maxItems }: NestedBlockSchema): BlockTypeDocument {
+function blockTypeDocument(
+  { nesting, block, minItems, maxItems }: NestedBlockSchema,
+  dialect: Release,
+): BlockTypeDocument {
   return {
     nesting_mode: nesting,
-    block: blockDocument(block),
+    block: blockDocument(block, dialect),
     ...(minItems > 0 && { min_items: minItems }),
     ...(maxItems > 0 && { max_items: maxItems }),
   };
 }
 
-function attributeDocuments(attributes: ReadonlyMap<string, AttributeSchema>): Record<string, AttributeDocument> {
-  return Object.fromEntries(sortedByName(attributes).map(([name, each]) => [name, attributeDocument(each)]));
+function attributeDocuments(
+  attributes: ReadonlyMap<string, AttributeSchema>,
+  dialect: Release,
+): Record<string, AttributeDocument> {
+  return Object.fromEntries(sortedByName(attributes).map(([name, each]) => [name, attributeDocument(each, dialect)]));
 }
 
-function attributeDocument({ type, nestedType, ...attribute }: AttributeSchema): AttributeDocument {
+function attributeDocument({ type, nestedType, ...attribute }: AttributeSchema, dialect: Release): AttributeDocument {
   return {
     ...(type !== undefined && { type: typeToJson(type) }),
     ...(nestedType !== undefined && {
-      nested_type: { attributes: attributeDocuments(nestedType.attributes), nesting_mode: nestedType.nesting },
+      nested_type: { attributes: attributeDocuments(nestedType.attributes, dialect), nesting_mode: nestedType.nesting },
     }),
     ...(attribute.description && { description: attribute.description }),
     description_kind: attribute.descriptionKind ?? "plain",
-    ...(attribute.deprecated === true && { deprecated: true }),
+    ...deprecationOf(attribute, dialect),
     ...(attribute.required === true && { required: true }),
     ...(attribute.optional === true && { optional: true }),
     ...(attribute.computed === true && { computed: true }),
     ...(attribute.sensitive === true && { sensitive: true }),
     ...(attribute.writeOnly === true && { write_only: true }),
+  };
+}
+
+function deprecationOf(
+  { deprecated, deprecationMessage }: Pick<BlockSchema, "deprecated" | "deprecationMessage">,
+  dialect: Release,
+): Pick<BlockDocument, "deprecated" | "deprecation_message"> {
+  return {
+    ...(deprecated === true && { deprecated }),
+    ...(deprecationMessage &&
+      hasFeature(dialect, "deprecatedAttributes") && { deprecation_message: deprecationMessage }),
   };
 }
 
