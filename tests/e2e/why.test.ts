@@ -251,11 +251,42 @@ output "o" {
       "main.tf": `resource "terraform_data" "a" {}
 data "terraform_remote_state" "d" {
   backend   = "local"
-  workspace = sensitive(false ? "hush" : terraform_data.a.id)
+  workspace = lower(false ? "hush" : terraform_data.a.id)
 }`,
     });
     const { stdout } = await box.run(["why", "data.terraform_remote_state.d"]);
     expect(stdout).toContain("main.tf:4  terraform_data.a.id\n");
+  });
+
+  const inJson = (workspace: string) => ({
+    "d.tf.json": JSON.stringify({ data: { terraform_remote_state: { d: { backend: "local", workspace } } } }),
+  });
+
+  it.each([
+    {
+      inside: "a call of sensitive",
+      files: {
+        "d.tf": `data "terraform_remote_state" "d" {
+  backend  = "local"
+  defaults = sensitive({ hush = terraform_data.a.id })
+}`,
+      },
+      want: "d.tf:3",
+    },
+    {
+      inside: "a JSON string, after escapes",
+      files: inJson(`\${md5("hush")}\${terraform_data.a.id}`),
+      want: "d.tf.json:1",
+    },
+    { inside: "a JSON string, with escapes", files: inJson(`\${terraform_data.a.output["k"]}`), want: "d.tf.json:1" },
+    {
+      inside: "a plain JSON string",
+      files: inJson(`a\${terraform_data.a.id}`),
+      want: "d.tf.json:1  terraform_data.a.id",
+    },
+  ])("quotes a reference only if that is safe: inside $inside", async ({ files, want }) => {
+    const box = sandbox({ "main.tf": 'resource "terraform_data" "a" { input = { k = "x" } }', ...files });
+    expect((await box.run(["why", "data.terraform_remote_state.d"])).stdout).toContain(` ${want}\n`);
   });
 
   it("finds an object by the address that it moves away from", async () => {

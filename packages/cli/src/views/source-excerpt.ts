@@ -23,11 +23,20 @@ export function sourceExcerpt(
   if (found === undefined) return "";
   const line = Buffer.from(found.code);
   const [from, to] = [start.byte - found.startByte, end.byte - found.startByte];
-  const argumentName = filename.endsWith(".json") ? jsonName : nativeName;
+  const isJson = filename.endsWith(".json");
+  if (isJson && isShifted(line, from, to)) return "";
+  const argumentName = isJson ? jsonName : nativeName;
   const name = argumentName.exec(line.toString("utf8", Math.max(0, from - maxNameBytes), from))?.[0] ?? "";
   const rest = line.toString("utf8", to);
   const listEnd = rest.startsWith("]") ? "]" : ", ...";
   const closing = name.endsWith("[") ? listEnd : (blockOpening.exec(rest)?.[0] ?? "");
   const text = line.toString("utf8", from, to);
   return `${name}${hideStrings ? redactSource(text) : text}${closing}`.replace(objectItems, "{ ...").trim();
+}
+
+/** Inside a JSON string, ranges count the bytes of the unescaped text. After an escape they point at something else. */
+function isShifted(line: Buffer, from: number, to: number): boolean {
+  const beforeQuote = Math.max(0, line.lastIndexOf('"', Math.max(0, from - 1)) - 1);
+  const isJsonValue = /["{[]/.test(line.toString("utf8", from, from + 1));
+  return line.subarray(beforeQuote, isJsonValue ? from : to).includes("\\");
 }

@@ -42,6 +42,11 @@ export function originName({ module }: Place, subject: Referenceable, selector: 
   return module.length === 0 ? name : `${formatModuleInstance(module)}.${name}`;
 }
 
+/** Whether `expression` calls `sensitive`, `nonsensitive` or `issensitive`. */
+export function handlesSecret(expression: Expression): boolean {
+  return functionCallsIn(expression).some(({ name }) => name.endsWith("sensitive"));
+}
+
 interface Trace extends OriginInput {
   readonly seen: Set<string>;
   readonly depth: number;
@@ -56,7 +61,7 @@ function followAll(references: readonly PlacedReference[], trace: Trace): readon
 
 function follow(part: Part, place: Place, trace: Trace): Written {
   const origins = findUses(part, place.key).flatMap((use) => originsOf(use, place, trace));
-  const mayBeSecret = functionCallsIn(part.expression).some(({ name }) => name.endsWith("sensitive"));
+  const mayBeSecret = handlesSecret(part.expression);
   const hideStrings = trace.depth > 0 || part.selector.length > 0;
   return {
     range: part.expression.range,

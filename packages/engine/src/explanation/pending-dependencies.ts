@@ -2,11 +2,11 @@ import { childModuleInstance, type Reference } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
 import { type Expression, span } from "@landform/hcl";
-import { referencesIn } from "@landform/lang";
+import { expressionsInBody, referencesIn } from "@landform/lang";
 import type { Origin } from "@landform/plan";
 import type { PlacedReference } from "../relevance/reference-sources.js";
 import type { Explaining } from "./explaining.js";
-import { findOrigins, originName } from "./find-origins.js";
+import { findOrigins, handlesSecret, originName } from "./find-origins.js";
 
 /** The changes that a data source waits for: through its arguments, its `depends_on` and that of the enclosing modules. */
 export function pendingDependencies(explaining: Explaining): readonly Origin[] {
@@ -14,8 +14,16 @@ export function pendingDependencies(explaining: Explaining): readonly Origin[] {
   if (place === undefined) return [];
   const explicit = [place, ...sources.callsAround(place)].flatMap(dependsOn);
   const seen = new Set<string>();
-  const trace = (placed: PlacedReference) =>
-    findOrigins([placed], explaining, seen).map((origin) => ({ range: wholeRange(placed.reference), ...origin }));
+  const secrets = secretRanges(explaining);
+  const trace = (placed: PlacedReference) => {
+    const range = wholeRange(placed.reference);
+    const mayBeSecret = secrets.some((secret) => startsWithin(range, secret));
+    return findOrigins([placed], explaining, seen).map((origin) => ({
+      range,
+      ...origin,
+      ...(mayBeSecret && { mayBeSecret }),
+    }));
+  };
   const inBody = sources.ofResource(place, change.address.resource);
   const pending = [
     ...explicit.flatMap((placed) => wholeModule(placed, explaining) ?? trace(placed)),
@@ -86,4 +94,14 @@ function mention({ place, reference }: PlacedReference): Origin {
 
 function wholeRange({ range, remaining }: Reference): SourceRange {
   return span(range, remaining.at(-1)?.range ?? range);
+}
+
+function secretRanges({ place, schema }: Explaining): readonly SourceRange[] {
+  if (place === undefined || schema === undefined) return [];
+  const expressions = [...expressionsInBody(place.block.body, schema)].map(({ expression }) => expression);
+  return expressions.filter(handlesSecret).map(({ range }) => range);
+}
+
+function startsWithin({ filename, start }: SourceRange, outer: SourceRange): boolean {
+  return filename === outer.filename && start.byte >= outer.start.byte && start.byte < outer.end.byte;
 }
