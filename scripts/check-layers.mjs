@@ -7,17 +7,18 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 
 /** From the bottom up. A package imports only from layers before its own. */
 const layers = [
-  ["diagnostics"],
-  ["cty", "dag"],
+  ["diagnostics", "dialect"],
+  ["system", "cty", "dag"],
   ["hcl", "schema"],
   ["addrs"],
   ["lang"],
   ["config", "state", "provider-protocol", "http"],
-  ["plan", "backends", "provider-sdk"],
+  ["plan", "backends", "provider-sdk", "encryption"],
   [
     "engine",
     "installer",
     "json-output",
+    "provisioners",
     "provider-terraform",
     "provider-random",
     "provider-null",
@@ -29,6 +30,33 @@ const layers = [
   ["cli"],
 ];
 const layerOf = new Map(layers.flatMap((names, index) => names.map((name) => [name, index])));
+
+/** The engine's folders, from the bottom up. "" stands for the files beside `index.ts`. */
+const engineLayers = [
+  ["", "providers"],
+  ["evaluate"],
+  ["refactoring"],
+  ["graph"],
+  ["resource"],
+  ["walk"],
+  ["drawing", "explanation"],
+  ["operations"],
+  ["test-runs"],
+  ["testing", "index.ts"],
+];
+const engineSources = path.join(root, "packages", "engine", "src");
+
+function engineLayerOf(file) {
+  const [first, ...rest] = path.relative(engineSources, file).split(path.sep);
+  const folder = rest.length > 0 || first === "index.ts" ? first : "";
+  return engineLayers.findIndex((folders) => folders.includes(folder));
+}
+
+function checkEngineImport(file, imported) {
+  const [from, to] = [file, imported].map((name) => path.relative(root, name));
+  if (engineLayerOf(file) === -1) problems.push(`${from}: its folder has no layer`);
+  else if (engineLayerOf(imported) > engineLayerOf(file)) problems.push(`${from}: may not import ${to}`);
+}
 
 async function sourcesBelow(directory) {
   const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(() => []);
@@ -58,7 +86,9 @@ for (const parent of ["packages", "providers"]) {
     const edges = [];
     for (const { target, typeOnly } of importsOf(await readFile(file, "utf8"))) {
       if (target.startsWith(".")) {
-        if (!typeOnly) edges.push(path.resolve(path.dirname(file), target.replace(/\.js$/, ".ts")));
+        const imported = path.resolve(path.dirname(file), target.replace(/\.js$/, ".ts"));
+        if (!typeOnly) edges.push(imported);
+        if (own === "engine" && !isTest) checkEngineImport(file, imported);
         continue;
       }
       const other =

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
 import { loadConfig, parseInputs, parseVariablesFile, prepareInputValue, type RawInput } from "@landform/config";
 import { asNumber, isInfinite, type Value, walkValue } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { describe, expect } from "vitest";
 import { haveSuites, suitesDirectory } from "../suites.js";
 import { dialects, isDialectName } from "./dialects.js";

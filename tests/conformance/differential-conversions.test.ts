@@ -1,6 +1,6 @@
-import type { Dialect } from "@landform/addrs";
 import { loadConfig, prepareInputValue } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { dialects } from "./dialects.js";
 import { agrees } from "./differential-expressions/compare-answers.js";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
 import { asNumber, containsMarked, isInfinite, type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { parseExpression, traversalsIn } from "@landform/hcl";
 import { describe, expect } from "vitest";
 import { haveSuites, suitesDirectory } from "../suites.js";

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import type { Dialect } from "@landform/addrs";
 import { parseInputs } from "@landform/config";
 import { type Diagnostic, DiagnosticList, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { writeModuleManifest } from "@landform/installer";
 import {
   collectInputs,

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { formatStateFile, readStateFile, type StateFile } from "@landform/state";
 import { describe, expect, it } from "vitest";
 import { haveSuites, suitesDirectory } from "../suites.js";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { type DiagnosticDocument, diagnosticDocument } from "@landform/json-output";
 import { describe, expect } from "vitest";
 import { haveSuites, suitesDirectory } from "../suites.js";

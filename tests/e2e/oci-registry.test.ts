@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { buffer } from "node:stream/consumers";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { HttpClient } from "@landform/http";
 import { loadCliConfig, ModuleSources, ServiceHosts } from "@landform/installer";
 import { describe, expect, it } from "vitest";

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { dialects } from "@landform/addrs";
+import { dialects } from "@landform/dialect";
 import { platformOf } from "@landform/installer";
 import { initProject } from "landform";
 import { describe, expect, inject, it } from "vitest";

@@ -1,3 +1,14 @@
+export type { Dialect } from "@landform/dialect";
+export {
+  dialectAdvice,
+  dialects,
+  type Feature,
+  type FeatureReleases,
+  featureNote,
+  featureReleases,
+  hasFeature,
+  languageOf,
+} from "@landform/dialect";
 export {
   type AbsActionInstance,
   type ActionAddress,
@@ -9,10 +20,6 @@ export {
   triggerEvents,
 } from "./action.js";
 export type { AddressSource } from "./address-steps.js";
-export type { Dialect } from "./dialect.js";
-export { type Feature, type FeatureReleases, featureReleases, hasFeature } from "./dialect-features.js";
-export { dialectAdvice, featureNote } from "./dialect-notes.js";
-export { dialects, languageOf } from "./dialects.js";
 export { type HostnameError, normaliseHostname } from "./hostname.js";
 export {
   compareInstanceKeys,

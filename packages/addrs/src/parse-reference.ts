@@ -1,8 +1,8 @@
 import { type DiagnosticSink, nowhere, type SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import { hasFeature } from "@landform/dialect";
 import { span, type Traversal, type TraversalStep } from "@landform/hcl";
 import { addressError } from "./address-steps.js";
-import type { Dialect } from "./dialect.js";
-import { hasFeature } from "./dialect-features.js";
 import { instanceKeyOf, isInstanceKeyError } from "./instance-key.js";
 import type { Reference, Referenceable } from "./reference.js";
 import type { ResourceMode } from "./resource.js";

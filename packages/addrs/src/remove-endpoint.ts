@@ -1,4 +1,5 @@
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import {
   type AddressSource,
   type AddressSteps,
@@ -8,7 +9,6 @@ import {
   nameOf,
   rangeOfSteps,
 } from "./address-steps.js";
-import type { Dialect } from "./dialect.js";
 import type { Module } from "./module.js";
 import { readModule } from "./parse-module.js";
 import { readConfigResource } from "./parse-resource.js";

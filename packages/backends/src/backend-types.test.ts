@@ -1,6 +1,6 @@
-import type { Dialect } from "@landform/addrs";
 import { nullValue, objectValue, stringValue } from "@landform/cty";
 import { silentLog } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { attributeType, emptyValue } from "@landform/schema";
 import { describe, expect, it } from "vitest";
 import { backendTypeNamed } from "./backend-types.js";

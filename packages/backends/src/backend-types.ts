@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { BackendType } from "./backend.js";
 import { consulBackendType } from "./consul/consul-backend-type.js";
 import { httpBackendType } from "./http/http-backend-type.js";

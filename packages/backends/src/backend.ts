@@ -1,6 +1,6 @@
-import type { Dialect } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { BlockSchema } from "@landform/schema";
 import type { State, StateStore } from "@landform/state";
 import type { WorkspaceMapping } from "./tfe/workspace-mapping.js";

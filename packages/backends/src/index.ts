@@ -1,3 +1,4 @@
+export { located } from "@landform/system";
 export {
   type Backend,
   type BackendContext,
@@ -13,7 +14,6 @@ export { createBackend } from "./create-backend.js";
 export { type ErroredState, saveErroredState } from "./local/errored-state.js";
 export { LocalBackend, type LocalBackendOptions, localBackendType } from "./local/local-backend.js";
 export type { LocalStatePaths } from "./local/local-state-store.js";
-export { located } from "./local/located.js";
 export { newLockInfo } from "./new-lock-info.js";
 export { createProviderBackend } from "./provider/provider-backend.js";
 export { reasonOf } from "./remote-problems.js";

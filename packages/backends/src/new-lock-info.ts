@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { hostname, userInfo } from "node:os";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { LockInfo } from "@landform/state";
 
 /** What tells others who holds a lock, for `operation`. */

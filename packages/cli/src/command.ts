@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { Diagnostic, Log, TextStyle } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CliConfig, EmbeddedProvider } from "@landform/installer";
 import type { AskProviderArgument, AskVariable, VariableOption } from "landform";
 import type { DeprecationLevel } from "./arguments/view-flags.js";

@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { dialects } from "landform/dialects";
 
 /** The version of landform itself, as `version` names it on its second line. */

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, hasErrors, plain, renderDiagnostic, type TextStyle } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CliConfig } from "@landform/installer";
 import { hasCliConfig } from "@landform/installer/has-cli-config";
 import type { CommandContext } from "./command.js";

@@ -1,7 +1,7 @@
-import { hasFeature } from "@landform/addrs";
 import { type InputValue, parseInputs, type VariableConfig, withoutRequired } from "@landform/config";
 import { convert, friendlyName, isConversionError, rawEquals, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { InputValues } from "@landform/engine";
 import { describeValue } from "@landform/hcl";
 import { collectInputs, type OpenedPlan, sourceLookup, type VariableOption } from "landform";

@@ -1,4 +1,4 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { takeFlags } from "./arguments/flags.js";
 import { variableOptions } from "./arguments/variable-options.js";
 import { takeSwitch } from "./arguments/view-flags.js";

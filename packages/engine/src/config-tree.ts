@@ -1,4 +1,4 @@
-import type { Module } from "@landform/addrs";
+import { type ActionAddress, formatAction, formatModule, type Module } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 
 /** A module and all it calls, at any depth, callers first. */
@@ -28,4 +28,13 @@ export function nearestModule(root: ModuleNode, path: Module): ModuleNode {
 /** The module whose call made `node`; none for the root. */
 export function callerOf(root: ModuleNode, node: ModuleNode): ModuleNode | undefined {
   return node.path.length === 0 ? undefined : moduleAt(root, node.path.slice(0, -1));
+}
+
+export function formatActionBlock(vertex: { readonly module: ModuleNode; readonly config: ActionAddress }): string {
+  return inModule(vertex, formatAction(vertex.config));
+}
+
+/** Prefix `name` with the path of its module. */
+export function inModule({ module: { path } }: { readonly module: ModuleNode }, name: string): string {
+  return path.length === 0 ? name : `${formatModule(path)}.${name}`;
 }

@@ -1,8 +1,8 @@
 export type { DrawnVertex } from "./drawing/drawn-vertex.js";
 export { resourceGraph } from "./drawing/resource-graph.js";
+export { rangeAtPath } from "./evaluate/range-at-path.js";
 export { createExplainer, type Explainer, type ExplainInput } from "./explanation/explain-plan.js";
 export type { ApplyJournal, ObjectChange, ProviderOperation } from "./journal.js";
-export { limitFor, type ResourceLimit } from "./limits/resource-limit.js";
 export type {
   ApplyRequest,
   ApplyResult,
@@ -22,12 +22,12 @@ export { type DrawRequest, drawGraph } from "./operations/draw-graph.js";
 export { type ImportRequest, importObject } from "./operations/import.js";
 export { plan } from "./operations/plan.js";
 export { type QueryRequest, query } from "./operations/query.js";
-export { type TestRequest, test } from "./operations/test.js";
 export { validate } from "./operations/validate.js";
+export { limitFor, type ResourceLimit } from "./providers/limits/resource-limit.js";
 export { type AskProviderArgument, ProviderInputs } from "./providers/provider-inputs.js";
-export type { ProvisionerSource } from "./provisioners/provisioner-instances.js";
+export type { ProvisionerSource } from "./providers/provisioner-instances.js";
 export { formatIdentity } from "./resource/format-identity.js";
-export { rangeAtPath } from "./resource/range-at-path.js";
+export { type TestRequest, test } from "./test-runs/test.js";
 export type {
   CleanupResult,
   TestEvent,

@@ -1,17 +1,18 @@
-import type { AbsResourceInstance, Dialect, ModuleInstance, Provider as ProviderAddress } from "@landform/addrs";
+import type { AbsResourceInstance, ModuleInstance, Provider as ProviderAddress } from "@landform/addrs";
 import type { InputValue, ModuleNode, ProviderConfig } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, Log } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Expression, Scope } from "@landform/hcl";
 import type { FunctionOptions } from "@landform/lang";
 import type { Action, InvocationEvent, Plan, PlanMode } from "@landform/plan";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
 import type { ApplyJournal } from "./journal.js";
-import type { ResourceLimit } from "./limits/resource-limit.js";
-import type { Mocks } from "./mocks/mocks.js";
+import type { ResourceLimit } from "./providers/limits/resource-limit.js";
+import type { Mocks } from "./providers/mocks/mocks.js";
 import type { ProviderInputs } from "./providers/provider-inputs.js";
-import type { ProvisionerSource } from "./provisioners/provisioner-instances.js";
+import type { ProvisionerSource } from "./providers/provisioner-instances.js";
 
 /** The inputs shared by all operations. Nothing is process-wide, so operations can run concurrently. */
 export interface OperationContext {

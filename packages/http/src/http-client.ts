@@ -1,8 +1,8 @@
 import type { Readable } from "node:stream";
 import { setTimeout } from "node:timers/promises";
 import { createSecureContext, type SecureContext } from "node:tls";
-import type { Dialect } from "@landform/addrs";
 import { timeoutSignal } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Dispatcher } from "undici";
 import { type HttpProblem, isHttpProblem, requestProblem, withoutPassword } from "./http-problem.js";
 import { proxyFor } from "./proxy-for.js";

@@ -1,7 +1,8 @@
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
-import { compareVersions, type Dialect, parseVersion, type Version } from "@landform/addrs";
+import { compareVersions, parseVersion, type Version } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { cliConfigLocations } from "./cli-config/cli-config-locations.js";
 import { platformOf } from "./providers/platform.js";
 

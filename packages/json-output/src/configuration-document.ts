@@ -1,5 +1,4 @@
 import {
-  type Dialect,
   formatAction,
   formatReferenceable,
   formatResource,
@@ -16,6 +15,7 @@ import type {
   VariableConfig,
 } from "@landform/config";
 import { compareStrings, dynamic, typeToJson } from "@landform/cty";
+import type { Dialect } from "@landform/dialect";
 import type { AttributeSchema, BlockSchema } from "@landform/schema";
 import type {
   ActionConfigDocument,

@@ -1,6 +1,7 @@
-import { type Dialect, formatReferenceable, type Reference, type Referenceable } from "@landform/addrs";
+import { formatReferenceable, type Reference, type Referenceable } from "@landform/addrs";
 import { compareStrings, type Value } from "@landform/cty";
 import { DiagnosticList, groupBy } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import {
   type Block,
   type Body,

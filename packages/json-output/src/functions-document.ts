@@ -1,5 +1,5 @@
-import { type Dialect, languageOf } from "@landform/addrs";
 import { type JsonType, typeToJson } from "@landform/cty";
+import { type Dialect, languageOf } from "@landform/dialect";
 import { functionSignatures, type ParameterSignature } from "@landform/lang";
 
 /** What `metadata functions -json` prints. */

@@ -1,7 +1,8 @@
-import { compareAbsResourceInstances, type Dialect } from "@landform/addrs";
+import { compareAbsResourceInstances } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { compareStrings, type Value } from "@landform/cty";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { formatTimestamp, isApplyable, isComplete, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { outputChangeDocument, pathSteps, resourceChangeDocument } from "./change-document.js";
 import { checkDocuments } from "./checks-document.js";

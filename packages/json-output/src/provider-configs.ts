@@ -1,5 +1,4 @@
 import {
-  type Dialect,
   formatLocalProviderConfig,
   formatModule,
   formatProvider,
@@ -13,6 +12,7 @@ import {
   type VersionConstraint,
 } from "@landform/addrs";
 import type { Module, ModuleNode } from "@landform/config";
+import type { Dialect } from "@landform/dialect";
 import type { ProviderConfigDocument } from "./configuration-types.js";
 import { expressionsDocument } from "./expressions-document.js";
 import type { SchemaSource } from "./schema-source.js";

@@ -1,5 +1,6 @@
-import { type Dialect, formatProvider, hasFeature, isBuiltInProvider, type Provider } from "@landform/addrs";
+import { formatProvider, isBuiltInProvider, type Provider } from "@landform/addrs";
 import { type JsonType, type Parameter, typeToJson } from "@landform/cty";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { FunctionSignature, ProviderSchemas, SchemaMap } from "@landform/provider-protocol";
 import {
   type AttributeSchema,

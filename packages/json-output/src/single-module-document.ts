@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import type { Dialect } from "@landform/dialect";
 import { configurationDocument } from "./configuration-document.js";
 import type {
   ConfigurationDocument,

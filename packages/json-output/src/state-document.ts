@@ -2,16 +2,15 @@ import {
   type AbsResource,
   compareAbsResources,
   compareInstanceKeys,
-  type Dialect,
   formatAbsResource,
   formatInstanceKey,
   formatProvider,
   formatResource,
-  hasFeature,
   type InstanceKey,
 } from "@landform/addrs";
 import { compareStrings, typeToJson } from "@landform/cty";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { markSensitive } from "@landform/schema";
 import {
   decodeObject,

@@ -1,1 +1,1 @@
-export { dialects } from "@landform/addrs";
+export { dialects } from "@landform/dialect";

@@ -1,4 +1,5 @@
 export { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+export type { Encryption } from "@landform/encryption";
 export {
   type AskProviderArgument,
   type DrawnVertex,
@@ -21,8 +22,7 @@ export type { MigrationAnswer, MigrationQuestion, NameQuestion } from "./backend
 export { openBackend } from "./backend/open-backend.js";
 export { selectWorkspace } from "./backend/select-workspace.js";
 export { dialects } from "./dialects.js";
-export type { Encryption } from "./encryption/encryption.js";
-export { encryptionOfDirectory } from "./encryption/encryption-of-directory.js";
+export { encryptionOfDirectory } from "./encryption-of-directory.js";
 export { hasExperiment } from "./experiments.js";
 export { type CopiedModule, copyRootModule, hasConfiguration } from "./init/copy-root-module.js";
 export { type InitOptions, initProject } from "./init/init-project.js";

@@ -1,11 +1,11 @@
-import type { Dialect } from "@landform/addrs";
 import type { ConfigFiles, ResolveModule } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Log } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import type { FindEncryption } from "@landform/encryption";
 import type { AskProviderArgument } from "@landform/engine";
 import type { CliConfig, EmbeddedProvider, ModuleInstaller } from "@landform/installer";
 import type { PluginLog } from "@landform/provider-protocol";
-import type { FindEncryption } from "./encryption/find-encryption.js";
 import type { VariableOption } from "./inputs/collect-inputs.js";
 import type { AskVariable } from "./inputs/variable-questions.js";
 

@@ -1,6 +1,5 @@
 import path from "node:path";
 import process from "node:process";
-import { type Dialect, hasFeature, languageOf } from "@landform/addrs";
 import type { FindService } from "@landform/backends";
 import {
   type AskForInputs,
@@ -11,6 +10,8 @@ import {
 } from "@landform/config";
 import { type Diagnostic, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
+import { type Dialect, hasFeature, languageOf } from "@landform/dialect";
+import { type FindEncryption, findEncryption } from "@landform/encryption";
 import { ProviderInputs, type ProviderSource } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import {
@@ -33,7 +34,6 @@ import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
 import type { PlanBackend } from "@landform/plan";
 import type { PluginLog } from "@landform/provider-protocol";
 import { createServiceFinder } from "./backend/service-finder.js";
-import { type FindEncryption, findEncryption } from "./encryption/find-encryption.js";
 import { hasExperiment } from "./experiments.js";
 import { earlyInputs } from "./inputs/early-inputs.js";
 import type { ProjectOptions } from "./project-options.js";

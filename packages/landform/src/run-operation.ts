@@ -1,8 +1,9 @@
 import path from "node:path";
-import { type AbsResourceInstance, type Dialect, hasFeature } from "@landform/addrs";
+import type { AbsResourceInstance } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ResourceLimit } from "@landform/engine";
 import {
   apply,

@@ -1,5 +1,6 @@
-import { featureNote, hasFeature, parseReference, type Reference, type ReferenceOptions } from "@landform/addrs";
+import { parseReference, type Reference, type ReferenceOptions } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { featureNote, hasFeature } from "@landform/dialect";
 import { type Body, type Expression, functionCallsIn, type Traversal, traversalsIn } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { type BodyPart, expressionsInBody } from "./expressions-in-body.js";

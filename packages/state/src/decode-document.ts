@@ -3,13 +3,11 @@ import {
   type AbsProviderInstance,
   type AbsResource,
   configResourceOf,
-  type Dialect,
   formatAbsProviderConfig,
   formatAbsResource,
   formatAbsResourceInstance,
   formatConfigResource,
   formatInstanceKey,
-  hasFeature,
   type InstanceKey,
   type ModuleInstance,
   parseAbsProviderConfig,
@@ -20,6 +18,7 @@ import {
 } from "@landform/addrs";
 import { typeFromJson, valueFromJson } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { decodeCheckResults } from "./check-results.js";
 import type { InstanceDocument, OutputDocument, ResourceDocument, StateDocument } from "./document.js";
 import { parseLegacyProviderConfig } from "./legacy/legacy-provider-config.js";

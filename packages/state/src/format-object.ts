@@ -1,5 +1,6 @@
-import { type Dialect, hasFeature, type InstanceKey } from "@landform/addrs";
+import type { InstanceKey } from "@landform/addrs";
 import { compareStrings, jsonString } from "@landform/cty";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Layout } from "./layout.js";
 import { formatSensitivePaths } from "./sensitive-paths.js";
 import type { StoredObject } from "./state.js";

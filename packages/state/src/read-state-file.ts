@@ -1,6 +1,6 @@
-import type { Dialect } from "@landform/addrs";
 import { parseVersion } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { decodeDocument } from "./decode-document.js";
 import { readDocument, type StateDocument } from "./document.js";
 import type { JsonFailure } from "./json-reader.js";

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, sleepUnlessEnded, timeoutSignal, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { describeLock, type LockInfo } from "./lock-info.js";
 import type { LockAttempt, StateLocking } from "./state-store.js";
 

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { checkImport } from "./check-import.js";
 import { isEncryptedState, readStateFile } from "./read-state-file.js";
 import type { State, StateFile } from "./state.js";

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { readStateFile } from "./read-state-file.js";
 import type { StateFile } from "./state.js";
 

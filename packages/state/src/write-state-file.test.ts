@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { dialects } from "@landform/addrs";
+import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { stateFileOf } from "./testing.js";
 import { formatStateFile } from "./write-state-file.js";

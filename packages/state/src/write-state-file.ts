@@ -2,13 +2,13 @@ import {
   type AbsProviderConfig,
   type AbsResource,
   compareInstanceKeys,
-  type Dialect,
   formatAbsProviderConfig,
   formatAbsProviderInstance,
   formatModuleInstance,
 } from "@landform/addrs";
 import { compareStrings, jsonString, typeToJsonText, type Value, valueToJson } from "@landform/cty";
 import { type Diagnostic, memoize, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { formatObject } from "./format-object.js";
 import { compact, indented, type Layout } from "./layout.js";
 import type {

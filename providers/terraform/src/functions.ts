@@ -1,6 +1,6 @@
-import type { Dialect } from "@landform/addrs";
 import { asMap, functionError, objectValue, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, formatRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { evaluate, formatSource, formatValue, isValidIdentifier, justAttributes, parseConfig } from "@landform/hcl";
 import { defineFunction, type ProviderFunction, parameter, types } from "@landform/provider-sdk";
 import { type DecodeStep, type FunctionWords, openTofuWords, terraformWords } from "./function-words.js";

@@ -1,7 +1,7 @@
-import type { Dialect } from "@landform/addrs";
 import { type BackendContext, type BackendType, createBackend, defaultWorkspace, reasonOf } from "@landform/backends";
 import { asMap, conversionErrorMessage, emptyObjectValue, isWhollyKnown, objectValue, type Value } from "@landform/cty";
 import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { attr, type DataSource, defineDataSource, isUnknown, type Reporter } from "@landform/provider-sdk";
 import { coerceValue } from "@landform/schema";
 import {

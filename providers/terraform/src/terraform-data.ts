@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { type Dialect, hasFeature } from "@landform/addrs";
 import {
   asMap,
   dynamicNull,
@@ -10,6 +9,7 @@ import {
   unknownValue,
   type Value,
 } from "@landform/cty";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { DiagnosticsResponse, TypedConfigRequest } from "@landform/provider-protocol";
 import {
   attr,

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { asMap, asString, attributeOf, bool, mapOf, number, string, type Value } from "@landform/cty";
+import type { Dialect } from "@landform/dialect";
 import { type ArgumentDefaults, type Arguments, readArguments } from "../arguments/read-arguments.js";
 import { optionalAttributes } from "../arguments/schema.js";
 import type { BackendType } from "../backend.js";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import {
   type EncryptionProblem,
   formatStateFile,

@@ -4,9 +4,9 @@ import { asString, attributeOf, compareStrings, string, type Value } from "@land
 import { codeOf, type Diagnostic, fileProblem, type Log, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { StateStore } from "@landform/state";
+import { located } from "@landform/system";
 import { type Backend, type BackendType, defaultWorkspace } from "../backend.js";
 import { type LocalStatePaths, LocalStateStore } from "./local-state-store.js";
-import { located } from "./located.js";
 
 export interface LocalBackendOptions {
   /** Of the default workspace. */

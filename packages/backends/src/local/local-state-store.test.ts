@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { acquireStateLock, type LockInfo } from "@landform/state";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { LocalStateStore } from "./local-state-store.js";

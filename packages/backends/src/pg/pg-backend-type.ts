@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { bool, string, type Value } from "@landform/cty";
+import type { Dialect } from "@landform/dialect";
 import { type ArgumentDefaults, readArguments } from "../arguments/read-arguments.js";
 import { optionalAttributes } from "../arguments/schema.js";
 import type { BackendContext, BackendType } from "../backend.js";

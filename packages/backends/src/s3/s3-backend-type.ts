@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { bool, mapOf, number, setOf, string } from "@landform/cty";
+import type { Dialect } from "@landform/dialect";
 import { attributes, objectAttribute } from "../arguments/schema.js";
 import type { BackendType } from "../backend.js";
 import { checkS3Arguments } from "./check-s3-arguments.js";

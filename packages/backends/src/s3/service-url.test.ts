@@ -1,6 +1,6 @@
-import { dialects } from "@landform/addrs";
 import { boolValue, nullValue, objectOf, objectValue, string, stringValue } from "@landform/cty";
 import { silentLog } from "@landform/diagnostics";
+import { dialects } from "@landform/dialect";
 import { expect, it } from "vitest";
 import { s3Settings } from "./s3-settings.js";
 import { serviceUrl } from "./service-url.js";

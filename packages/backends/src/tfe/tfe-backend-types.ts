@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { dynamic, setOf, string, type Type } from "@landform/cty";
+import type { Dialect } from "@landform/dialect";
 import type { BlockSchema } from "@landform/schema";
 import { attributes, optionalAttributes } from "../arguments/schema.js";
 import type { BackendType } from "../backend.js";

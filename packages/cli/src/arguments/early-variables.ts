@@ -1,4 +1,4 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { OrderedFlag } from "./flags.js";
 import { type VariableOptions, variableOptions } from "./variable-options.js";
 

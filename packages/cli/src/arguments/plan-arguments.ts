@@ -1,12 +1,6 @@
-import {
-  type Dialect,
-  hasFeature,
-  parseAbsActionInstance,
-  parseAbsResourceInstance,
-  parseTarget,
-  reportReservedKeyword,
-} from "@landform/addrs";
+import { parseAbsActionInstance, parseAbsResourceInstance, parseTarget, reportReservedKeyword } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceLookup } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { PlanMode } from "@landform/plan";
 import type { VariableOption } from "landform";
 import { hasExperiment } from "landform";

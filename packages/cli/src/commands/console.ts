@@ -1,8 +1,9 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { formatModuleInstance, hasFeature, type ModuleInstance, parseModuleInstance } from "@landform/addrs";
+import { formatModuleInstance, type ModuleInstance, parseModuleInstance } from "@landform/addrs";
 import { asCapsule, containsMark, type Type, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, hasErrors, SourceText } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { InputValues, Inspection } from "@landform/engine";
 import { evaluate, expressionsOnLines, PendingInput, parseExpression } from "@landform/hcl";
 import { typeCapsule } from "@landform/lang";

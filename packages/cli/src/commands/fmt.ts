@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { hasFeature } from "@landform/addrs";
 import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { formatConfig, formatSource, sourceLookup } from "@landform/hcl";
 import { replaceFile } from "@landform/installer";
 import { flag, parseFlags } from "../arguments/flags.js";

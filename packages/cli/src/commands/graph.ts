@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type DrawRequest, drawProject, openPlanFile, type Project, resourceGraph, StateSession } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";

@@ -1,6 +1,5 @@
 import {
   type AbsResourceInstance,
-  type Dialect,
   formatConfigResource,
   formatModule,
   moduleOf,
@@ -8,6 +7,7 @@ import {
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList, hasErrors, quoted, SourceText } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { parseTraversal } from "@landform/hcl";
 import { importIntoState, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";

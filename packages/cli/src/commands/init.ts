@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { collectInputs, type Project, sourceLookup } from "landform";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";

@@ -2,13 +2,13 @@ import process from "node:process";
 import {
   formatProvider,
   formatProviderForDisplay,
-  hasFeature,
   isBuiltInProvider,
   isProviderSourceError,
   parseProviderSource,
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type InstallationMethod,
   impliedMethods,

@@ -1,6 +1,7 @@
-import { formatProvider, hasFeature, type Provider } from "@landform/addrs";
+import { formatProvider, type Provider } from "@landform/addrs";
 import type { TestRun } from "@landform/config";
 import { type Diagnostic, fileProblem, hasErrors, quoted } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { replaceFile } from "@landform/installer";
 import { defaultTestDirectory, loadTests, type Project, SchemaCatalog, testProject } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";

@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import { type Diagnostic, hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { formatValidation } from "@landform/json-output";
 import { devOverrideWarnings, givenValueProblems, loadTests, openProject, validateProject } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";

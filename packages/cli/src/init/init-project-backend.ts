@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import { plain } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   hasRemoteWorkspaces,
   initBackend,

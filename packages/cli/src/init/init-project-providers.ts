@@ -1,6 +1,7 @@
 import process from "node:process";
-import { formatProviderForDisplay, hasFeature } from "@landform/addrs";
+import { formatProviderForDisplay } from "@landform/addrs";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { platformOf, writePluginPath } from "@landform/installer";
 import {
   type InitializedProviders,

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CommandContext } from "../command.js";
 import type { TokenRequest } from "./token-request.js";
 

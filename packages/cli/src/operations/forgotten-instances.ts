@@ -1,5 +1,5 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 
 /** The error after a successful destroy that only forgot some objects, so that scripts do not take them for gone. */

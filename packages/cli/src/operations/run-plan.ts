@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import { type Diagnostic, hasErrors, withoutRepeatedWarnings } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { InputValues } from "@landform/engine";
 import { planLines } from "@landform/json-output";
 import type { Plan } from "@landform/plan";

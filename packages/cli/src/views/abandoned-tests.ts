@@ -1,6 +1,7 @@
-import { type Dialect, formatAbsResourceInstance, formatModuleSource } from "@landform/addrs";
+import { formatAbsResourceInstance, formatModuleSource } from "@landform/addrs";
 import type { TestRun } from "@landform/config";
 import { wrapParagraphs } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { TestEvent, TestedState } from "@landform/engine";
 import { type LogLine, type TestObject, testInterruptLine } from "@landform/json-output";
 import { isReplace, type Plan } from "@landform/plan";

@@ -1,4 +1,4 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { EngineEvent } from "@landform/engine";
 import type { ChangeSummaryDocument } from "@landform/json-output";
 

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { TextStyle } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { type BackendChange, cloudNames, type MigrationQuestion } from "landform";
 import type { CommandContext } from "../command.js";
 import type { Question } from "./prompt.js";

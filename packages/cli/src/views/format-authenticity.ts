@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { type Authenticity, keyToShow, trustText } from "@landform/installer";
 
 /** Who vouches for a package: `self-signed, key ID 51852D87348FFC4C`. */

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { EngineEvent } from "@landform/engine";
 import {
   diagnosticLine,

@@ -1,5 +1,5 @@
-import { type Dialect, type Feature, hasFeature } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { type Dialect, type Feature, hasFeature } from "@landform/dialect";
 
 /** The error for a command of a newer Terraform in a dialect that lacks its `feature`; none where the dialect has it. */
 export function missingCommand(name: string, feature: Feature, dialect: Dialect): readonly Diagnostic[] {

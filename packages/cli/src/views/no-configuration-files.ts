@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 
 /** For commands that are about a configuration and find none in `directory`. */
 export function noConfigurationFiles(directory: string, { productName }: Dialect): Diagnostic {

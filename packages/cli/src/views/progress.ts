@@ -1,5 +1,6 @@
-import { type Dialect, formatAbsResourceInstance, hasFeature } from "@landform/addrs";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Value } from "@landform/cty";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { type EngineEvent, formatIdentity, type ObjectId, type ResourceEvent } from "@landform/engine";
 import type { Action } from "@landform/plan";
 import type { CommandContext } from "../command.js";

@@ -1,4 +1,3 @@
-import type { Dialect } from "@landform/addrs";
 import {
   type ConsolidatedDiagnostic,
   consolidate,
@@ -10,6 +9,7 @@ import {
   type TextStyle,
   withoutRepeats,
 } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { DeprecationLevel } from "../arguments/view-flags.js";
 import type { CommandContext } from "../command.js";
 import { showsText } from "./output-mode.js";

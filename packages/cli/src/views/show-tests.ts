@@ -1,6 +1,7 @@
-import type { Dialect, Provider } from "@landform/addrs";
+import type { Provider } from "@landform/addrs";
 import type { ModuleNode, TestFile, TestRun } from "@landform/config";
 import { hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type {
   CleanupResult,
   TestEvent,

@@ -1,5 +1,5 @@
-import { type Feature, featureNote } from "@landform/addrs";
 import { type Diagnostic, renderDiagnostic } from "@landform/diagnostics";
+import { type Feature, featureNote } from "@landform/dialect";
 import type { CommandContext, Usage } from "../command.js";
 import { showsText } from "./output-mode.js";
 import { report } from "./report.js";

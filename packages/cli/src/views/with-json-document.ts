@@ -1,4 +1,4 @@
-import { hasFeature } from "@landform/addrs";
+import { hasFeature } from "@landform/dialect";
 import { type DiagnosticDocument, diagnosticDocument, formatJson } from "@landform/json-output";
 import { takeSwitch } from "../arguments/view-flags.js";
 import type { Command } from "../command.js";

@@ -1,12 +1,6 @@
-import {
-  featureNote,
-  hasFeature,
-  isDestroyEvent,
-  type Referenceable,
-  type TriggerEvent,
-  triggerEvents,
-} from "@landform/addrs";
+import { isDestroyEvent, type Referenceable, type TriggerEvent, triggerEvents } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import { featureNote, hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   asStaticList,

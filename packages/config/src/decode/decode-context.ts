@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Scope } from "@landform/hcl";
 
 /** What decoding a block depends on besides the block. */

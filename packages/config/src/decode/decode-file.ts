@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Block, type Body, type BodySchema, contentOf } from "@landform/hcl";
 import type { ActionBlock } from "../action.js";
 import { requiredVersionsIn } from "../load/version-requirements.js";

@@ -2,11 +2,11 @@ import {
   type AbsResourceInstance,
   type ConfigResource,
   configResourceOf,
-  hasFeature,
   parseAbsResourceInstance,
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList, type DiagnosticSink, rangeBetween, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   asTraversal,

@@ -1,5 +1,6 @@
-import { hasFeature, type Resource, type ResourceMode } from "@landform/addrs";
+import type { Resource, ResourceMode } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Attribute, type Block, type BodyContent, type BodySchema, contentOf } from "@landform/hcl";
 import type { CheckRule } from "../check-rule.js";
 import { decodeActionTrigger } from "./decode-action-trigger.js";

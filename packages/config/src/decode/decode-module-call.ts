@@ -1,5 +1,6 @@
-import { formatLocalProviderConfig, hasFeature, type Reference } from "@landform/addrs";
+import { formatLocalProviderConfig, type Reference } from "@landform/addrs";
 import { type DiagnosticSink, formatRange, rangeBetween, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   asStaticMap,

@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Block,
   type Body,

@@ -1,6 +1,6 @@
-import { languageOf } from "@landform/addrs";
 import { dynamic, listOf, mapOf, type Type } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { languageOf } from "@landform/dialect";
 import { type Expression, keywordOf, parseTypeConstraint, type TypeDefaults } from "@landform/hcl";
 import type { VariableParsing } from "../variable.js";
 import type { DecodeContext } from "./decode-context.js";

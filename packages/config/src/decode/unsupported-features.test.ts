@@ -1,4 +1,4 @@
-import { dialects } from "@landform/addrs";
+import { dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { loadText, terraform, tofu } from "../testing/load-text.js";
 

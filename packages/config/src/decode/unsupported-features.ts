@@ -1,5 +1,5 @@
-import { type Dialect, type Feature, featureNote, hasFeature } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, type Feature, featureNote, hasFeature } from "@landform/dialect";
 import type { BodySchema } from "@landform/hcl";
 import type { DecodeContext } from "./decode-context.js";
 

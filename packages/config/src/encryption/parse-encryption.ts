@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { parseConfig, parseJson } from "@landform/hcl";
 import { decodeEncryption } from "./decode-encryption.js";
 import type { EncryptionConfig } from "./encryption.js";

@@ -1,4 +1,4 @@
-import { formatModule, languageOf } from "@landform/addrs";
+import { formatModule } from "@landform/addrs";
 import {
   asString,
   convert,
@@ -19,6 +19,7 @@ import {
   formatRange,
   type SourceRange,
 } from "@landform/diagnostics";
+import { languageOf } from "@landform/dialect";
 import {
   type Attribute,
   type Body,

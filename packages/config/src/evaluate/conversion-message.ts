@@ -1,5 +1,5 @@
-import { type Dialect, languageOf } from "@landform/addrs";
 import { type ConversionError, conversionErrorMessage } from "@landform/cty";
+import { type Dialect, languageOf } from "@landform/dialect";
 
 /** Why a value can't be converted, as the dialect says it. */
 export function conversionMessage(

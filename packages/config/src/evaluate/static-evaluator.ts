@@ -1,12 +1,4 @@
-import {
-  type Feature,
-  formatModule,
-  formatReference,
-  hasFeature,
-  languageOf,
-  type Module as ModulePath,
-  type Reference,
-} from "@landform/addrs";
+import { formatModule, formatReference, type Module as ModulePath, type Reference } from "@landform/addrs";
 import { dynamicUnknown, isConversionError, stringValue, type Value, withMark } from "@landform/cty";
 import {
   type Diagnostic,
@@ -16,6 +8,7 @@ import {
   nowhere,
   type SourceRange,
 } from "@landform/diagnostics";
+import { type Feature, hasFeature, languageOf } from "@landform/dialect";
 import {
   type Attribute,
   type Body,

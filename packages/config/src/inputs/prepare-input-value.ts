@@ -1,6 +1,6 @@
-import type { Dialect } from "@landform/addrs";
 import { containsMark, convert, isConversionError, unknownValue, type Value, withMark } from "@landform/cty";
 import { type DiagnosticSink, formatRange, quoted, type SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { conversionMessage } from "../evaluate/conversion-message.js";
 import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import type { VariableConfig } from "../variable.js";

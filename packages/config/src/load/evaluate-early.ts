@@ -1,5 +1,5 @@
-import { hasFeature } from "@landform/addrs";
 import { DiagnosticList, type SourceRange, type WithDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { DecodeContext } from "../decode/decode-context.js";
 import { ConstEvaluator } from "../evaluate/const-evaluator.js";
 import {

@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 
 /** The configuration files among the names of a directory, in name order. */
 export interface SelectedFiles {

@@ -1,7 +1,8 @@
 import type { Module as ModulePath } from "@landform/addrs";
-import { childModule, cleanPath, featureNote, formatModule, hasFeature, rootModule } from "@landform/addrs";
+import { childModule, cleanPath, formatModule, rootModule } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import { featureNote, hasFeature } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import type { CallEvaluator, StaticEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-evaluator.js";

@@ -1,5 +1,6 @@
-import { type Dialect, dialectAdvice, formatModule, hasFeature, parseVersion, satisfies } from "@landform/addrs";
+import { formatModule, parseVersion, satisfies } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, dialectAdvice, hasFeature } from "@landform/dialect";
 import { type Block, type Body, type BodySchema, partialContentOf } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { decodeCompatibleWith } from "../decode/decode-language.js";

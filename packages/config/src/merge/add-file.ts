@@ -3,9 +3,9 @@ import {
   formatConfigResource,
   formatLocalProviderConfig,
   formatResource,
-  hasFeature,
 } from "@landform/addrs";
 import { type DiagnosticSink, formatRange, quoted, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { CheckBlock } from "../decode/decode-check.js";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import type { DecodedFile } from "../decode/decode-file.js";

@@ -1,12 +1,7 @@
-import {
-  hasFeature,
-  type ModuleSource,
-  type ModuleSourceError,
-  parseModuleSource,
-  parseRegistrySource,
-} from "@landform/addrs";
+import { type ModuleSource, type ModuleSourceError, parseModuleSource, parseRegistrySource } from "@landform/addrs";
 import { asString, string, type Value } from "@landform/cty";
 import { type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Attribute, Expression } from "@landform/hcl";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ModuleCallBlock } from "../decode/decode-module-call.js";

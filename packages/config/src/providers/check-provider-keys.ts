@@ -1,5 +1,6 @@
-import { formatConfigResource, formatLocalProviderConfig, formatModule, hasFeature } from "@landform/addrs";
+import { formatConfigResource, formatLocalProviderConfig, formatModule } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Expression, traversalsIn } from "@landform/hcl";
 import { allResources } from "../all-resources.js";
 import type { DecodeContext } from "../decode/decode-context.js";

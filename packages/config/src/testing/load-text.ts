@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { type Dialect, dialects } from "@landform/addrs";
 import { type Diagnostic, formatRange, type WithDiagnostics } from "@landform/diagnostics";
+import { type Dialect, dialects } from "@landform/dialect";
 import type { ConfigFiles } from "../load/config-files.js";
 import { type LoadedConfig, type LoadOptions, loadConfig } from "../load/load-config.js";
 

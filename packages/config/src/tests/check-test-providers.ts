@@ -1,11 +1,6 @@
-import {
-  type Dialect,
-  formatLocalProviderConfig,
-  formatProvider,
-  type Provider,
-  providersEqual,
-} from "@landform/addrs";
+import { formatLocalProviderConfig, formatProvider, type Provider, providersEqual } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Module, PassedProvider } from "../module.js";
 import type { TestFile, TestRun } from "./test-file.js";
 

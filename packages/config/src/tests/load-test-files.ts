@@ -1,5 +1,6 @@
-import { cleanPath, type Dialect } from "@landform/addrs";
+import { cleanPath } from "@landform/addrs";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { parseConfig, parseJson } from "@landform/hcl";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ConfigFiles } from "../load/config-files.js";

@@ -1,8 +1,8 @@
 import { configResourceOf, formatConfigResource } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
 import type { State } from "@landform/state";
+import { objectBefore } from "../graph/ordering/object-before.js";
 import type { ApplyVertex, Vertex } from "../graph/vertex.js";
-import { objectBefore } from "../ordering/object-before.js";
 import type { Sketch } from "./sketch.js";
 
 /**

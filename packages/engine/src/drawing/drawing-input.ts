@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import type { Dialect } from "@landform/dialect";
 import type { State } from "@landform/state";
 import type { Schemas } from "../providers/schemas.js";
 

@@ -1,5 +1,6 @@
-import type { Dialect, Reference } from "@landform/addrs";
+import type { Reference } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Body } from "@landform/hcl";
 import { referencesInBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";

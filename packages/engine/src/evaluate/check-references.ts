@@ -5,7 +5,7 @@ import { checkSteps } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
 import { resourceSchema, type Schemas } from "../providers/schemas.js";
-import { checkListSteps } from "../query/check-list-steps.js";
+import { checkListSteps } from "./check-list-steps.js";
 import { type DeprecationContext, reportDeprecatedAttributes } from "./deprecated-attributes.js";
 import { resourceConfig } from "./resource-config.js";
 import { actionUnavailable, selfUnavailable, undeclaredModule, undeclaredResource } from "./undeclared.js";

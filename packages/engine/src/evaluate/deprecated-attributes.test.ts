@@ -1,4 +1,4 @@
-import { dialects } from "@landform/addrs";
+import { dialects } from "@landform/dialect";
 import { attr, createProvider, defineDataSource, defineProvider, defineResource } from "@landform/provider-sdk";
 import { expect, it } from "vitest";
 import { validate } from "../operations/validate.js";

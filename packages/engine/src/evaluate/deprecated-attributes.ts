@@ -1,4 +1,4 @@
-import { type Dialect, formatReference, formatResource, hasFeature, type Reference } from "@landform/addrs";
+import { formatReference, formatResource, type Reference } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import { objectValue, unknownValue, type Value } from "@landform/cty";
 import {
@@ -9,6 +9,7 @@ import {
   rangeBetween,
   type SourceRange,
 } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { BlockSchema } from "@landform/schema";
 import { warningAt } from "../diagnostics.js";
 import { deprecatedValueUsed, markDeprecated } from "./deprecated-value.js";

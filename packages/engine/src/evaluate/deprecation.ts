@@ -21,9 +21,9 @@ import {
 } from "@landform/diagnostics";
 import { type Body, type Expression, justAttributes } from "@landform/hcl";
 import { warningAt } from "../diagnostics.js";
-import { rangeAtPath } from "../resource/range-at-path.js";
 import { isDeprecatedValueMark, markedValueUsed } from "./deprecated-value.js";
 import type { LiveModule } from "./live-module.js";
+import { rangeAtPath } from "./range-at-path.js";
 
 type UseOfDeprecated = Extract<DiagnosticExtra, { kind: "deprecation" }>;
 

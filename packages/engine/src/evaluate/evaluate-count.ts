@@ -1,6 +1,6 @@
-import type { Dialect } from "@landform/addrs";
 import { asNumber, compareNumbers, number, toSafeInteger, withoutMarks } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { convertArgument, evaluateValue } from "./evaluate-value.js";

@@ -1,4 +1,4 @@
-import { hasFeature, languageOf } from "@landform/addrs";
+import { hasFeature, languageOf } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { OperationContext } from "../operation.js";

@@ -1,5 +1,6 @@
-import { languageOf, type Resource } from "@landform/addrs";
+import type { Resource } from "@landform/addrs";
 import type { Value } from "@landform/cty";
+import { languageOf } from "@landform/dialect";
 import type { FunctionTable, Scope } from "@landform/hcl";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { Schemas } from "../providers/schemas.js";

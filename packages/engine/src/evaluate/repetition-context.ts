@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { ModuleScope } from "./module-scope.js";
 
 export interface RepetitionContext {

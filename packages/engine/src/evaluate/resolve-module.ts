@@ -1,4 +1,4 @@
-import { type Dialect, hasFeature, instanceKeyOf, isInstanceKeyError } from "@landform/addrs";
+import { instanceKeyOf, isInstanceKeyError } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import {
   dynamic,
@@ -12,6 +12,7 @@ import {
   type Value,
 } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ResolvedReference, ScopeReference, TraversalStep } from "@landform/hcl";
 import type { LiveCall, LiveModule } from "./live-module.js";
 import { attributeName, malformed, referenceRange, unresolved } from "./resolved.js";

@@ -1,14 +1,8 @@
-import {
-  type Dialect,
-  formatResourceOnce,
-  hasFeature,
-  instanceKeyOf,
-  isInstanceKeyError,
-  type Resource,
-} from "@landform/addrs";
+import { formatResourceOnce, instanceKeyOf, isInstanceKeyError, type Resource } from "@landform/addrs";
 import { directoryFromRoot, type ResourceConfig, undeclaredLocal, undeclaredVariable } from "@landform/config";
 import { boolValue, emptyObjectValue, emptyTupleValue, stringValue, type Value, withMark } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { didYouMean, type ResolvedReference, type ScopeReference, type TraversalStep } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import type { LiveModule } from "./live-module.js";

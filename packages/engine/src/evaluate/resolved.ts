@@ -1,6 +1,7 @@
-import { type Dialect, parseReference } from "@landform/addrs";
+import { parseReference } from "@landform/addrs";
 import { dynamicUnknown } from "@landform/cty";
 import { type DiagnosticSink, rangeBetween, type SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { ResolvedReference, ScopeReference } from "@landform/hcl";
 
 /** The answer for a reference that was reported: unknown, with nothing left for the evaluator to complain about. */

@@ -1,14 +1,7 @@
-import {
-  type Dialect,
-  featureNote,
-  formatModule,
-  formatResource,
-  hasFeature,
-  type Module,
-  type Resource,
-} from "@landform/addrs";
+import { formatModule, formatResource, type Module, type Resource } from "@landform/addrs";
 import type { Module as ModuleConfig, ModuleNode } from "@landform/config";
 import { type Diagnostic, memoize, type SourceRange } from "@landform/diagnostics";
+import { type Dialect, featureNote, hasFeature } from "@landform/dialect";
 import { didYouMean } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { resourceConfig } from "./resource-config.js";

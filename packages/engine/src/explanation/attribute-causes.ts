@@ -1,11 +1,11 @@
 import { containsMark, hasMark, isWhollyKnown, type Path, type Value } from "@landform/cty";
 import { type AttributeCause, type Cause, isReplace, type Written } from "@landform/plan";
 import { attributeAtPath, markSensitive } from "@landform/schema";
+import { writtenAt } from "../evaluate/written-argument.js";
 import { valueAt } from "../resource/value-at.js";
 import { differingPaths, overlap } from "./differing-paths.js";
 import type { Explaining } from "./explaining.js";
 import { findOrigins, traceExpression } from "./find-origins.js";
-import { writtenAt } from "./written-argument.js";
 
 /**
  * Why an object gets other values: the attributes that the configuration speaks of, that somebody else changed, or that

@@ -1,5 +1,6 @@
-import { childModuleInstance, configResourceOf, type Dialect } from "@landform/addrs";
+import { childModuleInstance, configResourceOf } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import type { Dialect } from "@landform/dialect";
 import type {
   Action,
   Cause,
@@ -13,17 +14,17 @@ import type {
 } from "@landform/plan";
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
+import { anyKey, existence, type Selector } from "../evaluate/selector.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import { type RemovedBlock, removalOf, removedBlocks } from "../refactoring/removed-blocks.js";
-import { type Place, ReferenceSources } from "../relevance/reference-sources.js";
 import { canTrigger } from "../resource/replace-triggers.js";
+import { type Place, ReferenceSources } from "../walk/relevance/reference-sources.js";
 import { attributeCauses } from "./attribute-causes.js";
 import type { Explaining } from "./explaining.js";
 import { type OriginInput, traceExpression } from "./find-origins.js";
 import { indexMoves, type MoveIndex, moveCauses } from "./move-causes.js";
 import { leadsToChange, pendingDependencies } from "./pending-dependencies.js";
 import { PlannedChanges } from "./planned-changes.js";
-import { anyKey, existence, type Selector } from "./selector.js";
 
 /** What a plan was made from. It can be one that was read from a file, whichever program wrote it. */
 export interface ExplainInput {

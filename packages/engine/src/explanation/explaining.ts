@@ -1,7 +1,7 @@
 import type { ResourceConfig } from "@landform/config";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
-import type { Place } from "../relevance/reference-sources.js";
+import type { Place } from "../walk/relevance/reference-sources.js";
 import type { OriginInput } from "./find-origins.js";
 
 /** What explaining one change takes. */

@@ -10,12 +10,12 @@ import {
 import type { Type } from "@landform/cty";
 import { type Expression, functionCallsIn, traversalsIn } from "@landform/hcl";
 import type { Action, Origin, Written } from "@landform/plan";
+import { type Part, partAt } from "../evaluate/part-at.js";
 import { resourceConfig } from "../evaluate/resource-config.js";
-import type { Place, PlacedReference, ReferenceSources } from "../relevance/reference-sources.js";
+import { anyKey, existence, formatSelector, keyOf, matches, type Selector, selectorId } from "../evaluate/selector.js";
+import type { Place, PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
 import { findUses, type Use, useOf } from "./find-uses.js";
-import { type Part, partAt } from "./part-at.js";
 import type { PlannedChanges } from "./planned-changes.js";
-import { anyKey, existence, formatSelector, keyOf, matches, type Selector, selectorId } from "./selector.js";
 
 export interface OriginInput {
   readonly sources: ReferenceSources;

@@ -18,8 +18,7 @@ import {
   traversalsIn,
 } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
-import { pathOf } from "../relevance/relevant-attributes.js";
-import type { Part } from "./part-at.js";
+import type { Part } from "../evaluate/part-at.js";
 import {
   anyKey,
   existence,
@@ -31,7 +30,8 @@ import {
   selectorId,
   selectorOf,
   stepOf,
-} from "./selector.js";
+} from "../evaluate/selector.js";
+import { pathOf } from "../walk/relevance/relevant-attributes.js";
 
 /** A reference, and the part of its subject that is used. */
 export interface Use {

@@ -4,7 +4,7 @@ import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
 import { type Expression, span } from "@landform/hcl";
 import { expressionsInBody, referencesIn } from "@landform/lang";
 import type { Origin } from "@landform/plan";
-import type { PlacedReference } from "../relevance/reference-sources.js";
+import type { PlacedReference } from "../walk/relevance/reference-sources.js";
 import type { Explaining } from "./explaining.js";
 import { findOrigins, handlesSecret, originName } from "./find-origins.js";
 

@@ -8,9 +8,9 @@ import {
 } from "@landform/addrs";
 import { addToGroup } from "@landform/diagnostics";
 import { type Action, isComplete, isReplace, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { existence, type Selector, selectorId, selects } from "../evaluate/selector.js";
 import { differingSensitivity } from "../resource/marks.js";
 import { differingPaths } from "./differing-paths.js";
-import { existence, type Selector, selectorId, selects } from "./selector.js";
 
 /** Looks up the changes and the drift of a plan. In an address, an omitted key stands for all instances. */
 export class PlannedChanges {

@@ -1,8 +1,6 @@
 import type { Graph } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
-import { type InstanceActions, indexInstanceActions } from "../invocations/index-invocations.js";
-import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext } from "../operation.js";
 import type { Schemas } from "../providers/schemas.js";
 import { importsByTarget } from "../refactoring/import-targets.js";
@@ -12,6 +10,8 @@ import type { ApplyGraphInput } from "./apply-graph-input.js";
 import { buildGraph } from "./build-graph.js";
 import { configGraph, wholeGraph } from "./config-graph.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
+import { type InstanceActions, indexInstanceActions } from "./index-invocations.js";
+import { parseInvoke } from "./parse-invoke.js";
 import { resourceFacts } from "./resource-facts.js";
 import { parseSelection } from "./selection.js";
 import { disconnectImports } from "./transforms/disconnect-imports.js";

@@ -1,5 +1,6 @@
-import type { AbsActionInstance, Dialect } from "@landform/addrs";
+import type { AbsActionInstance } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import type { Dialect } from "@landform/dialect";
 import type { Schemas } from "../providers/schemas.js";
 import type { StateIndex } from "../state-index.js";
 import type { DestroySelection } from "./select-to-destroy.js";

@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { GraphRecipe, GraphTransform } from "./build-graph.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { addActionBlocks } from "./transforms/add-action-blocks.js";

@@ -1,5 +1,6 @@
-import { type AbsResourceInstance, type ConfigResource, type Dialect, parseTarget, type Target } from "@landform/addrs";
+import { type AbsResourceInstance, type ConfigResource, parseTarget, type Target } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { warningAt } from "../diagnostics.js";
 import { TargetSet } from "./target-set.js";
 

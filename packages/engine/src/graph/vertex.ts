@@ -1,7 +1,6 @@
 import {
   type AbsActionInstance,
   type AbsProviderConfig,
-  type ActionAddress,
   type ConfigResource,
   formatAbsActionInstance,
   formatAbsProviderConfig,
@@ -27,6 +26,7 @@ import type { Expression } from "@landform/hcl";
 import type { InvocationTrigger, ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import type { ResourceState } from "@landform/state";
+import { formatActionBlock, inModule } from "../config-tree.js";
 
 /** What a graph is made of. */
 export type Vertex = ConfigVertex | ChangeVertex;
@@ -229,16 +229,8 @@ function expandable(vertex: { readonly module: ModuleNode }, name: string): stri
   return `${inModule(vertex, name)} (expand)`;
 }
 
-export function formatActionBlock(vertex: { readonly module: ModuleNode; readonly config: ActionAddress }): string {
-  return inModule(vertex, formatAction(vertex.config));
-}
-
 export function formatVariable(vertex: VariableVertex): string {
   return inModule(vertex, `var.${vertex.config.name}`);
-}
-
-function inModule({ module: { path } }: { readonly module: ModuleNode }, name: string): string {
-  return path.length === 0 ? name : `${formatModule(path)}.${name}`;
 }
 
 function objectName({ change, deposedKey }: DestroyVertex): string {

@@ -1,10 +1,10 @@
-import { hasFeature } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { isApplyable, isReplace, type Plan } from "@landform/plan";
 import { modulesIn } from "../config-tree.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
-import { timingOf } from "../invocations/trigger-events.js";
+import { timingOf } from "../graph/trigger-events.js";
 import type { OperationContext } from "../operation.js";
 import type { Schemas } from "../providers/schemas.js";
 

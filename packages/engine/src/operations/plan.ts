@@ -1,44 +1,39 @@
-import {
-  type AbsActionInstance,
-  type ConfigResource,
-  formatAbsResource,
-  formatConfigResource,
-  hasFeature,
-} from "@landform/addrs";
+import { type AbsActionInstance, type ConfigResource, formatAbsResource, formatConfigResource } from "@landform/addrs";
 import type { CheckConfig } from "@landform/config";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
-import { declareChecks, expectRootOutputs } from "../checks/declare-checks.js";
-import { checkInvocations } from "../deferral/check-invocations.js";
-import { deferDeletions } from "../deferral/defer-deletions.js";
 import { errorAt, executionHalted, warningAt } from "../diagnostics.js";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
-import { withPlaceholders } from "../generated-config/placeholders.js";
 import { buildGraph } from "../graph/build-graph.js";
 import { configGraph, graphWithoutImports } from "../graph/config-graph.js";
 import { destroyPlanGraph } from "../graph/destroy-plan-graph.js";
+import { excludedMoves } from "../graph/excluded-moves.js";
+import { parseInvoke } from "../graph/parse-invoke.js";
 import { resourceFacts } from "../graph/resource-facts.js";
 import { neededBy, selectToDestroy } from "../graph/select-to-destroy.js";
 import { parseSelection, type Selection, selectionWarning } from "../graph/selection.js";
 import type { ConfigVertex } from "../graph/vertex.js";
-import { parseInvoke } from "../invocations/parse-invoke.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
-import { excludedMoves } from "../refactoring/excluded-moves.js";
 import { missingImportTargets, notGenerated } from "../refactoring/import-targets.js";
 import { blockedMoves, type Moves, moveObjects, noMoves } from "../refactoring/move-objects.js";
 import { forgottenObjects, type RemovedBlock, removedBlocks, stillDeclared } from "../refactoring/removed-blocks.js";
 import { unconvertedMoves } from "../refactoring/unconverted-moves.js";
 import { validateMoves } from "../refactoring/validate-moves.js";
+import { declareChecks, expectRootOutputs } from "../resource/checks/declare-checks.js";
+import { nothingFound } from "../resource/findings.js";
+import { withPlaceholders } from "../resource/generated-config/placeholders.js";
 import { indexState, type StateIndex } from "../state-index.js";
 import { checkableObjects } from "../walk/evaluate-check.js";
-import { nothingFound } from "../walk/findings.js";
 import { inspectionOf } from "../walk/inspect.js";
+import { checkInvocations } from "../walk/invocations/check-invocations.js";
 import { assemblePlan } from "../walk/plan/assemble-plan.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
+import { deferDeletions } from "../walk/plan/defer-deletions.js";
 import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { PlanRun } from "../walk/plan/plan-run.js";

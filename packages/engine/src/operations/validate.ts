@@ -9,9 +9,9 @@ import type { ProviderInstances } from "../providers/provider-instances.js";
 import type { Schemas } from "../providers/schemas.js";
 import { withProviders } from "../providers/with-providers.js";
 import { missingModules } from "../refactoring/import-targets.js";
-import { validateUndeclaredImports } from "../refactoring/validate-imports.js";
 import { indexState } from "../state-index.js";
 import { createRun } from "../walk/create-run.js";
+import { validateUndeclaredImports } from "../walk/imports/validate-imports.js";
 import { validateVertex } from "../walk/validate/validate-vertex.js";
 import { recordValue, walk } from "../walk/walk.js";
 

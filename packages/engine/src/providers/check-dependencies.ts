@@ -1,12 +1,13 @@
-import { type Dialect, formatProvider, isBuiltInProvider, type Provider } from "@landform/addrs";
+import { formatProvider, isBuiltInProvider, type Provider } from "@landform/addrs";
 import { allResources, type Module, type ModuleNode } from "@landform/config";
 import { compareStrings } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 import type { OperationContext } from "../operation.js";
-import type { ProvisionerInstances } from "../provisioners/provisioner-instances.js";
 import { providerNamed } from "./provider-for.js";
+import type { ProvisionerInstances } from "./provisioner-instances.js";
 
 /** Report the providers and provisioners that a configuration asks for, in use or not, and that are not there. */
 export function checkDependencies(

@@ -1,6 +1,7 @@
-import { type Dialect, formatProvider, hasFeature, type Provider } from "@landform/addrs";
+import { formatProvider, type Provider } from "@landform/addrs";
 import { allResources, type ModuleNode } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { joinSchemaProblems, type ProviderDiagnostic, type ProviderSchemas } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
 import { modulesIn } from "../config-tree.js";

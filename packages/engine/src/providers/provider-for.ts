@@ -1,6 +1,5 @@
 import {
   type AbsProviderConfig,
-  type Dialect,
   formatAbsProviderConfig,
   formatConfigResource,
   formatLocalProviderConfig,
@@ -11,10 +10,10 @@ import {
 } from "@landform/addrs";
 import type { ActionConfig, Module, ModuleNode, ProviderConfig, ResourceConfig } from "@landform/config";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
-import { callerOf, moduleAt } from "../config-tree.js";
+import { callerOf, formatActionBlock, moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
-import { formatActionBlock } from "../graph/vertex.js";
 
 /** Where provider configurations are looked up. */
 export interface ProviderLookup {

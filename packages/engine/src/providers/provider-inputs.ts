@@ -1,12 +1,8 @@
-import {
-  type AbsProviderConfig,
-  type Dialect,
-  formatAbsProviderConfig,
-  type LocalProviderConfig,
-} from "@landform/addrs";
+import { type AbsProviderConfig, formatAbsProviderConfig, type LocalProviderConfig } from "@landform/addrs";
 import type { Module } from "@landform/config";
 import { stringValue } from "@landform/cty";
 import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { type Attribute, type Body, mergeBodies, partialContentOf } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { providerNamed } from "./provider-for.js";

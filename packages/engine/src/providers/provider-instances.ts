@@ -8,7 +8,7 @@ import {
 import { addToGroup, invariant } from "@landform/diagnostics";
 import type { Provider, ProviderSchemas } from "@landform/provider-protocol";
 import type { ProviderSource } from "../operation.js";
-import { ProvisionerInstances, type ProvisionerSource } from "../provisioners/provisioner-instances.js";
+import { ProvisionerInstances, type ProvisionerSource } from "./provisioner-instances.js";
 
 /** A running provider that knows its configuration. */
 export interface ConfiguredProvider {

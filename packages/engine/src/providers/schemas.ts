@@ -2,7 +2,7 @@ import { formatProvider, type Provider } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import type { ProviderSchemas, SchemaMap } from "@landform/provider-protocol";
 import type { BlockSchema, Schema } from "@landform/schema";
-import type { ProvisionerInstances } from "../provisioners/provisioner-instances.js";
+import type { ProvisionerInstances } from "./provisioner-instances.js";
 
 /** The schemas of all providers and provisioners that a run has to do with. */
 export class Schemas {

@@ -1,13 +1,12 @@
 import {
-  type Dialect,
   formatModuleInstance,
   formatMoveEndpoint,
-  hasFeature,
   type InstanceKey,
   type ModuleInstance,
   moduleOf,
 } from "@landform/addrs";
 import type { ModuleCall, ModuleNode } from "@landform/config";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ResourceState, State } from "@landform/state";
 import { moduleAt } from "../config-tree.js";
 import { resourceConfig } from "../evaluate/resource-config.js";

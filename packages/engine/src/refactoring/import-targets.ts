@@ -1,12 +1,7 @@
-import {
-  type ConfigResource,
-  type Dialect,
-  formatAbsResourceInstance,
-  formatConfigResource,
-  formatResource,
-} from "@landform/addrs";
+import { type ConfigResource, formatAbsResourceInstance, formatConfigResource, formatResource } from "@landform/addrs";
 import type { ImportConfig, ModuleNode } from "@landform/config";
 import { type Diagnostic, groupBy, memoize } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { moduleAt, modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 

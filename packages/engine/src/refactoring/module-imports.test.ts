@@ -1,5 +1,6 @@
-import { dialects, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import { dynamicNull } from "@landform/cty";
+import { dialects } from "@landform/dialect";
 import { expect, it } from "vitest";
 import { object, run } from "../testing/action-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";

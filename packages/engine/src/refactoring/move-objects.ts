@@ -1,7 +1,6 @@
 import {
   type AbsResource,
   type AbsResourceInstance,
-  type Dialect,
   formatAbsResource,
   formatAbsResourceInstance,
   formatModuleInstance,
@@ -11,6 +10,7 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, invariant, type SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { type ResourceState, type State, WorkingState } from "@landform/state";
 import { warningAt } from "../diagnostics.js";
 import { impliedMoves } from "./implied-moves.js";

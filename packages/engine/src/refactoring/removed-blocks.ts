@@ -1,6 +1,5 @@
 import {
   type ConfigResource,
-  type Dialect,
   formatAbsResourceInstance,
   formatConfigResource,
   formatModule,
@@ -8,6 +7,7 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode, ProvisionerConfig } from "@landform/config";
 import { type Diagnostic, groupBy, memoize, type SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Block } from "@landform/hcl";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { moduleAt, modulesIn } from "../config-tree.js";

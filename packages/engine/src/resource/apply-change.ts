@@ -1,4 +1,3 @@
-import type { Dialect } from "@landform/addrs";
 import {
   conforms,
   formatPath,
@@ -9,12 +8,12 @@ import {
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Action } from "@landform/plan";
 import type { ApplyResourceResponse } from "@landform/provider-protocol";
 import { assertObjectCompatible, formatProblem, withoutWriteOnly } from "@landform/schema";
 import { unknownAsNull } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
-import { withRetries } from "../limits/with-retries.js";
 import { keepsToItself } from "./check-write-only.js";
 import { knownIdentity } from "./identity.js";
 import { withConfigMarks } from "./marks.js";
@@ -22,6 +21,7 @@ import type { PlannedChange } from "./plan-change.js";
 import { type ProviderDiagnosticContext, reportFromProvider } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
+import { withRetries } from "./with-retries.js";
 
 /** What there is after a provider changed something. */
 export interface Outcome {

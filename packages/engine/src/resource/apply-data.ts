@@ -1,10 +1,10 @@
 import { isWhollyKnown } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { ResourceInstanceChange } from "@landform/plan";
-import { conditionsHold } from "../checks/instance-conditions.js";
 import { errorAt } from "../diagnostics.js";
-import type { Effect } from "../walk/findings.js";
+import { conditionsHold } from "./checks/instance-conditions.js";
 import { evaluateConfig } from "./evaluate-config.js";
+import type { Effect } from "./findings.js";
 import { managerOf } from "./manager-of.js";
 import type { InstanceFindings } from "./plan-managed.js";
 import { readChecked } from "./read-checked.js";

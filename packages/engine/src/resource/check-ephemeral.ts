@@ -1,10 +1,10 @@
-import type { Dialect } from "@landform/addrs";
 import { containsMark, formatPath, type Path, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
 import { type Diagnostic, type DiagnosticSink, formatRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Body } from "@landform/hcl";
 import { attributeAtPath, type BlockSchema } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
-import { rangeAtPath } from "./range-at-path.js";
+import { rangeAtPath } from "../evaluate/range-at-path.js";
 
 /** Report ephemeral values where an object that is stored can't have them: everywhere but in write-only attributes. */
 export function checkEphemeral(

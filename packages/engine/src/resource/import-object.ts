@@ -1,13 +1,14 @@
-import { type Dialect, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsResourceInstance } from "@landform/addrs";
 import { conforms } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { ImportedObject } from "@landform/provider-protocol";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
-import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
-import type { ResolvedImport } from "../refactoring/resolve-imports.js";
+import type { ResolvedImport } from "../refactoring/resolved-import.js";
 import { keepsToItself } from "./check-write-only.js";
+import { offerDeferral } from "./deferral/deferral-sink.js";
 import { formatIdentity } from "./format-identity.js";
 import { knownIdentity } from "./identity.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";

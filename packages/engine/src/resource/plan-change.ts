@@ -22,9 +22,9 @@ import {
   withoutWriteOnly,
 } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
-import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
+import { offerDeferral } from "./deferral/deferral-sink.js";
 import { answeredIdentity } from "./identity.js";
 import { ignoreChanges } from "./ignore-changes.js";
 import { sameSensitivity, withConfigMarks } from "./marks.js";

@@ -3,9 +3,9 @@ import { isWhollyKnown, nullValue, type Value, withoutMarksDeepWithPaths } from 
 import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import type { ActionReason } from "@landform/plan";
 import { plannedUnknownObject } from "@landform/schema";
-import { conditionsHold } from "../checks/instance-conditions.js";
-import type { Effect } from "../walk/findings.js";
+import { conditionsHold } from "./checks/instance-conditions.js";
 import { evaluateConfig } from "./evaluate-config.js";
+import type { Effect } from "./findings.js";
 import { managerOf } from "./manager-of.js";
 import { withConfigMarks } from "./marks.js";
 import { type InstanceFindings, type PlanOptions, placed } from "./plan-managed.js";

@@ -1,10 +1,10 @@
-import { hasFeature } from "@landform/addrs";
 import { nullValue, withoutMarksDeep } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, noBytes } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { ActionReason } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
-import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
+import { offerDeferral } from "./deferral/deferral-sink.js";
 import type { PlannedChange } from "./plan-change.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";

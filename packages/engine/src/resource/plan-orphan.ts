@@ -3,7 +3,7 @@ import { nullValue } from "@landform/cty";
 import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import type { ActionReason } from "@landform/plan";
 import { warningAt } from "../diagnostics.js";
-import type { Effect } from "../walk/findings.js";
+import type { Effect } from "./findings.js";
 import type { FoundObject } from "./found-object.js";
 import { planRemoval } from "./plan-destroy.js";
 import { type PlanOptions, placed } from "./plan-managed.js";

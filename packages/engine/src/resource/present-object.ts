@@ -4,7 +4,7 @@ import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
 import type { Action } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
 import type { Move } from "../refactoring/move-objects.js";
-import type { Effect } from "../walk/findings.js";
+import type { Effect } from "./findings.js";
 import type { FoundObject } from "./found-object.js";
 import { managerOf } from "./manager-of.js";
 import { moveStored } from "./move-stored.js";

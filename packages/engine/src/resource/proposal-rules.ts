@@ -1,4 +1,4 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ProposalRules } from "@landform/schema";
 
 /** How the release that `dialect` stands for builds a proposed new state. */

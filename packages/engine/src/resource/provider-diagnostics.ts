@@ -2,7 +2,7 @@ import type { Path } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { Body } from "@landform/hcl";
 import { isLostAnswer, type ProviderDiagnostic } from "@landform/provider-protocol";
-import { rangeAtPath } from "./range-at-path.js";
+import { rangeAtPath } from "../evaluate/range-at-path.js";
 import type { ResourceInstance } from "./resource-block.js";
 
 /** What a provider's answer is about. */

@@ -1,7 +1,7 @@
 import { formatModule, formatModuleInstance, moduleOf } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import type { Effect } from "../walk/findings.js";
+import type { Effect } from "./findings.js";
 import { readData } from "./read-data.js";
 import type { ConfiguredInstance } from "./resource-block.js";
 

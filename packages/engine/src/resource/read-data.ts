@@ -1,7 +1,7 @@
 import { conforms, isWhollyKnown, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
 import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
-import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
+import { offerDeferral } from "./deferral/deferral-sink.js";
 import { withConfigMarks } from "./marks.js";
 import { objectId } from "./object-id.js";
 import { reportFromProvider } from "./provider-diagnostics.js";

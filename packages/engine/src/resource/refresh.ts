@@ -2,9 +2,9 @@ import { conforms, isWhollyKnown, markAtPaths, type Value, withoutMarksDeepWithP
 import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import { markSensitive, normalizeLegacyObject } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
-import { offerDeferral } from "../deferral/deferral-sink.js";
 import { errorAt } from "../diagnostics.js";
 import { keepsToItself } from "./check-write-only.js";
+import { offerDeferral } from "./deferral/deferral-sink.js";
 import { knownIdentity } from "./identity.js";
 import { objectId } from "./object-id.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";

@@ -1,19 +1,26 @@
 import {
-  type Dialect,
+  type AbsResource,
   formatModuleInstance,
   formatReferenceable,
+  type InstanceKey,
   parseReference,
   type Reference,
 } from "@landform/addrs";
 import { attributeStep, type Path, type PathStep, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { type Expression, evaluate, type Scope, type Traversal, traversalOf } from "@landform/hcl";
 import { type Action, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt } from "../diagnostics.js";
 import { reportDeprecated } from "../evaluate/deprecation.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { moduleWords } from "../evaluate/undeclared.js";
-import type { PlanResults } from "../walk/plan/plan-results.js";
+
+/** The changes that the walk has planned so far. */
+interface PlannedChanges {
+  changesOf(resource: AbsResource): ReadonlyMap<InstanceKey, ResourceInstanceChange>;
+}
+
 import { sameSensitivity } from "./marks.js";
 import { valueAt } from "./value-at.js";
 
@@ -22,7 +29,7 @@ export function isTriggered(
   triggers: readonly Expression[],
   module: LiveModule,
   scope: Scope,
-  { results, dialect }: { readonly results: PlanResults; readonly dialect: Dialect },
+  { results, dialect }: { readonly results: PlannedChanges; readonly dialect: Dialect },
   diags: DiagnosticSink,
 ): boolean {
   return triggers.some((expression) => {
@@ -69,7 +76,7 @@ function staticTraversal(expression: Expression, scope: Scope, diags: Diagnostic
 function referredChanges(
   { subject }: Reference,
   { address: module }: LiveModule,
-  results: PlanResults,
+  results: PlannedChanges,
 ): readonly ResourceInstanceChange[] {
   if (subject.kind === "resource") return [...results.changesOf({ module, resource: subject.resource }).values()];
   if (subject.kind !== "resourceInstance") return [];

@@ -1,17 +1,18 @@
-import { type AbsResourceInstance, type Dialect, formatAbsProviderConfig, formatProvider } from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsProviderConfig, formatProvider } from "@landform/addrs";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
 import type { ObjectType } from "@landform/cty";
 import type { Limiter } from "@landform/dag";
 import { quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { ResourceCapabilities } from "@landform/provider-protocol";
 import type { IdentitySchema, Schema } from "@landform/schema";
-import type { DeferralSink } from "../deferral/deferral-sink.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
-import type { ResourceLimit } from "../limits/resource-limit.js";
 import type { EngineEvent } from "../operation.js";
+import type { ResourceLimit } from "../providers/limits/resource-limit.js";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { ConfiguredProvider } from "../providers/provider-instances.js";
-import type { ProvisionerInstances } from "../provisioners/provisioner-instances.js";
+import type { ProvisionerInstances } from "../providers/provisioner-instances.js";
+import type { DeferralSink } from "./deferral/deferral-sink.js";
 
 /** What all instances of one resource block share. */
 export interface ResourceBlock {

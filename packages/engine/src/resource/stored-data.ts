@@ -1,6 +1,6 @@
-import { hasFeature } from "@landform/addrs";
 import { markAtPaths, type Value, withoutMarksDeep, withoutMarksDeepWithPaths } from "@landform/cty";
 import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { hasSensitive } from "@landform/schema";
 import type { StoredObject } from "@landform/state";
 import type { ResourceInstance } from "./resource-block.js";

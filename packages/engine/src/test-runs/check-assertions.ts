@@ -1,13 +1,13 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
 import { type CheckRule, conversionMessage, type TestRun } from "@landform/config";
 import { asBool, bool, convert, isConversionError, type Value, withoutMarks } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { type Expression, evaluate, expressionError, type Scope } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
-import { errorMessage } from "../checks/condition.js";
 import { comparedIn, errorAt, valueError } from "../diagnostics.js";
 import { referenceRange, unresolved } from "../evaluate/resolved.js";
 import type { Inspection } from "../operation.js";
+import { errorMessage } from "../resource/checks/condition.js";
 import { assertionDetails } from "./assertion-details.js";
 import { explainRunInAssertion, explainUnknownRun, type RunOutputs, resolveRun } from "./resolve-run.js";
 import { type TestStatus, worstOf } from "./test-results.js";

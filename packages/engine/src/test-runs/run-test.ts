@@ -1,7 +1,7 @@
-import { hasFeature } from "@landform/addrs";
 import type { ModuleNode, RawInput, TestFile, TestRun } from "@landform/config";
 import { emptyObjectValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { formatTraversal } from "@landform/hcl";
 import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";

@@ -1,5 +1,4 @@
 import {
-  type Dialect,
   formatAbsProviderConfig,
   formatLocalProviderConfig,
   formatModule,
@@ -20,12 +19,13 @@ import {
 } from "@landform/config";
 import { dynamicNull, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { Scope } from "@landform/hcl";
 import type { State } from "@landform/state";
 import { errorAt, warningAt } from "../diagnostics.js";
-import { Mocks } from "../mocks/mocks.js";
 import type { TestSetting } from "../operation.js";
 import { usedProviders } from "../providers/load-schemas.js";
+import { Mocks } from "../providers/mocks/mocks.js";
 import { providerNamed } from "../providers/provider-for.js";
 import { checkOverrides, idleOverrides } from "./check-overrides.js";
 

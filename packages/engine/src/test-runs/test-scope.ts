@@ -1,4 +1,3 @@
-import { type Dialect, languageOf } from "@landform/addrs";
 import {
   type InputValue,
   markInput,
@@ -11,6 +10,7 @@ import {
 } from "@landform/config";
 import { objectValue, stringValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, hasErrors, type SourceRange } from "@landform/diagnostics";
+import { type Dialect, languageOf } from "@landform/dialect";
 import { evaluate, type FunctionTable, parseExpression, type Scope } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";

@@ -1,7 +1,8 @@
-import { type Dialect, formatReference, hasFeature, type Reference } from "@landform/addrs";
+import { formatReference, type Reference } from "@landform/addrs";
 import type { TestFile, TestRun } from "@landform/config";
 import { asMap, asString, isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
 import { errorAt, warningAt } from "../diagnostics.js";

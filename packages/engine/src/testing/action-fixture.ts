@@ -1,5 +1,5 @@
-import { type Dialect, dialects } from "@landform/addrs";
 import { hasErrors } from "@landform/diagnostics";
+import { type Dialect, dialects } from "@landform/dialect";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { apply } from "../operations/apply.js";
 import { plan } from "../operations/plan.js";

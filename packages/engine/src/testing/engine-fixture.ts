@@ -1,7 +1,8 @@
-import { type Dialect, formatAbsResourceInstance, formatProvider, languageOf } from "@landform/addrs";
+import { formatAbsResourceInstance, formatProvider } from "@landform/addrs";
 import { type ConfigFiles, loadConfig, type ModuleNode } from "@landform/config";
 import { asString, emptyObjectValue, getAttribute } from "@landform/cty";
 import { type Diagnostic, formatRange, hasErrors } from "@landform/diagnostics";
+import { type Dialect, languageOf } from "@landform/dialect";
 import { functionTable } from "@landform/lang";
 import type { Provisioner } from "@landform/provider-protocol";
 import { emptyState, type State, type StoredObject } from "@landform/state";

@@ -10,8 +10,8 @@ import { evaluateBody } from "../evaluate/evaluate-value.js";
 import { type InstanceData, instanceData, instanceKeys, noInstanceData } from "../evaluate/repetition.js";
 import { settled } from "../evaluate/settled.js";
 import type { ProviderVertex } from "../graph/vertex.js";
+import { type Effect, type Findings, nothingFound } from "../resource/findings.js";
 import { reportFromProvider } from "../resource/provider-diagnostics.js";
-import { type Effect, type Findings, nothingFound } from "./findings.js";
 import type { Run } from "./run.js";
 
 /** Start a provider and give it its configuration; an empty one where no block has it. */

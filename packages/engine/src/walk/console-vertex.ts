@@ -3,12 +3,12 @@ import { dynamic } from "@landform/cty";
 import { impliedType } from "@landform/schema";
 import type { ConfigVertex, ResourceVertex } from "../graph/vertex.js";
 import { resourceSchema } from "../providers/schemas.js";
+import { type Effect, type Findings, nothingFound } from "../resource/findings.js";
 import type { StateIndex } from "../state-index.js";
 import { evaluateLocal } from "./evaluate-local.js";
 import { evaluateOutput } from "./evaluate-output.js";
 import { evaluateVariable } from "./evaluate-variable.js";
 import { expandModuleCall } from "./expand-module-call.js";
-import { type Effect, type Findings, nothingFound } from "./findings.js";
 import type { Run } from "./run.js";
 import { storedValues } from "./stored-values.js";
 

@@ -1,15 +1,15 @@
 import { Limiter } from "@landform/dag";
-import { OpenObjects } from "../ephemeral/open-objects.js";
 import type { FunctionResults } from "../evaluate/consistent-functions.js";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
 import { functionsFor } from "../evaluate/functions.js";
 import { LiveModules } from "../evaluate/live-modules.js";
 import { createScopes } from "../evaluate/module-scope.js";
-import { resourceLimiters } from "../limits/resource-limiters.js";
 import type { InputValues, OperationContext } from "../operation.js";
+import { resourceLimiters } from "../providers/limits/resource-limiters.js";
 import { ProviderFunctions } from "../providers/provider-functions.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
 import type { Schemas } from "../providers/schemas.js";
+import { OpenObjects } from "../resource/ephemeral/open-objects.js";
 import type { Run } from "./run.js";
 
 export interface RunInput {

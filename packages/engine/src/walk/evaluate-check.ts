@@ -1,8 +1,8 @@
 import { formatModule, formatModuleInstance } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
-import { checkRules } from "../checks/check-rules.js";
 import type { CheckVertex } from "../graph/vertex.js";
-import type { CheckableObjects, Effect, Findings } from "./findings.js";
+import { checkRules } from "../resource/checks/check-rules.js";
+import type { CheckableObjects, Effect, Findings } from "../resource/findings.js";
 import type { Run } from "./run.js";
 
 export interface CheckOptions {

@@ -3,7 +3,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
 import { referencesOf } from "../graph/references-of.js";
 import type { LocalVertex } from "../graph/vertex.js";
-import type { Effect, Findings } from "./findings.js";
+import type { Effect, Findings } from "../resource/findings.js";
 import type { Run } from "./run.js";
 
 /** Evaluate a local value in each instance of its module. */

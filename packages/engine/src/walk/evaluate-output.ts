@@ -1,4 +1,4 @@
-import { type Dialect, formatModule, formatModuleInstance, hasFeature, type ModuleInstance } from "@landform/addrs";
+import { formatModule, formatModuleInstance, type ModuleInstance } from "@landform/addrs";
 import { convertToConstraint, type OutputConfig } from "@landform/config";
 import {
   containsMark,
@@ -13,9 +13,9 @@ import {
   withoutMarksDeep,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Action, OutputChange } from "@landform/plan";
 import type { OutputState } from "@landform/state";
-import { checkRules } from "../checks/check-rules.js";
 import { errorAt } from "../diagnostics.js";
 import { checkDependsOn } from "../evaluate/check-depends-on.js";
 import { allowingDeprecatedValues, markIfDeprecated } from "../evaluate/deprecated-value.js";
@@ -24,7 +24,8 @@ import { evaluateValue } from "../evaluate/evaluate-value.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import type { ModuleScope } from "../evaluate/module-scope.js";
 import type { OutputVertex } from "../graph/vertex.js";
-import type { Effect, Findings } from "./findings.js";
+import { checkRules } from "../resource/checks/check-rules.js";
+import type { Effect, Findings } from "../resource/findings.js";
 import type { Run } from "./run.js";
 
 export interface OutputOptions {

@@ -1,14 +1,15 @@
-import { type Dialect, formatModule, formatModuleInstance, hasFeature } from "@landform/addrs";
+import { formatModule, formatModuleInstance } from "@landform/addrs";
 import { type InputValue, markInput, prepareInputValue } from "@landform/config";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
-import { checkValidations } from "../checks/variable-validation.js";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { warningAt } from "../diagnostics.js";
 import { useOfDeprecated } from "../evaluate/deprecation.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import type { VariableVertex } from "../graph/vertex.js";
-import { combineFindings, type Effect, type Findings } from "./findings.js";
+import { checkValidations } from "../resource/checks/variable-validation.js";
+import { combineFindings, type Effect, type Findings } from "../resource/findings.js";
 import type { Run } from "./run.js";
 
 /** As `evaluateVariable`, with what the author of the module wants callers to know; for validation, so that it is told once. */

@@ -2,8 +2,8 @@ import { formatModuleInstance } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
 import { evaluateRepetition } from "../evaluate/evaluate-repetition.js";
 import type { ModuleCallVertex } from "../graph/vertex.js";
+import type { Effect, Findings } from "../resource/findings.js";
 import { repetitionContext } from "./expand-resource.js";
-import type { Effect, Findings } from "./findings.js";
 import type { Run } from "./run.js";
 
 /** Find out which instances a module call has, in each instance of the calling module. */

@@ -2,14 +2,14 @@ import { formatAbsResource, formatAbsResourceInstance, formatConfigResource } fr
 import { dynamic } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
-import { isUnexpanded } from "../deferral/unexpanded.js";
 import { evaluateRepetition } from "../evaluate/evaluate-repetition.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { instanceKeys, type Repetition } from "../evaluate/repetition.js";
 import type { RepetitionContext } from "../evaluate/repetition-context.js";
 import type { ExpansionVertex, ResourceVertex } from "../graph/vertex.js";
 import { resourceSchema } from "../providers/schemas.js";
-import type { CheckableObjects, Effect, Findings } from "./findings.js";
+import { isUnexpanded } from "../resource/deferral/unexpanded.js";
+import type { CheckableObjects, Effect, Findings } from "../resource/findings.js";
 import type { Run } from "./run.js";
 
 /** Find out which instances a resource block has, in each instance of its module. */

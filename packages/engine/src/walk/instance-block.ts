@@ -1,7 +1,7 @@
 import type { AbsResourceInstance } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { DeferralSink } from "../deferral/deferral-sink.js";
-import { createMockProvider } from "../mocks/mock-provider.js";
+import { createMockProvider } from "../providers/mocks/mock-provider.js";
+import { DeferralSink } from "../resource/deferral/deferral-sink.js";
 import type { ResourceBlock } from "../resource/resource-block.js";
 import { type Management, managingInstance } from "./managing-instance.js";
 import type { Run } from "./run.js";

@@ -1,13 +1,13 @@
 import { type AbsResourceInstance, formatAbsResourceInstance, type ModuleInstance } from "@landform/addrs";
 import { DiagnosticList, type Severity } from "@landform/diagnostics";
-import { deferEffects, deferIfAsked } from "../deferral/defer-effects.js";
-import { isUnexpanded } from "../deferral/unexpanded.js";
-import { openEphemeral } from "../ephemeral/open-ephemeral.js";
 import type { LiveModule } from "../evaluate/live-module.js";
 import { instanceData, instanceKeys, noInstanceData } from "../evaluate/repetition.js";
 import { noFacts } from "../graph/resource-facts.js";
 import type { ResourceVertex } from "../graph/vertex.js";
-import { type Findings, nothingFound } from "./findings.js";
+import { deferEffects, deferIfAsked } from "../resource/deferral/defer-effects.js";
+import { isUnexpanded } from "../resource/deferral/unexpanded.js";
+import { openEphemeral } from "../resource/ephemeral/open-ephemeral.js";
+import { type Findings, nothingFound } from "../resource/findings.js";
 import { instanceBlock } from "./instance-block.js";
 import { resourceBlockFor } from "./resource-block-for.js";
 import type { Run } from "./run.js";

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { dialects } from "@landform/addrs";
 import { invariant } from "@landform/diagnostics";
+import { dialects } from "@landform/dialect";
 import type { Provider } from "@landform/provider-protocol";
 import {
   attr,

@@ -1,9 +1,10 @@
-import { type AbsProviderConfig, type Dialect, hasFeature, type Resource } from "@landform/addrs";
+import type { AbsProviderConfig, Resource } from "@landform/addrs";
 import { type DiagnosticSink, memoize } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { impliedType, withoutComputedBlocks } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
 import type { ResourceFacts } from "../graph/resource-facts.js";
-import { limitFor } from "../limits/resource-limit.js";
+import { limitFor } from "../providers/limits/resource-limit.js";
 import { schemasByMode } from "../providers/schemas.js";
 import type { ResourceBlock } from "../resource/resource-block.js";
 import type { Run } from "./run.js";

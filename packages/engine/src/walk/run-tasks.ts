@@ -1,5 +1,5 @@
+import { combineFindings, type Findings, nothingFound } from "../resource/findings.js";
 import type { ResourceBlock } from "../resource/resource-block.js";
-import { combineFindings, type Findings, nothingFound } from "./findings.js";
 
 /** Run the tasks of a block's instances within the parallelism limit. After an interrupt, no further task starts. */
 export async function runTasks(

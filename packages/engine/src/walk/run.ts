@@ -1,6 +1,5 @@
 import type { Resource } from "@landform/addrs";
 import type { Limiter } from "@landform/dag";
-import type { OpenObjects } from "../ephemeral/open-objects.js";
 import type { ConstantLocals } from "../evaluate/constant-locals.js";
 import type { LiveModules } from "../evaluate/live-modules.js";
 import type { Scopes } from "../evaluate/module-scope.js";
@@ -8,6 +7,7 @@ import type { InputValues, OperationContext } from "../operation.js";
 import type { ProviderFunctions } from "../providers/provider-functions.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
 import type { Schemas } from "../providers/schemas.js";
+import type { OpenObjects } from "../resource/ephemeral/open-objects.js";
 
 /** The data shared by the executors of one walk. They only read it; the walk records their effects. */
 export interface Run {

@@ -12,7 +12,7 @@ import type { LiveModules } from "../evaluate/live-modules.js";
 import type { LazyValue } from "../evaluate/live-resource.js";
 import { type Repetition, repetitionOver, single } from "../evaluate/repetition.js";
 import type { ResourceVertex } from "../graph/vertex.js";
-import type { Effect } from "./findings.js";
+import type { Effect } from "../resource/findings.js";
 
 export interface TypedSchemas extends ObjectSchemas {
   /** Implied by the schema. */

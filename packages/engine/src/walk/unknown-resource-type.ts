@@ -1,6 +1,7 @@
-import { type Dialect, formatProviderForDisplay } from "@landform/addrs";
+import { formatProviderForDisplay } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { didYouMean } from "@landform/hcl";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import { errorAt } from "../diagnostics.js";

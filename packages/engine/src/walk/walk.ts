@@ -2,7 +2,7 @@ import { type Graph, walkGraph } from "@landform/dag";
 import { type Diagnostic, type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import { LiveResource } from "../evaluate/live-resource.js";
 import type { Vertex } from "../graph/vertex.js";
-import type { Effect, Findings } from "./findings.js";
+import type { Effect, Findings } from "../resource/findings.js";
 import { openWalkLog } from "./log-walk.js";
 import { releaseProviders } from "./release-providers.js";
 import type { Run } from "./run.js";

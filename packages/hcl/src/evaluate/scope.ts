@@ -1,5 +1,6 @@
 import type { CtyFunction, Value } from "@landform/cty";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import type { Language } from "@landform/dialect";
 import type { Traversal, TraversalStep } from "../syntax/traversal.js";
 
 /**
@@ -30,8 +31,7 @@ export interface NamedElement {
   readonly value: Value;
 }
 
-/** `terraform` is Terraform 1.11, which has older releases of HCL and cty than the others. */
-export type Dialect = "terraform" | "terraform-1.15" | "terraform-1.16" | "tofu";
+export type Dialect = Language;
 
 export interface ScopeReference {
   readonly root: string;

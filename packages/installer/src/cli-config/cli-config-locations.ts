@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from "node:fs";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { cliConfigLocations, isConfigFileName } from "./cli-config-locations.js";
 
 /** Is there anything to load? Most users have no CLI configuration, and every command asks. */

@@ -1,8 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { type Dialect, formatProvider } from "@landform/addrs";
+import { formatProvider } from "@landform/addrs";
 import { plain, renderDiagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { loadCliConfig } from "./load-cli-config.js";
 

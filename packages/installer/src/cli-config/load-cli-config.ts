@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { type Dialect, hasFeature } from "@landform/addrs";
 import { DiagnosticList, type DiagnosticSink, fileProblem, messageOf, quoted } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { isMissing } from "../write-file.js";
 import { type CliConfig, type CliConfigProblems, type ConfigFile, emptyCliConfig, summaryOnly } from "./cli-config.js";
 import { cliConfigLocations, isConfigFileName } from "./cli-config-locations.js";

@@ -1,6 +1,7 @@
 import path from "node:path";
-import { type Dialect, formatProvider, hasFeature, isProviderSourceError, parseProviderSource } from "@landform/addrs";
+import { formatProvider, isProviderSourceError, parseProviderSource } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { InstallationMethod, InstallationSource } from "../providers/installation-method.js";
 import { isPatternError, type ProviderPattern, parseProviderPattern } from "../providers/provider-pattern.js";
 import { booleanArgument, isFailure, numberArgument, textArgument, textListArgument, textOf } from "./arguments.js";

@@ -14,7 +14,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ServiceHosts } from "../services/service-hosts.js";
 import { ModuleSources } from "./module-sources.js";

@@ -1,6 +1,7 @@
-import type { Dialect, Module, ModuleSource } from "@landform/addrs";
+import type { Module, ModuleSource } from "@landform/addrs";
 import type { ModuleCall } from "@landform/config";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { ModuleEvent } from "./module-events.js";
 
 /** A call as far as its code matters. */

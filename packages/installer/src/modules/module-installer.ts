@@ -1,14 +1,8 @@
 import path from "node:path";
-import {
-  type Dialect,
-  formatModuleSource,
-  type Module,
-  type ModuleSource,
-  parseVersion,
-  satisfies,
-} from "@landform/addrs";
+import { formatModuleSource, type Module, type ModuleSource, parseVersion, satisfies } from "@landform/addrs";
 import type { ResolvedModule } from "@landform/config";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { isValidIdentifier } from "@landform/hcl";
 import { installLocalModule } from "./install-local-module.js";
 import { installRegistryModule } from "./install-registry-module.js";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
-import { located } from "@landform/backends";
 import { directoryFromRoot } from "@landform/config";
 import { codeOf, type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { located } from "@landform/system";
 import { writeFileAtomically } from "../write-file.js";
 
 /** Which directory each module call was installed to: `.terraform/modules/modules.json`. */

@@ -1,5 +1,5 @@
 import { open } from "node:fs/promises";
-import { hasFeature } from "@landform/addrs";
+import { hasFeature } from "@landform/dialect";
 import { discardBody, isHttpProblem, saveBody } from "@landform/http";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import type { ArchiveFormat } from "./archive-format.js";

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { loadCliConfig } from "../cli-config/load-cli-config.js";
 import { findCredentials } from "./find-credentials.js";

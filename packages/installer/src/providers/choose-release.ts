@@ -1,6 +1,5 @@
 import {
   compareVersions,
-  type Dialect,
   formatProviderConstraints,
   formatProviderForDisplay,
   formatVersion,
@@ -11,6 +10,7 @@ import {
   type Version,
   type VersionConstraint,
 } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { ProviderLock } from "./provider-lock.js";
 import type { ProviderRequirement } from "./provider-requirements.js";
 import type { ProviderSources } from "./sources/provider-sources.js";

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { discardBody, type HttpClient, type HttpProblem, isHttpProblem, saveBody } from "@landform/http";
 import { netrcAuthorization } from "../services/netrc.js";
 import { type Authentication, authenticateArchive } from "./authenticity/authenticate-archive.js";

@@ -1,6 +1,7 @@
 import path from "node:path";
-import { type Dialect, formatProvider, formatVersion } from "@landform/addrs";
+import { formatProvider, formatVersion } from "@landform/addrs";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import type { Authentication } from "./authenticity/authenticate-archive.js";
 import { fetchPackage } from "./fetch-package.js";

@@ -1,4 +1,5 @@
-import type { Dialect, Provider } from "@landform/addrs";
+import type { Provider } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import type { Authenticity } from "./authenticity/authenticity.js";
 import type { InstallationMethod } from "./installation-method.js";

@@ -1,6 +1,7 @@
 import path from "node:path";
-import { type Dialect, formatProvider, formatVersion, type Provider, type Version } from "@landform/addrs";
+import { formatProvider, formatVersion, type Provider, type Version } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { mapConcurrently } from "../map-concurrently.js";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import { withTemporaryDirectory } from "../temporary-directory.js";

@@ -1,7 +1,6 @@
 import path from "node:path";
 import {
   compareVersions,
-  type Dialect,
   formatProvider,
   formatVersion,
   isBuiltInProvider,
@@ -9,6 +8,7 @@ import {
   type Version,
 } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, fileProblem } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import { writeFileAtomically } from "../write-file.js";

@@ -1,5 +1,6 @@
-import { type Dialect, formatProvider } from "@landform/addrs";
+import { formatProvider } from "@landform/addrs";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { LockFile } from "./lock-file.js";
 
 const predecessorHost = "registry.terraform.io";

@@ -1,5 +1,6 @@
-import { type Dialect, formatProvider, formatProviderForDisplay, type Provider } from "@landform/addrs";
+import { formatProvider, formatProviderForDisplay, type Provider } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { ProviderRequirement } from "./provider-requirements.js";
 import type { ProviderSources } from "./sources/provider-sources.js";
 import { type SourceProblem, sourceProblemText } from "./sources/source-problem.js";

@@ -1,6 +1,5 @@
 import {
   compareVersions,
-  type Dialect,
   formatProvider,
   formatProviderForDisplay,
   formatVersion,
@@ -8,6 +7,7 @@ import {
   type Version,
 } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { type SourceProblem, sourceProblemText } from "./sources/source-problem.js";
 
 export interface ChosenRelease {

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { buffer } from "node:stream/consumers";
-import type { Dialect } from "@landform/addrs";
 import { messageOf } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CliConfig } from "../cli-config/cli-config.js";
 import { findPlugin, userPluginDirectories } from "../find-plugin.js";
 

@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
 import { fileProblem } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CliConfig } from "../cli-config/cli-config.js";
 import { cliConfigLocations } from "../cli-config/cli-config-locations.js";
 import { readFileIfExists, replaceFile } from "../write-file.js";

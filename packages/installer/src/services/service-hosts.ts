@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { type HttpAnswer, HttpClient, type HttpProblem } from "@landform/http";
 import { type CliConfig, emptyCliConfig } from "../cli-config/cli-config.js";
 import type { RegistrySession } from "../oci/registry-session.js";

@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { CliConfig } from "../cli-config/cli-config.js";
 import { asciiHost, credentialsFile, hasStoredToken, isManuallyConfigured, storeToken } from "./credentials.js";
 import { type CredentialsHelper, findCredentialsHelper, storeHelperToken } from "./credentials-helper.js";

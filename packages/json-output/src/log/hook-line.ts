@@ -1,4 +1,5 @@
-import { type AbsResourceInstance, type Dialect, formatAbsResourceInstance } from "@landform/addrs";
+import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import type { Action } from "@landform/plan";
 import type { LogLine } from "./log-line.js";
 import { actionWord } from "./plan-lines.js";

@@ -1,5 +1,6 @@
-import { type AbsResourceInstance, type Dialect, parseAbsResourceInstance } from "@landform/addrs";
+import { type AbsResourceInstance, parseAbsResourceInstance } from "@landform/addrs";
 import { stringValue } from "@landform/cty";
+import type { Dialect } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { type HookEvent, hookLine } from "./hook-line.js";
 import { diagnosticLine, formatLogLine, messageLine, versionLine } from "./log-line.js";

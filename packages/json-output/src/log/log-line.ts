@@ -1,6 +1,6 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
 import { compareStrings } from "@landform/cty";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { diagnosticDocument } from "../diagnostic-document.js";
 import { formatJson, formatPlainJson } from "../format-json.js";
 

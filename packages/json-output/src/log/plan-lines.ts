@@ -1,5 +1,5 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
 import { compareStrings, type JsonType, typeToJson, withoutMarksDeep } from "@landform/cty";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import {
   type Action,
   type ActionReason,

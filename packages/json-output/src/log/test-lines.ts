@@ -1,5 +1,6 @@
-import { type Dialect, hasFeature, type Provider } from "@landform/addrs";
+import type { Provider } from "@landform/addrs";
 import type { Diagnostic, SourceLookup } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import type { PlanDocument, StateDocument, StateValues } from "../plan-document.js";
 import { providerSchemasDocument } from "../provider-schemas-document.js";

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, fileProblem, isRecord, messageOf, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { readFileIfExists, writeFileAtomically } from "@landform/installer";
 import { formatJson } from "@landform/json-output";
 

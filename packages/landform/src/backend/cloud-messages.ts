@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 
 /** What messages call the service behind a `cloud` block: `title` starts a sentence, `service` is used within one. */
 export function cloudNames({ name }: Dialect): { readonly title: string; readonly service: string } {

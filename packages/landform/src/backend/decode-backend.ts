@@ -1,8 +1,8 @@
-import { languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
 import type { BackendConfig } from "@landform/config";
 import { containsMark, orderText, stringValue, tupleValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, invariant, type WithDiagnostics } from "@landform/diagnostics";
+import { languageOf } from "@landform/dialect";
 import { type Attribute, type Block, type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { BlockSchema } from "@landform/schema";

@@ -1,5 +1,5 @@
-import { type Dialect, hasFeature } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { cloudInitNeeded } from "./cloud-messages.js";
 import type { BackendSetup } from "./open-backend.js";
 

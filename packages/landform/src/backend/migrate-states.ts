@@ -1,9 +1,9 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
 import { type Backend, defaultWorkspace, newLockInfo, reasonOf } from "@landform/backends";
 import { type Diagnostic, hasErrors, type Log } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import {
   acquireStateLock,
   formatStateFile,

@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import type { Diagnostic, SourceRange } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { cloudNames } from "./cloud-messages.js";
 
 /** Why there is none of that name. `typeRange`: where it is written. */

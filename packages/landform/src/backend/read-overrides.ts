@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
-import { hasFeature, languageOf } from "@landform/addrs";
 import type { BackendType } from "@landform/backends";
 import { askForInputsIn } from "@landform/config";
 import { stringValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import { hasFeature, languageOf } from "@landform/dialect";
 import {
   type Attribute,
   type Block,

@@ -1,6 +1,6 @@
 import { existsSync, renameSync } from "node:fs";
 import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
-import type { JournalEncryption } from "../encryption/journal-cipher.js";
+import type { JournalEncryption } from "@landform/encryption";
 import type { Project } from "../project.js";
 import { journalBackend, journalPath, journalStatus } from "../state/find-journal.js";
 import { recoverJournal } from "../state/recover-journal.js";

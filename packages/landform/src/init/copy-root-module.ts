@@ -1,6 +1,6 @@
 import { mkdir, readdir, realpath, rm } from "node:fs/promises";
 import path from "node:path";
-import { type Dialect, languageOf, parseModuleSource, splitSubdirectory } from "@landform/addrs";
+import { parseModuleSource, splitSubdirectory } from "@landform/addrs";
 import { type LoadedConfig, loadConfig, nodeConfigFiles, selectFiles } from "@landform/config";
 import {
   type Diagnostic,
@@ -11,6 +11,7 @@ import {
   type SourceRange,
   type WithDiagnostics,
 } from "@landform/diagnostics";
+import { type Dialect, languageOf } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import {
   type CliConfig,

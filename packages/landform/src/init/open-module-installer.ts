@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import {
   type CliConfig,
   dataDirectoryOf,

@@ -1,4 +1,3 @@
-import { hasFeature } from "@landform/addrs";
 import {
   type AskForInputs,
   type LoadOptions,
@@ -8,6 +7,7 @@ import {
   type VariableConfig,
 } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { ProjectOptions } from "../project-options.js";
 import { collectInputs } from "./collect-inputs.js";
 import { VariableQuestions } from "./variable-questions.js";

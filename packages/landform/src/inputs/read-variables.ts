@@ -1,6 +1,6 @@
-import { hasFeature } from "@landform/addrs";
 import { type InputValue, parseInputs, withoutRequired } from "@landform/config";
 import { type Diagnostic, DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Project } from "../project.js";
 import { collectInputs, type VariableOption } from "./collect-inputs.js";
 

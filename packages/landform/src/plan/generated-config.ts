@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, fileProblem, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { ListResults, Plan } from "@landform/plan";
 
 /** Why configuration can't be generated into `file`: only a new one will do, and only a normal plan imports anything. */

@@ -20,7 +20,7 @@ import {
   type SchemaLookup,
 } from "@landform/plan";
 import { isEncryptionProblem } from "@landform/state";
-import { encryptionOfDirectory } from "../encryption/encryption-of-directory.js";
+import { encryptionOfDirectory } from "../encryption-of-directory.js";
 import { openProject, type Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import { savedSelectionProblems, validationProblems } from "../providers/check-providers.js";

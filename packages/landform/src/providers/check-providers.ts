@@ -1,12 +1,7 @@
-import {
-  compareProviders,
-  type Dialect,
-  formatProvider,
-  isBuiltInProvider,
-  legacyProviderNamespace,
-} from "@landform/addrs";
+import { compareProviders, formatProvider, isBuiltInProvider, legacyProviderNamespace } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import {
   constraintText,
   isLockAcceptable,

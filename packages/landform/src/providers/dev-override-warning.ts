@@ -1,5 +1,6 @@
-import { type Dialect, formatProviderForDisplay } from "@landform/addrs";
+import { formatProviderForDisplay } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CliConfig } from "@landform/installer";
 
 /** Results may not be those of any release: told by commands that change things or check them. */

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { type BackendContext, backendTypeNamed } from "@landform/backends";
+import type { FindEncryption } from "@landform/encryption";
 import type { EmbeddedProvider } from "@landform/installer";
 import type { StateEncryption } from "@landform/state";
-import type { FindEncryption } from "../encryption/find-encryption.js";
 
 export interface EmbeddedProviderOptions extends BackendContext {
   /** How the states that `terraform_remote_state` reads may be encrypted. */

@@ -1,4 +1,5 @@
-import { type Dialect, dialects, formatProvider, type Provider } from "@landform/addrs";
+import { formatProvider, type Provider } from "@landform/addrs";
+import { type Dialect, dialects } from "@landform/dialect";
 import { providerRequirements } from "@landform/installer";
 import type { State } from "@landform/state";
 import type { Project } from "../project.js";

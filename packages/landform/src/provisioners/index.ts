@@ -1,9 +1,7 @@
 import type { ProvisionerSource } from "@landform/engine";
+import { createFile, createLocalExec, createRemoteExec } from "@landform/provisioners";
 import type { Project } from "../project.js";
-import { createFile } from "./file.js";
 import { findProvisionerPlugin } from "./find-provisioner-plugin.js";
-import { createLocalExec } from "./local-exec.js";
-import { createRemoteExec } from "./remote-exec.js";
 
 /** The built-in provisioners, whose relative paths start in the project's directory, and the installed plugins. */
 export function provisionersOf(project: Project): ProvisionerSource {

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
-import type { Dialect } from "@landform/addrs";
 import { type Backend, LocalBackend } from "@landform/backends";
+import type { Dialect } from "@landform/dialect";
 import { readJournal } from "@landform/state";
 import type { Project } from "../project.js";
 import { readJournalFile } from "./journal-file.js";

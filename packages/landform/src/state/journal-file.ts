@@ -11,9 +11,9 @@ import {
 } from "node:fs";
 import path from "node:path";
 import { formatAbsResourceInstance } from "@landform/addrs";
+import type { JournalCipher } from "@landform/encryption";
 import type { ApplyJournal, ObjectChange, ProviderOperation } from "@landform/engine";
 import type { JournalRecord } from "@landform/state";
-import type { JournalCipher } from "../encryption/journal-cipher.js";
 import { JournalWriter } from "./journal-text.js";
 
 /** A journal holds what the state holds, secrets too. */

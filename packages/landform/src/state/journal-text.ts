@@ -1,6 +1,6 @@
+import type { JournalCipher, JournalEncryption } from "@landform/encryption";
 import type { EncryptionProblem } from "@landform/state";
 import { formatJournalRecord, isEncryptionProblem, type JournalRecord } from "@landform/state";
-import type { JournalCipher, JournalEncryption } from "../encryption/journal-cipher.js";
 
 /** Writes down the records of a journal, encrypted where `cipher` is given: all but the first, which tells nothing of objects. */
 export class JournalWriter {

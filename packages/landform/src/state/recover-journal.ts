@@ -1,5 +1,7 @@
-import { type Dialect, formatAbsResource, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsResource, formatAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import type { JournalEncryption } from "@landform/encryption";
 import {
   type EncryptionProblem,
   type JournalRecord,
@@ -10,7 +12,6 @@ import {
   type StateManager,
   statesEqual,
 } from "@landform/state";
-import type { JournalEncryption } from "../encryption/journal-cipher.js";
 import { readJournalFile, removeJournal, rewriteJournal } from "./journal-file.js";
 import { decryptJournal } from "./journal-text.js";
 

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import type { Dialect } from "@landform/addrs";
 import { stringValue } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { emptyState, readStateFile, type State } from "@landform/state";
 import { describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";

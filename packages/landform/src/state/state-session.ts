@@ -1,5 +1,4 @@
 import process from "node:process";
-import type { Dialect } from "@landform/addrs";
 import {
   defaultWorkspace,
   LocalBackend,
@@ -8,6 +7,8 @@ import {
   saveErroredState,
 } from "@landform/backends";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import type { Encryption, JournalCipher } from "@landform/encryption";
 import type { ApplyJournal } from "@landform/engine";
 import {
   acquireStateLock,
@@ -23,8 +24,6 @@ import {
 import { backendBlock } from "../backend/backend-block.js";
 import { backendDigest } from "../backend/backend-digest.js";
 import { createBackend, defaultSettings, openBackend, settingsInUse } from "../backend/open-backend.js";
-import type { Encryption } from "../encryption/encryption.js";
-import type { JournalCipher } from "../encryption/journal-cipher.js";
 import type { Project } from "../project.js";
 import { type JournalStatus, journalPath, journalStatus } from "./find-journal.js";
 import { JournalFile, removeJournal } from "./journal-file.js";

@@ -1,5 +1,5 @@
-import { hasFeature, languageOf } from "@landform/addrs";
 import { loadTestFiles, nodeConfigFiles } from "@landform/config";
+import { hasFeature, languageOf } from "@landform/dialect";
 import type { Scope } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import { functionAccess, type Project } from "../project.js";

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { languageOf, type Module } from "@landform/addrs";
+import type { Module } from "@landform/addrs";
 import {
   type LoadedConfig,
   type LoadOptions,
@@ -15,6 +15,7 @@ import {
 } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
+import { languageOf } from "@landform/dialect";
 import { type ModuleInstaller, readModuleManifest } from "@landform/installer";
 import { functionTable } from "@landform/lang";
 import { hasExperiment } from "../experiments.js";

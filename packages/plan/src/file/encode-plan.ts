@@ -1,9 +1,4 @@
-import {
-  type Dialect,
-  formatAbsActionInstance,
-  formatAbsProviderConfig,
-  formatAbsResourceInstance,
-} from "@landform/addrs";
+import { formatAbsActionInstance, formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
 import {
   compareStrings,
   dynamic,
@@ -15,6 +10,7 @@ import {
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
 import { noBytes, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { impliedType } from "@landform/schema";
 import { type CheckResult, identityType, type ObjectSchemas } from "@landform/state";
 import type { ActionInvocation } from "../action-invocation.js";

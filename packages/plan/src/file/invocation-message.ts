@@ -1,6 +1,5 @@
 import {
   type AbsResourceInstance,
-  type Dialect,
   formatAbsActionInstance,
   formatAbsProviderConfig,
   formatAbsResourceInstance,
@@ -8,6 +7,7 @@ import {
 } from "@landform/addrs";
 import type { Path } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { InvocationTrigger } from "../action-invocation.js";
 import { triggerEvents } from "./codes.js";
 import { readDynamicValue, readPath, writeDynamicValue, writePath } from "./path-message.js";

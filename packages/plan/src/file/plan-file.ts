@@ -1,5 +1,5 @@
-import type { Dialect } from "@landform/addrs";
 import { type Diagnostic, joinDiagnostics, noBytes } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { formatStateFile, readStateFile, type StateFile, unstorableOutputs } from "@landform/state";
 import type { Plan } from "../plan.js";
 import { type ArchiveEntry, readArchive, writeArchive } from "./archive.js";

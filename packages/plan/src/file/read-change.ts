@@ -2,13 +2,13 @@ import { WireType } from "@bufbuild/protobuf/wire";
 import {
   type AbsProviderConfig,
   type AbsResourceInstance,
-  type Dialect,
   formatAbsResourceInstance,
   parseAbsProviderConfig,
   parseAbsResourceInstance,
 } from "@landform/addrs";
 import type { Path } from "@landform/cty";
 import { DiagnosticList, noBytes, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { isReplace } from "../plan.js";
 import { actionReasons, actions } from "./codes.js";
 import { readDynamicValue, readPath } from "./path-message.js";

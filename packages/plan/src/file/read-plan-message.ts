@@ -1,7 +1,7 @@
 import type { BinaryReader } from "@bufbuild/protobuf/wire";
-import type { Dialect } from "@landform/addrs";
 import { decodeMsgpack, dynamic, type Path, type Value } from "@landform/cty";
 import { InvariantError, noBytes, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { CheckObjectResult, CheckResult } from "@landform/state";
 import type { PlanMode, RelevantAttribute } from "../plan.js";
 import { checkKinds, checkStatuses, deferredReasons, planModes } from "./codes.js";

@@ -1,5 +1,6 @@
-import { type AbsResourceInstance, type Dialect, parseAbsResourceInstance } from "@landform/addrs";
+import { type AbsResourceInstance, parseAbsResourceInstance } from "@landform/addrs";
 import { DiagnosticList, invariant } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import type { State, StateFile, StoredObject } from "../state.js";
 import { emptyState, WorkingState } from "../working-state.js";

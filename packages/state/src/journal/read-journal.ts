@@ -1,5 +1,6 @@
-import { type Dialect, parseAbsResourceInstance } from "@landform/addrs";
+import { parseAbsResourceInstance } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { readStateFile } from "../read-state-file.js";
 import { type JournaledObject, type JournalRecord, objectPrefix } from "./journal-record.js";
 

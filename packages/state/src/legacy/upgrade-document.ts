@@ -1,5 +1,4 @@
 import {
-  type Dialect,
   formatAbsProviderConfig,
   formatModule,
   impliedLocalName,
@@ -8,6 +7,7 @@ import {
 } from "@landform/addrs";
 import { compareStrings, jsonString } from "@landform/cty";
 import { noBytes } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import type { InstanceDocument, OutputDocument, ResourceDocument, StateDocument } from "../document.js";
 import { compactJson } from "../json-layout.js";
 import { impliedOutputType } from "./implied-output-type.js";

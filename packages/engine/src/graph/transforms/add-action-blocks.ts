@@ -2,17 +2,12 @@ import { formatAbsActionInstance, formatAction, formatProvider, moduleOf, module
 import type { ActionConfig, ModuleNode } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { modulesIn } from "../../config-tree.js";
+import { formatActionBlock, modulesIn } from "../../config-tree.js";
 import { errorAt } from "../../diagnostics.js";
 import { bodyReferences } from "../../evaluate/body-references.js";
 import { providerFor } from "../../providers/provider-for.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
-import {
-  type ActionBlockVertex,
-  type ConfigVertex,
-  type DirectInvocationVertex,
-  formatActionBlock,
-} from "../vertex.js";
+import type { ActionBlockVertex, ConfigVertex, DirectInvocationVertex } from "../vertex.js";
 
 /** Add each `action` block, and the invocation that `-invoke` asks for. Needs resources. */
 export function addActionBlocks(draft: GraphDraft<ConfigVertex>, input: ConfigGraphInput, diags: DiagnosticSink): void {

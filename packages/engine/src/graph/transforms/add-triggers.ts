@@ -1,18 +1,13 @@
-import { hasFeature } from "@landform/addrs";
 import type { ModuleNode, TriggeredAction } from "@landform/config";
 import type { GraphDraft } from "@landform/dag";
 import { type Diagnostic, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { didYouMean } from "@landform/hcl";
+import { formatActionBlock } from "../../config-tree.js";
 import { errorAt } from "../../diagnostics.js";
-import { timingOf } from "../../invocations/trigger-events.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
-import {
-  type ConfigVertex,
-  type ExpansionVertex,
-  formatActionBlock,
-  type ResourceVertex,
-  type TriggerVertex,
-} from "../vertex.js";
+import { timingOf } from "../trigger-events.js";
+import type { ConfigVertex, ExpansionVertex, ResourceVertex, TriggerVertex } from "../vertex.js";
 import { VertexIndex } from "../vertex-index.js";
 
 /**

@@ -1,6 +1,6 @@
-import { type Dialect, dialects } from "@landform/addrs";
 import { GraphDraft } from "@landform/dag";
 import { DiagnosticList } from "@landform/diagnostics";
+import { type Dialect, dialects } from "@landform/dialect";
 import { describe, expect, it } from "vitest";
 import { loadSchemas } from "../../providers/load-schemas.js";
 import { withProviders } from "../../providers/with-providers.js";

@@ -1,5 +1,6 @@
-import type { Dialect, Target } from "@landform/addrs";
+import type { Target } from "@landform/addrs";
 import { GraphDraft, reachable } from "@landform/dag";
+import type { Dialect } from "@landform/dialect";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import type { Selection } from "../selection.js";
 import { TargetSet } from "../target-set.js";

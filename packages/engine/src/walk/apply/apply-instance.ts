@@ -1,17 +1,17 @@
 import { type AbsResourceInstance, formatAbsResourceInstance, type InstanceKey } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
-import { missingSelf } from "../../checks/missing-self.js";
 import { errorAt } from "../../diagnostics.js";
 import { hasInstance, instanceData, type Repetition } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import type { ApplyVertex } from "../../graph/vertex.js";
-import { invokeInOrder } from "../../invocations/invoke-instance-actions.js";
 import { applyData } from "../../resource/apply-data.js";
 import { applyManaged, operationOf } from "../../resource/apply-managed.js";
+import { missingSelf } from "../../resource/checks/missing-self.js";
+import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import type { ConfiguredInstance } from "../../resource/resource-block.js";
-import { type Effect, type Findings, nothingFound } from "../findings.js";
 import { instanceBlock } from "../instance-block.js";
+import { invokeInOrder } from "../invocations/invoke-instance-actions.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
 

@@ -2,13 +2,13 @@ import type { AbsResourceInstance, ConfigResource } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
 import type { WorkingState } from "@landform/state";
-import type { CheckResults } from "../../checks/check-results.js";
+import type { InstanceActions, InvocationLookup } from "../../graph/index-invocations.js";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
-import type { InstanceActions, InvocationLookup } from "../../invocations/index-invocations.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
+import type { CheckResults } from "../../resource/checks/check-results.js";
+import type { Effect } from "../../resource/findings.js";
 import type { StateIndex } from "../../state-index.js";
-import type { Effect } from "../findings.js";
 import type { Run } from "../run.js";
 
 /** What the executors of an apply walk share. */

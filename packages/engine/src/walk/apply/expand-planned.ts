@@ -4,9 +4,9 @@ import type { ResourceState } from "@landform/state";
 import { hasInstance, instanceKeys } from "../../evaluate/repetition.js";
 import { type ExpansionVertex, isEphemeral } from "../../graph/vertex.js";
 import { resourceSchema } from "../../providers/schemas.js";
+import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { statesByModule } from "../../state-index.js";
 import { expandChecked } from "../expand-resource.js";
-import { type Effect, type Findings, nothingFound } from "../findings.js";
 import { emptyValues, storedValue, storedValues, type TypedSchemas } from "../stored-values.js";
 import type { ApplyRun } from "./apply-run.js";
 

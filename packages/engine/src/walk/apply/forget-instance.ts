@@ -1,5 +1,5 @@
 import type { ForgetVertex } from "../../graph/vertex.js";
-import type { Findings } from "../findings.js";
+import type { Findings } from "../../resource/findings.js";
 import type { Run } from "../run.js";
 
 /** Drop an object from the state and leave it where it is. Terraform says nothing of it when it has done so. */

@@ -9,8 +9,8 @@ import { moduleAt, nearestModule } from "../../config-tree.js";
 import { LiveModule } from "../../evaluate/live-module.js";
 import { type InstanceData, noInstanceData } from "../../evaluate/repetition.js";
 import { resourceConfig } from "../../evaluate/resource-config.js";
-import type { Provisioning } from "../../provisioners/run-provisioners.js";
 import { provisioningRemovalOf } from "../../refactoring/removed-blocks.js";
+import type { Provisioning } from "../../resource/provisioners/run-provisioners.js";
 import type { ApplyRun } from "./apply-run.js";
 
 /** What the block of an object, or the `removed` block about it, wants to be run before the object is destroyed. */

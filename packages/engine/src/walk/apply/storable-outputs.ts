@@ -1,7 +1,7 @@
 import type { SourceRange } from "@landform/diagnostics";
 import type { Plan } from "@landform/plan";
 import { unknownAsNull, unstorableOutput, type WorkingState } from "@landform/state";
-import type { Findings } from "../findings.js";
+import type { Findings } from "../../resource/findings.js";
 
 /** An output that has no JSON form (it holds an infinity) is an error, and does not reach the state. */
 export function onlyIfStorable(findings: Findings, subject: SourceRange): Findings {

@@ -3,7 +3,7 @@ import { compareStrings, dynamicNull, type Value } from "@landform/cty";
 import { compareInvocations, type OutputChange, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import type { OperationContext, PlanRequest } from "../../operation.js";
 import type { Schemas } from "../../providers/schemas.js";
-import { relevantAttributes } from "../../relevance/relevant-attributes.js";
+import { relevantAttributes } from "../relevance/relevant-attributes.js";
 import type { PlanResults } from "./plan-results.js";
 
 export interface PlanParts {

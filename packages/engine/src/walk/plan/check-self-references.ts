@@ -8,8 +8,8 @@ import { keyOf, refersTo } from "../../graph/own-references.js";
 import { referencesOf } from "../../graph/references-of.js";
 import type { ExpansionVertex } from "../../graph/vertex.js";
 import { resourceSchema } from "../../providers/schemas.js";
+import type { Findings } from "../../resource/findings.js";
 import { expandResource } from "../expand-resource.js";
-import type { Findings } from "../findings.js";
 import type { PlanRun } from "./plan-run.js";
 
 /**

@@ -1,13 +1,13 @@
 import { type ConfigVertex, isEphemeral, type OutputVertex } from "../../graph/vertex.js";
-import { expandAction } from "../../invocations/action-config.js";
-import { planTrigger } from "../../invocations/plan-trigger.js";
+import { type Findings, nothingFound } from "../../resource/findings.js";
 import { configureProvider } from "../configure-provider.js";
 import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
 import { evaluateVariable } from "../evaluate-variable.js";
 import { expandModuleCall } from "../expand-module-call.js";
 import { expandChecked } from "../expand-resource.js";
-import { type Findings, nothingFound } from "../findings.js";
+import { expandAction } from "../invocations/action-config.js";
+import { planTrigger } from "../invocations/plan-trigger.js";
 import { openEphemerals } from "../open-ephemerals.js";
 import type { Run } from "../run.js";
 import type { PlanRun } from "./plan-run.js";

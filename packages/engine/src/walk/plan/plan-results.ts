@@ -9,10 +9,10 @@ import {
 import { isWhollyKnown } from "@landform/cty";
 import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
 import { type State, WorkingState } from "@landform/state";
-import { CheckResults } from "../../checks/check-results.js";
 import type { LiveModule } from "../../evaluate/live-module.js";
 import type { ObjectChange } from "../../journal.js";
-import type { UndestroyableObject } from "../findings.js";
+import { CheckResults } from "../../resource/checks/check-results.js";
+import type { UndestroyableObject } from "../../resource/findings.js";
 import { ResourcePlaces } from "./resource-places.js";
 
 export interface ModuleOutput {

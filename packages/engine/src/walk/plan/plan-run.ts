@@ -5,7 +5,7 @@ import type { ResourceVertex } from "../../graph/vertex.js";
 import type { DeclaredImport } from "../../refactoring/import-targets.js";
 import type { Move } from "../../refactoring/move-objects.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
-import type { ResolvedImport } from "../../refactoring/resolve-imports.js";
+import type { ResolvedImport } from "../../refactoring/resolved-import.js";
 import type { PlanOptions } from "../../resource/plan-managed.js";
 import type { StateIndex } from "../../state-index.js";
 import type { Run } from "../run.js";

@@ -4,9 +4,9 @@ import { type Body, contentOf } from "@landform/hcl";
 import { instanceData, noInstanceData } from "../../evaluate/repetition.js";
 import { settled } from "../../evaluate/settled.js";
 import type { ProviderVertex } from "../../graph/vertex.js";
+import type { Findings } from "../../resource/findings.js";
 import { reportFromProvider } from "../../resource/provider-diagnostics.js";
 import { providerConfigValue, startProvider } from "../configure-provider.js";
-import type { Findings } from "../findings.js";
 import type { Run } from "../run.js";
 
 /**

@@ -1,16 +1,16 @@
-import type { Dialect } from "@landform/addrs";
 import type { ProvisionerConfig, ResourceConfig } from "@landform/config";
 import { unknownValue, type Value, withoutMarks, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { type Block, type Body, justAttributes } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import { type BlockSchema, impliedType } from "@landform/schema";
 import { errorAt, warningAt } from "../../diagnostics.js";
 import { reportDeprecatedArguments } from "../../evaluate/deprecation.js";
 import type { ModuleScope } from "../../evaluate/module-scope.js";
-import { connectionBody } from "../../provisioners/connection-body.js";
-import { connectionSchema } from "../../provisioners/schemas.js";
+import { connectionSchema } from "../../providers/provisioner-schemas.js";
 import { reportFromProvider } from "../../resource/provider-diagnostics.js";
+import { connectionBody } from "../../resource/provisioners/connection-body.js";
 import type { Run } from "../run.js";
 
 /** Look at the provisioners of a resource, up to the first with an error. `scope` has `self`. */

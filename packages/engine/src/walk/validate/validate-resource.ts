@@ -1,7 +1,8 @@
-import { formatConfigResource, hasFeature, type ResourceMode, unkeyedInstanceOf } from "@landform/addrs";
+import { formatConfigResource, type ResourceMode, unkeyedInstanceOf } from "@landform/addrs";
 import { withFeatureNotes } from "@landform/config";
 import { dynamicUnknown, unknownValue, type Value, withMark, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { evaluate } from "@landform/hcl";
 import type { DiagnosticsResponse } from "@landform/provider-protocol";
 import { markSensitive } from "@landform/schema";
@@ -14,17 +15,17 @@ import type { ModuleScope, Place } from "../../evaluate/module-scope.js";
 import { instanceData } from "../../evaluate/repetition.js";
 import { noFacts } from "../../graph/resource-facts.js";
 import { isEphemeral, type ResourceVertex } from "../../graph/vertex.js";
-import { validateList } from "../../query/list-arguments.js";
 import { importsByTarget } from "../../refactoring/import-targets.js";
-import { validateImports } from "../../refactoring/validate-imports.js";
 import { evaluateConfig } from "../../resource/evaluate-config.js";
+import { combineFindings, type Effect, type Findings } from "../../resource/findings.js";
 import { reportFromProvider } from "../../resource/provider-diagnostics.js";
 import type { ConfiguredInstance, ResourceBlock } from "../../resource/resource-block.js";
-import { checkLifecycle, checkPreventDestroy } from "../../resource/validate-lifecycle.js";
-import { combineFindings, type Effect, type Findings } from "../findings.js";
+import { validateImports } from "../imports/validate-imports.js";
+import { validateList } from "../query/list-arguments.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import type { Run } from "../run.js";
 import { unknownResourceType } from "../unknown-resource-type.js";
+import { checkLifecycle, checkPreventDestroy } from "./validate-lifecycle.js";
 import { validateProvisioners } from "./validate-provisioners.js";
 
 /** Look at a block as a whole: one instance stands for all that it may have. */

@@ -2,7 +2,6 @@ import { markInput, prepareInputValue } from "@landform/config";
 import { dynamic, unknownValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { impliedType } from "@landform/schema";
-import { checkValidations } from "../../checks/variable-validation.js";
 import { errorAt } from "../../diagnostics.js";
 import { checkDependsOn } from "../../evaluate/check-depends-on.js";
 import { type Repetition, repeatedBy, single } from "../../evaluate/repetition.js";
@@ -15,14 +14,15 @@ import type {
   OutputVertex,
   VariableVertex,
 } from "../../graph/vertex.js";
-import { validateAction, validateCaller } from "../../invocations/action-config.js";
 import { resourceSchema } from "../../providers/schemas.js";
+import { checkValidations } from "../../resource/checks/variable-validation.js";
+import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import { evaluateCheck } from "../evaluate-check.js";
 import { evaluateLocal } from "../evaluate-local.js";
 import { evaluateOutput } from "../evaluate-output.js";
 import { evaluateVariableWithAdvice } from "../evaluate-variable.js";
 import { expandModuleCall } from "../expand-module-call.js";
-import { type Effect, type Findings, nothingFound } from "../findings.js";
+import { validateAction, validateCaller } from "../invocations/action-config.js";
 import type { Run } from "../run.js";
 import { validateProvider } from "./validate-provider.js";
 import { validateResource } from "./validate-resource.js";

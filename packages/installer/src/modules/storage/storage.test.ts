@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
-import type { Dialect } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { awsCredentials, HttpClient } from "@landform/http";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { fetchPackage } from "../fetch-package.js";

@@ -1,5 +1,6 @@
 import { stat } from "node:fs/promises";
-import type { Dialect, Provider } from "@landform/addrs";
+import type { Provider } from "@landform/addrs";
+import type { Dialect } from "@landform/dialect";
 import { archiveFileHash } from "../package-hash.js";
 import type { PackageHasher } from "../package-hasher.js";
 import type { Platform } from "../platform.js";

@@ -1,0 +1,22 @@
+import type { Dialect, Language } from "./dialect.js";
+import { hasFeature } from "./dialect-features.js";
+
+const terraform = { name: "terraform", productName: "Terraform", registryHost: "registry.terraform.io" } as const;
+
+/**
+ * The releases that landform can stand in for, by the name that `-dialect` takes. Providers and `required_version` see
+ * `version`, and states and plans name it; `hasFeature` tells what each one has.
+ */
+export const dialects: Readonly<Record<Dialect["name"] | "terraform-1.15" | "terraform-1.16", Dialect>> = {
+  terraform: { ...terraform, version: "1.11.4" },
+  "terraform-1.15": { ...terraform, version: "1.15.5" },
+  "terraform-1.16": { ...terraform, version: "1.16.0" },
+  tofu: { name: "tofu", productName: "OpenTofu", version: "1.12.6", registryHost: "registry.opentofu.org" },
+};
+
+/** The variant of the expression language, for `hcl` and the built-in functions, which know no releases. */
+export function languageOf(dialect: Pick<Dialect, "name" | "version">): Language {
+  if (dialect.name === "tofu") return "tofu";
+  if (hasFeature(dialect, "containsNull")) return "terraform-1.16";
+  return hasFeature(dialect, "shortCircuitOperators") ? "terraform-1.15" : dialect.name;
+}

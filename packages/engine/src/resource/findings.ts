@@ -1,0 +1,102 @@
+import type { ActionAddress, InstanceKey } from "@landform/addrs";
+import type { Type, Value } from "@landform/cty";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
+import type { CheckObjectResult, CheckResult, ResourceState } from "@landform/state";
+import type { ActionInstances, LiveModule, NamedValueKind } from "../evaluate/live-module.js";
+import type { LazyValue } from "../evaluate/live-resource.js";
+import type { Repetition } from "../evaluate/repetition.js";
+import type { ObjectChange, ProviderOperation } from "../journal.js";
+import type { ConfiguredProvider } from "../providers/provider-instances.js";
+import type { OpenedObject } from "./ephemeral/open-objects.js";
+
+/** The result of executing a vertex. Errors in its diagnostics skip the vertex's dependents. */
+export interface Findings {
+  readonly diagnostics: readonly Diagnostic[];
+  readonly effects: readonly Effect[];
+}
+
+/** A change to the walk's shared data, returned by an executor and recorded by the walk. */
+export type Effect =
+  | {
+      readonly kind: "namedValue";
+      readonly of: NamedValueKind;
+      readonly module: LiveModule;
+      readonly name: string;
+      readonly value: Value;
+    }
+  | {
+      readonly kind: "moduleExpanded";
+      readonly module: LiveModule;
+      readonly call: string;
+      readonly repetition: Repetition;
+    }
+  | {
+      readonly kind: "resourceExpanded";
+      readonly module: LiveModule;
+      readonly resource: string;
+      readonly repetition: Repetition;
+      readonly type: Type;
+    }
+  | {
+      readonly kind: "instanceValue";
+      readonly module: LiveModule;
+      readonly resource: string;
+      readonly key: InstanceKey;
+      readonly value: Value | LazyValue;
+    }
+  | {
+      readonly kind: "actionExpanded";
+      readonly module: LiveModule;
+      readonly action: ActionAddress;
+      readonly instances: ActionInstances;
+    }
+  | { readonly kind: "invocation"; readonly invocation: ActionInvocation }
+  | { readonly kind: "ephemeralOpened"; readonly opened: OpenedObject }
+  | { readonly kind: "providerConfigured"; readonly provider: ConfiguredProvider }
+  | { readonly kind: "change"; readonly change: ResourceInstanceChange }
+  | { readonly kind: "deferred"; readonly deferred: DeferredChange }
+  | { readonly kind: "drift"; readonly change: ResourceInstanceChange }
+  | { readonly kind: "outputChange"; readonly change: OutputChange }
+  | ({ readonly kind: "object" } & ObjectChange)
+  | ({ readonly kind: "undestroyable" } & UndestroyableObject)
+  /** Journal entries before a provider call that changes an object, and after its result is recorded. */
+  | { readonly kind: "asking" | "answered"; readonly operation: ProviderOperation }
+  | { readonly kind: "checkable"; readonly objects: CheckableObjects }
+  | { readonly kind: "check"; readonly check: CheckedObject };
+
+/** An object of `resource` that can't be destroyed, and why. */
+export interface UndestroyableObject {
+  readonly resource: ResourceState;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The instances of a block with conditions. All are listed at expansion, whether or not they are evaluated later. */
+export interface CheckableObjects {
+  readonly objectKind: CheckResult["objectKind"];
+  readonly configAddress: string;
+  readonly addresses: readonly string[];
+}
+
+/** The results of one object's conditions. */
+export interface CheckedObject {
+  readonly objectKind: CheckResult["objectKind"];
+  readonly configAddress: string;
+  readonly result: CheckObjectResult;
+  /** More conditions are to follow, for which the object is needed. */
+  readonly awaitsObject?: true;
+}
+
+export const nothingFound: Findings = { diagnostics: [], effects: [] };
+
+export function combineFindings(all: readonly Findings[]): Findings {
+  const first = all[0];
+  if (first !== undefined && all.length === 1) return first;
+  const diagnostics: Diagnostic[] = [];
+  const effects: Effect[] = [];
+  for (const findings of all) {
+    if (findings.diagnostics.length > 0) for (const diagnostic of findings.diagnostics) diagnostics.push(diagnostic);
+    for (const effect of findings.effects) effects.push(effect);
+  }
+  return { diagnostics, effects };
+}

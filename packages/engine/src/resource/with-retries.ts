@@ -1,0 +1,40 @@
+import { rawEquals, type Value } from "@landform/cty";
+import { type Diagnostic, hasErrors, sleepUnlessEnded } from "@landform/diagnostics";
+import type { ApplyResourceResponse } from "@landform/provider-protocol";
+import type { ResourceInstance } from "./resource-block.js";
+
+const longestDelayMs = 30_000;
+
+/** Make the call that changes the object `prior`, again while its limit allows. Returns the last response. */
+export async function withRetries(
+  instance: ResourceInstance,
+  prior: Value,
+  call: () => Promise<ApplyResourceResponse>,
+  warn: (retried: Diagnostic) => void,
+): Promise<ApplyResourceResponse> {
+  const { retry, signal } = instance.block;
+  const { retries = 0, retryDelayMs = 1000 } = retry ?? {};
+  for (let attempt = 1; ; attempt++) {
+    const response = await call();
+    if (attempt > retries || !failedWithoutEffect(response, prior)) return response;
+    const delayMs = Math.min(retryDelayMs * 2 ** (attempt - 1), longestDelayMs);
+    if (!(await sleepUnlessEnded(delayMs, signal))) return response;
+    warn(retried(instance, `${attempt} of ${retries + 1}`, response));
+  }
+}
+
+/** After any other failure an object may exist or differ, and a second call could duplicate or lose it. */
+function failedWithoutEffect(
+  { diagnostics, isOutcomeUnknown, newState }: ApplyResourceResponse,
+  prior: Value,
+): boolean {
+  return (
+    hasErrors(diagnostics) && isOutcomeUnknown !== true && (newState.kind === "null" || rawEquals(newState, prior))
+  );
+}
+
+function retried({ name }: ResourceInstance, attempt: string, { diagnostics }: ApplyResourceResponse): Diagnostic {
+  const reasons = diagnostics.map(({ summary, detail }) => (detail === "" ? summary : `${summary}: ${detail}`));
+  const detail = `Attempt ${attempt} to change ${name} failed.\n\n${reasons.join("\n")}`;
+  return { severity: "warning", summary: "Change was retried", detail };
+}

@@ -1,0 +1,87 @@
+import { forEachProblemsInTofu } from "@landform/config";
+import { elementsOf, isWhollyKnown, type Value, withoutMarks } from "@landform/cty";
+import type { DiagnosticExtra, DiagnosticSink } from "@landform/diagnostics";
+import type { Expression } from "@landform/hcl";
+import { valueError } from "../../diagnostics.js";
+import { evaluateValue } from "../../evaluate/evaluate-value.js";
+import type { LiveModule } from "../../evaluate/live-module.js";
+import type { ModuleScope } from "../../evaluate/module-scope.js";
+import type { InstanceData } from "../../evaluate/repetition.js";
+import type { DeclaredImport } from "../../refactoring/import-targets.js";
+import type { Run } from "../run.js";
+
+/** One repetition of an `import` block in one instance of the module that declares it. */
+export interface ImportRepetition extends InstanceData {
+  readonly module: LiveModule;
+}
+
+export function importRepetitions(
+  { forEach, declaredIn }: DeclaredImport,
+  run: Run,
+  diags: DiagnosticSink,
+  allowUnknown = false,
+): readonly ImportRepetition[] {
+  return run.modules.instancesOf(declaredIn).flatMap((module) => {
+    if (forEach === undefined) return [{ module }];
+    return eachOf(forEach, run.scopes.in(module), run, diags, allowUnknown).map((data) => ({ ...data, module }));
+  });
+}
+
+/** What `each` stands for in each repetition of an `import` block: of a map, an object, a set or a tuple. */
+function eachOf(
+  forEach: Expression,
+  scope: ModuleScope,
+  run: Run,
+  diags: DiagnosticSink,
+  allowUnknown: boolean,
+): readonly InstanceData[] {
+  const marked = evaluateValue(forEach, scope, diags);
+  if (marked === undefined) return [];
+  if (run.context.dialect.name === "terraform") return eachOfCollection(forEach, marked, scope, diags, allowUnknown);
+  const problems = forEachProblemsInTofu(marked, {
+    allowTuple: true,
+    ...(!allowUnknown && { unknown: () => unknownKeys }),
+  });
+  for (const { detail, extra } of problems) {
+    diags.add(valueError(forEach, scope, "Invalid for_each argument", detail, extra));
+  }
+  const { value } = withoutMarks(marked);
+  if (problems.length > 0 || value.kind !== "known" || (value.type.kind === "set" && !isWhollyKnown(value))) return [];
+  return Array.from(elementsOf(value), ([eachKey, eachValue]) => ({ eachKey, eachValue }));
+}
+
+const unknownKeys =
+  'The "for_each" value includes keys or set values from resource attributes that cannot be determined until apply.';
+
+/** In Terraform any collection will do, secret or not, and null is an empty one. */
+function eachOfCollection(
+  forEach: Expression,
+  marked: Value,
+  scope: ModuleScope,
+  diags: DiagnosticSink,
+  allowUnknown: boolean,
+): readonly InstanceData[] {
+  const { value, marks } = withoutMarks(marked);
+  const refuse = (detail: string, extra?: DiagnosticExtra): readonly InstanceData[] => {
+    diags.add(valueError(forEach, scope, "Invalid for_each argument", detail, extra));
+    return [];
+  };
+  if (allowUnknown && !isWhollyKnown(value)) return [];
+  if (marks.has("ephemeral")) {
+    return refuse(
+      'The given "for_each" value is derived from an ephemeral value, which means that Terraform cannot persist it between plan/apply rounds. Use only non-ephemeral values to specify a resource\'s instance keys.',
+      { kind: "expression", causedBySensitive: true },
+    );
+  }
+  if (!isWhollyKnown(value)) {
+    return refuse(
+      'The "for_each" expression includes values derived from other resource attributes that cannot be determined until apply, and so Terraform cannot determine the full set of values that might be used to import this resource.',
+      { kind: "expression", causedByUnknown: true },
+    );
+  }
+  if (value.kind === "null") return [];
+  if (!collections.has(value.type.kind)) return refuse('The "for_each" expression must be a collection.');
+  return Array.from(elementsOf(value), ([eachKey, eachValue]) => ({ eachKey, eachValue }));
+}
+
+const collections: ReadonlySet<string> = new Set(["list", "set", "map", "tuple", "object"]);

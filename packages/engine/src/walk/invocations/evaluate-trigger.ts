@@ -1,0 +1,93 @@
+import {
+  formatReference,
+  type InstanceKey,
+  instanceKeyOf,
+  isInstanceKeyError,
+  parseReference,
+  type Reference,
+} from "@landform/addrs";
+import type { ActionTrigger, TriggeredAction } from "@landform/config";
+import { asBool, bool, convert, isConversionError, type Value, withoutMarksDeep } from "@landform/cty";
+import type { DiagnosticSink } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
+import { asTraversal, conversionMessage, traversalsIn } from "@landform/hcl";
+import { errorAt } from "../../diagnostics.js";
+import { evaluateValue } from "../../evaluate/evaluate-value.js";
+import type { ModuleScope } from "../../evaluate/module-scope.js";
+import type { InstanceData } from "../../evaluate/repetition.js";
+import { timingOf } from "../../graph/trigger-events.js";
+
+/** The key of the action instance that an element of `actions` names. Meaningless if an error is reported. */
+export function evaluateActionKey(
+  { expression, key }: TriggeredAction,
+  data: InstanceData,
+  diags: DiagnosticSink,
+): InstanceKey {
+  if (expression.kind === "traversal") return key;
+  if (expression.kind !== "index" || expression.collection.kind !== "traversal") {
+    const detail = "Unexpected expression found in action_triggers.actions.";
+    diags.add(errorAt(expression.range, "Invalid action expression", detail));
+    return undefined;
+  }
+  const traversal = asTraversal(expression.key, diags);
+  const reference = traversal && parseReference(traversal, diags);
+  const value = reference && keyValue(reference, data, diags);
+  const computed = value && instanceKeyOf(value);
+  return isInstanceKeyError(computed) ? undefined : computed;
+}
+
+function keyValue(
+  reference: Reference,
+  { countIndex, eachKey }: InstanceData,
+  diags: DiagnosticSink,
+): Value | undefined {
+  const refuse = (summary: string, detail: string): undefined => {
+    diags.add(errorAt(reference.range, summary, detail));
+  };
+  switch (formatReference(reference)) {
+    case "count.index": {
+      const detail = 'The "count" object can only be used in "resource" blocks when the "count" argument is set.';
+      return countIndex ?? refuse('Reference to "count" in non-counted context', detail);
+    }
+    case "each.key": {
+      const detail = 'The "each" object can be used only in "resource" blocks when the "for_each" argument is set.';
+      return eachKey ?? refuse('Reference to "each" in context without for_each', detail);
+    }
+    default:
+      return refuse(
+        "Invalid index expression",
+        "Only constant values, count.index or each.key are allowed in index expressions.",
+      );
+  }
+}
+
+/** Whether a trigger's condition holds. It must be known while planning; null and errors count as false. */
+export function conditionHolds(
+  { condition, events }: ActionTrigger,
+  scope: ModuleScope,
+  dialect: Dialect,
+  diags: DiagnosticSink,
+): boolean {
+  if (condition === undefined) return true;
+  const refuse = (summary: string, detail: string): false => {
+    diags.add(errorAt(condition.range, summary, detail));
+    return false;
+  };
+  const isBefore = events.some((event) => timingOf(event) === "before");
+  const restricted = hasFeature(dialect, "instanceTriggers") ? [] : traversalsIn(condition);
+  for (const { root } of restricted) {
+    if (root === "self")
+      return refuse("Self reference not allowed", 'The condition expression cannot reference "self".');
+    if (!isBefore || (root !== "count" && root !== "each")) continue;
+    const detail = `The condition expression cannot reference "${root}" if the action is run before the resource is applied.`;
+    return refuse(`${root === "count" ? "Count" : "Each"} reference not allowed`, detail);
+  }
+  const value = evaluateValue(condition, scope, diags);
+  if (value === undefined) return false;
+  const result = convert(withoutMarksDeep(value).value, bool);
+  if (isConversionError(result))
+    return refuse("Incorrect value type", `Invalid expression value: ${conversionMessage(result, scope)}.`);
+  if (result.kind !== "unknown") return result.kind === "known" && asBool(result);
+  const detail = "The condition expression resulted in an unknown value, but it must be a known boolean value.";
+  return refuse("Condition must be known", detail);
+}

@@ -1,0 +1,1 @@
+export { located } from "./located.js";
