@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { formatSource, parseConfig } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
-import { cleanEnvironment, sandbox } from "../e2e/sandbox.js";
 import { corpus } from "../faults/language-corpus.js";
 import { below, oneOf, type Random, randomFrom } from "../faults/mutate.js";
+import { cleanEnvironment, sandbox } from "../support/sandbox.js";
 import { haveSameTerraform } from "./differential/terraform.js";
 
 // For more than the few of every run: LANDFORM_FMT_MUTANTS=5000 LANDFORM_FMT_SEED=7.

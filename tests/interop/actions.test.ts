@@ -6,8 +6,8 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { beforeAll, describe, expect, it } from "vitest";
-import { landform, normalized, sandbox } from "../e2e/sandbox.js";
 import { haveNewerTerraform, newerTerraform, withoutNewerTerraform } from "../newer-terraform.js";
+import { landform, normalized, sandbox } from "../support/sandbox.js";
 
 const fixture = fileURLToPath(new URL("actions", import.meta.url));
 const files = {

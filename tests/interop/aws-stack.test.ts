@@ -5,7 +5,7 @@ import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ZipFile } from "yazl";
-import { haveTerraform } from "../e2e/sandbox.js";
+import { haveTerraform } from "../support/sandbox.js";
 import { haveAws, providerMirror, type Service, startMoto } from "./real-services.js";
 import { type Tool, toolIn } from "./tools.js";
 

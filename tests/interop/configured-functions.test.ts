@@ -1,7 +1,7 @@
 import { cpSync } from "node:fs";
 import path from "node:path";
 import { expect, inject, it } from "vitest";
-import { sandbox } from "../e2e/sandbox.js";
+import { sandbox } from "../support/sandbox.js";
 
 const fixtures = inject("fixtures");
 

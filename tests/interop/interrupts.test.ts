@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } fro
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { type CommandResult, haveTerraform, type Sandbox, sandbox } from "../e2e/sandbox.js";
+import { type CommandResult, haveTerraform, type Sandbox, sandbox } from "../support/sandbox.js";
 import { prepareStage } from "./stacks/play.js";
 
 const fixtures = inject("fixtures");

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { haveTerraform } from "../e2e/sandbox.js";
+import { haveTerraform } from "../support/sandbox.js";
 import { traceOf } from "./compare-runs.js";
 
 const fixtures = inject("fixtures");

@@ -1,7 +1,7 @@
 import process from "node:process";
 import { Limiter } from "@landform/dag";
-import { cleanEnvironment } from "../e2e/sandbox.js";
 import { runInProcess } from "../run-tofu.js";
+import { cleanEnvironment } from "../support/sandbox.js";
 import { type Outcome, toolIn } from "./tools.js";
 
 /** Runs one command in `folder` as cheaply as possible, for the random tests, which run thousands. */

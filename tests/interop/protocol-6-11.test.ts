@@ -1,7 +1,7 @@
 import { serveForReattach } from "@landform/provider-protocol/serve";
 import { attr, block, defineProvider, defineResource, isUnknown } from "@landform/provider-sdk";
 import { beforeAll, describe, expect, it } from "vitest";
-import { haveTerraform, landform, sandbox } from "../e2e/sandbox.js";
+import { haveTerraform, landform, sandbox } from "../support/sandbox.js";
 
 let tokens = 0;
 const port = { port: attr.number({ optional: true, computed: true }) };

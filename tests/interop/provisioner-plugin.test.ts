@@ -2,7 +2,7 @@ import { mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { platformOf } from "@landform/installer";
 import { describe, expect, inject, it } from "vitest";
-import { haveTerraform, normalized, type Sandbox, sandbox } from "../e2e/sandbox.js";
+import { haveTerraform, normalized, type Sandbox, sandbox } from "../support/sandbox.js";
 import { ourTerraform, type Program, realTerraform } from "./programs.js";
 
 const fixtures = inject("fixtures");

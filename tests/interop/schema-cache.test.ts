@@ -2,7 +2,7 @@ import { chmodSync, cpSync, existsSync, readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { platformOf } from "@landform/installer";
 import { describe, expect, inject, it } from "vitest";
-import { type Sandbox, sandbox } from "../e2e/sandbox.js";
+import { type Sandbox, sandbox } from "../support/sandbox.js";
 
 const fixtures = inject("fixtures");
 const program = `mirror/landform.test/fixtures/sdk/1.0.0/${platformOf(process)}/terraform-provider-sdk`;

@@ -8,7 +8,7 @@ import { stringValue } from "@landform/cty";
 import type { LogEntry } from "@landform/diagnostics";
 import { createPluginProvider, type Provider } from "@landform/provider-protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { cleanEnvironment, haveTerraform, normalized, sandbox } from "../e2e/sandbox.js";
+import { cleanEnvironment, haveTerraform, normalized, sandbox } from "../support/sandbox.js";
 import { fromJson, objectOf, resourceOf, toJson, unknown } from "./provider-under-test.js";
 
 const example = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "examples", "provider");

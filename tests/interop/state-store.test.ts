@@ -4,7 +4,7 @@ import { dialects } from "@landform/dialect";
 import { platformOf } from "@landform/installer";
 import { initProject } from "landform";
 import { describe, expect, inject, it } from "vitest";
-import { sandbox } from "../e2e/sandbox.js";
+import { sandbox } from "../support/sandbox.js";
 import { ourTerraform } from "./programs.js";
 
 const fixtures = inject("fixtures");

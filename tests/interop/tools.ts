@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { cleanEnvironment, landform } from "../e2e/sandbox.js";
 import { newerTerraform } from "../newer-terraform.js";
+import { cleanEnvironment, landform } from "../support/sandbox.js";
 
 /** Our program or the real one, in a folder of its own. */
 export interface Tool {

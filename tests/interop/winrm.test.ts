@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createSelfSigned } from "../../packages/provider-protocol/src/plugin/certificate.js";
-import { haveTerraform, normalized, sandbox } from "../e2e/sandbox.js";
+import { haveTerraform, normalized, sandbox } from "../support/sandbox.js";
 import { ourTerraform, type Program, realTerraform } from "./programs.js";
 import { type ServerOptions, WinrmServer } from "./winrm-server.js";
 

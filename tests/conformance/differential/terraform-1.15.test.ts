@@ -2,9 +2,9 @@ import { spawnSync } from "node:child_process";
 import type { DiagnosticDocument } from "@landform/json-output";
 import { attr, defineDataSource, defineProvider } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
-import { cleanEnvironment } from "../../e2e/sandbox.js";
 import { haveNewerTerraform, newerTerraform, withoutNewerTerraform } from "../../newer-terraform.js";
 import { runInProcess } from "../../run-tofu.js";
+import { cleanEnvironment } from "../../support/sandbox.js";
 import { inFolder } from "../project-steps.js";
 import { type Scenario, scenarios } from "./terraform-1.15-scenarios.js";
 

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import type { DiagnosticDocument } from "@landform/json-output";
-import { cleanEnvironment } from "../../e2e/sandbox.js";
+import { cleanEnvironment } from "../../support/sandbox.js";
 import { dialects } from "../dialects.js";
 
 /** Is the `terraform` whose words we speak installed here? */

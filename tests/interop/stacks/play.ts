@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { cleanEnvironment } from "../../e2e/sandbox.js";
+import { cleanEnvironment } from "../../support/sandbox.js";
 import type { Program } from "../programs.js";
 import type { Edit } from "./random-edit.js";
 import { render } from "./render.js";

@@ -1,0 +1,109 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import process from "node:process";
+import { newLockInfo } from "@landform/backends";
+import { dialects, initProject, openBackend } from "landform";
+import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { freePort } from "../../support/ssh-server.js";
+
+const program = process.env.LANDFORM_CONSUL ?? "";
+const [port, serverPort, gossipPort] = await Promise.all([freePort(), freePort(), freePort()]);
+const env = { CONSUL_HTTP_ADDR: `127.0.0.1:${port}` };
+const api = (path: string, method = "GET") => fetch(`http://${env.CONSUL_HTTP_ADDR}/v1/${path}`, { method });
+const read = async (path: string) => (await api(path)).text();
+const lockInfo = newLockInfo("test", dialects.terraform);
+const patiently = { timeout: 30_000 };
+
+function configured(settings: string): Sandbox {
+  const main = `terraform {\nbackend "consul" {\n${settings}\n}\n}\noutput "o" {\nvalue = file("content")\nsensitive = true\n}`;
+  return sandbox({ "main.tf": main, content: "" });
+}
+
+async function run(here: Sandbox, tool: "landform" | "terraform", command: string, wantedCode = 0): Promise<string> {
+  const options = tool === "terraform" ? { program: tool } : ({ dialect: "terraform" } as const);
+  const { code, stdout, stderr } = await here.run(command.split(" "), { ...options, env });
+  expect(code, stderr).toBe(wantedCode);
+  return stdout + stderr;
+}
+
+async function openStore({ directory }: Sandbox) {
+  const { value: project } = await initProject({ dialect: dialects.terraform, directory, env });
+  const store = (await (await openBackend(project)).value?.open("default"))?.value;
+  assert(store?.locking);
+  await store.read();
+  return { store, locking: store.locking };
+}
+
+describe.skipIf(program === "")("the consul backend (needs LANDFORM_CONSUL)", { timeout: 120_000 }, () => {
+  let agent: ChildProcess | undefined;
+  afterAll(() => void agent?.kill("SIGKILL"));
+  beforeAll(async () => {
+    const ports = `ports { http=${port} server=${serverPort} serf_lan=${gossipPort} serf_wan=-1 dns=-1 grpc=-1 }`;
+    agent = spawn(program, ["agent", "-dev", "-hcl", ports, "-hcl", "disable_update_check=true"], {
+      stdio: "ignore",
+    });
+    await vi.waitFor(async () => expect(await read("health/state/passing")).toContain("serfHealth"), patiently);
+  }, 60_000);
+
+  it.skipIf(!haveTerraform).each([
+    { path: "small", gzip: false, size: 10 },
+    { path: "chunked", gzip: true, size: 600_000 },
+  ])("shares workspaces and $path states with Terraform", async ({ path, gzip, size }) => {
+    const here = configured(`path = "${path}"\ngzip = ${gzip}`);
+    await run(here, "landform", "init");
+    await run(here, "landform", "workspace new x");
+    for (const [writer, reader] of [
+      ["terraform", "landform"],
+      ["landform", "terraform"],
+    ] as const) {
+      here.write({ content: randomBytes(size).toString("base64") });
+      await run(here, writer, "apply -auto-approve");
+      expect((await run(here, reader, "output -raw o")) === here.read("content")).toBe(true);
+    }
+    await run(here, "terraform", "workspace select default");
+    await run(here, "landform", "workspace delete x");
+    expect(await read(`kv/${path}?keys`)).toBe("");
+  });
+
+  it.skipIf(!haveTerraform)("shares locks with Terraform", async () => {
+    const here = configured('path = "locked"');
+    const { locking } = await openStore(here);
+    const attempt = await locking.tryLock(lockInfo);
+    assert(attempt.kind === "locked");
+    expect(await run(here, "terraform", "plan", 1)).toContain(attempt.id);
+    await locking.unlock(attempt.id);
+    const waiting = spawn("terraform", ["apply"], {
+      cwd: here.directory,
+      env: { ...env, PATH: process.env.PATH, CHECKPOINT_DISABLE: "1" },
+    });
+    onTestFinished(() => void waiting.kill("SIGKILL"));
+    await expect.poll(() => read("kv/locked/.lockinfo?raw"), patiently).toContain("OperationTypeApply");
+    waiting.kill("SIGKILL");
+    const refused = await locking.tryLock(lockInfo);
+    assert(refused.kind === "held" && refused.holder);
+    expect(await locking.unlock(attempt.id)).toMatchObject({ kind: "failed" });
+    await run(here, "landform", `force-unlock -force ${refused.holder.id}`);
+    expect(await read("kv/locked?keys")).toBe("");
+  });
+
+  it("locks again when its session is lost", async () => {
+    const { locking } = await openStore(configured('path = "lost"'));
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const attempt = await locking.tryLock(lockInfo);
+    assert(attempt.kind === "locked");
+    await api("kv/lost?recurse", "DELETE");
+    await api(`session/destroy/${attempt.id}`, "PUT");
+    vi.advanceTimersToNextTimer();
+    expect(await locking.unlock(attempt.id)).toEqual({ kind: "unlocked" });
+  });
+
+  it("does not overwrite a state that changed since it was read", async () => {
+    const here = configured('path = "raced"');
+    const [first, second] = [await openStore(here), await openStore(here)];
+    for (const text of ["1", "2"]) expect(await first.store.write(Buffer.from(text))).toEqual([]);
+    expect(await second.store.write(Buffer.from("3"))).toMatchObject([{ summary: "Failed to save state" }]);
+    expect(await read("kv/raced?raw")).toBe("2");
+  });
+});
