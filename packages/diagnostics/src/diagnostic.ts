@@ -65,6 +65,8 @@ export type DiagnosticExtra =
   | { readonly kind: "check"; readonly address: string; readonly objectKind: CheckedKind }
   /** The note names an object that may exist without being in the state. */
   | { readonly kind: "lostObject" }
+  /** A write was refused because the stored state is newer than the one that the run read. */
+  | { readonly kind: "stateConflict" }
   /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */
   | { readonly kind: "deprecatedValue"; readonly origin: string }
   /**

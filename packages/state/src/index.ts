@@ -39,7 +39,18 @@ export {
 } from "./state-encryption.js";
 export { acquireStateLock, type LockOptions, releaseStateLock } from "./state-lock.js";
 export { StateManager } from "./state-manager.js";
-export type { LockAttempt, SnapshotDetails, StateLocking, StateStore, StateUse, UnlockResult } from "./state-store.js";
+export {
+  type LockAttempt,
+  maxSideObjectBytes,
+  type SideObjects,
+  type SnapshotDetails,
+  type StateLocking,
+  type StateStore,
+  type StateUse,
+  type StoreResult,
+  stateConflict,
+  type UnlockResult,
+} from "./state-store.js";
 export { statesEqual } from "./states-equal.js";
 export { emptyState, isEmptyState, type ManagingProvider, WorkingState } from "./working-state.js";
 export { formatStateFile, type StateLayout, unstorableOutput, unstorableOutputs } from "./write-state-file.js";

@@ -8,6 +8,13 @@ export interface StateStore {
   read(): Promise<WithDiagnostics<Uint8Array | undefined>>;
   /** Replace the snapshot atomically and durably. After an error the old one remains. */
   write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]>;
+  /**
+   * True if the service enforces that `write` replaces only the snapshot that this store last read or wrote. Otherwise
+   * `write` returns `stateConflict`. A write before any read is unconditional, and so is one with `isForced`.
+   */
+  readonly writesConditionally?: boolean;
+  /** Only in stores that can keep other objects beside the state. */
+  readonly sideObjects?: SideObjects;
   /** Back up the snapshot that is about to be replaced, if the store supports backups. */
   readonly writeBackup?: (snapshot: Uint8Array) => Promise<readonly Diagnostic[]>;
   /**
@@ -39,6 +46,42 @@ export interface StateLocking {
   tryLock(info: LockInfo): Promise<LockAttempt>;
   /** Release the lock with the `id` that `tryLock` returned. */
   unlock(id: string): Promise<UnlockResult>;
+  /** Read the lock without changing it. The value is undefined if nobody holds it. */
+  readonly holder?: () => Promise<StoreResult<LockInfo | undefined>>;
+}
+
+/**
+ * Small objects that belong to one workspace's state: the remote journal and the lock's heartbeat. Terraform and
+ * OpenTofu do not list them as workspaces, and deleting the workspace deletes them. Names match `[a-z0-9-]{1,63}`,
+ * and an object holds at most `maxSideObjectBytes`.
+ */
+export interface SideObjects {
+  /** Create or replace an object, atomically and durably. */
+  put(name: string, data: Uint8Array): Promise<StoreResult<void>>;
+  /** The value is undefined if there is no such object. */
+  get(name: string): Promise<StoreResult<Uint8Array | undefined>>;
+  /** The names of all objects, in any order. */
+  list(): Promise<StoreResult<readonly string[]>>;
+  /** Deleting an object that does not exist succeeds. */
+  delete(name: string): Promise<StoreResult<void>>;
+}
+
+/** Below the limits of a Consul value (512 KiB) and a Kubernetes Secret (1 MiB). */
+export const maxSideObjectBytes = 400 * 1024;
+
+/** `denied`: the credentials do not allow the request, so repeating it cannot help. */
+export type StoreResult<T> =
+  | { readonly kind: "done"; readonly value: T }
+  | { readonly kind: "denied" | "failed"; readonly message: string };
+
+/** The error of a write that would have replaced somebody else's snapshot at `location`. */
+export function stateConflict(location: string): Diagnostic {
+  return {
+    severity: "error",
+    summary: "State changed during the run",
+    detail: `Another run wrote ${location} after this run read it, so this run did not overwrite it.`,
+    extra: { kind: "stateConflict" },
+  };
 }
 
 /**
