@@ -19,6 +19,7 @@ const base = { ssr: { resolve: { conditions } } };
 
 export default defineConfig({
   test: {
+    experimental: { fsModuleCache: true },
     projects: [
       { ...base, test: { name: "units", testTimeout: 300_000, ...units } },
       { ...base, test: { name: "conformance", testTimeout: 300_000, ...conformance } },

@@ -19,6 +19,10 @@ const libraries = [
   "yazl",
 ];
 
+/** Libraries that stay installed packages: large vendor SDKs, which users may need to update, and LGPL code. */
+export const installedLibraries =
+  /^(@aws-sdk\/|@smithy\/|@azure\/|@opentelemetry\/|(google-auth-library|jiti|openpgp)($|\/))/;
+
 /** Write all bundles of the repository at `root` into `outdir`. */
 export async function bundleCommandLine(root, outdir) {
   const sources = path.join(root, "packages", "cli", "src");
@@ -38,7 +42,7 @@ function bundle(name, entry, { root, outdir }) {
     input: { [name]: entry },
     platform: "node",
     resolve: { conditionNames: ["landform-source", "node", "default"] },
-    external: ["cpu-features", "openpgp", "pg-native", /\.node$/],
+    external: [installedLibraries, "cpu-features", "pg-native", /\.node$/],
     transform: { target: "node20.19" },
     preserveEntrySignatures: "allow-extension",
     // What one group loads on demand, another may need from the start.
