@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { chooseDialect } from "./dialect.js";
 
+const satisfying = async (preferred) => preferred;
+
 describe("chooseDialect", () => {
   it.each([
     { asked: "terraform", program: "tofu", files: [], want: "terraform" },
@@ -9,8 +11,8 @@ describe("chooseDialect", () => {
     { asked: undefined, program: "landform", files: ['provider["registry.opentofu.org/a/b"]'], want: "tofu" },
     { asked: undefined, program: "landform", files: [], want: "tofu" },
     { asked: "pulumi", program: "landform", files: [], want: "pulumi?" },
-  ])("$asked, started as $program, $files: $want", ({ asked, program, files, want }) => {
-    const chosen = chooseDialect({ asked, program, workingFiles: () => files });
+  ])("$asked, started as $program, $files: $want", async ({ asked, program, files, want }) => {
+    const chosen = await chooseDialect({ asked, program, workingFiles: () => files, satisfying });
     expect("name" in chosen ? chosen.name : `${chosen.unknownName}?`).toBe(want);
   });
 
@@ -28,8 +30,13 @@ describe("chooseDialect", () => {
     { files: [lock("opentofu.org"), state("1.12.6")], want: "1.12.6" },
     { files: [`# This file is maintained automatically by "tofu init".\n${lock("terraform.io")}`], want: "1.12.6" },
     { files: [state("1.12.6")], want: "1.12.6" },
-  ])("follows the release that wrote $files", ({ files, want }) => {
-    const chosen = chooseDialect({ asked: undefined, program: "landform", workingFiles: () => files });
+  ])("follows the release that wrote $files", async ({ files, want }) => {
+    const chosen = await chooseDialect({
+      asked: undefined,
+      program: "landform",
+      workingFiles: () => files,
+      satisfying,
+    });
     expect(chosen).toMatchObject({ version: want });
   });
 });

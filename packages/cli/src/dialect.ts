@@ -11,13 +11,21 @@ export interface DialectEvidence {
   readonly program: string;
   /** How the lock file and the state begin, where there are any; asked for only if nothing else tells. */
   readonly workingFiles: () => readonly string[];
+  /** The Terraform dialect to use instead of `preferred`, if `required_version` excludes that. */
+  readonly satisfying: (preferred: Dialect) => Promise<Dialect>;
 }
 
-/** Said outright, else by the program's name, else by the tool that wrote existing files, else `tofu`. */
-export function chooseDialect(evidence: DialectEvidence): Dialect | { readonly unknownName: string } {
-  const { asked, program, workingFiles } = evidence;
+/**
+ * The dialect that is asked for, else that of the program's name, else that of the tool that wrote existing files, else
+ * `tofu`. Where only the product is known to be Terraform, `required_version` has a say in the release.
+ */
+export async function chooseDialect(evidence: DialectEvidence): Promise<Dialect | { readonly unknownName: string }> {
+  const { asked, program, workingFiles, satisfying } = evidence;
   if (asked !== undefined && asked !== "") return dialectNamed(asked) ?? { unknownName: asked };
-  return dialectNamed(program) ?? dialectOfFiles(workingFiles());
+  const named = dialectNamed(program);
+  if (named !== undefined && named !== dialects.terraform) return named;
+  const preferred = named ?? dialectOfFiles(workingFiles());
+  return preferred === dialects.tofu ? preferred : satisfying(preferred);
 }
 
 function dialectOfFiles(texts: readonly string[]): Dialect {

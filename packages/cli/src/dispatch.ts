@@ -9,8 +9,7 @@ import { renderUsage } from "./views/usage.js";
 /** Run the command that `options` name, or tell what there is; the exit code. */
 export async function dispatch(context: CommandContext, options: GlobalOptions): Promise<number> {
   const { terminal, program, env } = context;
-  const asksVersion = options.version && !options.hasStrayFlags;
-  const [name, ...rest] = asksVersion ? ["version", ...options.rest] : options.rest;
+  const [name, ...rest] = options.version ? ["version", ...options.rest] : options.rest;
   if (name === undefined) {
     terminal.out(renderCommandList(program));
     return options.help ? 0 : 127;

@@ -18,6 +18,7 @@ import { outputWasLost } from "./direct-writer.js";
 import { dispatch } from "./dispatch.js";
 import { openLogging } from "./logging.js";
 import { readCliConfig } from "./read-cli-config.js";
+import { satisfyingDialect } from "./required-version/satisfying-dialect.js";
 import { outputWritten, processTerminal, type Terminal } from "./terminal.js";
 import { reportCrash } from "./views/crash.js";
 
@@ -65,10 +66,13 @@ async function run(
   }
   if (options.autocomplete !== undefined)
     return changeCompletion(options.autocomplete, { program, executable }, terminal);
-  const dialect = chooseDialect({
+  const directory = options.chdir ?? ".";
+  const dataDirectory = env.TF_DATA_DIR || ".terraform";
+  const dialect = await chooseDialect({
     asked: options.dialect ?? env.LANDFORM_DIALECT,
     program,
-    workingFiles: () => evidenceFiles(options.chdir ?? ".", env),
+    workingFiles: () => evidenceFiles(directory, dataDirectory),
+    satisfying: (preferred) => satisfyingDialect(preferred, directory, dataDirectory),
   });
   if ("unknownName" in dialect) {
     terminal.err(
@@ -135,7 +139,7 @@ async function changeCompletion(
 function readCommandLine(argv: readonly string[], env: Environment): GlobalOptions {
   const options = parseGlobalOptions(argv);
   if (options.error !== undefined) return options;
-  const command = commandPath(options.rest);
+  const command = options.version ? [] : commandPath(options.rest);
   const added = environmentArguments(command, env);
   if ("error" in added) return { ...options, error: added.error };
   if (command.length === 0) return parseGlobalOptions([...added.words, ...argv]);
@@ -178,12 +182,8 @@ function changeDirectory(directory: string, terminal: Terminal): boolean {
 }
 
 /** Small local files whose registry host tells which tool this folder was used with. */
-function evidenceFiles(directory: string, env: Environment): readonly string[] {
-  const files = [
-    ".terraform.lock.hcl",
-    "terraform.tfstate",
-    path.join(env.TF_DATA_DIR || ".terraform", "terraform.tfstate"),
-  ];
+function evidenceFiles(directory: string, dataDirectory: string): readonly string[] {
+  const files = [".terraform.lock.hcl", "terraform.tfstate", path.join(dataDirectory, "terraform.tfstate")];
   return files
     .map((file) => path.resolve(directory, file))
     .filter((file) => existsSync(file))

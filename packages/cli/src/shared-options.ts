@@ -14,7 +14,9 @@ interface SharedOption {
 
 /** Add to a command, and to its help, the shared options that it has in `dialect`. */
 export function withSharedOptions(command: Command, name: string, dialect: Dialect): Command {
-  const options = [showSensitive, earlyVariables, jsonInto].filter((option) => option.appliesTo(name, dialect));
+  const options = [showSensitive, earlyVariables, jsonInto, tofuView].filter((option) =>
+    option.appliesTo(name, dialect),
+  );
   return {
     usage: { ...command.usage, options: [...command.usage.options, ...options.flatMap(({ help }) => help)] },
     run: options.reduce<Command["run"]>(
@@ -32,6 +34,21 @@ const showSensitive: SharedOption = {
     const { value = false, rest } = takeSwitch(argv, "show-sensitive");
     return run({ ...context, showSensitive: value }, rest);
   },
+};
+
+/** Every command accepts these, and `takeTofuViewFlags` has already removed them. Help lists them where they matter most. */
+const tofuView: SharedOption = {
+  help: [
+    { flag: "-concise", text: "Omit progress messages." },
+    { flag: "-consolidate-warnings=false", text: "Show every warning, instead of one of each group of similar ones." },
+    { flag: "-consolidate-errors", text: "Show one of each group of similar errors." },
+    {
+      flag: "-deprecation=module:LEVEL",
+      text: 'Which modules may cause deprecation warnings: "all" (the default), "local" or "none".',
+    },
+  ],
+  appliesTo: (command, { name }) => name === "tofu" && /^(?:plan|apply|destroy|refresh)$/.test(command),
+  wrap: (run) => run,
 };
 
 /** Commands that need variables only to find modules, and those that need them only to find the state. */

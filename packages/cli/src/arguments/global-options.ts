@@ -20,9 +20,10 @@ export function parseGlobalOptions(argv: readonly string[]): GlobalOptions {
     hasStrayFlags: false,
     rest: [],
   };
-  for (let at = 0; at < argv.length; at++) {
+  const stray: string[] = [];
+  let at = 0;
+  for (; argv[at]?.startsWith("-"); at++) {
     const argument = argv[at] ?? "";
-    if (!argument.startsWith("-")) return { ...found, rest: argv.slice(at) };
     const [name, value] = splitOnce(argument.replace(/^--?/, ""));
     if (name === "chdir" && found.chdir === undefined) {
       if (value === undefined || value === "") {
@@ -39,9 +40,12 @@ export function parseGlobalOptions(argv: readonly string[]): GlobalOptions {
       const asked = name === "install-autocomplete" ? "install" : "uninstall";
       if (found.autocomplete !== undefined && found.autocomplete !== asked) return { ...found, error: bothWays };
       found.autocomplete = asked;
-    } else found.hasStrayFlags = true;
+    } else stray.push(argument);
   }
-  return found;
+  const rest = argv.slice(at);
+  // `-version` stands for the command `version`, so the other flags are its options.
+  if (found.version) return { ...found, rest: [...stray, ...rest] };
+  return { ...found, hasStrayFlags: stray.length > 0, rest };
 }
 
 const bothWays =

@@ -65,6 +65,11 @@ export const remoteVersionOption: OptionHelp = {
   text: "Write the state even if the remote workspace is set to an incompatible version.",
 };
 
+export const jsonLogOption: OptionHelp = {
+  flag: "-json",
+  text: "Print a machine-readable log, one JSON object per line. Implies -input=false.",
+};
+
 export const planOptions: readonly OptionHelp[] = [
   { flag: "-destroy", text: "Plan to destroy all objects that this configuration manages." },
   { flag: "-refresh-only", text: "Plan only to update the state to match the remote objects." },
@@ -86,6 +91,10 @@ export const planOptions: readonly OptionHelp[] = [
   { flag: "-input=false", text: "Do not prompt for missing variables." },
   { flag: "-parallelism=n", text: "The maximum number of concurrent operations. Defaults to 10." },
   parallelismForOption,
+  {
+    flag: "-allow-deferral",
+    text: "Leave changes that cannot be planned yet to a later run. Needs LANDFORM_EXPERIMENTS=deferral.",
+  },
   { flag: "-no-color", text: "Disable coloured output." },
   { flag: "-compact-warnings", text: "Show warnings by their summaries only, unless there are errors too." },
   ...stateOptions,

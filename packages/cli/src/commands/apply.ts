@@ -5,7 +5,7 @@ import { isApplyable, type Plan } from "@landform/plan";
 import { type AppliedPlan, applyPlan, openPlanFile, type Project, type StateSession, saveRefreshed } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { applyLimits, changeLimitFlags, changeLimitOptions } from "../arguments/limit-flags.js";
-import { planFlags, planOptions } from "../arguments/operation-flags.js";
+import { jsonLogOption, planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext, Usage } from "../command.js";
@@ -27,13 +27,19 @@ import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
-const flags = { ...planFlags, ...changeLimitFlags, "auto-approve": flag.bool(), "suppress-forget-errors": flag.bool() };
+export const flags = {
+  ...planFlags,
+  ...changeLimitFlags,
+  "auto-approve": flag.bool(),
+  "suppress-forget-errors": flag.bool(),
+};
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 
 const applyOptions = [
   { flag: "-auto-approve", text: "Skip the approval prompt." },
   { flag: "-suppress-forget-errors", text: "Succeed even if a destroy only forgets some objects." },
   ...changeLimitOptions,
+  jsonLogOption,
   ...planOptions,
 ];
 
@@ -59,7 +65,7 @@ const refreshUsage: Usage = {
   description: [
     'Updates the state to match the remote objects, without asking for approval. To review the changes first, use "apply -refresh-only".',
   ],
-  options: planOptions,
+  options: [jsonLogOption, ...planOptions],
 };
 
 export const apply: Command = withDifferences({

@@ -3,7 +3,7 @@ import { explanationLine } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
 import { explainPlan, type Project, writeProjectPlan } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
-import { planFlags, planOptions } from "../arguments/operation-flags.js";
+import { jsonLogOption, planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import type { Command, CommandContext } from "../command.js";
 import { type Interrupts, watchInterrupts } from "../interrupts.js";
@@ -16,7 +16,7 @@ import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
 
-const flags = {
+export const flags = {
   ...planFlags,
   out: flag.optionalString(),
   "detailed-exitcode": flag.bool(),
@@ -43,6 +43,7 @@ export const plan: Command = withDifferences({
         text: "Exit with 0 if there are no changes, 2 if there are changes, and 1 on error.",
       },
       { flag: "-explain", text: "After the plan, explain the cause of each change." },
+      jsonLogOption,
       ...planOptions,
     ],
   },

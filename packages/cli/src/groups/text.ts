@@ -2,3 +2,4 @@
 export { nearestName } from "@landform/hcl";
 export { fmt } from "../commands/fmt.js";
 export { selectionsIn } from "../provider-selections.js";
+export { readConstraints } from "../required-version/read-constraints.js";

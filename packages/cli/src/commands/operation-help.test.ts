@@ -1,0 +1,28 @@
+import { dialects } from "@landform/dialect";
+import { expect, it } from "vitest";
+import { withSharedOptions } from "../shared-options.js";
+import { apply, flags as applyFlags } from "./apply.js";
+import { plan, flags as planFlags } from "./plan.js";
+
+const viewFlags = ["no-color", "compact-warnings"];
+const tofuFlags = [
+  "concise",
+  "consolidate-errors",
+  "consolidate-warnings",
+  "deprecation",
+  "json-into",
+  "show-sensitive",
+];
+
+it.each([
+  { name: "plan", command: plan, flags: planFlags },
+  { name: "apply", command: apply, flags: applyFlags },
+])("$name -help lists every flag that the command accepts", ({ name, command, flags }) => {
+  for (const [id, dialect] of Object.entries(dialects)) {
+    const listed = withSharedOptions(command, name, dialect).usage.options.map(
+      ({ flag }) => /[\w-]+/.exec(flag.slice(1))[0],
+    );
+    const accepted = [...Object.keys(flags), ...viewFlags, ...(id === "tofu" ? tofuFlags : [])];
+    expect(listed.sort()).toEqual(accepted.sort());
+  }
+});

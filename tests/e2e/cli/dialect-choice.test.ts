@@ -1,0 +1,44 @@
+import { symlinkSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { landform, sandbox } from "../../support/sandbox.js";
+
+const requiring = (constraint: string) => `terraform {\n  required_version = "${constraint}"\n}\n`;
+const call = (source: string) => `module "m" {\n  source = "${source}"\n}\n`;
+const installed = {
+  ".terraform/modules/modules.json": '{"Modules":[{"Key":"m","Dir":".terraform/modules/m"}]}',
+  ".terraform/modules/m/main.tf": requiring(">= 1.13"),
+};
+
+describe("the release that required_version selects", () => {
+  it.each([
+    { name: "1.11.4 is allowed", files: { "main.tf": requiring(">= 1.5") }, want: "1.11.4" },
+    { name: "the oldest that fits", files: { "main.tf": requiring(">= 1.12") }, want: "1.15.5" },
+    { name: "only the newest fits", files: { "main.tf": requiring("~> 1.16.0") }, want: "1.16.0" },
+    { name: "none fits", files: { "main.tf": requiring("~> 1.13.0") }, want: "1.11.4" },
+    { name: "a comment", files: { "main.tf": `/* ${requiring(">= 1.12")} */` }, want: "1.11.4" },
+    { name: "JSON", files: { "a.tf.json": '{"terraform":{"required_version":"\\u003e= 1.12"}}' }, want: "1.15.5" },
+    { name: "a local module", files: { "main.tf": call("./m"), "m/a.tf": requiring("> 1.12") }, want: "1.15.5" },
+    { name: "an installed module", files: { "main.tf": call("a/b/c"), ...installed }, want: "1.15.5" },
+    { name: "a module that is no longer called", files: { "main.tf": "", ...installed }, want: "1.11.4" },
+    { name: "-chdir", files: { "d/main.tf": requiring(">= 1.12") }, argv: ["-chdir=d"], want: "1.15.5" },
+    { name: "-dialect", files: { "main.tf": requiring(">= 1.12") }, argv: ["-dialect=terraform"], want: "1.11.4" },
+  ])("$name: $want", async ({ files, argv = [], want }) => {
+    const box = sandbox(files);
+    const program = path.join(box.directory, "terraform");
+    symlinkSync(landform, program);
+    const { stdout } = await box.run([...argv, "version"], { program });
+    expect(stdout.split("\n")[0]).toBe(`Terraform v${want}`);
+  });
+});
+
+describe("-version", () => {
+  it.each([
+    { argv: ["--version", "-json"], want: '"terraform_version"' },
+    { argv: ["-no-color", "-v"], want: "OpenTofu v" },
+    { argv: ["--version"], env: { TF_CLI_ARGS: "-no-color" }, want: "OpenTofu v" },
+    { argv: ["--version", "-json"], env: { TF_CLI_ARGS: "-no-color" }, want: '"terraform_version"' },
+  ])("$argv with $env", async ({ argv, env = {}, want }) => {
+    expect(await sandbox().run(argv, { env })).toMatchObject({ code: 0, stdout: expect.stringContaining(want) });
+  });
+});
