@@ -43,7 +43,7 @@ if (!built) run(process.execPath, path.join(root, "scripts", "build.mjs"));
 for (const folder of ["bin", "dist"]) {
   const copy = path.join(root, "packages", "cli", folder);
   await rm(copy, { recursive: true, force: true });
-  await cp(path.join(root, folder), copy, { recursive: true });
+  await cp(path.join(root, folder), copy, { recursive: true, filter: (file) => !/dist[\\/](lib|types)$/.test(file) });
 }
 
 if (destination !== undefined) {

@@ -1,20 +1,25 @@
-// Builds `dist`, which bin/landform runs: the bundles, and V8's code caches beside them. `npm ci` runs this through `prepare`.
+// Builds `dist`: the bundles that bin/landform runs, their code caches, and the library with its type declarations.
 import { spawnSync } from "node:child_process";
 import { cp, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { bundleCommandLine } from "./bundle.mjs";
+import { bundleCommandLine, bundleLibrary } from "./bundle.mjs";
+import { writeDeclarations } from "./declarations.mjs";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const dist = path.join(root, "dist");
 /** Beside the bundle that may be in use, which it replaces when it is complete. */
 const outdir = path.join(root, `dist.${process.pid}`);
 
-await bundleCommandLine(root, outdir).catch(async (error) => {
+try {
+  await bundleCommandLine(root, outdir);
+  await bundleLibrary(root, outdir);
+  await writeDeclarations(root, outdir);
+} catch (error) {
   await rm(outdir, { recursive: true, force: true });
   throw error;
-});
+}
 
 // Somebody may start the program meanwhile: it is without its bundle for a moment only.
 const before = `${outdir}.before`;

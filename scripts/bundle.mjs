@@ -3,6 +3,7 @@
 import { readdir } from "node:fs/promises";
 import path from "node:path";
 import { build } from "rolldown";
+import { libraryEntries } from "./workspace.mjs";
 
 /** Libraries that few commands need. All groups share one copy. */
 const libraries = [
@@ -23,7 +24,35 @@ const libraries = [
 export const installedLibraries =
   /^(@aws-sdk\/|@smithy\/|@azure\/|@opentelemetry\/|(google-auth-library|jiti|openpgp)($|\/))/;
 
-/** Write all bundles of the repository at `root` into `outdir`. */
+const common = {
+  platform: "node",
+  resolve: { conditionNames: ["landform-source", "node", "default"] },
+  external: [installedLibraries, "cpu-features", "pg-native", /\.node$/],
+  transform: { target: "node20.19" },
+  preserveEntrySignatures: "allow-extension",
+  // What one entry loads on demand, another may need from the start.
+  checks: { ineffectiveDynamicImport: false, mixedExports: false, pluginTimings: false },
+};
+
+/** Write the library's entries as ES modules into `outdir/lib`. They share chunks, so each class exists once. */
+export async function bundleLibrary(root, outdir) {
+  await build({
+    ...common,
+    cwd: root,
+    input: Object.fromEntries(libraryEntries(root)),
+    // Bundled CommonJS libraries mention it; ssh2 only does so for a program on Windows that is not shipped.
+    transform: { ...common.transform, define: { __dirname: "import.meta.dirname" } },
+    plugins: [webCryptoOnly, bufferAlloc],
+    output: {
+      dir: path.join(outdir, "lib"),
+      format: "esm",
+      chunkFileNames: "chunks/[name]-[hash].js",
+      comments: { legal: true, annotation: false, jsdoc: false },
+    },
+  });
+}
+
+/** Write the command line's bundles into `outdir`. */
 export async function bundleCommandLine(root, outdir) {
   const sources = path.join(root, "packages", "cli", "src");
   const groups = await readdir(path.join(sources, "groups"));
@@ -38,15 +67,9 @@ export async function bundleCommandLine(root, outdir) {
 /** `NAME.cjs` gets all that `entry` imports statically; what it imports with `import()` goes to `NAME.CHUNK.cjs`. */
 function bundle(name, entry, { root, outdir }) {
   return build({
+    ...common,
     cwd: root,
     input: { [name]: entry },
-    platform: "node",
-    resolve: { conditionNames: ["landform-source", "node", "default"] },
-    external: [installedLibraries, "cpu-features", "pg-native", /\.node$/],
-    transform: { target: "node20.19" },
-    preserveEntrySignatures: "allow-extension",
-    // What one group loads on demand, another may need from the start.
-    checks: { ineffectiveDynamicImport: false, mixedExports: false, pluginTimings: false },
     plugins: [otherBundles, webCryptoOnly, bufferAlloc],
     output: {
       dir: outdir,

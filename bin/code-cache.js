@@ -1,0 +1,90 @@
+"use strict";
+// V8's compiled code for the bundles. A cache holds the functions that have run, and suits only one Node version and one
+// set of flags, so it cannot be shipped: the first successful run of each command adds to it.
+const fs = require("node:fs");
+const path = require("node:path");
+
+/**
+ * Open the cache for `command`. It is beside the bundles if that folder is writable or already has the command, and
+ * otherwise in the user's cache directory. Every failure is ignored, because it only costs time.
+ */
+function openCodeCache(dist, command, env) {
+  const variant = `${process.version}-${process.arch}-${hash(`${process.execArgv} ${env.NODE_OPTIONS ?? ""}`)}`;
+  const marker = `${command}.command`;
+  let directory = path.join(dist, "code-cache", variant);
+  let hasCommand = fs.existsSync(path.join(directory, marker));
+  if (!hasCommand && !isWritable(dist)) {
+    const root = userCacheDirectory(env);
+    if (root === undefined) return { read: () => undefined, update() {} };
+    // V8 compares only the length of a source with its cache, so each installation needs a folder of its own.
+    const installation = hash(`${dist} ${fs.statSync(path.join(dist, "main.cjs")).ctimeMs}`);
+    directory = path.join(root, "landform", "code-cache", `${variant}-${installation}`);
+    hasCommand = fs.existsSync(path.join(directory, marker));
+  }
+  return {
+    read(name) {
+      try {
+        return fs.readFileSync(path.join(directory, name));
+      } catch {
+        return undefined;
+      }
+    },
+    /** `scripts` maps the name of each loaded bundle to its `vm.Script`. */
+    update(scripts) {
+      const writesAll = !hasCommand || env.LANDFORM_WRITE_CODE_CACHE === "1";
+      const stale = [...scripts].filter(([, script]) => writesAll || script.cachedDataRejected !== false);
+      if (stale.length === 0) return;
+      try {
+        fs.mkdirSync(directory, { recursive: true });
+        for (const [name, script] of stale) replaceFile(path.join(directory, name), script);
+        fs.writeFileSync(path.join(directory, marker), "");
+      } catch {
+        // The next run compiles the bundles again.
+      }
+    },
+  };
+}
+
+function replaceFile(file, script) {
+  const staged = `${file}.${process.pid}`;
+  const descriptor = fs.openSync(staged, "wx");
+  try {
+    fs.writeFileSync(descriptor, script.createCachedData());
+    // A cache that a power failure left incomplete could crash V8.
+    fs.fdatasyncSync(descriptor);
+    fs.renameSync(staged, file);
+  } finally {
+    fs.closeSync(descriptor);
+    fs.rmSync(staged, { force: true });
+  }
+}
+
+function isWritable(directory) {
+  try {
+    fs.accessSync(directory, fs.constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** A cache is code that will run, so a directory that belongs to another user is not used. */
+function userCacheDirectory(env) {
+  const root = [env.XDG_CACHE_HOME, env.LOCALAPPDATA, env.HOME].find((name) => name && path.isAbsolute(name));
+  if (root === undefined) return undefined;
+  try {
+    if (process.getuid !== undefined && fs.statSync(root).uid !== process.getuid()) return undefined;
+  } catch {
+    return undefined;
+  }
+  return root === env.HOME ? path.join(root, ".cache") : root;
+}
+
+/** FNV-1a. Loading `node:crypto` would take longer than the cache saves. */
+function hash(text) {
+  let value = 0x811c9dc5;
+  for (let index = 0; index < text.length; index++) value = Math.imul(value ^ text.charCodeAt(index), 0x01000193);
+  return (value >>> 0).toString(36);
+}
+
+module.exports = { openCodeCache };

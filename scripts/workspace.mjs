@@ -1,0 +1,33 @@
+// Reads the manifests of the workspace's packages.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+
+/** Each package's directory, relative to `root`, with its parsed `package.json`. */
+export function workspacePackages(root) {
+  return ["packages", "providers"]
+    .flatMap((group) => readdirSync(path.join(root, group)).map((name) => path.join(group, name)))
+    .filter((directory) => existsSync(path.join(root, directory, "package.json")))
+    .map((directory) => ({
+      directory,
+      manifest: JSON.parse(readFileSync(path.join(root, directory, "package.json"), "utf8")),
+    }));
+}
+
+/** The source file, relative to `root`, of each specifier that the workspace exports, such as `@landform/lang/node`. */
+export function exportedSources(root) {
+  return new Map(
+    workspacePackages(root).flatMap(({ directory, manifest }) =>
+      Object.entries(manifest.exports).map(([subpath, targets]) => [
+        path.posix.join(manifest.name, subpath),
+        path.join(directory, targets["landform-source"]),
+      ]),
+    ),
+  );
+}
+
+/** The entries of the installed package, by their file name below `dist/lib`: `index`, `provider-sdk/serve` and so on. */
+export function libraryEntries(root) {
+  return [...exportedSources(root)]
+    .filter(([specifier]) => /^landform($|\/)/.test(specifier))
+    .map(([specifier, source]) => [specifier.slice("landform/".length) || "index", source]);
+}
