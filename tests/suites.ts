@@ -3,6 +3,8 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** The shared test data beside the repository. Tests that need it say so and are skipped where it is absent. */
-export const suitesDirectory = process.env.LANDFORM_SUITES ?? path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "shared", "suites");
+export const suitesDirectory =
+  process.env.LANDFORM_SUITES ??
+  path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "shared", "suites");
 
 export const haveSuites = existsSync(suitesDirectory);

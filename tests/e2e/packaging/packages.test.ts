@@ -1,9 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { npm } from "../../support/npm.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
@@ -22,11 +23,13 @@ describe("packages in a project elsewhere", () => {
   };
 
   beforeAll(() => {
-    const built = spawnSync(process.execPath, [path.join(root, "scripts", "build-packages.mjs")], { encoding: "utf8" });
-    expect(built).toMatchObject({ status: 0, stderr: "" });
     project = mkdtempSync(path.join(tmpdir(), "landform-project-"));
-    symlinkSync(path.join(root, "node_modules"), path.join(project, "node_modules"));
+    const packs = path.join(project, "packs");
+    const built = node(path.join(root, "scripts", "build-packages.mjs"), packs);
+    expect(built.status, built.stdout + built.stderr).toBe(0);
     writeFileSync(path.join(project, "package.json"), '{ "type": "module" }\n');
+    npm(project, "install", "--ignore-scripts", ...readdirSync(packs).map((file) => path.join(packs, file)));
+    cpSync(path.join(root, "tests", "released"), path.join(project, "released"), { recursive: true });
     writeFileSync(path.join(project, "library.ts"), exampleOf("landform"));
     writeFileSync(path.join(project, "provider.ts"), exampleOf("provider-sdk"));
     writeFileSync(
@@ -42,10 +45,27 @@ console.log(typeof serveProvider, made);
     mkdirSync(path.join(project, "infrastructure"));
     writeFileSync(path.join(project, "infrastructure", "main.tf"), 'resource "terraform_data" "a" {}\n');
     const options = { strict: true, skipLibCheck: false, exactOptionalPropertyTypes: true, target: "es2023" };
-    const compilerOptions = { ...options, module: "nodenext", types: ["node"], outDir: "out" };
+    const typeRoots = [path.join(root, "node_modules", "@types")];
+    const compilerOptions = { ...options, module: "nodenext", types: ["node"], typeRoots, outDir: "out" };
     writeFileSync(path.join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, include: ["*.ts"] }));
   });
   afterAll(() => rmSync(project, { recursive: true, force: true }));
+
+  it("run a program written against release 0.1.0", () => {
+    const { status, stderr } = node("released/library.mjs");
+    expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+  });
+
+  it("still have every export of release 0.1.0", () => {
+    const check = `
+      import { readFileSync } from "node:fs";
+      const lines = readFileSync("released/exports.txt", "utf8").trim().split("\\n");
+      for (const [entry, name] of lines.map((line) => line.split(" "))) {
+        if (!(name in (await import(entry)))) console.log("missing", entry, name);
+      }
+      console.log("checked", lines.length);`;
+    expect(node("--input-type=module", "-e", check)).toEqual({ status: 0, stdout: "checked 772\n", stderr: "" });
+  });
 
   it("satisfy a strict compiler, all of their declarations too", () => {
     expect(node(tsc)).toEqual({ status: 0, stdout: "", stderr: "" });
