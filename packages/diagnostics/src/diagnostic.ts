@@ -56,6 +56,13 @@ export interface FunctionCallContext {
   readonly dialect?: "terraform" | "terraform-1.15" | "terraform-1.16" | "tofu";
 }
 
+/** A provider call that may have changed the object at `address`. */
+export interface UnknownOutcome {
+  readonly address: string;
+  readonly deposedKey?: string;
+  readonly action: string;
+}
+
 export type CheckedKind = "resource" | "output" | "check" | "var";
 
 export type DiagnosticExtra =
@@ -67,6 +74,10 @@ export type DiagnosticExtra =
   | { readonly kind: "lostObject" }
   /** A write was refused because the stored state is newer than the one that the run read. */
   | { readonly kind: "stateConflict" }
+  /** The run no longer holds the state lock, the backend stopped answering, or a journal could not be written or read. */
+  | { readonly kind: "lockLost" | "backendTimeout" | "journalFailure" }
+  /** An earlier run was killed. `unknown` lists its operations whose results are not in the state. */
+  | { readonly kind: "interruptedRun"; readonly unknown: readonly UnknownOutcome[] }
   /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */
   | { readonly kind: "deprecatedValue"; readonly origin: string }
   /**

@@ -1,8 +1,8 @@
+export type { ApplyJournal, ObjectChange, ProviderOperation } from "@landform/state";
 export type { DrawnVertex } from "./drawing/drawn-vertex.js";
 export { resourceGraph } from "./drawing/resource-graph.js";
 export { rangeAtPath } from "./evaluate/range-at-path.js";
 export { createExplainer, type Explainer, type ExplainInput } from "./explanation/explain-plan.js";
-export type { ApplyJournal, ObjectChange, ProviderOperation } from "./journal.js";
 export type {
   ApplyRequest,
   ApplyResult,

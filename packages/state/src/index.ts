@@ -1,6 +1,7 @@
 export { checkImport } from "./check-import.js";
 export { newDeposedKey } from "./deposed-key.js";
 export { formatIdentities } from "./format-identities.js";
+export type { ApplyJournal, ObjectChange, ProviderOperation } from "./journal/apply-journal.js";
 export { formatJournalRecord, type JournalRecord } from "./journal/journal-record.js";
 export { moveRecords } from "./journal/move-records.js";
 export { readJournal } from "./journal/read-journal.js";

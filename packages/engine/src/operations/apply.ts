@@ -3,13 +3,12 @@ import type { InputValue } from "@landform/config";
 import { isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { Action, Plan } from "@landform/plan";
-import { WorkingState } from "@landform/state";
+import { type ApplyJournal, type ProviderOperation, WorkingState } from "@landform/state";
 import { errorAt, executionHalted } from "../diagnostics.js";
 import { buildApplyGraph } from "../graph/build-apply-graph.js";
 import { indexInvocations } from "../graph/index-invocations.js";
 import { isPlanned, partialApplyWarning } from "../graph/selection.js";
 import type { Vertex } from "../graph/vertex.js";
-import type { ApplyJournal } from "../journal.js";
 import type { ApplyRequest, ApplyResult, InputValues, OperationContext } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import type { ProviderInstances } from "../providers/provider-instances.js";
@@ -22,6 +21,7 @@ import type { Effect, Findings } from "../resource/findings.js";
 import { changesWithoutConfig } from "../resource/generated-config/changes-without-config.js";
 import type { ApplyRun } from "../walk/apply/apply-run.js";
 import { applyVertex, isChange, recordApplyEffect } from "../walk/apply/apply-vertex.js";
+import { plannedOperations } from "../walk/apply/planned-operations.js";
 import { restoreUnstorableOutputs } from "../walk/apply/storable-outputs.js";
 import { createRun } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
@@ -61,6 +61,8 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const { graph, facts, input, instanceActions } = built;
   const { config, dialect, state: prior } = input;
   const journal = request.onStart?.();
+  journal?.expect?.(() => plannedOperations(graph), context.parallelism);
+  const stop = AbortSignal.any([context.signal, journal?.halted].filter((signal) => signal !== undefined));
   const run: ApplyRun = {
     ...createRun({
       context,
@@ -85,6 +87,8 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
     instanceActions,
     checks: new CheckResults(),
     removed: removedBlocks(config, dialect),
+    isStopping: () => stop.aborted,
+    begin: (operation) => journal === undefined || beginOperation(operation, journal, stop),
     record: (effect) => {
       recordApplyEffect(effect, run);
       writeJournal(effect, journal);
@@ -104,12 +108,14 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
       run,
       execute: (vertex) => (isChange(vertex) ? act(vertex, run, request) : applyVertex(vertex, run)),
       record: run.record,
+      signal: stop,
     },
     diags,
   );
   await request.inspect?.(inspectionOf(run), diags.items);
   diags.addAll(await run.openObjects.close());
   conclude(run, diags);
+  if (journal?.halted?.aborted === true) diags.add(notRecordable);
   if (plan.targets.length + plan.excludes.length > 0) diags.add(partialApplyWarning(dialect));
 }
 
@@ -156,9 +162,28 @@ function expectChecks({ checkResults }: Plan, checks: CheckResults): void {
 
 function writeJournal(effect: Effect, journal: ApplyJournal | undefined): void {
   if (effect.kind === "object") journal?.change(effect);
-  else if (effect.kind === "asking") journal?.begin(effect.operation);
-  else if (effect.kind === "answered") journal?.end(effect.operation);
+  else if (effect.kind === "journalEnd") journal?.end(effect.operation);
 }
+
+/** A remote journal takes time, during which the run may be interrupted or lose its lock. */
+function beginOperation(
+  operation: ProviderOperation,
+  journal: ApplyJournal,
+  stop: AbortSignal,
+): boolean | Promise<boolean> {
+  const mayStart = () => {
+    if (stop.aborted) journal.end(operation);
+    return !stop.aborted;
+  };
+  const recording = journal.begin(operation);
+  return recording instanceof Promise ? recording.then(mayStart) : mayStart();
+}
+
+const notRecordable = errorAt(
+  undefined,
+  "Apply stopped early",
+  "Changes could no longer be recorded safely. Those that were running have finished, and no others were started.",
+);
 
 /** Values that the plan remembers, and those that it must not, which are given again. */
 function variablesOf(plan: Plan, given: InputValues): InputValues {

@@ -5,7 +5,6 @@ import { isStepProblem, type StepProblem } from "@landform/hcl";
 import { type Action, type Change, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
-import type { ProviderOperation } from "../journal.js";
 import { applyResourceChange, type Outcome } from "./apply-change.js";
 import { isAsPlanned } from "./check-final-plan.js";
 import { conditionsHold } from "./checks/instance-conditions.js";
@@ -30,7 +29,9 @@ export interface ApplyTask {
   readonly missing: () => StepProblem | undefined;
   /** Set when that object stays until the new one is there: the key it then has. */
   readonly deposedKey: string | undefined;
-  /** Writes down at once what must not be forgotten while provisioners run. */
+  /** Journals the provider call, which is made only if this returns true. */
+  readonly begin: () => boolean | Promise<boolean>;
+  /** Records an effect immediately, so that a new object is in the state while its provisioners run. */
   readonly record: (effect: Effect) => void;
   /** Makes a new object visible under its address, which its provisioners may use instead of `self`. */
   readonly publish: (value: Value) => void;
@@ -54,7 +55,9 @@ export async function applyManaged(
   if (prior === undefined || final === undefined) return { effects };
   if (task.beforeChange !== undefined && !(await task.beforeChange(final.plan.change.after))) return { effects };
   if (final.plan.change.action === "no-op") return checked(instance, final.plan.change.after, effects, diags);
-  const { object, failed } = await change(instance, task, prior.object, final, effects, diags);
+  const changed = await change(instance, task, prior.object, final, effects, diags);
+  if (changed === undefined) return { effects };
+  const { object, failed } = changed;
   // Without a new object, one that was to stay until then is what there is.
   const before = task.deposedKey === undefined ? undefined : planned.change.before;
   const there = object?.value ?? before ?? (instance.config.postconditions.length > 0 ? task.missing() : undefined);
@@ -123,7 +126,7 @@ function asReplacement(plan: PlannedChange, plannedAction: Action): PlannedChang
   return { ...plan, change: { ...plan.change, action: plannedAction } };
 }
 
-/** Have the change made and say what is there then. */
+/** Make the change and return the resulting object. Undefined if the change was not allowed to start. */
 async function change(
   instance: ConfiguredInstance,
   task: ApplyTask,
@@ -131,7 +134,7 @@ async function change(
   { plan, config }: FinalPlan,
   effects: Effect[],
   diags: DiagnosticSink,
-): Promise<{ readonly object?: DecodedObject | undefined; readonly failed: boolean }> {
+): Promise<{ readonly object?: DecodedObject | undefined; readonly failed: boolean } | undefined> {
   const { block, config: written, name } = instance;
   const making = isReplace(plan.change.action) ? { ...plan.change, action: "create" as const } : plan.change;
   if (onlySensitivityChanges(plan)) {
@@ -146,8 +149,7 @@ async function change(
     return { object, failed: false };
   }
   const found = new DiagnosticList();
-  // On record before anybody is told of it.
-  task.record({ kind: "asking", operation: operationOf(instance, making.action, task.deposedKey) });
+  if (!(await task.begin())) return undefined;
   const outcome = await withProgress(instance, making, undefined, async () => {
     const made = await applyResourceChange(
       instance,
@@ -163,15 +165,6 @@ async function change(
   if (object !== undefined && object !== prior) keep(instance, task, object, effects, found);
   found.addTo(diags);
   return { object, failed: found.hasErrors };
-}
-
-export function operationOf(
-  { address }: ConfiguredInstance,
-  action: Action,
-  deposedKey: string | undefined,
-): ProviderOperation {
-  if (deposedKey !== undefined) return { address, action: "replace" };
-  return { address, action: action === "update" ? "update" : "create" };
 }
 
 /** Run the provisioners for an object that is there now. Until they are through it counts as damaged. */

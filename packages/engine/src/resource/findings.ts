@@ -2,11 +2,10 @@ import type { ActionAddress, InstanceKey } from "@landform/addrs";
 import type { Type, Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
-import type { CheckObjectResult, CheckResult, ResourceState } from "@landform/state";
+import type { CheckObjectResult, CheckResult, ObjectChange, ProviderOperation, ResourceState } from "@landform/state";
 import type { ActionInstances, LiveModule, NamedValueKind } from "../evaluate/live-module.js";
 import type { LazyValue } from "../evaluate/live-resource.js";
 import type { Repetition } from "../evaluate/repetition.js";
-import type { ObjectChange, ProviderOperation } from "../journal.js";
 import type { ConfiguredProvider } from "../providers/provider-instances.js";
 import type { OpenedObject } from "./ephemeral/open-objects.js";
 
@@ -60,8 +59,8 @@ export type Effect =
   | { readonly kind: "outputChange"; readonly change: OutputChange }
   | ({ readonly kind: "object" } & ObjectChange)
   | ({ readonly kind: "undestroyable" } & UndestroyableObject)
-  /** Journal entries before a provider call that changes an object, and after its result is recorded. */
-  | { readonly kind: "asking" | "answered"; readonly operation: ProviderOperation }
+  /** Follows the effects of a provider call that changes an object. */
+  | { readonly kind: "journalEnd"; readonly operation: ProviderOperation }
   | { readonly kind: "checkable"; readonly objects: CheckableObjects }
   | { readonly kind: "check"; readonly check: CheckedObject };
 

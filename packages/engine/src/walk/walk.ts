@@ -17,6 +17,8 @@ export interface Walk<V extends Vertex> {
   readonly record: (effect: Effect) => void;
   /** Nothing needs the providers after this walk, so each is closed after its last use. */
   readonly releasesProviders?: boolean;
+  /** Ends the walk early in place of the context's signal. */
+  readonly signal?: AbortSignal;
 }
 
 /**
@@ -42,6 +44,7 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
     return hasErrors(diagnostics) ? "failed" : "done";
   };
   const { providerFunctions, context } = walking.run;
+  const signal = walking.signal ?? context.signal;
   await walkGraph(graph, {
     visit: (vertex) => {
       log?.start(vertex);
@@ -52,7 +55,7 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
     ...(log && { onSkip: log.skip }),
     ...(walking.releasesProviders === true && { onSettled: releaseProviders(graph, walking.run) }),
     atOnce: verticesAtOnce(context),
-    ...(context.signal === undefined ? {} : { signal: context.signal }),
+    ...(signal && { signal }),
   });
 }
 

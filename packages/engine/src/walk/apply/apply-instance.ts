@@ -6,7 +6,7 @@ import { hasInstance, instanceData, type Repetition } from "../../evaluate/repet
 import { noFacts } from "../../graph/resource-facts.js";
 import type { ApplyVertex } from "../../graph/vertex.js";
 import { applyData } from "../../resource/apply-data.js";
-import { applyManaged, operationOf } from "../../resource/apply-managed.js";
+import { applyManaged } from "../../resource/apply-managed.js";
 import { missingSelf } from "../../resource/checks/missing-self.js";
 import { type Effect, type Findings, nothingFound } from "../../resource/findings.js";
 import type { ConfiguredInstance } from "../../resource/resource-block.js";
@@ -14,6 +14,7 @@ import { instanceBlock } from "../instance-block.js";
 import { invokeInOrder } from "../invocations/invoke-instance-actions.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
+import { operationAt } from "./planned-operations.js";
 
 /** Make or change one instance as planned, or read it. */
 export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise<Findings> {
@@ -49,7 +50,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
   const actions = run.instanceActions.get(instance.name);
   const found = await block.limiter.run(async () => {
     // It may have waited for its turn until after an interrupt: nothing new begins then.
-    if (run.context.signal?.aborted === true) return undefined;
+    if (run.isStopping()) return undefined;
     return resource.config.mode === "data"
       ? applyData(instance, change, diags)
       : applyManaged(
@@ -58,6 +59,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
             planned: change,
             stored: run.working.getObject(address),
             missing: () => missingSelf(address.key, run.working.getResource(address)?.instances, run.context.dialect),
+            begin: () => run.begin(operationAt(vertex)),
             record: run.record,
             publish: (value) => run.record(valueEffect(value)),
             beforeChange:
@@ -70,8 +72,7 @@ export async function applyInstance(vertex: ApplyVertex, run: ApplyRun): Promise
   if (found === undefined) return { ...nothingFound, diagnostics: diags.items };
   const effects = [...found.effects];
   if (found.value !== undefined) effects.push(valueEffect(found.value));
-  if (resource.config.mode === "managed")
-    effects.push({ kind: "answered", operation: operationOf(instance, change.change.action, vertex.deposedKey) });
+  if (resource.config.mode === "managed") effects.push({ kind: "journalEnd", operation: operationAt(vertex) });
   return { diagnostics: diags.items, effects };
 }
 

@@ -1,7 +1,7 @@
 import type { AbsResourceInstance, ConfigResource } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { Plan, ResourceInstanceChange } from "@landform/plan";
-import type { WorkingState } from "@landform/state";
+import type { ProviderOperation, WorkingState } from "@landform/state";
 import type { InstanceActions, InvocationLookup } from "../../graph/index-invocations.js";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
@@ -31,6 +31,10 @@ export interface ApplyRun extends Run {
   readonly instanceActions: InstanceActions;
   readonly checks: CheckResults;
   readonly removed: readonly RemovedBlock[];
-  /** Writes down what is so already, before an executor is through. */
+  /** True after an interrupt, or once changes cannot be recorded. Nothing new starts then. */
+  readonly isStopping: () => boolean;
+  /** Journal a provider call before making it. False if it must not start. */
+  readonly begin: (operation: ProviderOperation) => boolean | Promise<boolean>;
+  /** Record an effect before its executor returns. The journal cannot wait for provisioners and actions. */
   readonly record: (effect: Effect) => void;
 }

@@ -8,10 +8,12 @@ import { instanceBlock } from "../instance-block.js";
 import { invokeInOrder } from "../invocations/invoke-instance-actions.js";
 import { resourceBlockFor } from "../resource-block-for.js";
 import type { ApplyRun } from "./apply-run.js";
+import { operationAt } from "./planned-operations.js";
 import { provisioningBeforeDestroying } from "./provisioning-before-destroying.js";
 
 /** Destroy one object; for data sources, only drop what was read. */
-export async function destroyInstance({ change, deposedKey }: DestroyVertex, run: ApplyRun): Promise<Findings> {
+export async function destroyInstance(vertex: DestroyVertex, run: ApplyRun): Promise<Findings> {
+  const { change, deposedKey } = vertex;
   const { address, provider } = change;
   const stored = run.working.getObject(address, deposedKey);
   if (stored === undefined) return nothingFound;
@@ -32,16 +34,15 @@ export async function destroyInstance({ change, deposedKey }: DestroyVertex, run
   const key = deposedKey === undefined ? {} : { deposedKey };
   const provisioning = deposedKey === undefined ? provisioningBeforeDestroying(address, run) : undefined;
   const task = { planned: change, stored, provisioning, ...key };
-  const operation = { address, action: "delete", ...key } as const;
+  const operation = operationAt(vertex);
   const actions = change.deposedKey === undefined ? run.instanceActions.get(name) : undefined;
   const effects = await block.limiter.run(async () => {
-    if (run.context.signal?.aborted === true) return undefined;
+    if (run.isStopping()) return undefined;
     if (actions && (await invokeInOrder(actions.beforeDestroy, undefined, run, diags)) !== "continue") return undefined;
-    run.record({ kind: "asking", operation });
-    return destroyObject(instance, task, diags);
+    return (await run.begin(operation)) ? destroyObject(instance, task, diags) : undefined;
   });
   if (effects === undefined) return { ...nothingFound, diagnostics: diags.items };
-  const done: readonly Effect[] = [...effects, { kind: "answered", operation }];
+  const done: readonly Effect[] = [...effects, { kind: "journalEnd", operation }];
   if (actions === undefined || diags.hasErrors) return { diagnostics: diags.items, effects: done };
   // The object is gone, even if the run is killed during an action.
   for (const effect of done) run.record(effect);

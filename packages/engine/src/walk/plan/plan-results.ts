@@ -8,9 +8,8 @@ import {
 } from "@landform/addrs";
 import { isWhollyKnown } from "@landform/cty";
 import type { ActionInvocation, DeferredChange, OutputChange, ResourceInstanceChange } from "@landform/plan";
-import { type State, WorkingState } from "@landform/state";
+import { type ObjectChange, type State, WorkingState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
-import type { ObjectChange } from "../../journal.js";
 import { CheckResults } from "../../resource/checks/check-results.js";
 import type { UndestroyableObject } from "../../resource/findings.js";
 import { ResourcePlaces } from "./resource-places.js";
