@@ -36,7 +36,8 @@ function causeOf(error: unknown, url: URL): string {
   if (error instanceof AggregateError && error.errors.length > 0) return causeOf(error.errors.at(-1), url);
   if (error.name === "TimeoutError")
     return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
-  const code = codeOf(error);
+  // OpenSSL's failure arrives as EPROTO if a write was pending.
+  const code = error.message.includes("wrong version number") ? "ERR_SSL_WRONG_VERSION_NUMBER" : codeOf(error);
   const known = causes[code]?.(error, url);
   if (known !== undefined) return known;
   if (unknownAuthority.has(code)) return certificateWords("certificate signed by unknown authority");
@@ -50,10 +51,9 @@ const causes: Readonly<Record<string, (error: Error, url: URL) => string>> = {
   EHOSTUNREACH: (error, url) => `dial tcp ${addressIn(error, url)}: connect: no route to host`,
   ENETUNREACH: (error, url) => `dial tcp ${addressIn(error, url)}: connect: network is unreachable`,
   ETIMEDOUT: (error, url) => `dial tcp ${addressIn(error, url)}: i/o timeout`,
-  UND_ERR_CONNECT_TIMEOUT: (_, url) => `dial tcp ${url.host}: i/o timeout`,
   ECONNRESET: () => "EOF",
-  UND_ERR_SOCKET: () => "EOF",
-  UND_ERR_HEADERS_TIMEOUT: () => "net/http: timeout awaiting response headers",
+  Z_BUF_ERROR: () => "EOF",
+  Z_DATA_ERROR: (error) => `gzip: ${error.message}`,
   ERR_SSL_WRONG_VERSION_NUMBER: () => "http: server gave HTTP response to HTTPS client",
   CERT_HAS_EXPIRED: () => certificateWords("certificate has expired or is not yet valid"),
   CERT_NOT_YET_VALID: () => certificateWords("certificate has expired or is not yet valid"),
@@ -72,7 +72,8 @@ function certificateWords(problem: string): string {
   return `tls: failed to verify certificate: x509: ${problem}`;
 }
 
-function wrongNameWords(error: Error, { hostname }: URL): string {
+function wrongNameWords(error: Error, url: URL): string {
+  const hostname = "host" in error && typeof error.host === "string" ? error.host : url.hostname;
   const names = /altnames: (.*)$/.exec(error.message)?.[1]?.replaceAll(/\b(?:DNS|IP Address):/g, "");
   return names === undefined
     ? `certificate is not valid for any names, but wanted to match ${hostname}`

@@ -12,4 +12,7 @@ export {
   type TlsSettings,
 } from "./http-client.js";
 export { type HttpProblem, isHttpProblem, withoutPassword } from "./http-problem.js";
+export { type LiteralUrl, parseLiteralUrl, resolveLiteralUrl } from "./literal-url.js";
+export { proxyFor } from "./proxy-for.js";
+export { trustedCertificates } from "./trusted-certificates.js";
 export { textsOf, withoutEntities } from "./xml-texts.js";

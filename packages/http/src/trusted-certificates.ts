@@ -1,6 +1,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import { rootCertificates } from "node:tls";
+import process from "node:process";
+import tls from "node:tls";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -14,19 +15,30 @@ const systemBundles = [
   "/etc/ssl/cert.pem",
 ];
 
+const systemDirectories = ["/etc/ssl/certs", "/etc/pki/tls/certs"];
+
 /**
- * Whom we believe about other hosts, as PEM: `SSL_CERT_FILE` and the directories of `SSL_CERT_DIR` in the place of what
- * the system says, and of the list that Node brings along where the system says nothing. `NODE_EXTRA_CA_CERTS` adds to it.
+ * The trusted certificates, as PEM. As in Go, `SSL_CERT_FILE` replaces the system's bundle and `SSL_CERT_DIR` its
+ * directories, so either one alone leaves the public roots trusted. `NODE_EXTRA_CA_CERTS` adds to them.
  */
 export async function trustedCertificates(env: Environment): Promise<readonly string[]> {
-  const [named, directories, extra] = await Promise.all([
+  const [bundle, directories, extra] = await Promise.all([
     firstReadable(env.SSL_CERT_FILE ? [env.SSL_CERT_FILE] : systemBundles),
-    inDirectories(env.SSL_CERT_DIR ?? ""),
+    inDirectories(env.SSL_CERT_DIR ? env.SSL_CERT_DIR.split(path.delimiter) : systemDirectories),
     firstReadable(env.NODE_EXTRA_CA_CERTS ? [env.NODE_EXTRA_CA_CERTS] : []),
   ]);
-  const found = [...named, ...directories];
-  // The same list is often found twice, and reading certificates takes its time.
-  return [...new Set([...(found.length > 0 ? found : rootCertificates), ...extra].flatMap(certificatesIn))];
+  const system = [...(env.SSL_CERT_FILE ? [] : bundle), ...(env.SSL_CERT_DIR ? [] : directories)];
+  const others = env.SSL_CERT_FILE && env.SSL_CERT_DIR ? [] : platformRoots(system.flatMap(certificatesIn).length > 0);
+  // The same certificate is often found twice, and parsing one is slow.
+  return [...new Set([...bundle, ...directories, ...others, ...extra].flatMap(certificatesIn))];
+}
+
+/** The store of macOS or Windows, which Node reads from 22.15 on, and Node's own roots where files provide none. */
+function platformRoots(hasSystemFiles: boolean): readonly string[] {
+  if (process.platform !== "darwin" && process.platform !== "win32") return hasSystemFiles ? [] : tls.rootCertificates;
+  const readStore: unknown = Reflect.get(tls, "getCACertificates");
+  const stored: unknown = typeof readStore === "function" ? readStore("system") : [];
+  return [...tls.rootCertificates, ...(Array.isArray(stored) ? stored.map(String) : [])];
 }
 
 function certificatesIn(text: string): readonly string[] {
@@ -41,12 +53,12 @@ async function firstReadable(files: readonly string[]): Promise<readonly string[
   return [];
 }
 
-async function inDirectories(list: string): Promise<readonly string[]> {
+async function inDirectories(directories: readonly string[]): Promise<readonly string[]> {
   const texts: string[] = [];
-  for (const directory of list.split(path.delimiter).filter((one) => one !== "")) {
-    for (const name of await readdir(directory).catch(() => [])) {
-      texts.push(await readFile(path.join(directory, name), "utf8").catch(() => ""));
-    }
+  for (const directory of directories.filter((one) => one !== "")) {
+    const names = await readdir(directory).catch(() => []);
+    const files = names.map((name) => readFile(path.join(directory, name), "utf8").catch(() => ""));
+    texts.push(...(await Promise.all(files)));
   }
   return texts;
 }

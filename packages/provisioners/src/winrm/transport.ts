@@ -42,7 +42,7 @@ export function createTransport(settings: WinrmSettings, { dialect, env }: HttpC
       };
       let reply = await send(settings.ntlm ? undefined : basic);
       if (settings.ntlm && reply.status === 401) {
-        // The handshake needs one connection throughout, and undici may stop reusing connections once it has lost one.
+        // The handshake needs one connection throughout, so it starts on a new one.
         client = newClient();
         reply = await sendWithNtlm(send, reply, settings);
       }

@@ -1,0 +1,59 @@
+import http from "node:http";
+import https from "node:https";
+import type { Socket } from "node:net";
+import type { ConnectionOptions } from "node:tls";
+import { connectTimeoutMs, dialOptions, endpointOf } from "./endpoint.js";
+import { credentialsHeader, credentialsIn } from "./url-credentials.js";
+
+export function isSocksProxy({ protocol }: URL): boolean {
+  return protocol === "socks5:" || protocol === "socks5h:";
+}
+
+/** Open a TCP connection to the host of `target` through a proxy. `tls` is for a proxy that itself uses TLS. */
+export async function openTunnel(proxy: URL, target: URL, tls: ConnectionOptions): Promise<Socket> {
+  return isSocksProxy(proxy) ? socksTunnel(proxy, target) : connectTunnel(proxy, target, tls);
+}
+
+/** As in Go, the proxy resolves the host name with both `socks5` and `socks5h`. */
+async function socksTunnel(proxy: URL, target: URL): Promise<Socket> {
+  const { SocksClient } = await import("socks");
+  const credentials = credentialsIn(proxy);
+  const { socket } = await SocksClient.createConnection({
+    command: "connect",
+    proxy: { ...endpointOf(proxy), type: 5, ...(credentials && { userId: credentials[0], password: credentials[1] }) },
+    destination: endpointOf(target),
+    timeout: connectTimeoutMs,
+  }).catch((error: Error) => {
+    // The library's error holds the proxy's password, so it is not kept as a cause.
+    throw new Error(`socks connect tcp ${proxy.host}->${target.host}: ${error.message}`);
+  });
+  return socket;
+}
+
+function connectTunnel(proxy: URL, target: URL, tls: ConnectionOptions): Promise<Socket> {
+  const endpoint = endpointOf(proxy);
+  const authority = `${target.hostname}:${endpointOf(target).port}`;
+  return new Promise((resolve, reject) => {
+    const request = (proxy.protocol === "https:" ? https : http).request({
+      ...tls,
+      ...dialOptions,
+      ...endpoint,
+      agent: false,
+      method: "CONNECT",
+      path: authority,
+      headers: { Host: authority, Connection: "keep-alive", ...credentialsHeader("Proxy-Authorization", proxy) },
+      timeout: connectTimeoutMs,
+    });
+    request.on("timeout", () => request.destroy(new Error(`proxyconnect tcp: ${proxy.host}: i/o timeout`)));
+    request.on("error", reject);
+    request.on("connect", ({ statusCode, statusMessage }, socket) => {
+      if (statusCode === 200) {
+        resolve(socket.setTimeout(0));
+        return;
+      }
+      socket.destroy();
+      reject(new Error(`the proxy ${proxy.host} refused the connection: ${statusCode} ${statusMessage}`));
+    });
+    request.end();
+  });
+}

@@ -1,0 +1,152 @@
+import http, { type ClientRequest, type IncomingMessage } from "node:http";
+import https from "node:https";
+import type { Duplex } from "node:stream";
+import { type ConnectionOptions, connect, createSecureContext } from "node:tls";
+import { codeOf } from "@landform/diagnostics";
+import { connectTimeoutMs, dialOptions, endpointOf, serverNameOf } from "./endpoint.js";
+import type { HttpClientOptions } from "./http-request.js";
+import { proxyFor } from "./proxy-for.js";
+import { isSocksProxy, openTunnel } from "./proxy-tunnel.js";
+import { trustedCertificates } from "./trusted-certificates.js";
+import { credentialsHeader } from "./url-credentials.js";
+
+/** A request exactly as it is sent. */
+export interface WireRequest {
+  readonly url: URL;
+  readonly path: string;
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | Uint8Array | undefined;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** How requests reach one origin. */
+interface Route {
+  readonly agent: http.Agent;
+  /** A proxy that takes the request itself rather than opening a tunnel. */
+  readonly forwarder?: URL;
+}
+
+/** Go's limit. Node's 16 KiB is too small for some gateways' cookies and security policies. */
+const maxHeaderSize = 10 * 1024 * 1024;
+const silenceTimeoutMs = 300_000;
+/** Shorter than the time after which common servers close an idle connection. */
+const idleTimeoutMs = 4000;
+
+/** Sends single requests, directly or through the environment's proxy, and keeps their connections for reuse. */
+export class Transport {
+  readonly #options: HttpClientOptions;
+  readonly #routes = new Map<string, Promise<Route>>();
+  #tls: Promise<ConnectionOptions> | undefined;
+
+  constructor(options: HttpClientOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the response's headers have arrived. */
+  async send(request: WireRequest): Promise<IncomingMessage> {
+    const { url } = request;
+    const route = this.#routes.get(url.origin) ?? this.#openRoute(url);
+    this.#routes.set(url.origin, route);
+    return exchange(request, await route);
+  }
+
+  async #openRoute(url: URL): Promise<Route> {
+    const proxy = proxyFor(url, this.#options.env);
+    if (proxy !== undefined && !isSocksProxy(proxy) && !/^https?:$/.test(proxy.protocol)) {
+      throw new Error(`unsupported proxy scheme "${proxy.protocol.slice(0, -1)}": use http, https or socks5`);
+    }
+    const serverName = this.#options.tls?.serverName;
+    if (proxy === undefined) return { agent: await this.#createAgent(url, serverName) };
+    // Many HTTP proxies allow tunnels only for TLS.
+    if (url.protocol === "http:" && !isSocksProxy(proxy)) {
+      return { agent: await this.#createAgent(proxy), forwarder: proxy };
+    }
+    const agent = await this.#createAgent(url, serverName);
+    const createConnection = (_: unknown, done: (error: unknown, socket?: Duplex) => void): void => {
+      this.#connectThrough(proxy, url).then((socket) => done(null, socket), done);
+    };
+    return { agent: Object.assign(agent, { createConnection }) };
+  }
+
+  async #connectThrough(proxy: URL, url: URL): Promise<Duplex> {
+    const socket = await openTunnel(proxy, url, await this.#tlsFor(proxy));
+    if (url.protocol === "http:") return socket;
+    return connect({ ...(await this.#tlsFor(url, this.#options.tls?.serverName)), ...endpointOf(url), socket });
+  }
+
+  async #createAgent(peer: URL, serverName?: string): Promise<http.Agent> {
+    const maxSockets = this.#options.singleConnection === true ? 1 : Number.POSITIVE_INFINITY;
+    const options = { ...dialOptions, keepAlive: true, timeout: idleTimeoutMs, maxSockets };
+    if (peer.protocol === "http:") return new http.Agent(options);
+    return new https.Agent({ ...(await this.#tlsFor(peer, serverName)), ...options });
+  }
+
+  async #tlsFor(peer: URL, serverName?: string): Promise<ConnectionOptions> {
+    if (peer.protocol !== "https:") return {};
+    this.#tls ??= tlsOptions(this.#options);
+    return { ...(await this.#tls), ...serverNameOf(serverName || endpointOf(peer).host) };
+  }
+}
+
+async function tlsOptions({ env, tls = {} }: HttpClientOptions): Promise<ConnectionOptions> {
+  const { ca, certificate, key, verifies } = tls;
+  const secureContext = createSecureContext({
+    ca: ca ?? [...(await trustedCertificates(env))],
+    // As in Go, every trusted certificate is an anchor, even an intermediate one.
+    allowPartialTrustChain: true,
+    ...(certificate !== undefined && { cert: certificate }),
+    ...(key !== undefined && { key }),
+  });
+  return { secureContext, rejectUnauthorized: verifies !== false };
+}
+
+function exchange(request: WireRequest, route: Route): Promise<IncomingMessage> {
+  const { method, body, signal } = request;
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    const outgoing = startRequest(request, route);
+    let response: IncomingMessage | undefined;
+    const fail = (error: Error): void => {
+      (response ?? outgoing).destroy(error);
+      reject(error);
+    };
+    const abort = (): void => fail(signal?.reason);
+    signal?.addEventListener("abort", abort);
+    outgoing.on("close", () => signal?.removeEventListener("abort", abort));
+    limitWaiting(outgoing, request.url, fail);
+    outgoing.on("response", (incoming) => {
+      response = incoming;
+      resolve(incoming);
+    });
+    outgoing.on("error", (error) => {
+      // A server may close an idle connection just as it is reused. A read can safely be repeated.
+      const isStale = outgoing.reusedSocket && response === undefined && /^(ECONNRESET|EPIPE)$/.test(codeOf(error));
+      if (isStale && (method === "GET" || method === "HEAD")) resolve(exchange(request, route));
+      else reject(error);
+    });
+    outgoing.end(body);
+  });
+}
+
+function startRequest({ url, path, method, headers }: WireRequest, { agent, forwarder }: Route): ClientRequest {
+  const peer = forwarder ?? url;
+  return (peer.protocol === "https:" ? https : http).request({
+    ...endpointOf(peer),
+    agent,
+    method,
+    path: forwarder === undefined ? path : `${url.origin}${path}`,
+    headers: { Host: url.host, ...(forwarder && credentialsHeader("Proxy-Authorization", forwarder)), ...headers },
+    maxHeaderSize,
+    timeout: silenceTimeoutMs,
+  });
+}
+
+function limitWaiting(outgoing: ClientRequest, url: URL, fail: (error: Error) => void): void {
+  outgoing.on("timeout", () => fail(new Error(`${url.host}: i/o timeout`)));
+  outgoing.on("socket", (socket) => {
+    if (!socket.connecting) return;
+    socket.setTimeout(connectTimeoutMs);
+    socket.once("connect", () => socket.setTimeout(silenceTimeoutMs));
+  });
+}
