@@ -1,1 +1,14 @@
+export { type Environment, mergeEnvironments } from "./environment.js";
+export { checkWritable, isRefusedByDirectory, isStream } from "./files/check-writable.js";
+export { type OutputFile, openOutput, writeToDescriptor } from "./files/open-output.js";
+export { type ReplaceOptions, replaceFile } from "./files/replace-file.js";
+export { writeInPlace } from "./files/write-in-place.js";
+export { homeDirectory } from "./home-directory.js";
 export { located } from "./located.js";
+export { findProgram, lookUpProgram } from "./programs/find-program.js";
+export { ignoreHangup } from "./programs/hangup.js";
+export type { ProgramExit } from "./programs/program-exit.js";
+export { type FinishedProgram, type RunOptions, runProgram } from "./programs/run-program.js";
+export { type DetachedProcess, startDetached } from "./programs/start-detached.js";
+export type { NotStarted } from "./programs/start-failure.js";
+export { type RunningProgram, startProgram } from "./programs/start-program.js";

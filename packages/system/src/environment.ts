@@ -1,0 +1,16 @@
+import process from "node:process";
+
+/** Environment variables by name. A variable whose value is undefined is not set. */
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The value of a variable. Windows ignores the case of names, and usually spells `PATH` as `Path`. */
+export function environmentVariable(env: Environment, name: string, platform = process.platform): string | undefined {
+  if (platform !== "win32") return env[name];
+  return env[name] ?? Object.entries(env).find(([other]) => other.toUpperCase() === name.toUpperCase())?.[1];
+}
+
+/** `base` with the variables of `added`, which replace those of the same name. */
+export function mergeEnvironments(base: Environment, added: Environment, platform = process.platform): Environment {
+  const kept = Object.entries(base).filter(([name]) => environmentVariable(added, name, platform) === undefined);
+  return { ...(platform === "win32" ? Object.fromEntries(kept) : base), ...added };
+}

@@ -1,0 +1,32 @@
+import { open } from "node:fs/promises";
+import { writeToDescriptor } from "./open-output.js";
+import { sharedDescriptor, writeTargetOf } from "./write-target.js";
+
+export interface InPlaceOptions {
+  /** The permissions of a new file, before the umask. */
+  readonly mode?: number;
+  /** Fail with `EEXIST` if the file exists. */
+  readonly mustBeNew?: boolean;
+  /** Wait until a regular file's content is on disk. */
+  readonly isDurable?: boolean;
+}
+
+/**
+ * Create or truncate a file and write to it, so that it stays the same file for those who have it open. A pipe or a
+ * device is written to. Throws what `node:fs` throws.
+ */
+export async function writeInPlace(
+  file: string,
+  content: string | Uint8Array,
+  { mode = 0o666, mustBeNew = false, isDurable = false }: InPlaceOptions = {},
+): Promise<void> {
+  const shared = mustBeNew ? undefined : sharedDescriptor(writeTargetOf(file));
+  if (shared !== undefined) return writeToDescriptor(shared, content);
+  const handle = await open(file, mustBeNew ? "wx" : "w", mode);
+  try {
+    await handle.writeFile(content);
+    if (isDurable && (await handle.stat()).isFile()) await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}
