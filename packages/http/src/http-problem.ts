@@ -74,7 +74,7 @@ function certificateWords(problem: string): string {
 
 function wrongNameWords(error: Error, url: URL): string {
   const hostname = "host" in error && typeof error.host === "string" ? error.host : url.hostname;
-  const names = /altnames: (.*)$/.exec(error.message)?.[1]?.replaceAll(/\b(?:DNS|IP Address):/g, "");
+  const names = /.*(?:altnames|list): (.*)$/.exec(error.message)?.[1]?.replaceAll(/\b(?:DNS|IP Address):/g, "");
   return names === undefined
     ? `certificate is not valid for any names, but wanted to match ${hostname}`
     : `certificate is valid for ${names}, not ${hostname}`;
