@@ -1,0 +1,24 @@
+import { type BackendServer, backendBlock, freePorts, isOnPath, startProgram } from "./loopback-service.js";
+
+export const haveFakeGcs = isOnPath("fake-gcs-server");
+
+/** Google Cloud Storage, played by `fake-gcs-server`, with the bucket `states`. */
+export async function startGcs(): Promise<BackendServer & { readonly url: string }> {
+  const [port] = await freePorts(1);
+  const url = `http://127.0.0.1:${port}`;
+  const createBucket = async () => {
+    const headers = { "content-type": "application/json" };
+    return (await fetch(`${url}/storage/v1/b?project=p`, { method: "POST", headers, body: '{"name":"states"}' })).ok;
+  };
+  const address = ["-host=127.0.0.1", `-port=${port}`, `-public-host=127.0.0.1:${port}`, `-external-url=${url}`];
+  const command = ["fake-gcs-server", "-scheme=http", "-backend=memory", "-log-level=error", ...address];
+  const close = await startProgram(command, createBucket);
+  const settings = (prefix: string) => ({
+    bucket: "states",
+    prefix,
+    access_token: "token",
+    storage_custom_endpoint: `${url}/storage/v1/`,
+  });
+  const env = { GCE_METADATA_HOST: "127.0.0.1:1" };
+  return { url, settings, block: (name) => backendBlock("gcs", settings(name)), env, close };
+}

@@ -1,0 +1,94 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { backendBlock, freePorts, isOnPath, makeCertificate, sendTls, startProgram } from "./loopback-service.js";
+
+export const haveKubernetes = isOnPath("etcd") && isOnPath("kube-apiserver");
+
+/**
+ * `kube-apiserver` on `etcd`. The token `admin` may do everything. The token `limited` and the client certificate
+ * belong to the user `limited`, who has no role at first.
+ */
+export async function startKubernetes() {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-kubernetes-"));
+  const file = (name: string, text: string) => {
+    writeFileSync(path.join(directory, name), text);
+    return path.join(directory, name);
+  };
+  const [port, etcdPort, peerPort] = await freePorts(3);
+  const url = `https://127.0.0.1:${port}`;
+  const etcd = `http://127.0.0.1:${etcdPort}`;
+  const certificate = makeCertificate(directory, "server", ["cluster.test"]);
+  const clientCertificate = makeCertificate(directory, "limited");
+  const api = (method: string, route: string, body?: object) => {
+    const headers = { authorization: "Bearer admin", "content-type": "application/json" };
+    return sendTls(`${url}${route}`, { method, headers, ca: certificate.cert }, body && JSON.stringify(body));
+  };
+
+  const stopEtcd = await startProgram(
+    [
+      "etcd",
+      `--data-dir=${directory}/data`,
+      `--listen-client-urls=${etcd}`,
+      `--advertise-client-urls=${etcd}`,
+      `--listen-peer-urls=http://127.0.0.1:${peerPort}`,
+    ],
+    async () => (await fetch(`${etcd}/health`)).ok,
+  );
+  const stopApi = await startProgram(
+    [
+      "kube-apiserver",
+      `--etcd-servers=${etcd}`,
+      "--bind-address=127.0.0.1",
+      "--advertise-address=127.0.0.1",
+      "--endpoint-reconciler-type=none",
+      `--secure-port=${port}`,
+      `--tls-cert-file=${certificate.certFile}`,
+      `--tls-private-key-file=${certificate.keyFile}`,
+      `--client-ca-file=${clientCertificate.certFile}`,
+      `--token-auth-file=${file("tokens.csv", "admin,admin,1,system:masters\nlimited,limited,2\n")}`,
+      "--authorization-mode=RBAC",
+      "--service-account-issuer=https://localhost",
+      `--service-account-key-file=${certificate.keyFile}`,
+      `--service-account-signing-key-file=${certificate.keyFile}`,
+      "--service-cluster-ip-range=10.0.0.0/24",
+    ],
+    async () =>
+      (await api("GET", "/readyz")).status === 200 && (await api("GET", "/api/v1/namespaces/default")).status === 200,
+  );
+
+  const kubeconfig = file(
+    "kubeconfig",
+    `apiVersion: v1
+kind: Config
+current-context: test
+clusters:
+- name: test
+  cluster:
+    server: ${url}
+    certificate-authority: server.pem
+contexts:
+- name: test
+  context: { cluster: test, user: admin }
+users:
+- name: admin
+  user:
+    token: admin
+`,
+  );
+  const settings = (name: string) => ({ secret_suffix: name, config_path: kubeconfig });
+  return {
+    url,
+    certificate,
+    clientCertificate,
+    api,
+    settings,
+    block: (name: string) => backendBlock("kubernetes", settings(name)),
+    env: {},
+    close() {
+      stopApi();
+      stopEtcd();
+      rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+    },
+  };
+}
