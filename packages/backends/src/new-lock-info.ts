@@ -3,7 +3,7 @@ import { hostname, userInfo } from "node:os";
 import type { Dialect } from "@landform/dialect";
 import type { LockInfo } from "@landform/state";
 
-/** What tells others who holds a lock, for `operation`. */
+/** Describe a new lock of this process. */
 export function newLockInfo(operation: string, { version }: Dialect): LockInfo {
   return {
     id: randomUUID(),
@@ -11,7 +11,8 @@ export function newLockInfo(operation: string, { version }: Dialect): LockInfo {
     info: "",
     who: `${userName()}@${hostname()}`,
     version,
-    created: new Date().toISOString(),
+    // OpenTofu unlocks a DynamoDB item only if it equals Go's encoding of it, which has no trailing zeros.
+    created: new Date().toISOString().replace(/\.?0*Z$/, "Z"),
     path: "",
   };
 }

@@ -5,6 +5,8 @@ import { newLockInfo } from "@landform/backends";
 import { dialects, initProject, openBackend } from "landform";
 import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { lossyProxy } from "../../support/lossy-proxy.js";
+import { describeStoreContract, openBackendIn } from "../../support/store-contract.js";
 import { freePort } from "../../support/ssh-server.js";
 
 const program = process.env.LANDFORM_CONSUL ?? "";
@@ -45,6 +47,26 @@ describe.skipIf(program === "")("the consul backend (needs LANDFORM_CONSUL)", { 
     });
     await vi.waitFor(async () => expect(await read("health/state/passing")).toContain("serfHealth"), patiently);
   }, 60_000);
+
+  describeStoreContract({
+    configure: (name) => ({ files: { "main.tf": `terraform {\nbackend "consul" {\npath = "${name}"\n}\n}` }, env }),
+  });
+
+  it("recognizes its own lock, write and unlock after a lost answer", async () => {
+    const proxy = await lossyProxy(`http://${env.CONSUL_HTTP_ADDR}`);
+    const backend = await openBackendIn(configured('path = "lossy"'), { CONSUL_HTTP_ADDR: proxy.url });
+    const { value: store } = await backend.open("default");
+    assert(store?.locking);
+    await store.read();
+    proxy.loseAnswerTo(/acquire=/);
+    const attempt = await store.locking.tryLock(lockInfo);
+    assert(attempt.kind === "locked");
+    proxy.loseAnswerTo(/txn/);
+    expect(await store.write(Buffer.from("1"))).toEqual([]);
+    proxy.loseAnswerTo(/txn/);
+    expect(await store.locking.unlock(attempt.id)).toEqual({ kind: "unlocked" });
+    expect(proxy.lostAnswers()).toBe(3);
+  });
 
   it.skipIf(!haveTerraform).each([
     { path: "small", gzip: false, size: 10 },
@@ -103,7 +125,7 @@ describe.skipIf(program === "")("the consul backend (needs LANDFORM_CONSUL)", { 
     const here = configured('path = "raced"');
     const [first, second] = [await openStore(here), await openStore(here)];
     for (const text of ["1", "2"]) expect(await first.store.write(Buffer.from(text))).toEqual([]);
-    expect(await second.store.write(Buffer.from("3"))).toMatchObject([{ summary: "Failed to save state" }]);
+    expect(await second.store.write(Buffer.from("3"))).toMatchObject([{ extra: { kind: "stateConflict" } }]);
     expect(await read("kv/raced?raw")).toBe("2");
   });
 });

@@ -1,8 +1,12 @@
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { setTimeout } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { newLockInfo } from "@landform/backends";
+import { dialects } from "landform";
+import { afterAll, assert, beforeAll, describe, expect, it } from "vitest";
 import { havePostgres, type PostgresServer, startPostgres } from "../../support/postgres-server.js";
 import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { describeStoreContract, openBackendIn } from "../../support/store-contract.js";
 
 const resource = 'resource "terraform_data" "a" {\n  input = 1\n}\n';
 
@@ -26,6 +30,59 @@ describe.skipIf(!havePostgres)("states in PostgreSQL, needs its server", { timeo
     sandbox({
       "main.tf": `terraform {\n  backend "pg" {\n    conn_str    = "${server.url}"\n    schema_name = "${schema}"\n  }\n}\n${resource}`,
     });
+
+  const block = (schema: string, url = server.url, more = "") => ({
+    "main.tf": `terraform {\nbackend "pg" {\nconn_str = "${url}"\nschema_name = "${schema}"\n${more}\n}\n}`,
+  });
+
+  describeStoreContract({ configure: (name) => ({ files: block(name) }) });
+
+  async function lockedStore(schema: string) {
+    const { value: store } = await (await openBackendIn(sandbox(block(schema)))).open("default");
+    assert(store?.locking?.holder);
+    await store.write(Buffer.from("1"));
+    const attempt = await store.locking.tryLock(newLockInfo("test", dialects.terraform));
+    assert(attempt.kind === "locked");
+    return { store, locking: store.locking, id: attempt.id };
+  }
+  const sessionOf = (id: string) => `FROM pg_stat_activity WHERE application_name = 'landform lock ${id}'`;
+
+  it("are locked again after the connection breaks", async () => {
+    const { store, locking, id } = await lockedStore("dropped");
+    const pid = server.query(`SELECT pid ${sessionOf(id)}`).trim();
+    server.query(`SELECT pg_terminate_backend(${pid})`);
+    const relocked = `SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND pid != ${pid}`;
+    await expect.poll(() => server.query(relocked), { timeout: 30_000, interval: 500 }).toBe("1\n");
+    expect(await store.write(Buffer.from("2"))).toEqual([]);
+    expect(await locking.unlock(id)).toEqual({ kind: "unlocked" });
+  });
+
+  it("are not written after another session has taken the lock", async () => {
+    const { store, locking, id } = await lockedStore("taken");
+    const steal = `SELECT pg_terminate_backend(pid) ${sessionOf(id)}; SELECT pg_advisory_lock(id) FROM taken.states;\n`;
+    const thief = spawn("psql", [server.url]);
+    thief.stdin.write(steal);
+    const holder = { value: { id: expect.stringMatching(/^session-/) } };
+    await expect.poll(() => locking.holder?.(), { timeout: 30_000 }).toMatchObject(holder);
+    const lost = expect.stringContaining('the lock of workspace "default" was lost');
+    expect(await store.write(Buffer.from("2"))).toMatchObject([{ detail: lost }]);
+    expect(await locking.unlock(id)).toEqual({ kind: "failed", message: lost });
+    thief.stdin.end();
+    await once(thief, "exit");
+  });
+
+  it("have no side objects for a role that may use only the state's table", async () => {
+    await openBackendIn(sandbox(block("limited")));
+    server.query(
+      "CREATE ROLE limited LOGIN; GRANT USAGE ON SCHEMA limited TO limited; GRANT ALL ON limited.states, global_states_id_seq TO limited",
+    );
+    const url = server.url.replace("tester", "limited").replace("disable", "prefer");
+    const skips = ["schema", "table", "index"].map((name) => `skip_${name}_creation = true`).join("\n");
+    const backend = await openBackendIn(sandbox(block("limited", url, skips)));
+    const { value: store } = await backend.open("w");
+    expect(await store?.sideObjects?.put("a", Buffer.from("a"))).toMatchObject({ kind: "denied" });
+    expect(await backend.deleteWorkspace("w")).toEqual([]);
+  });
 
   it.skipIf(!haveTerraform)("are shared with the real tool", async () => {
     const here = inPg("shared");

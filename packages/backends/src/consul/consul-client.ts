@@ -1,4 +1,6 @@
+import { setTimeout } from "node:timers/promises";
 import { HttpClient, isHttpProblem, readBytes } from "@landform/http";
+import type { StoreResult } from "@landform/state";
 import type { BackendContext } from "../backend.js";
 import { memberAt, parseDocument } from "../json-document.js";
 import type { ConsulSettings } from "./consul-settings.js";
@@ -14,11 +16,13 @@ export type ConsulResult<T> = { readonly kind: "ok"; readonly value: T } | Consu
 export interface Entry {
   readonly bytes: Buffer;
   readonly modifyIndex: number;
+  /** The session that has locked the key. */
+  readonly session: string | undefined;
 }
 
 /** A key/value operation in a transaction. `Value` is in base64. */
 export interface Operation {
-  readonly Verb: "cas" | "check-session" | "delete" | "delete-tree";
+  readonly Verb: "cas" | "check-session" | "delete" | "delete-tree" | "set";
   readonly Key: string;
   readonly Value?: string;
   readonly Index?: number;
@@ -31,7 +35,15 @@ export function consulError(message: string): ConsulError {
   return { kind: "consulError", message };
 }
 
-/** Requests to the HTTP API of a Consul agent. */
+export function storeResult<T, U>(result: ConsulResult<T>, decode: (value: T) => U): StoreResult<U> {
+  if (result.kind === "ok") return { kind: "done", value: decode(result.value) };
+  return { kind: result.status === 403 ? "denied" : "failed", message: result.message };
+}
+
+const retryDelaysMs = [250, 1000, 2000];
+const timeoutMs = 20_000;
+
+/** Requests to the HTTP API of a Consul agent. A request is repeated if its answer is lost or the cluster is unavailable. */
 export class ConsulClient {
   readonly #settings: ConsulSettings;
   readonly #http: HttpClient;
@@ -48,7 +60,8 @@ export class ConsulClient {
     const modifyIndex = memberAt(result.value, 0, "ModifyIndex");
     if (typeof modifyIndex !== "number") return consulError("Consul's response is malformed");
     const bytes = Buffer.from(String(memberAt(result.value, 0, "Value") ?? ""), "base64");
-    return { kind: "ok", value: { bytes, modifyIndex } };
+    const session = memberAt(result.value, 0, "Session");
+    return { kind: "ok", value: { bytes, modifyIndex, session: typeof session === "string" ? session : undefined } };
   }
 
   /** The keys that start with `prefix` and have no slash after it. */
@@ -63,23 +76,36 @@ export class ConsulClient {
     return this.#call("PUT", path, query, body);
   }
 
+  delete(key: string): Promise<ConsulResult<unknown>> {
+    return this.#call("DELETE", `kv/${key}`);
+  }
+
   /** Apply all operations or none. A failed condition gives the status 409. */
   transact(operations: readonly Operation[]): Promise<ConsulResult<unknown>> {
     return this.put("txn", JSON.stringify(operations.map((KV) => ({ KV }))));
   }
 
-  async #call(
+  async #call(method: string, path: string, query: Query = {}, body?: string | Uint8Array): Promise<ConsulResult<unknown>> {
+    for (let attempts = 0; ; attempts++) {
+      const result = await this.#send(method, path, query, body);
+      const delayMs = retryDelaysMs[attempts];
+      if (result.kind === "ok" || !isTemporary(result) || delayMs === undefined) return result;
+      await setTimeout(delayMs);
+    }
+  }
+
+  async #send(
     method: string,
     path: string,
-    query: Query = {},
-    body?: string | Uint8Array,
+    query: Query,
+    body: string | Uint8Array | undefined,
   ): Promise<ConsulResult<unknown>> {
     const url = new URL(this.#settings.url);
     url.pathname += path.split("/").map(encodeURIComponent).join("/");
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
     const { headers } = this.#settings;
     // A redirect would take the token header to another host.
-    const answer = await this.#http.send({ url, method, headers, redirects: 0, ...(body && { body }) });
+    const answer = await this.#http.send({ url, method, headers, redirects: 0, timeoutMs, ...(body && { body }) });
     if (isHttpProblem(answer)) return consulError(answer.message);
     const bytes = await readBytes(answer);
     if (isHttpProblem(bytes)) return consulError(bytes.message);
@@ -89,4 +115,8 @@ export class ConsulClient {
     const reason = String(memberAt(value, "Errors", 0, "What") ?? bytes).trim();
     return { ...consulError(`Unexpected response code: ${status} (${reason})`), status };
   }
+}
+
+function isTemporary({ status }: ConsulError): boolean {
+  return status === undefined || status === 429 || status >= 500;
 }

@@ -1,11 +1,13 @@
 import { createHash } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { type Diagnostic, messageOf, type WithDiagnostics } from "@landform/diagnostics";
-import type { StateLocking, StateStore } from "@landform/state";
+import { type SideObjects, type SnapshotDetails, type StateStore, stateConflict } from "@landform/state";
 import { memberAt, parseDocument } from "../json-document.js";
+import { OwnSnapshots } from "../own-snapshots.js";
 import { loadingProblem, problem, savingProblem } from "../remote-problems.js";
-import { type ConsulClient, type ConsulResult, consulError, type Operation } from "./consul-client.js";
+import { type ConsulClient, type ConsulResult, consulError, type Entry, type Operation } from "./consul-client.js";
 import type { ConsulSettings } from "./consul-settings.js";
+import { consulSideObjects } from "./consul-side-objects.js";
 import { SessionLock } from "./session-lock.js";
 
 /** In base64, this fits Consul's limit of 512 KiB for a transaction. */
@@ -17,66 +19,106 @@ interface Manifest {
   readonly chunks: readonly string[];
 }
 
+/** One value of the state's key. `modifyIndex` is 0 while the key does not exist. */
+interface Revision {
+  readonly modifyIndex: number;
+  readonly manifest: Manifest | undefined;
+}
+
 /** One state under a key. A write fails if the key has changed since it was read. */
 export class ConsulStateStore implements StateStore {
   readonly writesUnchanged = false;
-  readonly locking?: StateLocking;
+  readonly writesConditionally = true;
+  readonly sideObjects: SideObjects;
+  readonly locking?: SessionLock;
   readonly #client: ConsulClient;
   readonly #key: string;
   readonly #folder: string;
   readonly #gzip: boolean;
-  /** 0 while the key does not exist. */
-  #modifyIndex = 0;
-  #manifest: Manifest | undefined;
+  readonly #own = new OwnSnapshots();
+  #revision: Revision = { modifyIndex: 0, manifest: undefined };
 
   constructor(client: ConsulClient, key: string, { gzip, lock }: ConsulSettings) {
     this.#client = client;
     this.#key = key;
     this.#folder = key.replace(/\/+$/, "");
     this.#gzip = gzip;
+    this.sideObjects = consulSideObjects(client, this.#sidePrefix);
     if (lock) this.locking = new SessionLock(client, this.#folder);
   }
 
   async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const result = await this.#read();
     if (result.kind !== "ok") return { value: undefined, diagnostics: [loadingProblem(result.message)] };
-    return { value: result.value, diagnostics: [] };
+    this.#revision = result.value.revision;
+    this.#own.confirm(result.value.state);
+    return { value: result.value.state, diagnostics: [] };
   }
 
   /** New chunks are written first. One transaction then switches to them and deletes the old ones. */
-  async write(snapshot: Uint8Array): Promise<readonly Diagnostic[]> {
+  async write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]> {
+    const isConditional = !this.#own.isEmpty && details?.isForced !== true;
+    const replaced = isConditional ? ({ kind: "ok", value: this.#revision } as const) : await this.#readRevision();
+    if (replaced.kind !== "ok") return [savingProblem(replaced.message)];
     const payload = this.#gzip ? gzipSync(snapshot) : snapshot;
     const chunked = payload.length > chunkBytes ? await this.#writeChunks(payload, md5(snapshot)) : undefined;
     if (chunked?.kind === "consulError") return [savingProblem(chunked.message)];
-    const manifest = chunked?.value;
-    const content = manifest ? JSON.stringify({ chunks: manifest.chunks, "current-hash": manifest.hash }) : payload;
-    const result = await this.#client.transact([
-      { Verb: "cas", Key: this.#key, Value: Buffer.from(content).toString("base64"), Index: this.#modifyIndex },
-      ...(manifest?.hash === this.#manifest?.hash ? [] : this.#chunkDeletion(this.#manifest)),
-    ]);
+    const commit = (revision: Revision) => this.#commit(isConditional ? "cas" : "set", payload, chunked?.value, revision);
+    if (isConditional) this.#own.add(snapshot);
+    let result = await commit(replaced.value);
+    if (result.kind !== "ok" && result.status === 409) {
+      const stored = await this.#read();
+      if (stored.kind === "ok" && !this.#own.has(stored.value.state)) return [stateConflict(`the key ${this.#key}`)];
+      if (stored.kind === "ok") result = await commit(stored.value.revision);
+    }
     if (result.kind !== "ok") return [savingProblem(result.message)];
-    const modifyIndex = memberAt(result.value, "Results", 0, "KV", "ModifyIndex");
-    if (typeof modifyIndex !== "number") return [savingProblem("Consul did not confirm the write")];
-    this.#modifyIndex = modifyIndex;
-    this.#manifest = manifest;
+    this.#revision = result.value;
+    this.#own.confirm(snapshot);
     return [];
   }
 
   async delete(): Promise<readonly Diagnostic[]> {
-    const entry = await this.#client.get(this.#key);
-    if (entry.kind !== "ok") return [problem(entry.message)];
-    const chunks = this.#chunkDeletion(entry.value && decodeManifest(entry.value.bytes));
-    const result = await this.#client.transact([{ Verb: "delete", Key: this.#key }, ...chunks]);
+    const revision = await this.#readRevision();
+    if (revision.kind !== "ok") return [problem(revision.message)];
+    // A token that is limited to the state's key sees no side objects, and may not delete their tree.
+    const sideKeys = await this.#client.keys(this.#sidePrefix);
+    const hasSideObjects = sideKeys.kind === "ok" && sideKeys.value.length > 0;
+    const result = await this.#client.transact([
+      { Verb: "delete", Key: this.#key },
+      ...this.#chunkDeletion(revision.value.manifest),
+      ...(hasSideObjects ? [{ Verb: "delete-tree", Key: this.#sidePrefix } as const] : []),
+    ]);
     return result.kind === "ok" ? [] : [problem(result.message)];
   }
 
-  async #read(): Promise<ConsulResult<Buffer | undefined>> {
+  get #sidePrefix(): string {
+    return `${this.#folder}/.landform/`;
+  }
+
+  async #commit(verb: "cas" | "set", payload: Uint8Array, manifest: Manifest | undefined, replaced: Revision): Promise<ConsulResult<Revision>> {
+    const content = manifest ? JSON.stringify({ chunks: manifest.chunks, "current-hash": manifest.hash }) : payload;
+    const result = await this.#client.transact([
+      { Verb: verb, Key: this.#key, Value: Buffer.from(content).toString("base64"), Index: replaced.modifyIndex },
+      ...(manifest?.hash === replaced.manifest?.hash ? [] : this.#chunkDeletion(replaced.manifest)),
+    ]);
+    if (result.kind !== "ok") return result;
+    const modifyIndex = memberAt(result.value, "Results", 0, "KV", "ModifyIndex");
+    if (typeof modifyIndex !== "number") return consulError("Consul did not confirm the write");
+    return { kind: "ok", value: { modifyIndex, manifest } };
+  }
+
+  async #readRevision(): Promise<ConsulResult<Revision>> {
+    const entry = await this.#client.get(this.#key);
+    return entry.kind === "ok" ? { kind: "ok", value: revisionOf(entry.value) } : entry;
+  }
+
+  async #read(): Promise<ConsulResult<{ readonly state: Buffer | undefined; readonly revision: Revision }>> {
     const entry = await this.#client.get(this.#key);
     if (entry.kind !== "ok") return entry;
-    this.#modifyIndex = entry.value?.modifyIndex ?? 0;
-    this.#manifest = entry.value && decodeManifest(entry.value.bytes);
-    if (entry.value === undefined) return { kind: "ok", value: undefined };
-    return this.#manifest === undefined ? decompress(entry.value.bytes) : this.#readChunks(this.#manifest);
+    const revision = revisionOf(entry.value);
+    if (entry.value === undefined) return { kind: "ok", value: { state: undefined, revision } };
+    const state = revision.manifest ? await this.#readChunks(revision.manifest) : decompress(entry.value.bytes);
+    return state.kind === "ok" ? { kind: "ok", value: { state: state.value, revision } } : state;
   }
 
   async #readChunks({ hash, chunks }: Manifest): Promise<ConsulResult<Buffer>> {
@@ -106,6 +148,10 @@ export class ConsulStateStore implements StateStore {
   #chunkDeletion(manifest: Manifest | undefined): readonly Operation[] {
     return manifest === undefined ? [] : [{ Verb: "delete-tree", Key: `${this.#folder}/tfstate.${manifest.hash}/` }];
   }
+}
+
+function revisionOf(entry: Entry | undefined): Revision {
+  return { modifyIndex: entry?.modifyIndex ?? 0, manifest: entry && decodeManifest(entry.bytes) };
 }
 
 function decodeManifest(bytes: Buffer): Manifest | undefined {

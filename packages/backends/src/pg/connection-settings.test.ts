@@ -12,7 +12,12 @@ describe("connectionSettings", () => {
     {
       text: "postgres://u@/states?host=/run/postgresql",
       env: {},
-      want: { host: "/run/postgresql", port: 5432, user: "u", database: "states", ssl: { rejectUnauthorized: false } },
+      want: { host: "/run/postgresql", port: 5432, user: "u", database: "states", ssl: false },
+    },
+    {
+      text: "postgres://u@[::1]:5433/d",
+      env: {},
+      want: { host: "::1", port: 5433, user: "u", database: "d", ssl: { rejectUnauthorized: false } },
     },
     {
       text: "host=h dbname='my db' user=u password='it\\'s' sslmode=disable",
@@ -25,7 +30,18 @@ describe("connectionSettings", () => {
       want: { host: "h", port: 1, user: "u", password: "p", database: "d", ssl: { rejectUnauthorized: true } },
     },
   ])("$text $env", ({ text, env, want }) => {
-    expect(connectionSettings(text, env)).toEqual({ ...want, connectionTimeoutMillis: 0 });
+    expect(connectionSettings(text, env)).toEqual([{ ...want, connectionTimeoutMillis: 30_000 }]);
+  });
+
+  it.each([
+    { mode: "prefer", want: [{ rejectUnauthorized: false }, false] },
+    { mode: "allow", want: [false, { rejectUnauthorized: false }] },
+  ])("tries both kinds of connection with sslmode=$mode", ({ mode, want }) => {
+    expect(connectionSettings(`sslmode=${mode}`, {}).map(({ ssl }) => ssl)).toEqual(want);
+  });
+
+  it("rejects an unknown sslmode", () => {
+    expect(() => connectionSettings("sslmode=required", {})).toThrow('unsupported sslmode "required"');
   });
 
   const file = import.meta.filename;
@@ -44,6 +60,6 @@ describe("connectionSettings", () => {
     },
     { name: "passes session options", env: { PGOPTIONS: "-c role=r" }, want: { options: "-c role=r" } },
   ])("$name", ({ env, want }) => {
-    expect(connectionSettings("sslmode=require", env)).toMatchObject(want);
+    expect(connectionSettings("sslmode=require", env)).toMatchObject([want]);
   });
 });

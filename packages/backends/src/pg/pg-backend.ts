@@ -1,35 +1,44 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { StateStore } from "@landform/state";
+import type { ClientConfig } from "pg";
 import { type Backend, type BackendContext, type CreatedBackend, defaultWorkspace } from "../backend.js";
 import { makeWorkspace } from "../make-workspace.js";
 import { problem } from "../remote-problems.js";
-import { isPgProblem, PgConnection, type PgProblem, quotedName } from "./pg-connection.js";
+import { connectionSettings } from "./connection-settings.js";
+import { PgConnection, quotedName } from "./pg-connection.js";
+import { isPgProblem, type PgProblem, problemOf } from "./pg-problem.js";
+import { PgSideObjects, type SideTable } from "./pg-side-objects.js";
 import { PgStateStore } from "./pg-state-store.js";
 
 export interface PgSettings {
-  /** A URL, or words; empty: what the environment says. */
+  /** A URL or a keyword string. The environment supplies what it omits. */
   readonly connection: string;
   readonly schema: string;
   readonly table: string;
   readonly index: string;
-  /** What is made when it is not there. */
+  /** What to create if it does not exist. */
   readonly makes: { readonly schema: boolean; readonly table: boolean; readonly index: boolean };
 }
 
 export async function createPgBackend(settings: PgSettings, context: BackendContext): Promise<CreatedBackend> {
-  const connection = await PgConnection.open(settings.connection, context.env);
-  const failure = isPgProblem(connection) ? connection : await prepare(connection, settings);
-  if (failure !== undefined || isPgProblem(connection))
-    return { value: undefined, diagnostics: failure === undefined ? [] : [problem(failure.message)] };
-  return { value: new PgBackend(connection, settings, context), diagnostics: [] };
+  let configs: readonly ClientConfig[];
+  try {
+    configs = connectionSettings(settings.connection, context.env);
+  } catch (error) {
+    return { value: undefined, diagnostics: [problem(problemOf(error).message)] };
+  }
+  const connection = new PgConnection(configs);
+  const failure = await prepare(connection, settings);
+  if (failure !== undefined) return { value: undefined, diagnostics: [problem(failure.message)] };
+  return { value: new PgBackend(connection, configs, settings, context), diagnostics: [] };
 }
 
-/** Undefined, or what could not be made. */
+/** Connect, and create the schema, table and index. */
 async function prepare(connection: PgConnection, settings: PgSettings): Promise<PgProblem | undefined> {
   const schema = quotedName(settings.schema);
   const table = `${schema}.${quotedName(settings.table)}`;
   if (settings.makes.schema) {
-    // Who may not make schemas may use one that is there.
+    // `IF NOT EXISTS` needs the privilege to create schemas even if this one exists.
     const found = await connection.query("SELECT 1 FROM information_schema.schemata WHERE schema_name = $1", [
       settings.schema,
     ]);
@@ -38,6 +47,7 @@ async function prepare(connection: PgConnection, settings: PgSettings): Promise<
     if (isPgProblem(made)) return made;
   }
   const statements = [
+    "SELECT 1",
     ...(settings.makes.table ? [makeNumbers, makeTable(table)] : []),
     ...(settings.makes.index
       ? [`CREATE UNIQUE INDEX IF NOT EXISTS ${quotedName(settings.index)} ON ${table} (name)`]
@@ -50,7 +60,7 @@ async function prepare(connection: PgConnection, settings: PgSettings): Promise<
   return undefined;
 }
 
-/** Locks know only numbers, which are those of all states in the database. */
+/** Advisory lock keys are global to the database, so all state tables share one sequence. */
 const makeNumbers = "CREATE SEQUENCE IF NOT EXISTS public.global_states_id_seq AS bigint";
 
 function makeTable(table: string): string {
@@ -64,11 +74,13 @@ function makeTable(table: string): string {
 class PgBackend implements Backend {
   readonly hasWorkspaces = true;
   readonly #connection: PgConnection;
+  readonly #configs: readonly ClientConfig[];
   readonly #settings: PgSettings;
   readonly #context: BackendContext;
 
-  constructor(connection: PgConnection, settings: PgSettings, context: BackendContext) {
+  constructor(connection: PgConnection, configs: readonly ClientConfig[], settings: PgSettings, context: BackendContext) {
     this.#connection = connection;
+    this.#configs = configs;
     this.#settings = settings;
     this.#context = context;
   }
@@ -80,12 +92,13 @@ class PgBackend implements Backend {
   }
 
   async open(workspace: string): Promise<WithDiagnostics<StateStore | undefined>> {
-    const store = new PgStateStore({
-      connection: this.#connection,
+    const target = {
       table: this.#table,
       workspace,
-      creationLock: creationLock(this.#settings, this.#context),
-    });
+      creationKey: creationKey(this.#settings, this.#context),
+      application: this.#configs[0]?.application_name ?? "landform",
+    };
+    const store = new PgStateStore(new PgConnection(this.#configs), target, this.#sideTable);
     if (workspace === defaultWorkspace) return { value: store, diagnostics: [] };
     const { value: names, diagnostics } = await this.workspaces();
     if (diagnostics.length > 0) return { value: undefined, diagnostics };
@@ -94,8 +107,15 @@ class PgBackend implements Backend {
 
   async deleteWorkspace(workspace: string): Promise<readonly Diagnostic[]> {
     if (workspace === defaultWorkspace || workspace === "") return [problem("can't delete default state")];
+    const cleared = await new PgSideObjects(this.#connection, this.#sideTable, workspace).deleteAll();
+    if (cleared.kind === "failed") return [problem(cleared.message)];
     const deleted = await this.#connection.query(`DELETE FROM ${this.#table} WHERE name = $1`, [workspace]);
     return isPgProblem(deleted) ? [problem(deleted.message)] : [];
+  }
+
+  get #sideTable(): SideTable {
+    const { schema, table, makes } = this.#settings;
+    return { name: `${quotedName(schema)}.${quotedName(`landform_${table}`)}`, mayCreate: makes.table };
   }
 
   get #table(): string {
@@ -104,7 +124,7 @@ class PgBackend implements Backend {
 }
 
 /** OpenTofu has one for each table; the two tools must not take turns with one table at the same time. */
-function creationLock({ schema, table }: PgSettings, { dialect }: BackendContext): string {
+function creationKey({ schema, table }: PgSettings, { dialect }: BackendContext): string {
   return dialect.name === "terraform" ? "-1" : String(-fnv32(`${schema}\0${table}`));
 }
 

@@ -1,76 +1,132 @@
-import { Client } from "pg";
-import { connectionSettings } from "./connection-settings.js";
-
-type Environment = Readonly<Record<string, string | undefined>>;
-
-/** Why a database did not do what it was asked. */
-export interface PgProblem {
-  readonly kind: "pgProblem";
-  readonly message: string;
-}
+import { setTimeout as sleep } from "node:timers/promises";
+import { Client, type ClientConfig } from "pg";
+import { isConnectionProblem, isPgProblem, type PgProblem, problemOf } from "./pg-problem.js";
 
 export type PgRow = Readonly<Record<string, unknown>>;
+export type PgValue = string | Buffer | readonly string[];
+export type PgResult = readonly PgRow[] | PgProblem;
 
-/** One connection to a database, on which locks are held. A program that waits for nothing else ends it. */
+/** Run a statement. Values are sent as parameters, never as part of its text. */
+export type PgQuery = (statement: string, values?: readonly PgValue[]) => Promise<PgResult>;
+
+/** Restores a new session to the state of the one it replaces. */
+export type RestoreSession = (query: PgQuery) => Promise<PgProblem | undefined>;
+
+const idleMs = 10_000;
+const reconnectDelayMs = 1000;
+const retryForMs = 30_000;
+const queryTimeoutMs = 60_000;
+
+/**
+ * A connection that opens on demand, reopens after a failure, and closes when idle unless it is kept alive. It keeps
+ * the process running only while a caller waits for it.
+ */
 export class PgConnection {
-  readonly #client: Client;
+  readonly #configs: readonly ClientConfig[];
+  #client: Client | undefined;
+  #hasConnected = false;
+  #queue: Promise<unknown> = Promise.resolve();
+  #timer: NodeJS.Timeout | undefined;
+  #restore: RestoreSession | undefined;
 
-  private constructor(client: Client) {
+  /** `configs` are tried in order. */
+  constructor(configs: readonly ClientConfig[]) {
+    this.#configs = configs;
+  }
+
+  /** The statement must be safe to repeat. */
+  query(statement: string, values: readonly PgValue[] = []): Promise<PgResult> {
+    return this.inSession((query) => query(statement, values));
+  }
+
+  /** Run `work` alone in one session. If the connection breaks, it runs again in a new one. */
+  inSession<T>(work: (query: PgQuery) => Promise<T | PgProblem>): Promise<T | PgProblem> {
+    return this.#enqueue(async () => {
+      const deadline = Date.now() + retryForMs;
+      for (let delayMs = 0; ; delayMs = Math.min(delayMs + 250, 2000)) {
+        const result = await this.#attempt(work);
+        const mayRecover = this.#hasConnected && this.#client === undefined && Date.now() < deadline;
+        if (!isPgProblem(result) || !isConnectionProblem(result) || !mayRecover) return result;
+        await sleep(delayMs);
+      }
+    });
+  }
+
+  /** Ping the server while idle, and call `restore` in every new session. `undefined` ends that. */
+  keepAlive(restore: RestoreSession | undefined): void {
+    this.#restore = restore;
+  }
+
+  /** End the session, which releases its locks. The next query opens another. */
+  close(): void {
+    this.#client?.end().catch(() => undefined);
+    this.#client = undefined;
+  }
+
+  #enqueue<T>(task: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(task);
+    this.#queue = result.then(() => this.#wakeIn(this.#client === undefined ? reconnectDelayMs : idleMs));
+    return result;
+  }
+
+  #wakeIn(delayMs: number): void {
+    clearTimeout(this.#timer);
+    if (this.#client === undefined && this.#restore === undefined) return;
+    const wake = async () => (this.#restore ? this.#attempt((query) => query("SELECT 1")) : this.close());
+    this.#timer = setTimeout(() => void this.#enqueue(wake), delayMs).unref();
+  }
+
+  async #attempt<T>(work: (query: PgQuery) => Promise<T | PgProblem>): Promise<T | PgProblem> {
+    const isNew = this.#client === undefined;
+    const client = this.#client ?? (await this.#connect());
+    if (isPgProblem(client)) return client;
+    const query: PgQuery = (statement, values = []) =>
+      client.query<PgRow>(statement, [...values]).then(({ rows }) => rows, problemOf);
+    keepRunningFor(client, true);
+    const unrestored = isNew ? await this.#restore?.(query) : undefined;
+    const result = unrestored ?? (await work(query));
+    keepRunningFor(client, false);
+    if (unrestored !== undefined || (isPgProblem(result) && isConnectionProblem(result))) this.close();
+    return result;
+  }
+
+  async #connect(): Promise<Client | PgProblem> {
+    const failures: unknown[] = [];
+    for (const config of this.#configs) {
+      try {
+        return await this.#connectWith(config);
+      } catch (error) {
+        failures.push(error);
+      }
+    }
+    return problemOf(failures.at(-1));
+  }
+
+  async #connectWith(config: ClientConfig): Promise<Client> {
+    const liveness = { keepAlive: true, keepAliveInitialDelayMillis: idleMs, query_timeout: queryTimeoutMs };
+    const client = new Client({ ...config, ...liveness });
+    client.on("error", () => {
+      if (this.#client !== client) return;
+      this.close();
+      this.#wakeIn(reconnectDelayMs);
+    });
+    await client.connect().catch((error: unknown) => {
+      client.connection.stream.destroy();
+      throw error;
+    });
     this.#client = client;
-  }
-
-  static async open(text: string, env: Environment): Promise<PgConnection | PgProblem> {
-    try {
-      const client = new Client(connectionSettings(text, env));
-      // A connection that breaks is told by the query that needs it.
-      client.on("error", () => undefined);
-      await client.connect();
-      keepRunningFor(client, false);
-      return new PgConnection(client);
-    } catch (error) {
-      return problemOf(error);
-    }
-  }
-
-  /** What is in the statement as `$1` is never a part of its text. */
-  async query(statement: string, values: readonly string[] = []): Promise<readonly PgRow[] | PgProblem> {
-    keepRunningFor(this.#client, true);
-    try {
-      return (await this.#client.query<PgRow>(statement, [...values])).rows;
-    } catch (error) {
-      return problemOf(error);
-    } finally {
-      keepRunningFor(this.#client, false);
-    }
+    this.#hasConnected = true;
+    return client;
   }
 }
 
-/** Does the program wait for this connection? The library can tell it so, but its types do not know. */
+/** The library has `ref` and `unref`, but its types omit them. */
 function keepRunningFor(client: Client, keeps: boolean): void {
   const method: unknown = Reflect.get(client, keeps ? "ref" : "unref");
   if (typeof method === "function") method.call(client);
 }
 
-export function isPgProblem(value: unknown): value is PgProblem {
-  return typeof value === "object" && value !== null && "kind" in value && value.kind === "pgProblem";
-}
-
-/** A name for use in a statement. */
+/** Quote an identifier. */
 export function quotedName(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
-}
-
-function problemOf(error: unknown): PgProblem {
-  return { kind: "pgProblem", message: messageOf(error) };
-}
-
-function messageOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  if (error instanceof AggregateError && error.errors.length > 0) return messageOf(error.errors.at(-1));
-  if ("severity" in error) return `pq: ${error.message}`;
-  if ("code" in error && error.code === "ECONNREFUSED" && "address" in error && "port" in error)
-    return `dial tcp ${error.address}:${error.port}: connect: connection refused`;
-  return error.message === "The server does not support SSL connections"
-    ? "pq: SSL is not enabled on the server"
-    : error.message;
 }

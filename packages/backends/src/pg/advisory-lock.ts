@@ -1,0 +1,186 @@
+import { setTimeout } from "node:timers/promises";
+import type { LockAttempt, LockInfo, StateLocking, StoreResult, UnlockResult } from "@landform/state";
+import type { PgConnection, PgQuery } from "./pg-connection.js";
+import { isPgProblem, type PgProblem, pgProblem } from "./pg-problem.js";
+
+export interface LockTarget {
+  /** Quoted, with its schema. */
+  readonly table: string;
+  readonly workspace: string;
+  /** The key that is locked while the workspace has no row. */
+  readonly creationKey: string;
+  /** The user's `application_name`, or a default. */
+  readonly application: string;
+}
+
+interface Session {
+  readonly pid: string;
+  readonly info: LockInfo;
+}
+
+/**
+ * An advisory lock on the ID of the state's row, which ends with the session. PostgreSQL stores nothing with such a
+ * lock, so the session's `application_name` carries the lock's ID.
+ */
+export class AdvisoryLock implements StateLocking {
+  readonly #connection: PgConnection;
+  readonly #target: LockTarget;
+  #held: LockInfo | undefined;
+  #loss: PgProblem | undefined;
+
+  constructor(connection: PgConnection, target: LockTarget) {
+    this.#connection = connection;
+    this.#target = target;
+  }
+
+  /** Set if the connection broke and another session took the lock. */
+  get loss(): PgProblem | undefined {
+    return this.#loss;
+  }
+
+  async tryLock(info: LockInfo): Promise<LockAttempt> {
+    const attempt = await this.#connection.inSession<LockAttempt>(async (query) => {
+      const refusal = this.#held ? this.#alreadyLocked : await this.#acquire(query, info.id);
+      if (isPgProblem(refusal)) return refusal;
+      if (refusal === undefined) return this.#hold(info);
+      const session = await this.#holdingSession(query);
+      const holder = isPgProblem(session) ? undefined : session?.info;
+      return { kind: "held", message: refusal, retryLater: true, ...(holder && { holder }) };
+    });
+    return isPgProblem(attempt) ? { kind: "failed", message: attempt.message } : attempt;
+  }
+
+  /** Another session's lock is released by terminating that session. */
+  async unlock(id: string): Promise<UnlockResult> {
+    const isOwn = this.#held?.id === id;
+    const loss = this.#loss;
+    this.#loss = undefined;
+    if (loss !== undefined) return { kind: "failed", message: loss.message };
+    if (isOwn) this.#forget();
+    const result = await this.#connection.inSession<UnlockResult>(async (query) => {
+      const released = isOwn ? await query("SELECT pg_advisory_unlock_all()") : [];
+      const session = isPgProblem(released) ? released : await this.#holdingSession(query);
+      if (isPgProblem(session)) return session;
+      if (session?.info.id === id) return (await this.#terminate(query, session)) ?? { kind: "unlocked" };
+      if (isOwn || session === undefined) return { kind: "unlocked" };
+      return { kind: "failed", message: `lock ID "${id}" does not match existing lock`, holder: session.info };
+    });
+    return isPgProblem(result) ? { kind: "failed", message: result.message } : result;
+  }
+
+  readonly holder = async (): Promise<StoreResult<LockInfo | undefined>> => {
+    const session = await this.#connection.inSession((query) => this.#holdingSession(query));
+    if (isPgProblem(session)) return { kind: "failed", message: session.message };
+    return { kind: "done", value: session?.info.id === this.#held?.id ? this.#held : session?.info };
+  };
+
+  get #alreadyLocked(): string {
+    return `Workspace is already locked: ${this.#target.workspace}`;
+  }
+
+  #hold(info: LockInfo): LockAttempt {
+    this.#held = { ...info, path: this.#target.workspace };
+    this.#loss = undefined;
+    this.#connection.keepAlive((query) => this.#reacquire(query, info.id));
+    return { kind: "locked", id: info.id, diagnostics: [] };
+  }
+
+  #forget(): void {
+    this.#held = undefined;
+    this.#connection.keepAlive(undefined);
+  }
+
+  /** Every tool holds the creation key for a moment while it locks, so one refusal does not prove a loss. */
+  async #reacquire(query: PgQuery, id: string): Promise<PgProblem | undefined> {
+    for (let attempts = 0; attempts < 3; attempts++) {
+      const refusal = await this.#acquire(query, id);
+      if (typeof refusal !== "string") return refusal;
+      await setTimeout(200);
+    }
+    this.#forget();
+    this.#loss = pgProblem(
+      `the lock of workspace "${this.#target.workspace}" was lost: the connection to PostgreSQL broke, and another session took the lock`,
+    );
+    return undefined;
+  }
+
+  /** A string says why the lock was refused. A session of ours that the server has not seen die is terminated. */
+  async #acquire(query: PgQuery, id: string): Promise<string | PgProblem | undefined> {
+    const earlier = await this.#holdingSession(query);
+    if (isPgProblem(earlier)) return earlier;
+    const problem = earlier?.info.id === id ? await this.#terminate(query, earlier) : undefined;
+    const configured = problem ?? (await query(configureSession, [applicationName(this.#target.application, id)]));
+    if (isPgProblem(configured)) return configured;
+    const refusal = await this.#lockKeys(query);
+    if (refusal !== undefined) await query("SELECT pg_advisory_unlock_all()");
+    return refusal;
+  }
+
+  async #lockKeys(query: PgQuery): Promise<string | PgProblem | undefined> {
+    const { table, workspace, creationKey } = this.#target;
+    const creation = await query("SELECT pg_try_advisory_lock($1) AS locked", [creationKey]);
+    if (isPgProblem(creation)) return creation;
+    const rows = await query(`SELECT pg_try_advisory_lock(id) AS locked FROM ${table} WHERE name = $1`, [workspace]);
+    if (isPgProblem(rows)) return rows;
+    const isCreating = creation[0]?.locked !== true;
+    if (rows.length === 0) return isCreating ? `Already locked for workspace creation: ${workspace}` : undefined;
+    if (rows[0]?.locked !== true) return this.#alreadyLocked;
+    if (isCreating) return `Cannot lock workspace; already locked for workspace creation: ${workspace}`;
+    const released = await query("SELECT pg_advisory_unlock($1)", [creationKey]);
+    return isPgProblem(released) ? released : undefined;
+  }
+
+  async #holdingSession(query: PgQuery): Promise<Session | PgProblem | undefined> {
+    const { table, workspace, creationKey } = this.#target;
+    const rows = await query(findHolder(table), [workspace, creationKey]);
+    if (isPgProblem(rows)) return rows;
+    const [row] = rows;
+    if (row === undefined) return undefined;
+    const pid = String(row.pid);
+    const info = {
+      id: / lock (\S+)$/.exec(String(row.application))?.[1] ?? `session-${pid}`,
+      operation: "",
+      info: `PostgreSQL session ${pid}`,
+      who: String(row.who),
+      version: "",
+      created: row.started instanceof Date ? row.started.toISOString() : "0001-01-01T00:00:00Z",
+      path: workspace,
+    };
+    return { pid, info };
+  }
+
+  /** Termination is asynchronous, so wait until the session's lock is gone. */
+  async #terminate(query: PgQuery, { pid }: Session): Promise<PgProblem | undefined> {
+    const signalled = await query("SELECT pg_terminate_backend($1)", [pid]);
+    if (isPgProblem(signalled)) return signalled;
+    for (let polls = 0; polls < 200; polls++) {
+      const session = await this.#holdingSession(query);
+      if (isPgProblem(session)) return session;
+      if (session?.pid !== pid) return undefined;
+      await setTimeout(50);
+    }
+    return pgProblem(`PostgreSQL session ${pid} still holds the lock after being terminated`);
+  }
+}
+
+/** PostgreSQL truncates the name to 63 bytes. */
+function applicationName(application: string, id: string): string {
+  const suffix = ` lock ${id}`;
+  return application.replaceAll(/[^ -~]/g, "?").slice(0, Math.max(0, 63 - suffix.length)) + suffix;
+}
+
+/** The server keeps an idle holder's session, and ends a vanished holder's within a minute. It may lack some settings. */
+const configureSession = `SELECT set_config(name, wanted, false) FROM pg_settings JOIN (VALUES
+    ('application_name', $1), ('idle_session_timeout', '0'),
+    ('tcp_keepalives_idle', '30'), ('tcp_keepalives_interval', '10'), ('tcp_keepalives_count', '3')
+  ) AS settings (name, wanted) USING (name)`;
+
+/** `pg_locks` splits a 64-bit key into two columns. The row's key is positive and sorts before the creation key. */
+function findHolder(table: string): string {
+  return `SELECT pid, application_name AS application, backend_start AS started,
+      concat(usename, '@', coalesce(host(client_addr), 'unknown')) AS who
+    FROM (SELECT *, classid::bigint << 32 | objid::bigint AS key FROM pg_locks) AS locks JOIN pg_stat_activity USING (pid)
+    WHERE locktype = 'advisory' AND objsubid = 1 AND granted AND datname = current_database()
+      AND key IN ((SELECT id FROM ${table} WHERE name = $1), $2)
+    ORDER BY key DESC LIMIT 1`;
+}

@@ -1,0 +1,32 @@
+import { codeOf } from "@landform/diagnostics";
+
+/** A statement or a connection that failed. */
+export interface PgProblem {
+  readonly kind: "pgProblem";
+  readonly message: string;
+  /** The SQLSTATE, if the server answered. */
+  readonly code?: string;
+}
+
+export function isPgProblem(value: unknown): value is PgProblem {
+  return typeof value === "object" && value !== null && "kind" in value && value.kind === "pgProblem";
+}
+
+export function pgProblem(message: string): PgProblem {
+  return { kind: "pgProblem", message };
+}
+
+export function problemOf(error: unknown): PgProblem {
+  if (!(error instanceof Error)) return pgProblem(String(error));
+  if (error instanceof AggregateError && error.errors.length > 0) return problemOf(error.errors.at(-1));
+  if ("severity" in error) return { ...pgProblem(`pq: ${error.message}`), code: codeOf(error) };
+  if (codeOf(error) === "ECONNREFUSED" && "address" in error && "port" in error)
+    return pgProblem(`dial tcp ${error.address}:${error.port}: connect: connection refused`);
+  const lacksTls = error.message === "The server does not support SSL connections";
+  return pgProblem(lacksTls ? "pq: SSL is not enabled on the server" : error.message);
+}
+
+/** No answer, or SQLSTATE 08 (connection exception), 57P (shutdown, start-up, idle timeout) or too many connections. */
+export function isConnectionProblem({ code }: PgProblem): boolean {
+  return code === undefined || /^(?:08|57P|53300)/.test(code);
+}
