@@ -73,7 +73,14 @@ export function describeStoreContract(subject: ContractSubject): void {
       expect(await other.put("c", snapshot(3))).toEqual(done());
       const read = await (await open("w")).side.get("a");
       expect(read.kind === "done" && large.equals(read.value ?? Buffer.alloc(0))).toBe(true);
-      expect(await side.list()).toEqual(done(expect.toBeOneOf([["a", "b-1"], ["b-1", "a"]])));
+      expect(await side.list()).toEqual(
+        done(
+          expect.toBeOneOf([
+            ["a", "b-1"],
+            ["b-1", "a"],
+          ]),
+        ),
+      );
       expect([await side.delete("a"), await side.list()]).toEqual([done(), done(["b-1"])]);
       expect((await backend.workspaces()).value).toEqual(["default", "w"]);
       expect(await backend.deleteWorkspace("w", { force: true })).toEqual([]);

@@ -4,10 +4,10 @@ import process from "node:process";
 import { newLockInfo } from "@landform/backends";
 import { dialects, initProject, openBackend } from "landform";
 import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { lossyProxy } from "../../support/lossy-proxy.js";
-import { describeStoreContract, openBackendIn } from "../../support/store-contract.js";
+import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { freePort } from "../../support/ssh-server.js";
+import { describeStoreContract, openBackendIn } from "../../support/store-contract.js";
 
 const program = process.env.LANDFORM_CONSUL ?? "";
 const [port, serverPort, gossipPort] = await Promise.all([freePort(), freePort(), freePort()]);

@@ -85,7 +85,12 @@ export class ConsulClient {
     return this.put("txn", JSON.stringify(operations.map((KV) => ({ KV }))));
   }
 
-  async #call(method: string, path: string, query: Query = {}, body?: string | Uint8Array): Promise<ConsulResult<unknown>> {
+  async #call(
+    method: string,
+    path: string,
+    query: Query = {},
+    body?: string | Uint8Array,
+  ): Promise<ConsulResult<unknown>> {
     for (let attempts = 0; ; attempts++) {
       const result = await this.#send(method, path, query, body);
       const delayMs = retryDelaysMs[attempts];

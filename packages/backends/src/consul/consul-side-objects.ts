@@ -7,6 +7,7 @@ export function consulSideObjects(client: ConsulClient, prefix: string): SideObj
     put: async (name, data) => storeResult(await client.put(`kv/${prefix}${name}`, data), () => undefined),
     get: async (name) => storeResult(await client.get(prefix + name), (entry) => entry?.bytes),
     list: async () => storeResult(await client.keys(prefix), (keys) => keys.map((key) => key.slice(prefix.length))),
-    delete: async (name): Promise<StoreResult<void>> => storeResult(await client.delete(prefix + name), () => undefined),
+    delete: async (name): Promise<StoreResult<void>> =>
+      storeResult(await client.delete(prefix + name), () => undefined),
   };
 }

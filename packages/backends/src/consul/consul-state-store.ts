@@ -63,7 +63,8 @@ export class ConsulStateStore implements StateStore {
     const payload = this.#gzip ? gzipSync(snapshot) : snapshot;
     const chunked = payload.length > chunkBytes ? await this.#writeChunks(payload, md5(snapshot)) : undefined;
     if (chunked?.kind === "consulError") return [savingProblem(chunked.message)];
-    const commit = (revision: Revision) => this.#commit(isConditional ? "cas" : "set", payload, chunked?.value, revision);
+    const commit = (revision: Revision) =>
+      this.#commit(isConditional ? "cas" : "set", payload, chunked?.value, revision);
     if (isConditional) this.#own.add(snapshot);
     let result = await commit(replaced.value);
     if (result.kind !== "ok" && result.status === 409) {
@@ -95,7 +96,12 @@ export class ConsulStateStore implements StateStore {
     return `${this.#folder}/.landform/`;
   }
 
-  async #commit(verb: "cas" | "set", payload: Uint8Array, manifest: Manifest | undefined, replaced: Revision): Promise<ConsulResult<Revision>> {
+  async #commit(
+    verb: "cas" | "set",
+    payload: Uint8Array,
+    manifest: Manifest | undefined,
+    replaced: Revision,
+  ): Promise<ConsulResult<Revision>> {
     const content = manifest ? JSON.stringify({ chunks: manifest.chunks, "current-hash": manifest.hash }) : payload;
     const result = await this.#client.transact([
       { Verb: verb, Key: this.#key, Value: Buffer.from(content).toString("base64"), Index: replaced.modifyIndex },

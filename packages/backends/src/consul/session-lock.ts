@@ -141,7 +141,9 @@ export class SessionLock implements StateLocking {
     if (entry.kind !== "ok") return entry;
     const described = parseLockInfoJson(entry.value?.bytes.toString() ?? "");
     const isCurrent = described !== undefined && (described.id === session || described.info.endsWith(session));
-    const info = isCurrent ? described : { ...undescribed, id: session, path: this.#path };
+    const info = isCurrent
+      ? { ...described, info: described.info.replace(/ consul session: \S+$/, "") }
+      : { ...undescribed, id: session, path: this.#path };
     return { kind: "ok", value: { session, info } };
   }
 }

@@ -78,7 +78,12 @@ class PgBackend implements Backend {
   readonly #settings: PgSettings;
   readonly #context: BackendContext;
 
-  constructor(connection: PgConnection, configs: readonly ClientConfig[], settings: PgSettings, context: BackendContext) {
+  constructor(
+    connection: PgConnection,
+    configs: readonly ClientConfig[],
+    settings: PgSettings,
+    context: BackendContext,
+  ) {
     this.#connection = connection;
     this.#configs = configs;
     this.#settings = settings;

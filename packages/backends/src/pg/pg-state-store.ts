@@ -41,7 +41,9 @@ export class PgStateStore implements StateStore {
     const statement = `INSERT INTO ${table} AS stored (name, data) VALUES ($1, $2)
       ON CONFLICT (name) DO UPDATE SET data = $2 ${isConditional ? whereOwn : ""} RETURNING 1`;
     const values = [workspace, Buffer.from(snapshot).toString(), ...(isConditional ? [this.#own.digests] : [])];
-    const written = await this.#connection.inSession(async (query) => this.locking.loss?.message ?? query(statement, values));
+    const written = await this.#connection.inSession(
+      async (query) => this.locking.loss?.message ?? query(statement, values),
+    );
     if (typeof written === "string") return [savingProblem(written)];
     if (isPgProblem(written)) return [savingProblem(written.message)];
     if (written.length === 0) return [stateConflict(`the workspace "${workspace}" in ${table}`)];
