@@ -15,8 +15,8 @@ import {
 } from "landform";
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
+import { showsText } from "./views/output-mode.js";
 import { report } from "./views/report.js";
-import { tell } from "./views/tell.js";
 
 /** Load the configuration, here by default, and say what is wrong with it; `undefined` when it cannot be used. */
 export async function loadProject(
@@ -172,7 +172,9 @@ function stateUses({ "ignore-remote-version": ignoreRemoteVersion }: StateFlagVa
 
 function showLockWait(context: CommandContext): void {
   const message = "Acquiring state lock. This may take a few moments...";
-  tell(context, { text: `${message}\n`, line: { level: "info", message, fields: { type: "state_lock_acquire" } } });
+  // Programs read the standard output of commands such as `state list` and `console`.
+  if (showsText(context)) context.terminal.err(`${message}\n`);
+  context.jsonLog?.line({ level: "info", message, fields: { type: "state_lock_acquire" } });
 }
 
 /** Do `use`, then close the state whatever happened; problems with the lock are shown and make the exit code 1. */

@@ -14,12 +14,14 @@ export type {
   Severity,
 } from "./diagnostic.js";
 export { engineLimitOf } from "./engine-limit.js";
+export { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
 export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";
 export { addToGroup, groupBy } from "./group-by.js";
 export { InvariantError, invariant, unreachable } from "./invariant.js";
 export { isRecord } from "./is-record.js";
 export { joinDiagnostics } from "./join-diagnostics.js";
+export { formatCount, formatMebibytes, limits } from "./limits.js";
 export { isLogged, type Log, type LogEntry, type LogLevel, logFrom, silentLog } from "./log.js";
 export { type LogSettings, logSettings } from "./log-settings.js";
 export { memoize } from "./memoize.js";

@@ -1,8 +1,11 @@
 import type { Operands } from "./diagnostic.js";
+import { escapeControls } from "./escape-controls.js";
 import type { TextStyle } from "./style.js";
 
 /** The operands of a failed assertion and how they differ. */
-export function operandLines({ left, right, warning, verbose }: Operands, style: TextStyle): readonly string[] {
+export function operandLines(operands: Operands, style: TextStyle): readonly string[] {
+  const { warning, verbose } = operands;
+  const [left, right] = [escapeControls(operands.left), escapeControls(operands.right)];
   const inFull = (label: string, text: string) => [
     `${style.bold(label)}:`,
     ...text.split("\n").map((line) => `  ${line}`),

@@ -1,4 +1,5 @@
 import type { Diagnostic } from "./diagnostic.js";
+import { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
 import { operandLines } from "./operand-lines.js";
 import { type Snippet, type SourceLookup, snippetOf, splitHighlight } from "./snippet.js";
 import type { TextStyle } from "./style.js";
@@ -22,7 +23,7 @@ export function renderDiagnostic(diagnostic: Diagnostic, options: RenderOptions)
   const paint = diagnostic.severity === "error" ? style.red : style.yellow;
   const label = diagnostic.severity === "error" ? "Error: " : "Warning: ";
   const framed = style.enabled;
-  const [summary = "", ...more] = diagnostic.summary.split("\n").map(style.bold);
+  const [summary = "", ...more] = escapeMessage(diagnostic.summary).split("\n").map(style.bold);
   const lines = [`${style.bold(paint(label))}${summary}`, ...more, ""];
   lines.push(...locationLines(diagnostic, options));
   const { extra } = diagnostic;
@@ -30,7 +31,7 @@ export function renderDiagnostic(diagnostic: Diagnostic, options: RenderOptions)
   const text = [origin, diagnostic.detail, diagnostic.note ?? ""].filter((part) => part !== "").join("\n\n");
   if (text !== "") {
     const width = options.width === 0 ? 0 : options.width - (framed ? 3 : 1);
-    lines.push(...wrapParagraphs(text, width).split("\n"));
+    lines.push(...wrapParagraphs(escapeMessage(text), width).split("\n"));
   }
   if (!framed) return `\n${lines.join("\n")}\n`;
   // The reference tools leave an empty line where the location and the detail would be.
@@ -41,11 +42,11 @@ export function renderDiagnostic(diagnostic: Diagnostic, options: RenderOptions)
 
 function locationLines(diagnostic: Diagnostic, options: RenderOptions): string[] {
   const lines: string[] = [];
-  if (diagnostic.address !== undefined) lines.push(`  with ${diagnostic.address},`);
+  if (diagnostic.address !== undefined) lines.push(`  with ${escapeLine(diagnostic.address)},`);
   if (diagnostic.subject !== undefined) {
     const snippet = snippetOf(diagnostic, options.sources);
     if (snippet === undefined) {
-      lines.push(`  on ${diagnostic.subject.filename} line ${diagnostic.subject.start.line}:`);
+      lines.push(`  on ${escapeLine(diagnostic.subject.filename)} line ${diagnostic.subject.start.line}:`);
       lines.push("  (source code not available)");
     } else {
       lines.push(...snippetLines(diagnostic, snippet, options.style));
@@ -65,8 +66,8 @@ function differenceLines({ difference, style }: RenderOptions): readonly string[
 function snippetLines(diagnostic: Diagnostic, snippet: Snippet, style: TextStyle): string[] {
   const { subject, functionCall, operands } = diagnostic;
   const inContext = snippet.context === undefined ? "" : `, in ${snippet.context}`;
-  const lines = [`  on ${subject?.filename ?? ""} line ${subject?.start.line ?? 0}${inContext}:`];
-  const [before, marked, after] = splitHighlight(snippet);
+  const lines = [escapeLine(`  on ${subject?.filename ?? ""} line ${subject?.start.line ?? 0}${inContext}:`)];
+  const [before = "", marked = "", after = ""] = splitHighlight(snippet).map(escapeControls);
   const highlighted = marked
     .split("\n")
     .map((part) => (part === "" ? part : style.underline(part)))
@@ -87,8 +88,8 @@ function snippetLines(diagnostic: Diagnostic, snippet: Snippet, style: TextStyle
     const bar = `    ${style.gray("│")} `;
     if (operands !== undefined) lines.push(...operandLines(operands, style).map((line) => bar + line), "");
     for (const { traversal, statement } of operands?.verbose === false ? [] : values) {
-      const [first, ...rest] = statement.split("\n");
-      lines.push(`${bar}${style.bold(traversal)} ${first}`, ...rest.map((line) => `${bar}  ${line}`));
+      const [first, ...rest] = escapeControls(statement).split("\n");
+      lines.push(`${bar}${style.bold(escapeLine(traversal))} ${first}`, ...rest.map((line) => `${bar}  ${line}`));
     }
   }
   return lines;

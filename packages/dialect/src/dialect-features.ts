@@ -24,8 +24,6 @@ export const featureReleases = {
   convertFunction: { terraform: "1.15", tofu: "1.13" },
   /** `store` in `terraform_data`. */
   dataStoreBlock: { terraform: "1.16" },
-  /** `sensitive` also counts in a variable's own validation rules and for the callers of an output. */
-  declaredSensitivity: { terraform: "1.15", tofu: "1.6" },
   deprecatedAttributes: { terraform: "1.15", tofu: "1.12" },
   deprecation: { terraform: "1.15", tofu: "1.10" },
   /** `lifecycle { destroy = false }` is recorded in the state, so it outlives the resource block. */

@@ -11,7 +11,7 @@ import {
   type NullValue,
   type Value,
 } from "@landform/cty";
-import { quoted } from "@landform/diagnostics";
+import { escapeControls, quoted } from "@landform/diagnostics";
 
 /** A value as `console` and `output` print it: close to how one would write it, with the kind of each collection. */
 export function formatValue(value: Value, depth = 0): string {
@@ -86,7 +86,7 @@ function formatMembers(value: Value, depth: number): string {
 /** Text of several lines stands in a heredoc whose end marker occurs nowhere in it. */
 function formatString(text: string, depth: number): string {
   if (!text.includes("\n")) return quoted(text);
-  const lines = text.split("\n");
+  const lines = escapeControls(text).split("\n");
   let marker = "EOT";
   while (lines.some((line) => line.trim() === marker)) marker += "_";
   const prefix = depth === 0 ? "" : indent(depth);

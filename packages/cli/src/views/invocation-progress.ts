@@ -1,5 +1,5 @@
 import { formatAbsActionInstance, formatAbsResourceInstance } from "@landform/addrs";
-import type { TextStyle } from "@landform/diagnostics";
+import { escapeMessage, type TextStyle } from "@landform/diagnostics";
 import type { InvocationEvent } from "@landform/plan";
 
 /** The line that tells people what a running action does. */
@@ -11,10 +11,10 @@ export function invocationProgress(event: InvocationEvent, { bold, green, red }:
     case "invocationStart":
       return bold(`Action started: ${subject}`);
     case "invocationProgress":
-      return `${bold(`Action ${subject}:`)} ${event.message}`;
+      return `${bold(`Action ${subject}:`)} ${escapeMessage(event.message)}`;
     case "invocationDone":
       return bold(green(`Action complete: ${subject}`));
     case "invocationFailed":
-      return bold(red(`Action failed: ${subject} - ${event.message}`));
+      return bold(red(`Action failed: ${subject} - ${escapeMessage(event.message)}`));
   }
 }

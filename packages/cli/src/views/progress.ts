@@ -1,5 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { Value } from "@landform/cty";
+import { escapeLine } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { type EngineEvent, formatIdentity, type ObjectId, type ResourceEvent } from "@landform/engine";
 import type { Action } from "@landform/plan";
@@ -20,8 +21,18 @@ function textProgress({ terminal, dialect, concise }: CommandContext): (event: E
   return (event) => {
     if ("invocation" in event) return terminal.out(`${invocationProgress(event, style)}\n`);
     const line = progressLine(event, dialect);
-    if (line !== undefined) terminal.out(`${style.bold(line.subject)}${style.bold(line.text)}\n`);
+    if (line !== undefined)
+      terminal.out(`${style.bold(line.subject)}${style.bold(printable(line.text, event, style.enabled))}\n`);
   };
+}
+
+const colorSequence = /(\u001b\[[\d;]*m)/;
+
+/** Ids and output come from providers and programs. Only a provisioner's colours may reach the terminal. */
+function printable(text: string, { kind }: ResourceEvent, isColored: boolean): string {
+  if (kind !== "provisionOutput") return escapeLine(text);
+  const parts = text.split(colorSequence);
+  return parts.map((part, index) => (index % 2 === 0 ? escapeLine(part) : isColored ? part : "")).join("");
 }
 
 interface ProgressLine {

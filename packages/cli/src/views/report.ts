@@ -2,6 +2,7 @@ import {
   type ConsolidatedDiagnostic,
   consolidate,
   type Diagnostic,
+  escapeControls,
   hasErrors,
   renderDiagnostic,
   type SourceLookup,
@@ -81,5 +82,5 @@ function compactText(
     const more = similar === undefined ? "" : ` (and ${similar} more)`;
     return `- ${summary}\n  on ${subject.filename} line ${subject.start.line}${more}`;
   });
-  return `\n${bold(yellow("Warnings:"))}\n\n${lines.join("\n")}\n\nTo see the full warning notes, run ${productName} without -compact-warnings.\n`;
+  return `\n${bold(yellow("Warnings:"))}\n\n${escapeControls(lines.join("\n"))}\n\nTo see the full warning notes, run ${productName} without -compact-warnings.\n`;
 }

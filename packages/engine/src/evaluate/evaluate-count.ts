@@ -1,5 +1,5 @@
 import { asNumber, compareNumbers, number, toSafeInteger, withoutMarks } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import { type DiagnosticSink, formatCount, limits } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
@@ -9,7 +9,7 @@ import type { RepetitionContext } from "./repetition-context.js";
 
 const maxCount = 2 ** 31 - 1;
 
-/** `count`: a whole number from 0 to 2147483647, sensitive or not. */
+/** `count`: a whole number from 0 to the limit on instances, sensitive or not. */
 export function evaluateCount(
   expression: Expression,
   context: RepetitionContext,
@@ -39,6 +39,11 @@ export function evaluateCount(
     return refuse(unsuitable("value must be a whole number, between -9223372036854775808 and 9223372036854775807"));
   }
   if (count < 0) return refuse(unsuitable("must be greater than or equal to zero"));
+  if (count > limits.resourceInstances) {
+    return refuse(
+      unsuitable(`${formatCount(count)} is more than the limit of ${formatCount(limits.resourceInstances)} instances`),
+    );
+  }
   return { kind: "count", count };
 }
 

@@ -13,7 +13,7 @@ import {
   withoutMarksDeep,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import type { Dialect } from "@landform/dialect";
 import type { Action, OutputChange } from "@landform/plan";
 import type { OutputState } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -167,10 +167,9 @@ function ephemeralValue({ expression }: OutputConfig, dialect: Dialect) {
   return errorAt(expression.range, "Output does not allow ephemeral value", detail);
 }
 
-/** Terraform 1.11 lets callers see what a module calls sensitive only by its value. */
+/** `sensitive` counts in every dialect, although Terraform 1.11 drops it between modules and prints the value. */
 function markedAs(config: OutputConfig, value: Value, module: LiveModule, dialect: Dialect): Value {
-  const sensitive =
-    config.sensitive && hasFeature(dialect, "declaredSensitivity") ? withMark(value, "sensitive") : value;
+  const sensitive = config.sensitive ? withMark(value, "sensitive") : value;
   const marked = config.ephemeral ? withMark(sensitive, "ephemeral") : sensitive;
   const { deprecated } = config;
   if (deprecated === undefined || module.parent === undefined) return marked;

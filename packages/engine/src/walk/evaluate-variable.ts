@@ -2,7 +2,7 @@ import { formatModule, formatModuleInstance } from "@landform/addrs";
 import { type InputValue, markInput, prepareInputValue } from "@landform/config";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import type { Dialect } from "@landform/dialect";
 import { warningAt } from "../diagnostics.js";
 import { useOfDeprecated } from "../evaluate/deprecation.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
@@ -67,11 +67,7 @@ function evaluateIn(module: LiveModule, vertex: VariableVertex, conversions: Con
   if (config.validations.length > 0 && !diags.hasErrors) {
     const configAddress = addressIn(formatModule(vertex.module.path), config.name);
     const inputRange = vertex.input?.range ?? (isOfTest(given, dialect) ? given?.range : undefined);
-    // A rule does not see in Terraform 1.11 that its own variable is sensitive, only that what is given is.
-    const seen = hasFeature(dialect, "declaredSensitivity")
-      ? value
-      : markInput({ ...config, sensitive: false }, prepared);
-    const variable = { config, value: seen, address, configAddress, ...(inputRange && { inputRange }) };
+    const variable = { config, value, address, configAddress, ...(inputRange && { inputRange }) };
     effects.push({ kind: "check", check: checkValidations(variable, run.scopes.in(module), dialect, diags) });
   }
   return { diagnostics: diags.items, effects };

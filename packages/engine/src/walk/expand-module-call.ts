@@ -4,6 +4,7 @@ import { evaluateRepetition } from "../evaluate/evaluate-repetition.js";
 import type { ModuleCallVertex } from "../graph/vertex.js";
 import type { Effect, Findings } from "../resource/findings.js";
 import { repetitionContext } from "./expand-resource.js";
+import { admitInstances } from "./instance-limit.js";
 import type { Run } from "./run.js";
 
 /** Find out which instances a module call has, in each instance of the calling module. */
@@ -22,7 +23,11 @@ export function expandModuleCall(vertex: ModuleCallVertex, run: Run, allowUnknow
       context,
       diags,
     );
-    if (repetition !== undefined) effects.push({ kind: "moduleExpanded", module, call: call.name, repetition });
+    if (repetition === undefined) continue;
+    if (!admitInstances(run, { kind: "module", address: excludable, block: call }, repetition, diags)) {
+      return { diagnostics: diags.items, effects: [] };
+    }
+    effects.push({ kind: "moduleExpanded", module, call: call.name, repetition });
   }
   return { diagnostics: diags.items, effects };
 }

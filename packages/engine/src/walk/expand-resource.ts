@@ -10,6 +10,7 @@ import type { ExpansionVertex, ResourceVertex } from "../graph/vertex.js";
 import { resourceSchema } from "../providers/schemas.js";
 import { isUnexpanded } from "../resource/deferral/unexpanded.js";
 import type { CheckableObjects, Effect, Findings } from "../resource/findings.js";
+import { admitInstances } from "./instance-limit.js";
 import type { Run } from "./run.js";
 
 /** Find out which instances a resource block has, in each instance of its module. */
@@ -25,6 +26,9 @@ export function expandResource({ resource }: ExpansionVertex, run: Run, allowUnk
     const { count, forEach, lifecycle } = config;
     const repetition = evaluateRepetition({ count, forEach, enabled: lifecycle.enabled }, context, diags);
     if (repetition === undefined) continue;
+    if (!admitInstances(run, { kind: "resource", address: excludable, block: config }, repetition, diags)) {
+      return { diagnostics: diags.items, effects: [] };
+    }
     effects.push({ kind: "resourceExpanded", module, resource: resource.localName, repetition, type });
   }
   return { diagnostics: diags.items, effects };

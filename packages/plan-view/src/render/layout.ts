@@ -1,4 +1,4 @@
-import { type TextStyle, utf8Length } from "@landform/diagnostics";
+import { escapeControls, type TextStyle, utf8Length } from "@landform/diagnostics";
 import type { DiffAction, DiffNode } from "../diff/diff-node.js";
 
 export type RenderNode = (node: DiffNode, context: RenderContext) => string;
@@ -72,7 +72,12 @@ export function hiddenNote(count: number, noun: string, context: RenderContext):
 export function attributeName(name: string): string {
   // The Unicode pattern takes milliseconds to compile.
   if (/^[a-z_][a-z0-9_]*$/.test(name)) return name;
-  return /^[\p{ID_Start}_][\p{ID_Continue}-]*$/u.test(name) ? name : JSON.stringify(name);
+  return /^[\p{ID_Start}_][\p{ID_Continue}-]*$/u.test(name) ? name : quotedKey(name);
+}
+
+/** A map key or block label in quotes. JSON alone would leave DEL, C1 and bidirectional controls unescaped. */
+export function quotedKey(key: string): string {
+  return escapeControls(JSON.stringify(key));
 }
 
 /** For `padded`: the most bytes that one of `names` has, which is how both reference tools find out. */

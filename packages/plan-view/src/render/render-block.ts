@@ -1,5 +1,4 @@
 import type { BlockShape, DiffNode, NestedBlockDiff } from "../diff/diff-node.js";
-import type { RenderNode } from "./layout.js";
 import {
   attributeName,
   deeper,
@@ -8,7 +7,9 @@ import {
   isIdentifying,
   longest,
   padded,
+  quotedKey,
   type RenderContext,
+  type RenderNode,
   replaceNote,
   symbolCell,
 } from "./layout.js";
@@ -68,7 +69,7 @@ function nestedBlockLines(
   inside: RenderContext,
   renderNode: RenderNode,
 ): readonly string[] {
-  const label = key === undefined ? "" : ` ${JSON.stringify(key)}`;
+  const label = key === undefined ? "" : ` ${quotedKey(key)}`;
   const header = `${indentation(inside.depth)}${symbolCell(diff.action, inside)}${attributeName(name)}${label}`;
   return [...sensitivityWarning(diff, inside), `${header} ${renderNode(diff, inside)}`];
 }

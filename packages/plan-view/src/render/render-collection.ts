@@ -1,5 +1,4 @@
 import type { DiffNode } from "../diff/diff-node.js";
-import type { RenderNode } from "./layout.js";
 import {
   attributeName,
   deeper,
@@ -9,7 +8,9 @@ import {
   longest,
   nullSuffix,
   padded,
+  quotedKey,
   type RenderContext,
+  type RenderNode,
   replaceNote,
   symbolCell,
 } from "./layout.js";
@@ -81,7 +82,7 @@ export function renderMembers(node: MembersNode, context: RenderContext, renderN
   const quietMap = node.action === "delete" || isNestedMap;
   const inside = deeper(context, { quietNull: isMap ? quietMap : !nested });
   const named = [...members].map(([name, member]) => ({
-    name: isMap ? JSON.stringify(name) : attributeName(name),
+    name: isMap ? quotedKey(name) : attributeName(name),
     member,
     identifies: !isMap && isIdentifying(name),
   }));

@@ -1,4 +1,4 @@
-import { quoted } from "@landform/diagnostics";
+import { escapeControls, quoted } from "@landform/diagnostics";
 import { ExactNumber, type Json, jsonEqual } from "@landform/json-output";
 import { pairsByIndex } from "../diff/diff-collection.js";
 import type { DiffNode } from "../diff/diff-node.js";
@@ -74,7 +74,7 @@ function renderStrings(node: PrimitiveNode, context: RenderContext, renderNode: 
     if (shown.lines === undefined) return renderPair(node, before.text, after.text, context);
     return heredoc(
       node,
-      shown.lines.map((line) => `${symbolCell("no-op", context)}${line}`),
+      shown.lines.map((line) => `${symbolCell("no-op", context)}${escapeControls(line)}`),
       context,
     );
   }
@@ -101,7 +101,7 @@ function diffLines(
     ? before.map((_, index) => ({ before: index, after: index }))
     : pairElements(before, after, { pairable: () => false });
   const shown = (action: DiffNode["action"], line: string | undefined) =>
-    line === undefined ? [] : [`${symbolCell(action, context)}${line}`];
+    line === undefined ? [] : [`${symbolCell(action, context)}${escapeControls(line)}`];
   return pairs.flatMap((pair) => {
     const [old, next] = [before[pair.before], after[pair.after]];
     return old === next ? shown("no-op", old) : [...shown("delete", old), ...shown("create", next)];

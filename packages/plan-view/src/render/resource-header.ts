@@ -1,4 +1,4 @@
-import type { TextStyle } from "@landform/diagnostics";
+import { escapeLine, type TextStyle } from "@landform/diagnostics";
 import type { ActionWord, ResourceChangeDocument } from "@landform/json-output";
 
 export function productName(dialect: "terraform" | "tofu"): string {
@@ -106,7 +106,7 @@ function isForgottenByTerraform(action: ResourceAction, { dialect }: HeaderOptio
 }
 
 function importNote(importing: NonNullable<ResourceChangeDocument["change"]["importing"]>): string {
-  return importing.id === undefined ? "# (will be imported first)" : `# (imported from "${importing.id}")`;
+  return importing.id === undefined ? "# (will be imported first)" : `# (imported from "${escapeLine(importing.id)}")`;
 }
 
 function verdict(change: ResourceChangeDocument, action: ResourceAction, options: HeaderOptions): string {
@@ -183,7 +183,7 @@ function reasonNote(change: ResourceChangeDocument): string | undefined {
     case "delete_because_count_index":
       return `(because index [${String(change.index)}] is out of range for count)`;
     case "delete_because_each_key":
-      return `(because key [${JSON.stringify(change.index)}] is not in for_each map)`;
+      return `(because key [${escapeLine(JSON.stringify(change.index ?? null))}] is not in for_each map)`;
     case "delete_because_enabled_false":
       return "(because enabled is false)";
     case "read_because_config_unknown":

@@ -1,0 +1,24 @@
+const mebibyte = 2 ** 20;
+
+/** The largest input that is accepted. `docs/limits.md` lists these numbers. */
+export const limits = {
+  /** Of resources, data sources and ephemeral resources together, in one operation. */
+  resourceInstances: 1_000_000,
+  moduleInstances: 100_000,
+  /** In one computed value, nested elements included. */
+  valueElements: 10_000_000,
+  /** Of one computed string, in UTF-16 units. */
+  stringLength: 100 * mebibyte,
+  sourceFileBytes: 100 * mebibyte,
+  stateBytes: 500 * mebibyte,
+} as const;
+
+/** `1,000,000`. `toLocaleString` would load locale data. */
+export function formatCount(count: number): string {
+  return String(count).replace(/\B(?=(?:\d{3})+$)/g, ",");
+}
+
+/** `100 MiB`. */
+export function formatMebibytes(bytes: number): string {
+  return `${Math.round(bytes / mebibyte)} MiB`;
+}
