@@ -1,6 +1,7 @@
-import { fstatSync, statSync, writeSync } from "node:fs";
+import { fstatSync, statSync } from "node:fs";
 import process from "node:process";
 import { codeOf, fileProblem } from "@landform/diagnostics";
+import { writeToDescriptor } from "@landform/system";
 
 /** Writes to a file descriptor at once; false when nobody reads it any more. */
 export type DirectWriter = (text: string) => boolean;
@@ -10,10 +11,10 @@ export type DirectWriter = (text: string) => boolean;
  * Node writes to those at once, too, but first sets up its streams, which takes a tenth of the time of a short command.
  */
 export function directWriter(fd: number): DirectWriter | undefined {
-  if (process.platform === "win32" || !canBeWrittenTo(fd)) return undefined;
+  if (process.platform === "win32" || !isRedirected(fd)) return undefined;
   return (text) => {
     try {
-      writeAll(fd, text);
+      writeToDescriptor(fd, text);
       return true;
     } catch (error) {
       if (fd === 1 && ["ENOSPC", "EDQUOT", "EFBIG", "EIO"].includes(codeOf(error))) {
@@ -33,7 +34,8 @@ export function outputWasLost(): boolean {
   return isOutputLost;
 }
 
-function canBeWrittenTo(fd: number): boolean {
+/** Whether `fd` is a file, a pipe or the null device, and so certainly not a terminal. */
+export function isRedirected(fd: number): boolean {
   try {
     const about = fstatSync(fd);
     return about.isFile() || about.isFIFO() || about.isSocket() || isNullDevice(about);
@@ -44,27 +46,4 @@ function canBeWrittenTo(fd: number): boolean {
 
 function isNullDevice(about: { isCharacterDevice(): boolean; readonly rdev: number }): boolean {
   return about.isCharacterDevice() && about.rdev === statSync("/dev/null").rdev;
-}
-
-function writeAll(fd: number, text: string): void {
-  let written = whenReady(() => writeSync(fd, text));
-  if (written === Buffer.byteLength(text)) return;
-  const bytes = Buffer.from(text);
-  while (written < bytes.length) written += whenReady(() => writeSync(fd, bytes, written));
-}
-
-function whenReady(write: () => number): number {
-  for (;;) {
-    try {
-      return write();
-    } catch (error) {
-      // A pipe that somebody else made non-blocking is full.
-      if (!isBusy(error)) throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
-    }
-  }
-}
-
-function isBusy(error: unknown): boolean {
-  return codeOf(error) === "EAGAIN";
 }

@@ -1,7 +1,7 @@
-import { spawn } from "node:child_process";
 import { setMaxListeners } from "node:events";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
+import { startDetached } from "@landform/system";
 import type { CommandContext } from "./command.js";
 import { showsText } from "./views/output-mode.js";
 
@@ -80,7 +80,6 @@ export function watchInterrupts(context: CommandContext): Interrupts {
  * disk), so a child that outlives us for a moment kills what is left.
  */
 function startExitWatchdog(): void {
-  const watchdog = spawn("sh", ["-c", `sleep 1; kill -9 ${process.pid}`], { detached: true, stdio: "ignore" });
-  watchdog.on("error", () => undefined);
-  watchdog.unref();
+  if (process.platform === "win32") return;
+  startDetached("/bin/sh", ["-c", `sleep 1; kill -9 ${process.pid}`], { env: process.env }).unref();
 }

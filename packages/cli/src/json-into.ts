@@ -1,5 +1,5 @@
-import { closeSync, openSync, writeFileSync } from "node:fs";
 import { fileProblem, quoted } from "@landform/diagnostics";
+import { type OutputFile, openOutput } from "@landform/system";
 import { takeSwitch } from "./arguments/view-flags.js";
 import type { Command, CommandContext } from "./command.js";
 import { reportError } from "./views/report.js";
@@ -16,9 +16,9 @@ export async function runWithJsonInto(
 ): Promise<number> {
   if (takeSwitch(argv, "json").value === true)
     return reportError(context, "Invalid output format", "The -json and -json-into arguments are mutually exclusive");
-  let descriptor: number;
+  let output: OutputFile;
   try {
-    descriptor = openSync(file, "w", ownerOnly);
+    output = openOutput(file, { mode: ownerOnly });
   } catch (error) {
     const detail = `Unable to open the file ${quoted(file)} specified by -json-into for writing: ${fileProblem(error)}`;
     return reportError(context, "Invalid argument", detail);
@@ -27,7 +27,7 @@ export async function runWithJsonInto(
   let isOpen = true;
   const jsonInto = (text: string): void => {
     try {
-      if (isOpen && failure === undefined) writeFileSync(descriptor, text);
+      if (isOpen && failure === undefined) output.write(text);
     } catch (error) {
       failure = fileProblem(error, file);
     }
@@ -38,6 +38,6 @@ export async function runWithJsonInto(
   } finally {
     // Work abandoned after a second interrupt can still log, and the descriptor's number may be reused.
     isOpen = false;
-    closeSync(descriptor);
+    output.close();
   }
 }

@@ -1,6 +1,5 @@
-import { appendFileSync, openSync } from "node:fs";
 import {
-  codeOf,
+  fileProblem,
   formatJsonLogEntry,
   formatLogEntry,
   type Log,
@@ -10,6 +9,7 @@ import {
   logSettings,
   silentLog,
 } from "@landform/diagnostics";
+import { type OutputFile, openOutput } from "@landform/system";
 
 /** The logs that the user's environment asks for. */
 export interface Logging {
@@ -41,22 +41,21 @@ export function openLogging(env: Readonly<Record<string, string | undefined>>, t
 
 const silent: Logging = { log: silentLog, pluginLog: { level: "off", write: () => undefined } };
 
-/** Writes each text before it returns: the last lines before a crash are those that count. */
+/** Writes each text before it returns, so that a crash loses none. A failed write ends the log, not the command. */
 function appendingTo(file: string, otherwise: WriteText): WriteText {
+  let output: OutputFile | undefined;
   try {
-    const descriptor = openSync(file, "a");
-    return (text) => appendFileSync(descriptor, text);
+    output = openOutput(file, { append: true });
   } catch (error) {
-    const code = codeOf(error);
-    otherwise(`Error opening log file: open ${file}: ${reasons.get(code) ?? code}\n`);
+    otherwise(`Error opening log file: ${fileProblem(error, file)}\n`);
     return otherwise;
   }
+  return (text) => {
+    try {
+      output?.write(text);
+    } catch (error) {
+      output = undefined;
+      otherwise(`Error writing log file: ${fileProblem(error, file)}\n`);
+    }
+  };
 }
-
-const reasons: ReadonlyMap<string, string> = new Map([
-  ["ENOENT", "no such file or directory"],
-  ["EISDIR", "is a directory"],
-  ["ENOTDIR", "not a directory"],
-  ["EACCES", "permission denied"],
-  ["EROFS", "read-only file system"],
-]);

@@ -1,9 +1,9 @@
 import { closeSync, existsSync, openSync, readSync } from "node:fs";
-import { homedir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
+import { homeDirectory } from "@landform/system";
 import type { EmbeddedProvider } from "landform";
 import { dialects } from "landform/dialects";
 import { environmentArguments } from "./arguments/environment-arguments.js";
@@ -129,7 +129,7 @@ async function changeCompletion(
   { err }: Terminal,
 ): Promise<number> {
   const { changeShells } = await import("./groups/shell.js");
-  const problems = changeShells(action, completed, homedir());
+  const problems = await changeShells(action, completed, homeDirectory());
   if (problems.length === 0) return 0;
   err(`Error executing CLI: ${problems.join("\n")}\n`);
   return 1;

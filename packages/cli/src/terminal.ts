@@ -2,6 +2,7 @@ import process from "node:process";
 import { Writable } from "node:stream";
 import { colored, plain, type TextStyle } from "@landform/diagnostics";
 import { type DirectWriter, directWriter } from "./direct-writer.js";
+import { shareTerminal } from "./share-terminal.js";
 
 /** Where a command reads and writes. A reader that goes away early (`| head`) ends the output, not the work. */
 export interface Terminal {
@@ -27,6 +28,7 @@ export interface LineOptions {
 const defaultWidth = 78;
 
 export function processTerminal(options: { readonly color: boolean }): Terminal {
+  shareTerminal();
   const out = directWriter(1);
   const err = directWriter(2);
   return {
@@ -74,7 +76,8 @@ async function readLine(prompt: string, { signal, secret = false }: LineOptions 
   const reader = createInterface({
     input: process.stdin,
     output: secret ? new Writable({ write: (_chunk, _encoding, done) => done() }) : process.stdout,
-    terminal: process.stdin.isTTY === true,
+    // Line editing changes the terminal's mode, and would send its echo down a pipe.
+    terminal: process.stdin.isTTY === true && (secret || process.stdout.isTTY === true),
   });
   // By now the terminal no longer shows what is typed.
   if (secret) process.stdout.write(prompt);

@@ -10,6 +10,8 @@ export interface EncryptionSource {
   readonly evaluator: StaticEvaluator;
   readonly askForInputs: AskForInputs;
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** The working directory of external programs. */
+  readonly directory?: string | undefined;
   readonly dialect: Dialect;
 }
 

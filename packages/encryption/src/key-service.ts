@@ -7,6 +7,8 @@ export interface KeyProviderContext {
   readonly dialect: Dialect;
   /** Environment variables, which stand in for some arguments. */
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** The working directory of external programs. */
+  readonly directory?: string | undefined;
 }
 
 export interface ServiceRequest {

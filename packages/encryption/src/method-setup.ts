@@ -28,7 +28,7 @@ export function setupOfMethod({ type: typeName, name, body }: EncryptionMethodCo
       const scope = { setup: keys, subject: `encryption.method.${typeName}.${name}`, waiting: [] };
       const given = await decodeArguments(body, type.arguments, scope, diags);
       if (given === undefined) return { value: undefined, diagnostics: diags.items };
-      const method = type.create(given);
+      const method = type.create(given, ring.surroundings);
       if (isEncryptionProblem(method))
         return failed("Invalid method configuration", `invalid method configuration: ${method.message}`);
       return { value: { method, metadata: keys.metadata }, diagnostics: diags.items };

@@ -10,7 +10,7 @@ import { methodsOfTarget } from "./methods-of-target.js";
 
 /** `environment`: the text of `TF_ENCRYPTION`, which is laid over the configuration; may be empty. */
 export async function openEncryption(
-  { config: declared, evaluator, env, dialect }: EncryptionSource,
+  { config: declared, evaluator, env, dialect, directory }: EncryptionSource,
   environment: string,
 ): Promise<WithDiagnostics<Encryption | undefined>> {
   const given = environment === "" ? undefined : parseEncryption(environment, environmentVariable, dialect);
@@ -20,7 +20,7 @@ export async function openEncryption(
   const config = merged(declared, given?.value);
   if (config === undefined) return { value: undefined, diagnostics: diags.items };
   diags.addAll(config.methods.filter(({ type }) => type === "unencrypted").map(() => unencryptedWarning(config)));
-  const ring = new KeyRing(config, evaluator, { env, dialect });
+  const ring = new KeyRing(config, evaluator, { env, dialect, directory });
   const open = (name: string, target: EncryptionTarget | undefined): DataEncryption | undefined => {
     const methods = target && methodsOfTarget(config, target, diags);
     const [first, ...fallbacks] = (methods ?? []).map((method) => setupOfMethod(method, ring));

@@ -1,5 +1,5 @@
-import { spawn } from "node:child_process";
 import { isRecord, messageOf } from "@landform/diagnostics";
+import { type Environment, programEnvironment, runProgram } from "@landform/system";
 
 /** What a program in OpenTofu's protocol for external encryption answered, after the line that says who it is. */
 export type ProgramAnswer =
@@ -11,6 +11,12 @@ export type ProgramAnswer =
       readonly message: string;
       readonly stderr: string;
     };
+
+/** Where a program runs. */
+export interface ProgramContext {
+  readonly env: Environment;
+  readonly directory?: string | undefined;
+}
 
 export interface ProgramRequest {
   readonly command: readonly string[];
@@ -24,16 +30,37 @@ export interface ProgramRequest {
 const timeoutMs = 60_000;
 
 /** Run a program with a document in JSON for its input, and read the one that it prints. */
-export async function runProgram({ command, magic, noun, input }: ProgramRequest): Promise<ProgramAnswer> {
-  const [program = "", ...args] = command;
-  const { stdout, stderr, ending } = await run(program, args, input, (line) => wrongHeader(line, magic, noun));
+export async function askProgram(request: ProgramRequest, context: ProgramContext): Promise<ProgramAnswer> {
+  const [program = "", ...args] = request.command;
+  const chunks: Buffer[] = [];
+  const refusal = new AbortController();
+  let header: { readonly problem: string | undefined } | undefined;
+  const result = await runProgram(program, args, {
+    env: programEnvironment(context.env),
+    directory: context.directory,
+    input: request.input,
+    mayPrompt: true,
+    timeoutMs,
+    signal: refusal.signal,
+    onOutput(chunk) {
+      chunks.push(chunk);
+      if (header !== undefined || !chunk.includes("\n")) return;
+      const [line = ""] = Buffer.concat(chunks).toString().split("\n", 1);
+      header = { problem: wrongHeader(line, request.magic, request.noun) };
+      if (header.problem !== undefined) refusal.abort();
+    },
+  });
+  const stderr = result.kind === "finished" ? result.stderr : "";
   const failure = (stage: "protocol" | "exit" | "start" | "json", message: string): ProgramAnswer => ({
     kind: "failure",
     stage,
     message,
     stderr,
   });
-  if (ending !== undefined) return failure(ending.stage, ending.message);
+  if (result.kind === "notStarted") return failure("start", result.message);
+  if (header?.problem !== undefined) return failure("protocol", header.problem);
+  if (result.failure !== undefined) return failure("exit", result.failure);
+  const stdout = Buffer.concat(chunks).toString();
   const answer = stdout.slice(stdout.indexOf("\n") + 1);
   try {
     const document: unknown = JSON.parse(answer);
@@ -42,47 +69,6 @@ export async function runProgram({ command, magic, noun, input }: ProgramRequest
   } catch (error) {
     return failure("json", answer.trim() === "" ? "EOF" : messageOf(error));
   }
-}
-
-interface Finished {
-  readonly stdout: string;
-  readonly stderr: string;
-  /** Why it is not to be believed. */
-  readonly ending?: { readonly stage: "protocol" | "exit" | "start"; readonly message: string };
-}
-
-function run(
-  program: string,
-  args: readonly string[],
-  input: string,
-  problemWithHeader: (line: string) => string | undefined,
-): Promise<Finished> {
-  return new Promise((resolve) => {
-    let stdout = "";
-    let stderr = "";
-    let wrong: string | undefined;
-    const finish = (ending?: Finished["ending"]) => resolve({ stdout, stderr, ...(ending && { ending }) });
-    const child = spawn(program, args, { stdio: "pipe", timeout: timeoutMs });
-    child.stdout.setEncoding("utf8").on("data", (text: string) => {
-      const hadHeader = stdout.includes("\n");
-      stdout += text;
-      if (hadHeader || !stdout.includes("\n")) return;
-      wrong = problemWithHeader(stdout.slice(0, stdout.indexOf("\n")));
-      if (wrong !== undefined) child.kill("SIGKILL");
-    });
-    child.stderr.setEncoding("utf8").on("data", (text: string) => {
-      stderr += text;
-    });
-    child.on("error", (error) => finish({ stage: "start", message: error.message }));
-    // A program may end without having read all: how it ended tells enough.
-    child.stdin.on("error", () => {});
-    child.stdin.end(input);
-    child.on("close", (code, signal) => {
-      if (wrong !== undefined) finish({ stage: "protocol", message: wrong });
-      else if (code === 0) finish();
-      else finish({ stage: "exit", message: code === null ? `signal: ${signal ?? ""}` : `exit status ${code}` });
-    });
-  });
 }
 
 function wrongHeader(line: string, wanted: string, noun: ProgramRequest["noun"]): string | undefined {

@@ -29,7 +29,7 @@ export async function encryptionOfDirectory(options: ProjectOptions): Promise<Wi
   });
   if (value.rootErrors.length > 0) return { value: undefined, diagnostics: value.rootErrors };
   const { root, evaluator } = value;
-  return findEncryption({ config: root.module.encryption, evaluator, askForInputs, env, dialect });
+  return findEncryption({ config: root.module.encryption, evaluator, askForInputs, env, dialect, directory });
 }
 
 /** Reading files as text is much cheaper than reading what they say, and few have anything to say about this. */

@@ -113,7 +113,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
   const { evaluator } = loaded.value;
   const config = loaded.value.root.module.encryption;
   const encryption =
-    options.encryption ?? once(() => findEncryption({ config, evaluator, askForInputs, env, dialect }));
+    options.encryption ?? once(() => findEncryption({ config, evaluator, askForInputs, env, dialect, directory }));
   const reattached = parseReattachedProviders(env.TF_REATTACH_PROVIDERS, dialect.registryHost);
   const diagnostics: readonly Diagnostic[] = [
     ...manifest.diagnostics,
@@ -146,6 +146,8 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     providers: openProviders({
       answers,
       packages: providers.packages,
+      directory,
+      env,
       schemaDirectory: path.join(userCacheDirectory(env), "provider-schemas"),
       ...(options.pluginLog && { log: options.pluginLog }),
     }),

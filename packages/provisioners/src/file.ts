@@ -1,11 +1,10 @@
 import { createReadStream } from "node:fs";
 import { access, constants, stat } from "node:fs/promises";
-import { homedir } from "node:os";
 import type { Value } from "@landform/cty";
 import { messageOf } from "@landform/diagnostics";
 import type { Provisioner, ProvisionRequest } from "@landform/provider-protocol";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
-import { located } from "@landform/system";
+import { type Environment, homeDirectory, located } from "@landform/system";
 import { textArgument } from "./arguments.js";
 import { connectPatiently, using } from "./connect.js";
 import { type ConnectionContext, openConnection } from "./open-connection.js";
@@ -24,7 +23,7 @@ async function copyFile({ config, connection, signal }: ProvisionRequest, contex
     if (destination === "") {
       return [problem("Invalid file provisioner configuration", "The destination must be a non-empty string.")];
     }
-    const copy = copyOf(config, destination, context.directory);
+    const copy = copyOf(config, destination, context);
     const machine = await connectPatiently(connector, timeoutMs, { signal, onTry: () => {} });
     await using(machine, signal, () => copy(machine));
     return [];
@@ -34,14 +33,18 @@ async function copyFile({ config, connection, signal }: ProvisionRequest, contex
 }
 
 /** How what the arguments say gets to `destination`. */
-function copyOf(config: Value, destination: string, base: string): (machine: RemoteMachine) => Promise<void> {
+function copyOf(
+  config: Value,
+  destination: string,
+  context: ConnectionContext,
+): (machine: RemoteMachine) => Promise<void> {
   const content = textArgument(config, "content");
   if (content !== undefined) {
     const bytes = Buffer.from(content);
     return (machine) => uploading(machine.upload(destination, { size: bytes.length, chunks: [bytes] }));
   }
-  const source = withHome(textArgument(config, "source") ?? "");
-  const place = located(base, source);
+  const source = withHome(textArgument(config, "source") ?? "", context.env);
+  const place = located(context.directory, source);
   return async (machine) => {
     const stats = await stat(place).catch((error: unknown) => {
       throw new Error(fileErrorText(error, source, "stat"));
@@ -60,8 +63,10 @@ function uploading(upload: Promise<void>): Promise<void> {
   });
 }
 
-function withHome(path: string): string {
+function withHome(path: string, env: Environment): string {
   if (!path.startsWith("~")) return path;
   if (path.length > 1 && path[1] !== "/") throw new Error("cannot expand user-specific home dir");
-  return homedir() + path.slice(1);
+  const home = homeDirectory(env);
+  if (home === undefined) throw new Error("cannot expand ~ because there is no home directory; set HOME");
+  return home + path.slice(1);
 }

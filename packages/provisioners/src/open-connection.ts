@@ -1,6 +1,6 @@
-import process from "node:process";
 import type { Value } from "@landform/cty";
 import type { Dialect } from "@landform/dialect";
+import { programEnvironment } from "@landform/system";
 import { textArgument } from "./arguments.js";
 import { connectionNotes } from "./connect.js";
 import { decodeConnection, decodeWinrmConnection } from "./decode-connection.js";
@@ -29,11 +29,11 @@ export interface ConnectionContext {
 /** Decode a `connection` block and load its client. Rejects with an `Error` that says what is wrong. */
 export async function openConnection(connection: Value, context: ConnectionContext): Promise<Connection> {
   if (connection.kind === "null") throw new Error("Missing connection configuration for provisioner.");
-  return textArgument(connection, "type") === "winrm" ? openWinrm(connection, context) : openSsh(connection);
+  return textArgument(connection, "type") === "winrm" ? openWinrm(connection, context) : openSsh(connection, context);
 }
 
-async function openSsh(connection: Value): Promise<Connection> {
-  const settings = decodeConnection(connection, process.env.SSH_AUTH_SOCK ?? "");
+async function openSsh(connection: Value, { env }: ConnectionContext): Promise<Connection> {
+  const settings = decodeConnection(connection, programEnvironment(env).SSH_AUTH_SOCK ?? "");
   if (typeof settings === "string") throw new Error(settings);
   const { createConnector } = await import("./ssh/open-ssh.js");
   return {

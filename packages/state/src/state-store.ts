@@ -15,6 +15,8 @@ export interface StateStore {
   readonly writesConditionally?: boolean;
   /** Only in stores that can keep other objects beside the state. */
   readonly sideObjects?: SideObjects;
+  /** Report, without changing anything, what would make `write` or `writeBackup` fail. Only in stores that can tell. */
+  checkWritable?(): Promise<readonly Diagnostic[]>;
   /** Back up the snapshot that is about to be replaced, if the store supports backups. */
   readonly writeBackup?: (snapshot: Uint8Array) => Promise<readonly Diagnostic[]>;
   /**

@@ -14,3 +14,11 @@ export function mergeEnvironments(base: Environment, added: Environment, platfor
   const kept = Object.entries(base).filter(([name]) => environmentVariable(added, name, platform) === undefined);
   return { ...(platform === "win32" ? Object.fromEntries(kept) : base), ...added };
 }
+
+/**
+ * The environment for the programs of a project whose environment is `env`. One with a `PATH` is complete. One without
+ * holds only settings, such as `TF_VAR_size`, and adds to this process's.
+ */
+export function programEnvironment(env: Environment): Environment {
+  return environmentVariable(env, "PATH") === undefined ? mergeEnvironments(process.env, env) : env;
+}

@@ -1,4 +1,4 @@
-export { type Environment, mergeEnvironments } from "./environment.js";
+export { type Environment, mergeEnvironments, programEnvironment } from "./environment.js";
 export { checkWritable, isRefusedByDirectory, isStream } from "./files/check-writable.js";
 export { type OutputFile, openOutput, writeToDescriptor } from "./files/open-output.js";
 export { type ReplaceOptions, replaceFile } from "./files/replace-file.js";

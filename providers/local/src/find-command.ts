@@ -1,23 +1,20 @@
 import { accessSync, constants, statSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import { quoted } from "@landform/diagnostics";
 import { fileErrorText } from "@landform/provider-sdk/go-text";
+import { type Environment, lookUpProgram } from "@landform/system";
 import { located } from "./paths.js";
 
 /** Where a command is: its path, or what Go says when there is none. */
 export type FoundCommand = { readonly path: string } | { readonly problem: string };
 
 /** Looks in the directories of PATH; a command with a slash is a path itself. */
-export function findCommand(command: string, directory: string, searchPath: string): FoundCommand {
-  if (command.includes("/")) {
+export function findCommand(command: string, directory: string, env: Environment): FoundCommand {
+  if (command.includes("/") && process.platform !== "win32") {
     const problem = executableProblem(located(directory, command), command);
     return problem === undefined ? { path: command } : { problem: `exec: ${quoted(command)}: ${problem}` };
   }
-  for (const folder of command === "" ? [] : searchPath.split(delimiter)) {
-    const candidate = join(folder === "" ? "." : folder, command);
-    if (executableProblem(located(directory, candidate), candidate) === undefined) return { path: candidate };
-  }
-  return { problem: `exec: ${quoted(command)}: executable file not found in $PATH` };
+  const found = lookUpProgram(command, { env, directory });
+  return typeof found === "string" ? { path: found } : { problem: found.message };
 }
 
 function executableProblem(place: string, shown: string): string | undefined {

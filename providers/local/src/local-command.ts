@@ -1,6 +1,6 @@
 import { attr, defineDataSource, defineEphemeral, type Reporter, types } from "@landform/provider-sdk";
+import { type Environment, located, programEnvironment, runProgram } from "@landform/system";
 import { findCommand } from "./find-command.js";
-import { runCommand } from "./run-command.js";
 
 const schema = {
   command: attr.string({ required: true, description: "The program: a name to find in PATH, or a path." }),
@@ -16,6 +16,12 @@ const schema = {
   stderr: attr.string({ computed: true, description: "What it wrote to its standard error, as text." }),
 };
 
+interface CommandContext {
+  /** Where relative paths start. */
+  readonly directory: string;
+  readonly env: Environment;
+}
+
 interface CommandArguments {
   readonly command: string;
   readonly arguments: readonly (string | null)[] | null;
@@ -26,27 +32,27 @@ interface CommandArguments {
 
 const warning = "A way out where no provider does it; it makes a configuration depend on programs of the machine.";
 
-/** `local_command` as a data source; relative paths start at `directory`. */
-export function defineCommandDataSource(directory: string) {
+/** `local_command` as a data source. */
+export function defineCommandDataSource(context: CommandContext) {
   return defineDataSource({
     type: "local_command",
     description: `Runs a program and reads what it writes. ${warning}`,
     schema,
     async read({ config, signal, error }) {
-      const result = await execute("data source", config, directory, signal, error);
+      const result = await execute("data source", config, context, signal, error);
       return result === undefined ? undefined : { ...config, ...result };
     },
   });
 }
 
 /** `local_command` as an ephemeral resource. */
-export function defineCommandEphemeral(directory: string) {
+export function defineCommandEphemeral(context: CommandContext) {
   return defineEphemeral({
     type: "local_command",
     description: `Runs a program and uses what it writes without storing it. ${warning}`,
     schema,
     async open({ config, signal, error }) {
-      const result = await execute("ephemeral resource", config, directory, signal, error);
+      const result = await execute("ephemeral resource", config, context, signal, error);
       return result === undefined ? undefined : { ...config, ...result };
     },
   });
@@ -55,26 +61,26 @@ export function defineCommandEphemeral(directory: string) {
 async function execute(
   what: string,
   config: CommandArguments,
-  directory: string,
+  context: CommandContext,
   signal: AbortSignal,
   error: Reporter["error"],
 ) {
   const { command } = config;
-  const found = findCommand(command, directory, process.env.PATH ?? "");
+  const { directory } = context;
+  const env = programEnvironment(context.env);
+  const found = findCommand(command, directory, env);
   if ("problem" in found) return error("Command Lookup Failed", lookupFailed(what, command, found.problem), "command");
   const args = (config.arguments ?? []).filter((argument) => argument !== null);
-  const run = await runCommand({
-    path: found.path,
-    arguments: args,
-    stdin: config.stdin,
-    workingDirectory: config.working_directory ?? "",
-    directory,
+  const run = await runProgram(found.path, args, {
+    env,
+    directory: located(directory, config.working_directory ?? "") || directory,
+    input: config.stdin ?? "",
     signal,
   });
   const shown = `Command: ${[found.path, ...args].join(" ")}\n`;
-  if ("problem" in run) {
+  if (run.kind === "notStarted") {
     const words = `The ${what} received an unexpected error while attempting to execute the command.`;
-    return error("Command Execution Failed", `${words}\n\n${shown}State: ${run.problem}`, "command");
+    return error("Command Execution Failed", `${words}\n\n${shown}State: ${run.message}`, "command");
   }
   if (run.failure !== undefined && config.allow_non_zero_exit_code !== true) {
     const words =

@@ -1,8 +1,9 @@
-import { readFile, rm, stat, writeFile } from "node:fs/promises";
+import { readFile, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { Reporter } from "@landform/provider-sdk";
 import { decodeBase64, fileErrorText, isNotFound } from "@landform/provider-sdk/go-text";
+import { writeInPlace } from "@landform/system";
 import { hashesOf } from "./content.js";
 import { located } from "./paths.js";
 import { modeOf } from "./permission.js";
@@ -35,7 +36,7 @@ export async function createFile(kind: FileKind, file: FileArguments, error: Rep
   const parentProblem = await createParent(directory, file);
   if (parentProblem !== undefined) return fail("creating file directory", parentProblem);
   try {
-    await writeFile(located(directory, file.filename), content, { mode: modeOf(file.file_permission) });
+    await writeInPlace(located(directory, file.filename), content, { mode: modeOf(file.file_permission) });
   } catch (thrown) {
     return fail("writing the file", fileErrorText(thrown, file.filename));
   }

@@ -8,9 +8,15 @@ function told(text: string): string {
 }
 
 describe("local-exec", () => {
-  it.each([
+  it.for([
     { name: "output in pieces", text: `command = "printf a; sleep 0.3; printf 'b\\\\n\\\\n  c'"`, want: "):   c" },
     { name: "both outputs, in order", text: `command = "echo 1; echo 2 >&2; echo 3"`, want: "): 2" },
+    { name: "outputs by name", text: `command = "echo 1 >/dev/stdout && echo 2 >/dev/stderr"`, want: "): 2" },
+    {
+      name: "a variable that is no identifier",
+      text: `command = "a.b"\ninterpreter = ["printenv"]\nenvironment = { "a.b" = "arrived" }`,
+      want: "): arrived",
+    },
     { name: "much output", text: `command = "seq 1 20000"`, want: "): 20000" },
     { name: "another interpreter", text: `command = "echo $0"\ninterpreter = ["/bin/sh", "-uc"]`, want: "): /bin/sh" },
     { name: "environment", text: `command = "echo $A-$B"\nenvironment = { A = 1, B = null }`, want: "): 1-" },
@@ -38,7 +44,7 @@ describe("local-exec", () => {
       want: "argument list too long",
     },
     { name: "a child that stays", text: `command = "sleep 1 & echo hi"`, want: "): hi" },
-  ])("$name", async ({ text, want }) => {
+  ])("$name", async ({ text, want }, { skip }) => {
     const files = {
       "main.tf": `resource "terraform_data" "a" {\n  provisioner "local-exec" {\n${text}\n  }\n}\n`,
       "sub/empty": "",
@@ -46,7 +52,7 @@ describe("local-exec", () => {
     const argv = ["apply", "-auto-approve", "-no-color"];
     const { stdout, stderr } = await sandbox(files).run(argv, { dialect: "terraform" });
     expect(stdout + stderr).toContain(want);
-    if (!haveTerraform) return;
+    skip(!haveTerraform, "the comparison needs terraform");
     const other = sandbox(files).terraform(argv);
     expect(told(stdout + stderr)).toBe(told(other.stdout + other.stderr));
   });
@@ -74,7 +80,7 @@ it.each(["sensitive", "ephemeral"])("keeps %s values out of the errors of failed
     `command = "\${var.token}\\u0000"`,
   ].map((body, index) => `resource "terraform_data" "a${index}" {\nprovisioner "local-exec" {\n${body}\n}\n}\n`);
   const box = sandbox({ "main.tf": `variable "token" { ${mark} = true }\n${resources.join("")}` });
-  const { stdout, stderr } = await box.run(["apply", "-auto-approve", "-var=token=hush"]);
+  const { stdout, stderr } = await box.run(["apply", "-no-color", "-auto-approve", "-var=token=hush"]);
   for (const reason of ["exit status 3", "the working directory", "NUL character"]) expect(stderr).toContain(reason);
   expect(stdout + stderr).not.toContain("hush");
 });

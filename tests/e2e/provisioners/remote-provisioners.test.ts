@@ -112,7 +112,7 @@ resource "terraform_data" "a" {
 
   const remote = `provisioner "remote-exec" { inline = ["echo hi"] }`;
 
-  it.each([
+  it.for([
     { name: "a key of RSA", connection: 'private_key = file("KEY_OF(known-rsa)")', want: "): hi" },
     { name: "a key of ECDSA", connection: 'private_key = file("KEY_OF(known-ecdsa)")', want: "): hi" },
     {
@@ -250,12 +250,12 @@ bastion_certificate = file("KEY_OF(certified)-cert.pub")`,
   }`,
       want: "dial tcp 127.0.0.1:1: connect: connection refused",
     },
-  ])("$name", async ({ connection, provisioners = remote, want }) => {
+  ])("$name", async ({ connection, provisioners = remote, want }, { skip }) => {
     const box = project(provisioners, connection);
     box.write({ "script.sh": "echo from a file\n" });
     const shown = await applied(box);
     expect(shown.replaceAll(String(closedPort), "CLOSED").replaceAll(/\s+/g, " ")).toContain(want);
-    if (!haveTerraform) return;
+    skip(!haveTerraform, "the comparison needs terraform");
     const { directory } = box;
     const other = sandbox({ "main.tf": box.read("main.tf"), "script.sh": "echo from a file\n" });
     const { stdout, stderr } = other.terraform(["apply", "-auto-approve", "-no-color"]);

@@ -8,7 +8,7 @@ import {
   type StateEncryption,
   type StateFile,
 } from "@landform/state";
-import { readSnapshot, writeSnapshot } from "./snapshot-file.js";
+import { writeSnapshot } from "./snapshot-file.js";
 
 /** `stateJson`: could not even be kept in a file, show it to the user. */
 export interface ErroredState {
@@ -29,7 +29,7 @@ export async function saveErroredState(
   const stateJson = Buffer.from(stored).toString("utf8");
   const path = join(directory, "errored.tfstate");
   try {
-    await writeSnapshot(path, { content: Buffer.from(stateJson), base: await readSnapshot(path) });
+    await writeSnapshot(path, { content: Buffer.from(stateJson) });
     return { diagnostics: [notPersisted(keptInFile(dialect))] };
   } catch (error) {
     const detail = `Error creating local state file for recovery: ${fileProblem(error)}`;

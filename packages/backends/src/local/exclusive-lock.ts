@@ -1,7 +1,8 @@
-import { type FileHandle, open, readFile, rm, stat } from "node:fs/promises";
+import { readFile, rm, stat } from "node:fs/promises";
 import { hostname } from "node:os";
 import { codeOf } from "@landform/diagnostics";
 import { formatLockInfoJson, type LockInfo, parseLockInfoJson } from "@landform/state";
+import { writeInPlace } from "@landform/system";
 import { lockInfoPath } from "./lock-info-file.js";
 
 /**
@@ -13,12 +14,7 @@ export async function tryExclusiveLock(statePath: string, info: LockInfo): Promi
   if (await isLockedByOthers(statePath)) return "busy";
   const path = lockInfoPath(statePath);
   for (let attempt = 0; attempt < 2; attempt++) {
-    const file = await createExclusively(path);
-    if (file !== undefined) {
-      await file.writeFile(withProcessId(info));
-      await file.close();
-      return "locked";
-    }
+    if (await createExclusively(path, withProcessId(info))) return "locked";
     if (await isHolderAlive(path)) return "busy";
     await rm(path, { force: true });
   }
@@ -29,11 +25,12 @@ function withProcessId(info: LockInfo): string {
   return formatLockInfoJson(info).replace(/\}$/, `,"Pid":${process.pid}}`);
 }
 
-async function createExclusively(path: string): Promise<FileHandle | undefined> {
+async function createExclusively(path: string, content: string): Promise<boolean> {
   try {
-    return await open(path, "wx", 0o600);
+    await writeInPlace(path, content, { mustBeNew: true, mode: 0o600 });
+    return true;
   } catch (error) {
-    if (codeOf(error) === "EEXIST") return undefined;
+    if (codeOf(error) === "EEXIST") return false;
     throw error;
   }
 }

@@ -1,8 +1,10 @@
+import type { Stats } from "node:fs";
 import { type FileHandle, open, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { type Diagnostic, fileProblem, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { LockAttempt, LockInfo, StateLocking, StateStore, UnlockResult } from "@landform/state";
+import { checkWritable, isStream } from "@landform/system";
 import { tryExclusiveLock } from "./exclusive-lock.js";
 import { readLockInfo, removeLockInfo, writeLockInfo } from "./lock-info-file.js";
 import { type PosixLock, tryPosixLock } from "./posix-lock.js";
@@ -27,6 +29,8 @@ export class LocalStateStore implements StateStore, StateLocking {
   /** The content of `writePath` as we know it. */
   #base: Uint8Array | undefined;
   #held: HeldLock | undefined;
+  /** The content of `readPath` if that is a pipe, which can be read only once. */
+  #streamed: Uint8Array | undefined;
 
   constructor(paths: LocalStatePaths, log: Log = silentLog) {
     this.#paths = paths;
@@ -43,7 +47,8 @@ export class LocalStateStore implements StateStore, StateLocking {
   async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
     this.#log.trace?.(`statemgr.Filesystem: reading latest snapshot from ${this.#readPath}`);
     try {
-      const content = await readSnapshot(this.#readPath);
+      const content = this.#streamed ?? (await readSnapshot(this.#readPath));
+      if (await isStream(this.#readPath)) this.#streamed = content;
       if (this.#readPath === this.#paths.writePath) this.#base = content;
       return { value: content, diagnostics: [] };
     } catch (error) {
@@ -51,14 +56,30 @@ export class LocalStateStore implements StateStore, StateLocking {
     }
   }
 
+  async checkWritable(): Promise<readonly Diagnostic[]> {
+    const { readPath, writePath, backupPath } = this.#paths;
+    if (readPath === writePath && (await statusOf(writePath))?.isFIFO()) {
+      return [notWritable(`${writePath} is a pipe`, "Name a file for the new state with -state-out.")];
+    }
+    const state = await writeProblem(writePath);
+    if (state !== undefined) return [notWritable(state, "Make the state file writable, or choose another path.")];
+    const needsBackup = backupPath !== undefined && ((await statusOf(readPath))?.size ?? 0) > 0;
+    const backup = needsBackup ? await writeProblem(backupPath) : undefined;
+    if (backup === undefined) return [];
+    return [
+      notWritable(backup, "Choose another place for the backup with -backup=PATH, or turn it off with -backup=-."),
+    ];
+  }
+
   async write(snapshot: Uint8Array): Promise<readonly Diagnostic[]> {
     const path = this.#paths.writePath;
     this.#log.trace?.(`statemgr.Filesystem: writing snapshot at ${path}`);
     try {
       if (!(await this.#stillHeld())) return [problem("Failed to save state", lostLockDetail(path))];
-      await writeSnapshot(path, { content: snapshot, base: this.#base ?? (await readSnapshot(path)) });
+      await writeSnapshot(path, { content: snapshot, base: this.#base });
       this.#base = snapshot;
       this.#readPath = path;
+      this.#streamed = (await isStream(path)) ? snapshot : undefined;
       return [];
     } catch (error) {
       return [problem("Failed to save state", `Error saving state: ${fileProblem(error)}`)];
@@ -88,15 +109,23 @@ export class LocalStateStore implements StateStore, StateLocking {
     }
     this.#log.trace?.(`statemgr.Filesystem: unlocking ${this.#paths.writePath}`);
     this.#held = undefined;
-    await removeLockInfo(this.#paths.writePath);
-    if (held.created) await removeIfEmpty(this.#paths.writePath);
-    await held.posixLock?.release();
-    await held.file.close();
+    if (held.file === undefined) return { kind: "unlocked" };
+    try {
+      await removeLockInfo(this.#paths.writePath);
+      if (held.created) await removeIfEmpty(this.#paths.writePath);
+    } finally {
+      await held.posixLock?.release();
+      await held.file.close();
+    }
     return { kind: "unlocked" };
   }
 
   async #lock(path: string, info: LockInfo): Promise<LockAttempt> {
-    const created = (await stat(path).catch(() => undefined)) === undefined;
+    if (await isStream(path)) {
+      this.#held = { id: info.id, file: undefined, posixLock: undefined, created: false };
+      return { kind: "locked", id: info.id, diagnostics: [] };
+    }
+    const created = (await statusOf(path)) === undefined;
     await makeDirectory(dirname(path));
     const file = await open(path, "a+", 0o666);
     let locked = false;
@@ -114,7 +143,7 @@ export class LocalStateStore implements StateStore, StateLocking {
   /** A helper process that was killed takes the lock with it: try to get it again before writing. */
   async #stillHeld(): Promise<boolean> {
     const held = this.#held;
-    if (held?.posixLock?.isLost !== true) return true;
+    if (held?.file === undefined || held.posixLock?.isLost !== true) return true;
     const again = await tryPosixLock(held.file.fd);
     if (again.kind !== "locked") return false;
     this.#held = { ...held, posixLock: again.lock };
@@ -124,7 +153,8 @@ export class LocalStateStore implements StateStore, StateLocking {
 
 interface HeldLock {
   readonly id: string;
-  readonly file: FileHandle;
+  /** None for a pipe or a device, which needs no lock. */
+  readonly file: FileHandle | undefined;
   /** None where the info file alone is the lock. */
   readonly posixLock: PosixLock | undefined;
   /** Was there no state file before? Then none must stay if nothing is written. */
@@ -139,7 +169,10 @@ async function takeLock(file: FileHandle, path: string, info: LockInfo, log: Log
   const result = await tryPosixLock(file.fd);
   switch (result.kind) {
     case "locked":
-      await writeLockInfo(path, info);
+      await writeLockInfo(path, info).catch(async (error: unknown) => {
+        await result.lock.release();
+        throw error;
+      });
       return { kind: "taken", posixLock: result.lock };
     case "failed":
       return { kind: "refused", attempt: { kind: "failed", message: result.message } };
@@ -183,7 +216,7 @@ function lostLockDetail(path: string): string {
 
 async function writeBackup(path: string, snapshot: Uint8Array): Promise<readonly Diagnostic[]> {
   try {
-    await writeSnapshot(path, { content: snapshot, base: await readSnapshot(path) });
+    await writeSnapshot(path, { content: snapshot });
     return [];
   } catch (error) {
     return [problem("Failed to save state", `failed to create local state backup file: ${fileProblem(error)}`)];
@@ -191,8 +224,22 @@ async function writeBackup(path: string, snapshot: Uint8Array): Promise<readonly
 }
 
 async function removeIfEmpty(path: string): Promise<void> {
-  const status = await stat(path).catch(() => undefined);
-  if (status?.size === 0) await rm(path, { force: true });
+  if ((await statusOf(path))?.size === 0) await rm(path, { force: true });
+}
+
+function statusOf(path: string): Promise<Stats | undefined> {
+  return stat(path).catch(() => undefined);
+}
+
+function writeProblem(path: string): Promise<string | undefined> {
+  return checkWritable(path).then(
+    () => undefined,
+    (error: unknown) => fileProblem(error, path),
+  );
+}
+
+function notWritable(reason: string, advice: string): Diagnostic {
+  return problem("Failed to save state", `The state cannot be saved (${reason}), so nothing was changed. ${advice}`);
 }
 
 function problem(summary: string, detail: string): Diagnostic {

@@ -1,7 +1,8 @@
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { fileProblem } from "@landform/diagnostics";
 import { formatLockInfoJson, type LockInfo, parseLockInfoJson } from "@landform/state";
+import { isRefusedByDirectory, writeInPlace } from "@landform/system";
 
 /** Where the tools say who holds the lock on the state at `statePath`: `.terraform.tfstate.lock.info` beside it. */
 export function lockInfoPath(statePath: string): string {
@@ -18,10 +19,15 @@ export async function readLockInfo(statePath: string): Promise<LockInfo | { read
   }
 }
 
+/** The POSIX lock does not depend on this file, so a read-only directory goes without it. */
 export async function writeLockInfo(statePath: string, info: LockInfo): Promise<void> {
-  await writeFile(lockInfoPath(statePath), formatLockInfoJson(info), { mode: 0o600 });
+  await writeInPlace(lockInfoPath(statePath), formatLockInfoJson(info), { mode: 0o600 }).catch(ignoreRefusal);
+}
+
+function ignoreRefusal(error: unknown): void {
+  if (!isRefusedByDirectory(error)) throw error;
 }
 
 export async function removeLockInfo(statePath: string): Promise<void> {
-  await rm(lockInfoPath(statePath), { force: true });
+  await rm(lockInfoPath(statePath), { force: true }).catch(ignoreRefusal);
 }

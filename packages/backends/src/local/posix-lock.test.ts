@@ -102,7 +102,14 @@ describe("tryPosixLock", () => {
       console.log((await tryPosixLock(file.fd)).kind);
       setInterval(() => {}, 1000);`;
     const stdin = { contents: source, resolveDir: import.meta.dirname, loader: "ts" } as const;
-    buildSync({ stdin, bundle: true, platform: "node", format: "esm", outfile: script });
+    buildSync({
+      stdin,
+      bundle: true,
+      conditions: ["landform-source"],
+      platform: "node",
+      format: "esm",
+      outfile: script,
+    });
     const holder = spawn(process.execPath, [script], { detached: true, stdio: ["ignore", "pipe", "inherit"] });
     const [answer] = await once(holder.stdout, "data");
     expect(String(answer)).toBe("locked\n");

@@ -1,6 +1,6 @@
-import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { constants } from "node:os";
+import { type DetachedProcess, startDetached } from "@landform/system";
 
 /**
  * The answer to one try. `busy`: another process holds the lock. `failed`: the system can't lock this file; `message`
@@ -27,10 +27,10 @@ export async function tryPosixLock(fd: number): Promise<PosixLockResult> {
 
 /** A lock that is held as long as its helper process lives. */
 export class PosixLock {
-  readonly #helper: ChildProcess;
+  readonly #helper: DetachedProcess;
   #lost = false;
 
-  constructor(helper: ChildProcess) {
+  constructor(helper: DetachedProcess) {
     this.#helper = helper;
     helper.once("exit", () => {
       this.#lost = true;
@@ -44,7 +44,7 @@ export class PosixLock {
 
   async release(): Promise<void> {
     if (this.#lost) return;
-    const ended = once(this.#helper, "exit");
+    const ended = once(this.#helper, "close");
     this.#helper.ref();
     this.#helper.stdin?.end();
     await ended;
@@ -102,8 +102,7 @@ except OSError as e:
 
 async function tryHelper(helper: Helper, fd: number): Promise<PosixLockResult> {
   // Detached: an interrupt from the terminal goes to us only, and must not make the helper drop the lock.
-  const child = spawn(helper.command, helper.args, {
-    detached: true,
+  const child = startDetached(helper.command, helper.args, {
     stdio: ["pipe", "pipe", "ignore", fd],
     env: { PATH: process.env.PATH, LC_ALL: "C" },
   });
@@ -120,11 +119,10 @@ async function tryHelper(helper: Helper, fd: number): Promise<PosixLockResult> {
 }
 
 /** Empty when the program can't be started or ends without an answer. */
-function firstLine(child: ChildProcess): Promise<string> {
+function firstLine(child: DetachedProcess): Promise<string> {
   return new Promise((resolve) => {
     let text = "";
     child.once("error", () => resolve(""));
-    child.stdin?.on("error", () => {});
     child.stdout?.setEncoding("utf8").on("data", (part: string) => {
       text += part;
       const end = text.indexOf("\n");
@@ -135,6 +133,6 @@ function firstLine(child: ChildProcess): Promise<string> {
 }
 
 /** The pipe that tells the helper we live must not keep us alive. */
-function unrefStream(stream: ChildProcess["stdin"]): void {
+function unrefStream(stream: DetachedProcess["stdin"]): void {
   if (stream !== null && "unref" in stream && typeof stream.unref === "function") stream.unref();
 }

@@ -1,21 +1,23 @@
 import { createHash } from "node:crypto";
-import { appendFile, type FileHandle, open, readFile, rename, rm, stat } from "node:fs/promises";
+import { open, readFile, rename, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { codeOf } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
+import { isRefusedByDirectory, isStream, writeInPlace } from "@landform/system";
 
 /**
  * A snapshot is replaced in three steps: its new content is staged in a file beside it, made durable and given its
  * final name; then the snapshot is rewritten in place; then the staged file goes. So at any moment one complete
  * content is on disk. In place, because other tools wait for the lock with the file already open: they would go on
  * with the old file if a new one took its name. See docs/decisions/2026-11-30-local-state-lock.md.
+ * A directory that takes no new files leaves only the second step.
  *
  * The functions throw what `node:fs` throws.
  */
 export interface SnapshotContent {
   readonly content: Uint8Array;
-  /** What was read or written last at this path: the base that `content` replaces. */
-  readonly base: Uint8Array;
+  /** What was last read or written at this path, which `content` replaces. Read from the file if unknown. */
+  readonly base?: Uint8Array | undefined;
 }
 
 const noContent = new Uint8Array();
@@ -23,6 +25,7 @@ const maxAttempts = 20;
 
 /** The snapshot, or what a writer that is at work (or was killed) has staged for it. Empty if there is none. */
 export async function readSnapshot(path: string): Promise<Uint8Array> {
+  if (await isStream(path)) return readFile(path);
   for (let attempt = 0; ; attempt++) {
     const staged = await readStaged(path);
     if (staged !== undefined && isReplacedBy(await readIfThere(path), staged)) return staged.content;
@@ -36,12 +39,12 @@ export async function readSnapshot(path: string): Promise<Uint8Array> {
 
 /** Writes `content` where `base` was. After an error the snapshot, or the staged file, is still complete. */
 export async function writeSnapshot(path: string, { content, base }: SnapshotContent): Promise<void> {
-  // Scripts discard a backup with `-backup=/dev/null`. A device cannot be synced, and nothing can be staged beside it.
-  if ((await stat(path).catch(() => undefined))?.isCharacterDevice()) return appendFile(path, content);
+  // Such as `-backup=/dev/null`.
+  if (await isStream(path)) return writeInPlace(path, content);
   await makeDirectory(dirname(path));
-  await stage(path, { content, base });
+  const isStaged = await stage(path, content, base ?? (await readSnapshot(path)));
   await rewriteInPlace(path, content);
-  await rm(stagedPath(path));
+  if (isStaged) await rm(stagedPath(path));
 }
 
 export type Recovery = "nothing" | "completed" | { readonly setAside: string };
@@ -65,7 +68,7 @@ export async function recoverSnapshot(path: string): Promise<Recovery> {
     return "completed";
   }
   const setAside = `${path}.${Date.now()}.unsaved`;
-  await writeFile(setAside, staged.content);
+  await rewriteInPlace(setAside, staged.content);
   await rm(stagedPath(path));
   return { setAside };
 }
@@ -83,24 +86,20 @@ function temporaryPath(path: string): string {
   return join(dirname(path), `.${basename(path)}.tmp`);
 }
 
-/** The digest of the base on the first line, then the content. */
-async function stage(path: string, { content, base }: SnapshotContent): Promise<void> {
+/** Write the digest of the base on the first line, then the content. False if the directory takes no new files. */
+async function stage(path: string, content: Uint8Array, base: Uint8Array): Promise<boolean> {
   const temporary = temporaryPath(path);
   try {
-    const file = await open(temporary, "w", 0o600);
-    try {
-      await file.write(`${digest(base)}\n`);
-      await writeAll(file, content);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
+    const staged = Buffer.concat([Buffer.from(`${digest(base)}\n`), content]);
+    await writeInPlace(temporary, staged, { mode: 0o600, isDurable: true });
     await rename(temporary, stagedPath(path));
   } catch (error) {
-    await rm(temporary, { force: true });
+    await rm(temporary, { force: true }).catch(() => undefined);
+    if (isRefusedByDirectory(error)) return false;
     throw error;
   }
   await syncDirectory(dirname(path));
+  return true;
 }
 
 /** Undefined if there is none. Its name is given to complete files only. */
@@ -113,23 +112,7 @@ async function readStaged(path: string): Promise<Staged | undefined> {
 
 /** Truncates first: a torn write then leaves a mere beginning of the new content, never a mix with the old. */
 async function rewriteInPlace(path: string, content: Uint8Array): Promise<void> {
-  await writeFile(path, content);
-}
-
-async function writeFile(path: string, content: Uint8Array): Promise<void> {
-  const file = await open(path, "w", 0o666);
-  try {
-    await writeAll(file, content);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
-}
-
-async function writeAll(file: FileHandle, content: Uint8Array): Promise<void> {
-  for (let written = 0; written < content.length; ) {
-    written += (await file.write(content, written)).bytesWritten;
-  }
+  await writeInPlace(path, content, { isDurable: true });
 }
 
 /** Is `current` the base of `staged`, or a torn copy of its content? Otherwise others wrote it later. */
@@ -176,6 +159,9 @@ async function syncDirectory(path: string): Promise<void> {
   const directory = await open(path, "r");
   try {
     await directory.sync();
+  } catch (error) {
+    // Some network and virtual-machine file systems cannot sync a directory.
+    if (!["EINVAL", "ENOTSUP", "ENOSYS"].includes(codeOf(error))) throw error;
   } finally {
     await directory.close();
   }

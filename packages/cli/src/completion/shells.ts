@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { fileProblem } from "@landform/diagnostics";
+import { replaceFile } from "@landform/system";
 
 export interface Completed {
   /** What people type. */
@@ -11,26 +12,23 @@ export interface Completed {
 
 /** How one shell of a user learns whom to ask; both tell what is wrong, or `undefined`. */
 interface Shell {
-  install(completed: Completed): string | undefined;
-  uninstall(completed: Completed): string | undefined;
+  install(completed: Completed): Promise<string | undefined>;
+  uninstall(completed: Completed): Promise<string | undefined>;
 }
 
 /** Set up completion in the shells that are configured in `home`, or take it away; what went wrong. */
-export function changeShells(action: "install" | "uninstall", completed: Completed, home: string): readonly string[] {
-  const shells = shellsIn(home);
+export async function changeShells(
+  action: "install" | "uninstall",
+  completed: Completed,
+  home: string | undefined,
+): Promise<readonly string[]> {
+  const shells = home === undefined ? [] : shellsIn(home);
   if (shells.length === 0) return [`Did not find any shells to ${action}`];
-  const problems = shells.map((shell) => guarded(() => shell[action](completed))).filter((text) => text !== undefined);
+  const results = await Promise.all(shells.map((shell) => shell[action](completed).catch(fileProblem)));
+  const problems = results.filter((text) => text !== undefined);
   if (problems.length === 0) return [];
   const count = problems.length === 1 ? "1 error" : `${problems.length} errors`;
   return [`${count} occurred:`, ...problems.map((problem) => `\t* ${problem}`), "\n"];
-}
-
-function guarded(change: () => string | undefined): string | undefined {
-  try {
-    return change();
-  } catch (error) {
-    return fileProblem(error);
-  }
 }
 
 function shellsIn(home: string): readonly Shell[] {
@@ -56,19 +54,19 @@ function zshLine({ program, executable }: Completed): string {
 /** A file that the shell reads when it starts. What it needs `first` may be there for other programs, and stays. */
 function startFile(file: string, lineFor: (completed: Completed) => string, first?: string): Shell {
   return {
-    install(completed) {
+    async install(completed) {
       const text = readFileSync(file, "utf8");
       const lines = text.split("\n");
       if (lines.includes(lineFor(completed))) return `already installed in ${file}`;
       const before = first === undefined || lines.includes(first) ? "" : `${first}\n`;
-      writeFileSync(file, `${text}\n${before}${lineFor(completed)}\n`);
+      await replaceFile(file, `${text}\n${before}${lineFor(completed)}\n`);
       return undefined;
     },
-    uninstall(completed) {
+    async uninstall(completed) {
       const lines = readFileSync(file, "utf8").split("\n");
       const line = lineFor(completed);
       if (!lines.includes(line)) return `does not installed in ${file}`;
-      writeFileSync(file, lines.filter((other) => other !== line).join("\n"));
+      await replaceFile(file, lines.filter((other) => other !== line).join("\n"));
       return undefined;
     },
   };
@@ -77,14 +75,14 @@ function startFile(file: string, lineFor: (completed: Completed) => string, firs
 function fishDirectory(directory: string): Shell {
   const fileFor = ({ program }: Completed): string => path.join(directory, "completions", `${program}.fish`);
   return {
-    install(completed) {
+    async install(completed) {
       const file = fileFor(completed);
       if (existsSync(file)) return `already installed at ${file}`;
       mkdirSync(path.dirname(file), { recursive: true });
-      writeFileSync(file, fishFunction(completed));
+      await replaceFile(file, fishFunction(completed));
       return undefined;
     },
-    uninstall(completed) {
+    async uninstall(completed) {
       const file = fileFor(completed);
       if (!existsSync(file)) return `does not installed in ${directory}`;
       rmSync(file);

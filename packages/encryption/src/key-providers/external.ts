@@ -1,23 +1,23 @@
 import { isRecord } from "@landform/diagnostics";
 import { isKeyProblem, type KeyProblem, keyProblem } from "@landform/state/encryption";
-import { bytesOf, runProgram } from "../run-program.js";
+import { askProgram, bytesOf, type ProgramContext } from "../run-program.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 /** Keys that a program of the user's finds. */
 export const external: KeyProviderType = {
   arguments: { attributes: { command: "texts" }, required: ["command"] },
-  create(given) {
+  create(given, context) {
     const command = given.texts("command");
     if (command.length === 0) return keyProblem("the command option is required");
     return {
       async newKey() {
-        const answer = await ask(command, null);
+        const answer = await ask(command, null, context);
         if (isKeyProblem(answer)) return answer;
         return { kind: "newKey", key: answer.encryptionKey ?? new Uint8Array(), metadata: answer.metadata };
       },
       async storedKey(metadata) {
         const data = isRecord(metadata) ? (metadata.external_data ?? null) : null;
-        const answer = await ask(command, data === null ? null : { external_data: data });
+        const answer = await ask(command, data === null ? null : { external_data: data }, context);
         return isKeyProblem(answer) ? answer : answer.decryptionKey;
       },
     };
@@ -31,13 +31,20 @@ interface Answer {
 }
 
 /** `metadata`: what the program gave when something was stored; null where only a new key is wanted. */
-async function ask(command: readonly string[], metadata: unknown): Promise<Answer | KeyProblem> {
-  const answer = await runProgram({
-    command,
-    magic: "OpenTofu-External-Key-Provider",
-    noun: { unreadable: "external binary", wrong: "external key provider" },
-    input: JSON.stringify(metadata),
-  });
+async function ask(
+  command: readonly string[],
+  metadata: unknown,
+  context: ProgramContext,
+): Promise<Answer | KeyProblem> {
+  const answer = await askProgram(
+    {
+      command,
+      magic: "OpenTofu-External-Key-Provider",
+      noun: { unreadable: "external binary", wrong: "external key provider" },
+      input: JSON.stringify(metadata),
+    },
+    context,
+  );
   if (answer.kind === "failure") return keyProblem(words(answer));
   const { keys, meta } = answer.document;
   const { encryption_key: encryptionKey, decryption_key: decryptionKey } = isRecord(keys) ? keys : {};

@@ -1,6 +1,6 @@
 import type { EncryptionProblem } from "@landform/state";
 import { encryptionProblem, noDecryptionKey } from "@landform/state/encryption";
-import { bytesOf, runProgram } from "../run-program.js";
+import { askProgram, bytesOf, type ProgramContext } from "../run-program.js";
 import type { MethodType } from "./method-type.js";
 
 /** Two programs of the user's encrypt and decrypt. */
@@ -9,7 +9,7 @@ export const external: MethodType = {
     attributes: { keys: "keys", encrypt_command: "texts", decrypt_command: "texts" },
     required: ["encrypt_command", "decrypt_command"],
   },
-  create(given) {
+  create(given, context) {
     const commands = { encrypt: given.texts("encrypt_command"), decrypt: given.texts("decrypt_command") };
     for (const [name, [program]] of Object.entries(commands)) {
       if (program === undefined) return encryptionProblem(`the ${name}_command option is required`);
@@ -17,12 +17,12 @@ export const external: MethodType = {
     }
     const keys = given.keys("keys");
     return {
-      encrypt: (plain) => pass(plain, commands.encrypt, keys?.encryptionKey, "encryption failed"),
+      encrypt: (plain) => pass(plain, commands.encrypt, keys?.encryptionKey, "encryption failed", context),
       async decrypt(encrypted) {
         if (keys !== undefined && keys.encryptionKey.length > 0 && keys.decryptionKey === undefined)
           return noDecryptionKey;
         if (encrypted.length === 0) return encryptionProblem("decryption failed: Cannot decrypt empty data.");
-        return pass(encrypted, commands.decrypt, keys?.decryptionKey, "decryption failed");
+        return pass(encrypted, commands.decrypt, keys?.decryptionKey, "decryption failed", context);
       },
     };
   },
@@ -33,14 +33,18 @@ async function pass(
   command: readonly string[],
   key: Uint8Array | undefined,
   failed: string,
+  context: ProgramContext,
 ): Promise<Uint8Array | EncryptionProblem> {
   const base64 = (bytes: Uint8Array) => Buffer.from(bytes).toString("base64");
-  const answer = await runProgram({
-    command,
-    magic: "OpenTofu-External-Encryption-Method",
-    noun: { unreadable: "external method", wrong: "external method" },
-    input: JSON.stringify({ ...(key && key.length > 0 && { key: base64(key) }), payload: base64(payload) }),
-  });
+  const answer = await askProgram(
+    {
+      command,
+      magic: "OpenTofu-External-Encryption-Method",
+      noun: { unreadable: "external method", wrong: "external method" },
+      input: JSON.stringify({ ...(key && key.length > 0 && { key: base64(key) }), payload: base64(payload) }),
+    },
+    context,
+  );
   if (answer.kind === "answer") return bytesOf(answer.document.payload) ?? new Uint8Array();
   const fact = failures[answer.stage];
   return encryptionProblem(`${failed}: ${fact} (${answer.message})\n-----\nStderr:\n-------\n${answer.stderr}\n`);

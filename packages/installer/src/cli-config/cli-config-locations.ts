@@ -1,10 +1,9 @@
 import { existsSync } from "node:fs";
-import { homedir } from "node:os";
+import { devNull } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import type { Dialect } from "@landform/dialect";
-
-type Environment = Readonly<Record<string, string | undefined>>;
+import { type Environment, homeDirectory } from "@landform/system";
 
 export interface CliConfigLocations {
   /** The only file, as the user's environment says. */
@@ -26,7 +25,7 @@ export function cliConfigLocations(env: Environment, dialect: Dialect): CliConfi
   if (named !== undefined && named !== "") return { named, files: [] };
   const isTofu = dialect.name === "tofu";
   if (process.platform === "win32") {
-    const base = env.APPDATA ?? homedir();
+    const base = env.APPDATA ?? homeOf(env);
     const names = isTofu ? ["tofu.rc", "terraform.rc"] : ["terraform.rc"];
     return { files: names.map((name) => path.join(base, name)), directory: path.join(base, "terraform.d") };
   }
@@ -35,7 +34,8 @@ export function cliConfigLocations(env: Environment, dialect: Dialect): CliConfi
   const xdg = isTofu && env.XDG_CONFIG_HOME ? path.join(env.XDG_CONFIG_HOME, "opentofu") : undefined;
   if (xdg !== undefined) files.push(path.join(xdg, "tofurc"));
   const usual = path.join(home, ".terraform.d");
-  return { files, directory: xdg !== undefined && !existsSync(usual) ? xdg : usual };
+  if (xdg !== undefined && !existsSync(usual)) return { files, directory: xdg };
+  return home === devNull ? { files: [] } : { files, directory: usual };
 }
 
 /**
@@ -67,11 +67,12 @@ function dataDirectories(env: Environment, dialect: Dialect, home: string): read
 
 /** Where hashes of packages are kept from run to run. */
 export function userCacheDirectory(env: Environment): string {
-  if (process.platform === "win32") return path.join(env.LOCALAPPDATA ?? homedir(), "landform", "cache");
+  if (process.platform === "win32") return path.join(env.LOCALAPPDATA ?? homeOf(env), "landform", "cache");
   if (process.platform === "darwin") return path.join(homeOf(env), "Library", "Caches", "landform");
   return path.join(env.XDG_CACHE_HOME || path.join(homeOf(env), ".cache"), "landform");
 }
 
+/** Without a home directory this is the null device, below which nothing is found or stored. */
 function homeOf(env: Environment): string {
-  return env.HOME || homedir();
+  return homeDirectory(env) ?? devNull;
 }

@@ -1,46 +1,26 @@
-import { spawn } from "node:child_process";
-import { access, constants } from "node:fs/promises";
-import path from "node:path";
+import { type Environment, findProgram as findInPath, runProgram as run } from "@landform/system";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 
-export type Environment = Readonly<Record<string, string | undefined>>;
+export type { Environment };
 
 export interface ProgramOptions {
   readonly directory?: string;
   readonly env: Environment;
 }
 
-/** The full name of a program that the user's `PATH` has. */
-export async function findProgram(name: string, { PATH = "" }: Environment): Promise<string | undefined> {
-  for (const directory of PATH.split(path.delimiter)) {
-    const file = path.join(directory, name);
-    const isThere = await access(file, constants.X_OK).then(
-      () => true,
-      () => false,
-    );
-    if (directory !== "" && isThere) return file;
-  }
-  return undefined;
+/** The absolute path of a program in the user's `PATH`. */
+export async function findProgram(name: string, env: Environment): Promise<string | undefined> {
+  return findInPath(name, { env });
 }
 
-/** Run a program to its end, without a shell and without input; what it says counts when it fails. */
-export function runProgram(
+/** Run a tool such as Git, which may prompt on the terminal. Its output is reported only if it fails. */
+export async function runProgram(
   program: string,
   argv: readonly string[],
-  { directory, env }: ProgramOptions,
+  options: ProgramOptions,
 ): Promise<FetchProblem | undefined> {
-  return new Promise((resolve) => {
-    const child = spawn(program, argv, { cwd: directory, env, stdio: ["ignore", "pipe", "pipe"] });
-    let said = "";
-    const listen = (chunk: Buffer): void => {
-      said += chunk.toString();
-    };
-    child.stdout.on("data", listen);
-    child.stderr.on("data", listen);
-    child.on("error", (error) => resolve(fetchProblem(`error running ${program}: ${error.message}`)));
-    child.on("close", (code) => {
-      if (code === 0) resolve(undefined);
-      else resolve(fetchProblem(`${program} exited with ${code ?? -1}: ${said}`));
-    });
-  });
+  const result = await run(program, argv, { ...options, combinesOutput: true, mayPrompt: true });
+  if (result.kind === "notStarted") return fetchProblem(`error running ${program}: ${result.message}`);
+  if (result.failure === undefined) return undefined;
+  return fetchProblem(`${program} exited with ${result.exitCode}: ${result.stdout}`);
 }

@@ -1,9 +1,6 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { text } from "node:stream/consumers";
-import { codeOf, messageOf, quoted } from "@landform/diagnostics";
+import { quoted } from "@landform/diagnostics";
+import { type Environment, runProgram } from "@landform/system";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "../modules/fetch-problem.js";
-import type { Environment } from "../modules/run-program.js";
 import { isUnreadable, parseDocument, textIn } from "../providers/sources/json-document.js";
 import type { Credentials } from "./credential-settings.js";
 
@@ -31,15 +28,8 @@ export async function helperCredentials(
 }
 
 async function runGet(program: string, input: string, env: Environment): Promise<string | FetchProblem> {
-  try {
-    const child = spawn(program, ["get"], { env });
-    child.stdin.on("error", () => undefined);
-    child.stdin.end(input);
-    const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
-    if (child.exitCode === 0) return stdout;
-    return fetchProblem(stdout.trim() || stderr.trim() || `exit status ${child.exitCode ?? child.signalCode}`);
-  } catch (error) {
-    const reason = codeOf(error) === "ENOENT" ? "executable file not found in $PATH" : messageOf(error);
-    return fetchProblem(`exec: ${quoted(program)}: ${reason}`);
-  }
+  const result = await runProgram(program, ["get"], { env, input, mayPrompt: true });
+  if (result.kind === "notStarted") return fetchProblem(result.message);
+  const { failure, stdout, stderr } = result;
+  return failure === undefined ? stdout : fetchProblem(stdout.trim() || stderr.trim() || failure);
 }

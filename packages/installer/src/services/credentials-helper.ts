@@ -1,7 +1,6 @@
-import { spawn } from "node:child_process";
-import { buffer } from "node:stream/consumers";
 import { messageOf } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import { type Environment, programEnvironment, runProgram } from "@landform/system";
 import type { CliConfig } from "../cli-config/cli-config.js";
 import { findPlugin, userPluginDirectories } from "../find-plugin.js";
 
@@ -10,6 +9,7 @@ export interface CredentialsHelper {
   readonly name: string;
   readonly program: string;
   readonly args: readonly string[];
+  readonly env?: Environment;
 }
 
 export interface HelperError {
@@ -20,13 +20,13 @@ export interface HelperError {
 /** The helper that the CLI configuration names, if its program is in the user's directory of plugins. */
 export async function findCredentialsHelper(
   { credentialsHelper }: CliConfig,
-  env: Readonly<Record<string, string | undefined>>,
+  env: Environment,
   dialect: Dialect,
 ): Promise<CredentialsHelper | undefined> {
   if (credentialsHelper === undefined) return undefined;
   const { name, args } = credentialsHelper;
   const program = await findPlugin("credentials", name, userPluginDirectories(env, dialect));
-  return program === undefined ? undefined : { name, program, args };
+  return program === undefined ? undefined : { name, program, args, env };
 }
 
 /** The token for a host; undefined where the helper has none. */
@@ -59,26 +59,22 @@ export async function storeHelperToken(
   return typeof outcome === "string" ? undefined : outcome;
 }
 
-/** What it prints, or what it complains about. */
-function runHelper(
-  { program, args }: CredentialsHelper,
+/** The helper's standard output. */
+async function runHelper(
+  { program, args, env = {} }: CredentialsHelper,
   verb: "get" | "store" | "forget",
   hostname: string,
   input = "",
 ): Promise<string | HelperError> {
-  return new Promise((resolve) => {
-    const child = spawn(program, [...args, verb, hostname], { stdio: ["pipe", "pipe", "pipe"] });
-    const output = Promise.all([buffer(child.stdout), buffer(child.stderr)]);
-    child.on("error", (error) => resolve(helperError(`failed to run ${program}: ${error.message}`)));
-    child.on("close", (status) => {
-      void output.then(([stdout, stderr]) => {
-        const complaint = stderr.length === 0 ? ", but it produced no error message" : `: ${stderr.toString()}`;
-        resolve(status === 0 ? stdout.toString() : helperError(`error in ${program}${complaint}`));
-      });
-    });
-    child.stdin.on("error", () => undefined);
-    child.stdin.end(input);
+  const result = await runProgram(program, [...args, verb, hostname], {
+    env: programEnvironment(env),
+    input,
+    mayPrompt: true,
   });
+  if (result.kind === "notStarted") return helperError(`failed to run ${program}: ${result.message}`);
+  if (result.failure === undefined) return result.stdout;
+  const reason = result.stderr === "" ? ", but it produced no error message" : `: ${result.stderr}`;
+  return helperError(`error in ${program}${reason}`);
 }
 
 function helperError(message: string): HelperError {

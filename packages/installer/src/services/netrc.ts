@@ -1,6 +1,6 @@
-import { homedir } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { homeDirectory } from "@landform/system";
 import { readFileIfExists } from "../write-file.js";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -9,7 +9,9 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export async function netrcAuthorization(url: URL, env: Environment): Promise<string | undefined> {
   if (url.username !== "" || url.password !== "") return undefined;
   const name = process.platform === "win32" ? "_netrc" : ".netrc";
-  const file = env.NETRC || path.join(env.HOME || homedir(), name);
+  const home = homeDirectory(env);
+  const file = env.NETRC || (home && path.join(home, name));
+  if (!file) return undefined;
   const text = await readFileIfExists(file).catch(() => undefined);
   const entry = text === undefined ? undefined : netrcEntry(text, url.hostname);
   if (entry === undefined) return undefined;

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type Backend, defaultWorkspace, newLockInfo, reasonOf } from "@landform/backends";
@@ -14,6 +14,7 @@ import {
   type StateStore,
   statesEqual,
 } from "@landform/state";
+import { writeInPlace } from "@landform/system";
 
 /** What people are asked before states are copied. */
 export type MigrationQuestion = { readonly from: string; readonly to: string } & (
@@ -207,8 +208,8 @@ async function askAboutBoth(
   try {
     const fromFile = path.join(directory, `1-${encodeURIComponent(from)}.tfstate`);
     const toFile = path.join(directory, `2-${encodeURIComponent(to)}.tfstate`);
-    await writeFile(fromFile, formatStateFile(source.file(), "indented", migration.dialect));
-    await writeFile(toFile, formatStateFile(target.file(), "indented", migration.dialect));
+    await writeInPlace(fromFile, formatStateFile(source.file(), "indented", migration.dialect));
+    await writeInPlace(toFile, formatStateFile(target.file(), "indented", migration.dialect));
     return await migration.ask({ kind: "overOther", from, to, files: { from: fromFile, to: toFile } });
   } finally {
     await rm(directory, { recursive: true, force: true });

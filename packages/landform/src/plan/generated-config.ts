@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
 import { type Diagnostic, fileProblem, quoted } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { ListResults, Plan } from "@landform/plan";
+import { writeInPlace } from "@landform/system";
 
 /** Why configuration can't be generated into `file`: only a new one will do, and only a normal plan imports anything. */
 export function generationProblem(
@@ -65,7 +65,7 @@ async function writeSections(
     ...sections.map(({ text, id }) => `\n${mark}${id === "" ? "" : ` from ${quoted(id)}`}\n${text}\n`),
   ];
   try {
-    await writeFile(file, parts.join(""), { flag: "wx" });
+    await writeInPlace(file, parts.join(""), { mustBeNew: true });
   } catch (error) {
     return { isWritten: false, diagnostics: [notWritten(file, error, dialect)] };
   }

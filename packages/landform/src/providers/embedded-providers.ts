@@ -28,7 +28,8 @@ export function embeddedProviders({ encryption, ...context }: EmbeddedProviderOp
     {
       type: "local",
       version: "2.9.0",
-      create: async () => (await import("@landform/provider-local")).createLocalProvider(resolve(directory)).open(),
+      create: async () =>
+        (await import("@landform/provider-local")).createLocalProvider(resolve(directory), context.env).open(),
     },
     {
       type: "null",

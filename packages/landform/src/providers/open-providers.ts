@@ -1,6 +1,5 @@
 import { createReadStream } from "node:fs";
 import path from "node:path";
-import process from "node:process";
 import { formatProvider, type Provider } from "@landform/addrs";
 import type { ProviderSource } from "@landform/engine";
 import {
@@ -20,6 +19,7 @@ import {
   type SchemaStore,
   unavailableProvider,
 } from "@landform/provider-protocol";
+import { type Environment, programEnvironment } from "@landform/system";
 import { KnownSchemas } from "./known-schemas.js";
 import type { ProviderResolver } from "./resolve-provider.js";
 
@@ -28,12 +28,16 @@ export interface OpenOptions {
   readonly packages: SelectedPackages;
   /** Keeps what providers say about their schemas, by the hash of their package. */
   readonly schemaDirectory: string;
+  /** The working directory of plugin processes. */
+  readonly directory: string;
+  readonly env: Environment;
   /** Where providers write their log. */
   readonly log?: PluginLog;
 }
 
 /** Providers as the engine asks for them. Programs are started, and their packages checked, when one is asked for. */
-export function openProviders({ answers, packages, schemaDirectory, log }: OpenOptions): ProviderSource {
+export function openProviders(options: OpenOptions): ProviderSource {
+  const { answers, packages, schemaDirectory, log } = options;
   const withLog = log === undefined ? {} : { log };
   const known = new KnownSchemas();
   const start = (provider: Provider, directory: string, schemaStore: SchemaStore): ProviderFactory => {
@@ -41,7 +45,14 @@ export function openProviders({ answers, packages, schemaDirectory, log }: OpenO
       const name = formatProvider(provider);
       const executable = await findExecutable(directory, provider);
       if (executable.kind === "missing") return unavailableProvider(name, executable.message);
-      const started = await createPluginProvider({ executable: executable.path, name, schemaStore, ...withLog })();
+      const started = await createPluginProvider({
+        executable: relativeIfInside(options.directory, executable.path),
+        directory: options.directory,
+        env: programEnvironment(options.env),
+        name,
+        schemaStore,
+        ...withLog,
+      })();
       return known.remembering(provider, started);
     };
   };
@@ -49,13 +60,13 @@ export function openProviders({ answers, packages, schemaDirectory, log }: OpenO
     // The hash of a wrapper script does not cover the program that it starts.
     if (lock.hashes.length === 0 || (await isScript(directory, lock.provider))) return createMemorySchemaStore();
     const hash = await packages.hasher.hashOf({ kind: "directory", path: directory });
-    return createDiskSchemaStore(schemaDirectory, hash);
+    return createDiskSchemaStore(schemaDirectory, hash, programEnvironment(options.env));
   };
   const startSelected = (lock: ProviderLock): ProviderFactory => {
     return async () => {
       const problem = await selectedProblem(lock, packages);
       if (problem !== undefined) return unavailableProvider(formatProvider(lock.provider), problem);
-      const directory = fromHere(selectedDirectory(lock, packages));
+      const directory = relativeIfInside(".", selectedDirectory(lock, packages));
       return start(lock.provider, directory, await schemaStoreOf(lock, directory))();
     };
   };
@@ -86,8 +97,8 @@ async function isScript(directory: string, provider: Provider): Promise<boolean>
   return (await start.toArray().catch(() => [])).join("") === "#!";
 }
 
-/** A path in the working directory is shown, and used, as relative to it. */
-function fromHere(directory: string): string {
-  const relative = path.relative(process.cwd(), directory);
-  return relative.startsWith("..") ? directory : relative;
+/** Messages show a path inside `directory` as relative to it. Any other becomes absolute. */
+function relativeIfInside(directory: string, file: string): string {
+  const relative = path.relative(directory, file);
+  return relative.startsWith("..") ? path.resolve(file) : relative;
 }

@@ -2,6 +2,7 @@ import path from "node:path";
 import process from "node:process";
 import { findPlugin, readPluginPath, userPluginDirectories } from "@landform/installer";
 import { createPluginProvisioner, type ProvisionerFactory } from "@landform/provider-protocol";
+import { programEnvironment } from "@landform/system";
 import type { Project } from "../project.js";
 
 /** The plugin `terraform-provisioner-NAME`, from the directories that Terraform searches. */
@@ -9,7 +10,13 @@ export async function findProvisionerPlugin(name: string, project: Project): Pro
   const directories = (await searchPath(project)).map((directory) => path.resolve(project.directory, directory));
   const executable = await findPlugin("provisioner", name, directories);
   if (executable === undefined) return undefined;
-  return createPluginProvisioner({ executable, name, ...(project.pluginLog && { log: project.pluginLog }) });
+  return createPluginProvisioner({
+    executable,
+    name,
+    directory: project.directory,
+    env: programEnvironment(project.env),
+    ...(project.pluginLog && { log: project.pluginLog }),
+  });
 }
 
 /** The directories of `init -plugin-dir` replace all others. */

@@ -7,7 +7,7 @@ import { findProvisionerPlugin } from "./find-provisioner-plugin.js";
 export function provisionersOf(project: Project): ProvisionerSource {
   const builtins = new Map([
     ["file", createFile(project)],
-    ["local-exec", createLocalExec(project.directory)],
+    ["local-exec", createLocalExec(project.directory, project.env)],
     ["remote-exec", createRemoteExec(project)],
   ]);
   return { get: (type) => builtins.get(type), findPlugin: (type) => findProvisionerPlugin(type, project) };

@@ -211,11 +211,11 @@ export class StateSession {
     removeJournal(this.#journalTarget.file);
   }
 
-  /** Obtain the encryption keys before any change is made, so that a key failure cannot prevent saving it. */
+  /** Check the store and obtain the encryption keys before any change is made, so that neither can prevent saving it. */
   async prepareToSave(): Promise<readonly Diagnostic[]> {
     if (this.#isClosed) return [sessionClosed];
     if (this.#unreadJournal === "abandoned") return [unreadJournal("error")];
-    const problems = await this.#encryption.prepare();
+    const problems = [...((await this.#store.checkWritable?.()) ?? []), ...(await this.#encryption.prepare())];
     if (hasErrors(problems)) return problems;
     const cipher = await this.#encryption.journal?.newCipher();
     if (cipher !== undefined && "kind" in cipher)

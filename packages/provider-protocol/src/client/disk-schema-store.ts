@@ -1,7 +1,8 @@
 import { createHash, randomUUID } from "node:crypto";
-import { open, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { open, readFile, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { makeDirectory } from "@landform/diagnostics/node";
+import { writeInPlace } from "@landform/system";
 import type { EncodedSchemas } from "../wire/provider-schemas.js";
 import type { SchemaStore } from "./schema-store.js";
 
@@ -26,7 +27,7 @@ export function createDiskSchemaStore(directory: string, key: string, env: Envir
       const unfinished = `${file}.${randomUUID()}`;
       try {
         await makeDirectory(directory);
-        await writeFile(unfinished, Buffer.concat([prefix, ...formatSchemas(schemas)]));
+        await writeInPlace(unfinished, Buffer.concat([prefix, ...formatSchemas(schemas)]));
         await rename(unfinished, file);
       } catch {
         await rm(unfinished, { force: true }).catch(() => {});

@@ -23,11 +23,16 @@ export interface RunningPlugin {
   readonly close: () => Promise<void>;
 }
 
-/** Start a plugin binary and connect to it. The process is spawned before this function first yields. */
+/** Start a plugin binary and connect to it. */
 export async function launchPlugin(options: PluginOptions): Promise<RunningPlugin | StartFailure> {
-  const { executable, name, log, env = process.env, startTimeoutMs = defaultStartTimeoutMs } = options;
+  const { executable, directory, name, log, env = process.env, startTimeoutMs = defaultStartTimeoutMs } = options;
   const own = (env.TF_DISABLE_PLUGIN_TLS ?? "") === "" ? createSelfSigned(new Date()) : undefined;
-  const child = PluginProcess.start(executable, pluginEnvironment(withLogSettings(env, log), own?.certificate), log);
+  const child = await PluginProcess.start(
+    executable,
+    pluginEnvironment(withLogSettings(env, log), own?.certificate),
+    log,
+    directory,
+  );
   if (!(child instanceof PluginProcess)) return child;
   const [handshake, { createGrpcChannel, isListening }] = await Promise.all([
     child.handshake(startTimeoutMs),

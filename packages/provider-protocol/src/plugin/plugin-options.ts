@@ -4,8 +4,10 @@ import type { ReattachConfig } from "./reattach.js";
 
 /** A provider binary that we start. */
 export interface PluginOptions {
-  /** Path of the binary. */
+  /** Path of the binary. A relative one starts in `directory`. */
   readonly executable: string;
+  /** The plugin's working directory; ours where absent. */
+  readonly directory?: string;
   /** What messages call the provider, such as `registry.opentofu.org/hashicorp/aws`. */
   readonly name: string;
   /** The provider's whole environment, to which the plugin protocol's own variables are added; ours where absent. */

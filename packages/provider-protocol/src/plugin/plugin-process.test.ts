@@ -18,7 +18,7 @@ function program(name: string, content: string | Buffer, mode = 0o755): string {
 }
 
 async function startedBy(file: string, timeoutMs = 20_000): Promise<string> {
-  const started = PluginProcess.start(file, { PATH: process.env.PATH }, undefined);
+  const started = await PluginProcess.start(file, { PATH: process.env.PATH }, undefined);
   if (!(started instanceof PluginProcess)) return started.message;
   const handshake = await started.handshake(timeoutMs);
   await started.end(false);
@@ -46,6 +46,7 @@ describe.skipIf(process.platform === "win32")("PluginProcess", () => {
       script: "echo 'panic: oh no' >&2; exit 2",
       want: /Stack trace from the panics plugin:\n\npanic: oh no\n\nError: The panics plugin crashed!/,
     },
+    { title: "logs to /dev/stderr", script: "echo a >/dev/stderr && echo '1|6|unix|/x|grpc|'", want: /^started$/ },
     { title: "speaks-another", script: "echo '1|7|unix|/x|grpc'; exec sleep 30", want: /Plugin version: 7/ },
   ])("a plugin that $title", async ({ title, script, want }) => {
     const file = program(title.split(" ")[0] ?? "", `#!/bin/sh\n${script}\n`);
@@ -55,17 +56,17 @@ describe.skipIf(process.platform === "win32")("PluginProcess", () => {
   it("logs how a plugin ended", async () => {
     const entries: LogEntry[] = [];
     const file = program("killed", "#!/bin/sh\nkill -KILL $$\n");
-    const started = PluginProcess.start(file, {}, { level: "error", write: (entry) => void entries.push(entry) });
+    const started = await PluginProcess.start(file, {}, { level: "error", write: (entry) => void entries.push(entry) });
     invariant(started instanceof PluginProcess, "a shell script starts");
     await started.handshake();
     expect(entries.map(({ message, fields }) => [message, fields.at(-1)])).toEqual([
-      ["plugin process exited", ["error", "signal: SIGKILL"]],
+      ["plugin process exited", ["error", "signal: killed"]],
     ]);
   });
 
   it("gives the trace of a panic to only one of the calls that fail together", async () => {
     const file = program("dies", "#!/bin/sh\necho '1|6|unix|/tmp/x|grpc|'\necho 'panic: oh no' >&2\nexit 2\n");
-    const started = PluginProcess.start(file, {}, undefined);
+    const started = await PluginProcess.start(file, {}, undefined);
     invariant(started instanceof PluginProcess, "a shell script starts");
     await started.handshake();
     const reports = await Promise.all([started.crashReport(), started.crashReport(), started.crashReport()]);

@@ -1,15 +1,13 @@
-import { type ChildProcess, spawn } from "node:child_process";
-import { Socket } from "node:net";
-import { basename } from "node:path";
+import { basename, resolve as resolvePath } from "node:path";
+import type { Readable } from "node:stream";
+import { type Environment, type RunningProgram, startProgram } from "@landform/system";
 import { binaryFormatOf, isForeign } from "./binary-format.js";
 import { crashReport } from "./crash-report.js";
 import { describeExecutable } from "./describe-executable.js";
-import { errnoMessage } from "./errno-message.js";
 import { type Handshake, type HandshakeError, parseHandshake, unrecognized } from "./handshake.js";
 import { logHostEvent, type PluginLog } from "./plugin-log.js";
 import { StderrLog } from "./stderr-log.js";
 import { within } from "./timeout.js";
-import { guardProcess, type Watchdog } from "./watchdog.js";
 
 export const defaultStartTimeoutMs = 60_000;
 const exitTimeoutMs = 2_000;
@@ -27,59 +25,47 @@ export interface StartFailure {
 /** One process of a plugin: it never outlives ours. */
 export class PluginProcess {
   readonly #executable: string;
-  readonly #child: ChildProcess;
+  readonly #child: RunningProgram;
   readonly #stderr: StderrLog;
   readonly #firstLine: Promise<string | undefined>;
   readonly #exited: Promise<void>;
   readonly #drained: Promise<void>;
-  readonly #watchdog: Watchdog | undefined;
-  #hasExited = false;
   #hasReportedCrash = false;
 
-  private constructor(executable: string, child: ChildProcess, log: PluginLog | undefined) {
+  private constructor(executable: string, child: RunningProgram, log: PluginLog | undefined) {
     this.#executable = executable;
     this.#child = child;
-    this.#watchdog = child.pid === undefined ? undefined : guardProcess(child.pid);
     this.#stderr = new StderrLog(`provider.${basename(executable)}`, log);
     child.stderr?.setEncoding("utf8").on("data", (chunk: string) => this.#stderr.add(chunk));
-    this.#firstLine = firstLineOf(child);
-    this.#exited = new Promise((resolve) => {
-      child.once("exit", resolve).once("error", resolve);
-    }).then(() => {
-      this.#hasExited = true;
-      this.#watchdog?.release();
-      // A process that the plugin started may keep the pipes open, which must not keep ours alive.
-      for (const pipe of [child.stdout, child.stderr]) if (pipe instanceof Socket) pipe.unref();
-    });
-    this.#drained = new Promise((resolve) => {
-      child.once("close", () => {
-        this.#stderr.end();
-        resolve();
-      });
-    });
+    this.#firstLine = firstLineOf(child.stdout);
+    this.#exited = child.exited.then(() => undefined);
+    this.#drained = Promise.all([child.drained, child.exited]).then(() => this.#stderr.end());
   }
 
-  static start(
+  /** A relative `executable` starts in `directory`, the plugin's working directory. */
+  static async start(
     executable: string,
-    env: Readonly<Record<string, string | undefined>>,
+    env: Environment,
     log: PluginLog | undefined,
-  ): PluginProcess | StartFailure {
-    const format = binaryFormatOf(executable);
-    if (format !== undefined && isForeign(format)) return notRunnable(executable, "exec format error");
-    const child = spawnChild(executable, env);
-    if (!isChild(child)) return notRunnable(executable, errnoMessage(child));
-    if (child.pid !== undefined) logLifetime(child, child.pid, log);
-    return new PluginProcess(executable, child, log);
+    directory = ".",
+  ): Promise<PluginProcess | StartFailure> {
+    const file = resolvePath(directory, executable);
+    const format = binaryFormatOf(file);
+    if (format !== undefined && isForeign(format)) {
+      return { kind: "startFailure", message: `fork/exec ${executable}: exec format error` };
+    }
+    const child = await startProgram(file, [], { env, directory, isGuarded: true });
+    if (child.kind === "notStarted") {
+      return { kind: "startFailure", message: child.message.replace(file, () => executable) };
+    }
+    logLifetime(child, executable, log);
+    return new PluginProcess(file, child, log);
   }
 
-  /** Wait until the plugin says where it listens. It is killed where it does not, or not in a way we know. */
+  /** Wait for the plugin's address. It is killed if it gives none, or one that cannot be used. */
   async handshake(timeoutMs: number = defaultStartTimeoutMs): Promise<Handshake | StartFailure> {
-    const failed = new Promise<NodeJS.ErrnoException>((resolve) => this.#child.once("error", resolve));
-    const first = await within(timeoutMs, Promise.race([this.#firstLine, failed]));
+    const first = await within(timeoutMs, this.#firstLine);
     if (first === "timeout") return this.#fail("timeout while waiting for plugin to start");
-    if (first instanceof Error) {
-      return notRunnable(this.#executable, errnoMessage(first));
-    }
     if (first === undefined) return this.#fail(await this.#earlyExit());
     const handshake = parseHandshake(first);
     return isHandshakeError(handshake) ? this.#fail(this.#explained(handshake)) : handshake;
@@ -98,16 +84,20 @@ export class PluginProcess {
     return this.#exited;
   }
 
-  /** Wait for an end that was asked for, or bring it about. */
+  /** Wait for the exit if the plugin was asked to stop, then kill what is left. */
   async end(wasAsked: boolean): Promise<void> {
-    if (!wasAsked || (await within(exitTimeoutMs, this.#exited)) === "timeout") await this.kill();
+    if (wasAsked) await within(exitTimeoutMs, this.#exited);
+    await this.kill();
   }
 
+  /** Leaves no process and no open pipe. */
   async kill(): Promise<void> {
-    if (this.#hasExited) return;
-    if (this.#watchdog !== undefined) await within(exitTimeoutMs, this.#watchdog.trigger());
-    this.#child.kill("SIGKILL");
+    await within(exitTimeoutMs, this.#child.kill());
     await within(exitTimeoutMs, this.#exited);
+    // A process that the plugin started may keep the pipes open.
+    await within(drainTimeoutMs, this.#drained);
+    this.#child.closePipes();
+    await this.#child.drained;
   }
 
   async #fail(message: string): Promise<StartFailure> {
@@ -130,12 +120,11 @@ export class PluginProcess {
 }
 
 /** The log is the only place that shows why a plugin ended without a panic, such as being killed for its memory. */
-function logLifetime(child: ChildProcess, pid: number, log: PluginLog | undefined): void {
-  logHostEvent(log, "debug", "plugin started", { path: child.spawnfile, pid });
-  child.once("exit", (code, signal) => {
-    const error = signal === null ? `exit status ${code}` : `signal: ${signal}`;
-    const fields = { plugin: child.spawnfile, id: pid, ...(code !== 0 && { error }) };
-    logHostEvent(log, code === 0 ? "info" : "error", "plugin process exited", fields);
+function logLifetime({ pid, exited }: RunningProgram, path: string, log: PluginLog | undefined): void {
+  logHostEvent(log, "debug", "plugin started", { path, pid });
+  void exited.then(({ failure }) => {
+    const fields = { plugin: path, id: pid, ...(failure !== undefined && { error: failure }) };
+    logHostEvent(log, failure === undefined ? "info" : "error", "plugin process exited", fields);
   });
 }
 
@@ -143,27 +132,8 @@ function isHandshakeError(result: Handshake | HandshakeError): result is Handsha
   return "kind" in result;
 }
 
-function spawnChild(
-  executable: string,
-  env: Readonly<Record<string, string | undefined>>,
-): ChildProcess | NodeJS.ErrnoException {
-  try {
-    return spawn(executable, [], { env, stdio: ["ignore", "pipe", "pipe"], windowsHide: true });
-  } catch (error) {
-    return error instanceof Error ? error : new Error(String(error));
-  }
-}
-
-function isChild(spawned: ChildProcess | NodeJS.ErrnoException): spawned is ChildProcess {
-  return !(spawned instanceof Error);
-}
-
-function notRunnable(executable: string, reason: string): StartFailure {
-  return { kind: "startFailure", message: `fork/exec ${executable}: ${reason}` };
-}
-
 /** Undefined when the output ends without one. What follows it is read and dropped. */
-function firstLineOf(child: ChildProcess): Promise<string | undefined> {
+function firstLineOf(stdout: Readable | undefined): Promise<string | undefined> {
   return new Promise((resolve) => {
     let text = "";
     const onData = (chunk: string): void => {
@@ -171,9 +141,9 @@ function firstLineOf(child: ChildProcess): Promise<string | undefined> {
       const end = text.indexOf("\n");
       if (end === -1 && text.length < longestHandshake) return;
       resolve(end === -1 ? text : text.slice(0, end));
-      child.stdout?.off("data", onData).resume();
+      stdout?.off("data", onData).resume();
     };
-    child.stdout
+    stdout
       ?.setEncoding("utf8")
       .on("data", onData)
       .once("end", () => resolve(text === "" ? undefined : text));

@@ -31,7 +31,7 @@ export function lookUpProgram(name: string, search: ProgramSearch): string | Not
   const hasDirectory = (isWindows ? /[:\\/]/ : /\//).test(name);
   const folders = hasDirectory ? ["."] : searchPath(env, platform);
   let failure: unknown;
-  for (const file of folders.flatMap((folder) => names.map((each) => path.resolve(directory, folder, each)))) {
+  for (const file of folders.flatMap((folder) => names.map((each) => resolvePath(directory, folder, each)))) {
     try {
       if (!statSync(file).isFile()) throw Object.assign(new Error("not a file"), { code: "EACCES" });
       if (!isWindows) accessSync(file, constants.X_OK);
@@ -42,6 +42,12 @@ export function lookUpProgram(name: string, search: ProgramSearch): string | Not
   }
   if (hasDirectory) return notStarted(`fork/exec ${name}`, failure);
   return notStarted(`exec: ${quoted(name)}`, `executable file not found in ${isWindows ? "%PATH%" : "$PATH"}`);
+}
+
+/** `path.resolve` would remove `link/..` by its text, where POSIX follows the link first. */
+function resolvePath(...parts: readonly string[]): string {
+  if (process.platform === "win32" || !parts.some((part) => part.includes(".."))) return path.resolve(...parts);
+  return parts.reduce((base, part) => (path.isAbsolute(part) ? part : `${base}/${part}`), process.cwd());
 }
 
 function searchPath(env: Environment, platform: NodeJS.Platform): readonly string[] {

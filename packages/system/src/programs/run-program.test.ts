@@ -39,10 +39,10 @@ describe("runProgram", () => {
     { program: "/etc/passwd", message: "fork/exec /etc/passwd: permission denied" },
     { program: "sh", directory: "/absent", message: "chdir /absent: no such file or directory" },
     { program: "sh", directory: "/etc/passwd", message: "chdir /etc/passwd: not a directory" },
-    { program: "sh", argument: "secret\0", message: "an argument contains a NUL character" },
+    { program: "sh", argument: "secret\0", message: "fork/exec: an argument contains a NUL character" },
     { program: "sh", argument: "x".repeat(3_000_000), message: "fork/exec sh: argument list too long" },
   ])("reports $message", async ({ program, argument = "", directory, message }) => {
-    expect(await runProgram(program, [argument], { env, directory })).toEqual({ kind: "notStarted", message });
+    expect(await runProgram(program, [argument], { env, directory })).toMatchObject({ kind: "notStarted", message });
   });
 
   it.skipIf(!existsSync("/proc/self/fd"))("leaves no descriptor, child or listener (needs /proc)", async () => {

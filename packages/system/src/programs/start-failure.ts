@@ -5,11 +5,14 @@ export interface NotStarted {
   readonly kind: "notStarted";
   /** In the form that Go programs print: `fork/exec ./x: permission denied`. */
   readonly message: string;
+  /** The end of `message`, which quotes no argument: `permission denied`. */
+  readonly reason: string;
 }
 
 /** `step` is what failed, such as `chdir sub`; `error` is what Node threw. */
 export function notStarted(step: string, error: unknown): NotStarted {
-  return { kind: "notStarted", message: `${step}: ${reasons.get(codeOf(error)) ?? messageOf(error)}` };
+  const reason = reasons.get(codeOf(error)) ?? (codeOf(error) || messageOf(error));
+  return { kind: "notStarted", message: `${step}: ${reason}`, reason };
 }
 
 const reasons: ReadonlyMap<string, string> = new Map([

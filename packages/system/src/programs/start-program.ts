@@ -62,7 +62,7 @@ export async function startProgram(
 function inputProblem(program: string, args: readonly string[], options: StartOptions): NotStarted | undefined {
   const { env, directory } = options;
   if ([program, ...args, directory, ...Object.entries(env).flat()].some((text) => text?.includes("\0"))) {
-    return { kind: "notStarted", message: "an argument contains a NUL character" };
+    return notStarted("fork/exec", "an argument contains a NUL character");
   }
   if (directory === undefined) return undefined;
   try {

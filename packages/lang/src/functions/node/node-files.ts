@@ -1,7 +1,7 @@
 import { type Dirent, readdirSync, readFileSync, type Stats, statSync } from "node:fs";
-import { homedir } from "node:os";
 import { codeOf } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
+import { homeDirectory } from "@landform/system";
 import type { DirectoryEntry, FileAccess, FileKind, FileProblem } from "../file-access.js";
 
 /** How Go's syscall package says it. */
@@ -43,7 +43,7 @@ export const nodeFiles: FileAccess = {
     }
   },
   workingDirectory,
-  homeDirectory: () => homedir() || undefined,
+  homeDirectory: () => homeDirectory(),
 };
 
 function entryOf(entry: Dirent): DirectoryEntry {

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { replaceFile } from "./write-file.js";
+import { replaceFile } from "./replace-file.js";
 
 function folder(): string {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-write-"));
