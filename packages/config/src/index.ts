@@ -39,6 +39,7 @@ export {
   type ResolveModule,
 } from "./load/load-config.js";
 export { nodeConfigFiles } from "./load/node-config-files.js";
+export { type ParsedFile, parseFile } from "./load/parse-file.js";
 export type {
   BackendConfig,
   CheckConfig,

@@ -160,10 +160,12 @@ export { rangeOf, type ValueRange } from "./values/range.js";
 export { refine, refineNotNull, unknownValue } from "./values/refine.js";
 export { safePrefix } from "./values/safe-prefix.js";
 export { setValue } from "./values/set-value.js";
+export { checkLength, checkSize, joinWithinLimit, sizeOf, valueLimits } from "./values/size.js";
 export {
   type CapsuleRaw,
   containsMarks,
   containsUnknown,
+  innerFlags,
   type KnownValue,
   type Mark,
   type Marks,

@@ -1,7 +1,7 @@
 import type { Diagnostic } from "./diagnostic.js";
 import { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
 import { operandLines } from "./operand-lines.js";
-import { type Snippet, type SourceLookup, snippetOf, splitHighlight } from "./snippet.js";
+import { type Snippet, type SourceLookup, shownDetail, snippetOf, splitHighlight } from "./snippet.js";
 import type { TextStyle } from "./style.js";
 import { wrapParagraphs } from "./wrap.js";
 
@@ -28,7 +28,9 @@ export function renderDiagnostic(diagnostic: Diagnostic, options: RenderOptions)
   lines.push(...locationLines(diagnostic, options));
   const { extra } = diagnostic;
   const origin = extra?.kind === "deprecatedValue" ? `  The deprecation originates from ${extra.origin}` : "";
-  const text = [origin, diagnostic.detail, diagnostic.note ?? ""].filter((part) => part !== "").join("\n\n");
+  const text = [origin, shownDetail(diagnostic, options.sources), diagnostic.note ?? ""]
+    .filter((part) => part !== "")
+    .join("\n\n");
   if (text !== "") {
     const width = options.width === 0 ? 0 : options.width - (framed ? 3 : 1);
     lines.push(...wrapParagraphs(escapeMessage(text), width).split("\n"));

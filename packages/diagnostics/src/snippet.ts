@@ -7,6 +7,8 @@ export interface SourceLookup {
   source(filename: string): SourceText | undefined;
   /** The header of the block around a byte offset, as in `resource "aws_instance" "web"`. */
   blockContext?(filename: string, byte: number): string | undefined;
+  /** Whether one of the lines from `first` to `last` (1-based) may contain a secret. */
+  hasSecret?(filename: string, first: number, last: number): boolean;
 }
 
 /** The lines that a diagnostic is about. Offsets are bytes in `code`. */
@@ -21,6 +23,29 @@ export interface Snippet {
 
 /** `undefined` where the diagnostic has no subject or its file is not at hand. */
 export function snippetOf(diagnostic: Diagnostic, sources: SourceLookup): Snippet | undefined {
+  const snippet = fullSnippet(diagnostic, sources);
+  if (snippet === undefined || !showsSecret(diagnostic, sources)) return snippet;
+  return { ...snippet, code: hiddenCode, highlightStart: 0, highlightEnd: 0 };
+}
+
+const hiddenCode = "(not shown: it may contain a sensitive value)";
+
+/** The detail of `diagnostic`, without the words that it quotes from a line with a secret. Names stay. */
+export function shownDetail(diagnostic: Diagnostic, sources: SourceLookup): string {
+  if (!showsSecret(diagnostic, sources)) return diagnostic.detail;
+  const values = fullSnippet(diagnostic, sources)?.code.replace(/(^|[{,])\s*"?[\w-]+"?\s*[=:]/gm, "$1") ?? "";
+  return diagnostic.detail.replace(/"(\w[^"]+)"/g, (text, word) =>
+    values.includes(word) ? "(sensitive value)" : text,
+  );
+}
+
+function showsSecret({ subject, context }: Diagnostic, sources: SourceLookup): boolean {
+  if (subject === undefined) return false;
+  const { start, end } = rangeBetween(context ?? subject, subject);
+  return sources.hasSecret?.(subject.filename, start.line, end.line) === true;
+}
+
+function fullSnippet(diagnostic: Diagnostic, sources: SourceLookup): Snippet | undefined {
   const { subject } = diagnostic;
   const source = subject && sources.source(subject.filename);
   if (subject === undefined || source === undefined) return undefined;

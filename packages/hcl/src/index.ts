@@ -69,6 +69,7 @@ export {
   parseTemplate,
   parseTraversal,
 } from "./parse/parse.js";
+export { savedTextError } from "./parse/saved-text-error.js";
 export { isValidIdentifier } from "./scan/characters.js";
 export { didYouMean, nearbyName, nearestName } from "./suggestions.js";
 export type {

@@ -7,7 +7,7 @@ import {
   typeToJson,
   type Value,
 } from "@landform/cty";
-import { type Diagnostic, type SourceLookup, type SourceRange, snippetOf } from "@landform/diagnostics";
+import { type Diagnostic, type SourceLookup, type SourceRange, shownDetail, snippetOf } from "@landform/diagnostics";
 import type { Dialect } from "@landform/hcl";
 import { functionSignatures, type ParameterSignature } from "@landform/lang";
 import type { Json } from "./json.js";
@@ -88,13 +88,13 @@ export interface FunctionParameterDocument {
 }
 
 export function diagnosticDocument(diagnostic: Diagnostic, sources: SourceLookup): DiagnosticDocument {
-  const { severity, summary, detail, address, subject, extra } = diagnostic;
+  const { severity, summary, address, subject, extra } = diagnostic;
   const snippet = snippetDocument(diagnostic, sources);
   const difference = differenceDocument(diagnostic);
   return {
     severity,
     summary,
-    detail,
+    detail: shownDetail(diagnostic, sources),
     ...(address !== undefined && { address }),
     ...(subject !== undefined && { range: rangeDocument(subject) }),
     ...(snippet !== undefined && { snippet }),

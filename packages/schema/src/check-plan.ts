@@ -1,4 +1,4 @@
-import { intValue, nullValue, type Path, rawEquals, type Type, type Value } from "@landform/cty";
+import { innerFlags, intValue, nullValue, type Path, rawEquals, type Type, type Value } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import type { AttributeSchema, BlockSchema, NestedAttributeType, NestedBlockSchema } from "./block-schema.js";
 import { type ObjectSchema, shapeOf } from "./block-shape.js";
@@ -156,7 +156,7 @@ function couldShrinkTo(planned: Value, config: Value): boolean {
 }
 
 function isNotWhollyKnown(value: Value): boolean {
-  return value.kind === "unknown" || (value.kind === "known" && value.inner !== 0);
+  return value.kind === "unknown" || (value.kind === "known" && (value.inner & innerFlags) !== 0);
 }
 
 const unknownElement =

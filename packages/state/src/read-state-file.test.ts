@@ -16,7 +16,6 @@ describe("readStateFile, on what is no state of a format we know", () => {
     { source: `{"version":4,"serial":1`, at: 23 },
     { source: `hello`, at: 1 },
     { source: ` `, at: 1 },
-    { source: `\ufeff{"version":4}`, at: 1 },
     { source: `{"version":4} x`, at: 15 },
     { source: `{"é":1,x`, at: 9 },
   ])("syntax: $source", ({ source, at }) => {

@@ -1,6 +1,15 @@
 import { parseVersion } from "@landform/addrs";
-import { type Diagnostic, DiagnosticList, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  formatMebibytes,
+  limits,
+  lookalikeOf,
+  quoted,
+  type WithDiagnostics,
+} from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import { firstInvalidByte, plainUtf8 } from "@landform/system";
 import { decodeDocument } from "./decode-document.js";
 import { readDocument, type StateDocument } from "./document.js";
 import type { JsonFailure } from "./json-reader.js";
@@ -8,15 +17,29 @@ import { isUpgradeError, upgradeDocument } from "./legacy/upgrade-document.js";
 import type { StateFile } from "./state.js";
 
 /**
- * Read a state snapshot of format 4, or of 1 to 3, which are upgraded. An empty `source` is no snapshot: undefined,
+ * Read a state snapshot of format 4, or of 1 to 3, which are upgraded. It may be in UTF-16 or have a byte order mark.
+ * An empty `source` is no snapshot: undefined,
  * as after an error. Attributes of objects are not decoded, only checked to be JSON.
  */
 export function readStateFile(source: Uint8Array, dialect: Dialect): WithDiagnostics<StateFile | undefined> {
   if (source.length === 0) return { value: undefined, diagnostics: [] };
+  if (source.length > limits.stateBytes) return { value: undefined, diagnostics: [tooLarge] };
   const diags = new DiagnosticList();
-  const value = readText(new TextDecoder("utf-8", { ignoreBOM: true }).decode(source), dialect, diags);
+  const bytes = plainUtf8(source);
+  const value = readText(new TextDecoder().decode(bytes), dialect, diags);
+  const invalid = diags.hasErrors ? undefined : firstInvalidByte(bytes);
+  if (invalid !== undefined) {
+    const detail = `The state is not valid UTF-8 at byte offset ${invalid}, so its invalid bytes are read as U+FFFD. If an editor saved it in Windows-1252 or a similar encoding, convert it to UTF-8 before the next apply.`;
+    diags.add({ severity: "warning", summary: "Invalid character encoding", detail });
+  }
   return { value: diags.hasErrors ? undefined : value, diagnostics: diags.items };
 }
+
+const tooLarge: Diagnostic = {
+  severity: "error",
+  summary: "State too large",
+  detail: `The state is larger than the limit of ${formatMebibytes(limits.stateBytes)}. Split it between several configurations.`,
+};
 
 function readText(text: string, dialect: Dialect, diags: DiagnosticList): StateFile | undefined {
   if (text.startsWith("tfstate")) {
@@ -47,6 +70,12 @@ function checkVersion(
 ): number | undefined {
   const { version } = document;
   const broken = failure?.kind === "syntax";
+  const lookalike = broken ? lookalikeOf(text.charAt(failure.offset)) : undefined;
+  if (broken && lookalike !== undefined) {
+    const line = text.slice(0, failure.offset).split("\n").length;
+    diags.add(unsupportedFormat(`Line ${line} of the state file contains ${lookalike.name}. ${lookalike.advice}`));
+    return undefined;
+  }
   if (broken) {
     const offset = Buffer.byteLength(text.slice(0, failure.offset)) + (failure.atEnd ? 0 : 1);
     diags.add(unsupportedFormat(`The state file could not be parsed as JSON: syntax error at byte offset ${offset}.`));
@@ -66,7 +95,7 @@ const encryptedDetail = "This state file is encrypted and can not be read withou
 
 /** Is it a document around an encrypted state, as OpenTofu has it? */
 export function isEncryptedState(stored: Uint8Array): boolean {
-  return isEncryptedText(new TextDecoder().decode(stored));
+  return stored.length <= limits.stateBytes && isEncryptedText(new TextDecoder().decode(stored));
 }
 
 function isEncryptedText(text: string): boolean {

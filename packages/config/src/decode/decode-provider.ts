@@ -15,7 +15,7 @@ import { decodeString } from "./literal.js";
 import { badNameDetail } from "./names.js";
 import { reportReservedBlocks, withEscapeBlock } from "./special-blocks.js";
 import { withFeatureNotes } from "./unsupported-features.js";
-import { decodeVersionRequirement } from "./version-requirement.js";
+import { decodeVersionRequirement, providerRequirement } from "./version-requirement.js";
 
 /** A `provider` block as written: what was not given has no key. */
 export interface ProviderBlock {
@@ -59,7 +59,7 @@ export function decodeProvider(block: Block, context: DecodeContext, diags: Diag
       subject: version.expression.range,
     });
   }
-  const versionConstraint = version && decodeVersionRequirement(version, diags);
+  const versionConstraint = version && providerRequirement(decodeVersionRequirement(version, diags), diags);
   const forEach = hasFeature(context.dialect, "providerForEach") ? attributes.get("for_each")?.expression : undefined;
   if (forEach !== undefined && alias === undefined) {
     const detail = "The for_each argument is allowed only for provider configurations with an alias.";

@@ -23,7 +23,7 @@ import {
 import type { RequiredProvider, VersionRequirement } from "../module.js";
 import type { DecodeContext } from "./decode-context.js";
 import { checkLocalName } from "./decode-provider-ref.js";
-import { decodeVersionRequirement } from "./version-requirement.js";
+import { decodeVersionRequirement, providerRequirement } from "./version-requirement.js";
 
 /** A `required_providers` block. */
 export interface RequiredProvidersBlock {
@@ -79,7 +79,7 @@ function decodeShortEntry(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): RequiredProvider | undefined {
-  const requirement = decodeVersionRequirement(attribute, diags);
+  const requirement = providerRequirement(decodeVersionRequirement(attribute, diags), diags);
   const source = impliedSource(attribute, context, diags);
   if (source === undefined) return undefined;
   return {
@@ -157,7 +157,9 @@ function decodeVersion(value: Expression, attribute: Attribute, diags: Diagnosti
     return undefined;
   }
   const constraints = parseConstraints(text);
-  if (constraints !== undefined) return { constraint: text, constraints, range: attribute.range };
+  if (constraints !== undefined) {
+    return providerRequirement({ constraint: text, constraints, range: attribute.range }, diags);
+  }
   const detail = "This string does not use correct version constraint syntax.";
   diags.add({ severity: "error", summary, detail, subject: value.range });
   return undefined;

@@ -1,6 +1,6 @@
-import { parseConstraints } from "@landform/addrs";
+import { isConstraintError, parseConstraints, parseProviderConstraints } from "@landform/addrs";
 import { asString, convert, isConversionError, string, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
 import { type Attribute, evaluate } from "@landform/hcl";
 import type { VersionRequirement } from "../module.js";
 
@@ -39,5 +39,18 @@ export function versionRequirementOf(
   if (constraints !== undefined) return { constraint, constraints, range: attribute.range };
   const detail = "This string does not use correct version constraint syntax.";
   diags.add({ severity: "error", summary, detail, subject });
+  return undefined;
+}
+
+/** `requirement` if it also follows the stricter syntax for providers, by which the installer reads it. */
+export function providerRequirement(
+  requirement: VersionRequirement | undefined,
+  diags: DiagnosticSink,
+): VersionRequirement | undefined {
+  if (requirement === undefined) return undefined;
+  const parsed = parseProviderConstraints(requirement.constraint);
+  if (!isConstraintError(parsed)) return requirement;
+  const detail = `${quoted(requirement.constraint)} is not a valid provider version constraint: ${parsed.message}.`;
+  diags.add({ severity: "error", summary: "Invalid version constraint", detail, subject: requirement.range });
   return undefined;
 }

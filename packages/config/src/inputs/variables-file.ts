@@ -1,17 +1,22 @@
 import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
-import { type Body, justAttributes, parseConfig, parseJson, partialContentOf } from "@landform/hcl";
+import { type Body, justAttributes, partialContentOf } from "@landform/hcl";
+import { decodeText } from "@landform/system";
+import { parseFile } from "../load/parse-file.js";
 import type { RawInput } from "./input-value.js";
 
-/** Read a `.tfvars` or `.tfvars.json` file; a file of another name is JSON if it starts with a brace. */
+/**
+ * Read a `.tfvars` or `.tfvars.json` file; a file of another name is JSON if it starts with a brace. `sources` receives
+ * the text that diagnostics refer to.
+ */
 export function parseVariablesFile(
   content: Uint8Array,
   filename: string,
   diags: DiagnosticSink,
+  sources?: Map<string, Uint8Array>,
 ): ReadonlyMap<string, RawInput> {
   const problems = new DiagnosticList();
-  const { value: body, diagnostics } = isJson(content, filename)
-    ? parseJson(content, filename)
-    : parseConfig(content, filename);
+  const { value: body, diagnostics, source } = parseFile(content, filename, isJson(content, filename));
+  sources?.set(filename, source);
   problems.addAll(diagnostics);
   reportDeclarations(body, filename, problems);
   const values = new Map<string, RawInput>();
@@ -31,7 +36,7 @@ export function isAutoVariablesFile(name: string): boolean {
 
 function isJson(content: Uint8Array, filename: string): boolean {
   if (filename.endsWith(".json")) return true;
-  return !filename.endsWith(".tfvars") && new TextDecoder().decode(content).trimStart().startsWith("{");
+  return !filename.endsWith(".tfvars") && decodeText(content.subarray(0, 4096)).trimStart().startsWith("{");
 }
 
 function reportDeclarations(body: Body, filename: string, diags: DiagnosticSink): void {

@@ -1,6 +1,5 @@
 import { cleanPath } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { parseConfig, parseJson } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { type DecodedFile, decodeFile, decodeQueryFile } from "../decode/decode-file.js";
 import { addFile, addRequiredProviders } from "../merge/add-file.js";
@@ -8,6 +7,7 @@ import { emptyDraft, type ModuleDraft } from "../merge/module-draft.js";
 import { overrideFile, overrideRequiredProviders } from "../merge/override-file.js";
 import type { ConfigFiles } from "./config-files.js";
 import { isQueryFile, selectFiles, selectQueryFiles } from "./file-selection.js";
+import { parseFile } from "./parse-file.js";
 import { incompatibilities } from "./version-requirements.js";
 
 /** Each file that was read, by its path as messages have it. Filled while loading. */
@@ -77,9 +77,9 @@ async function readFile(path: string, files: ConfigFiles, context: DecodeContext
     problems.add({ severity: "error", summary: "Failed to read file", detail });
     return { decoded: undefined, syntaxProblems: [], problems };
   }
-  sources.set(path, bytes);
-  // Files whose names end in `.json` are JSON. What could be made out is read in spite of syntax errors.
-  const { value, diagnostics } = path.endsWith(".json") ? parseJson(bytes, path) : parseConfig(bytes, path);
+  const { value, diagnostics, source } = parseFile(bytes, path);
+  sources.set(path, source);
+  // What the parser recovered is decoded in spite of syntax errors.
   const decoded = isQueryFile(path)
     ? decodeQueryFile(value, context, problems)
     : decodeFile(value, path, context, problems);

@@ -1,5 +1,7 @@
-import { closeSync, constants, fstatSync, openSync, readFileSync } from "node:fs";
+import { closeSync, constants, fstatSync, openSync } from "node:fs";
 import { readdir, realpath } from "node:fs/promises";
+import { limits } from "@landform/diagnostics";
+import { readBounded, storedPath } from "@landform/system";
 import type { ConfigFiles } from "./config-files.js";
 
 /**
@@ -14,9 +16,9 @@ export const nodeConfigFiles: ConfigFiles = {
   async read(path) {
     try {
       // Waiting for somebody to write to a pipe would be waiting forever.
-      const file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+      const file = openSync(storedPath(path), constants.O_RDONLY | constants.O_NONBLOCK);
       try {
-        return fstatSync(file).isFile() ? readFileSync(file) : undefined;
+        return fstatSync(file).isFile() ? readBounded(file, limits.sourceFileBytes) : undefined;
       } finally {
         closeSync(file);
       }

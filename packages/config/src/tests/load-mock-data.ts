@@ -1,9 +1,9 @@
 import { cleanPath } from "@landform/addrs";
 import { type DiagnosticSink, formatRange } from "@landform/diagnostics";
-import { parseConfig, parseJson } from "@landform/hcl";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ConfigFiles } from "../load/config-files.js";
 import { isIgnored } from "../load/file-selection.js";
+import { parseFile } from "../load/parse-file.js";
 import { decodeMockFile, type MockData } from "./decode-mock-provider.js";
 import { defaultsKey, mockBlock, overrideKey, repeatsIn } from "./repeated-blocks.js";
 import type { MockDefaults, MockProvider, OverrideResource } from "./test-file.js";
@@ -36,9 +36,12 @@ export async function withMockData(
   for (const name of names.filter(isMockFile).sort()) {
     const path = cleanPath(`${directory}/${name}`);
     const bytes = await files.read(path);
-    if (bytes === undefined) continue;
-    sources.set(path, bytes);
-    const { value: body, diagnostics } = name.endsWith(".json") ? parseJson(bytes, path) : parseConfig(bytes, path);
+    if (bytes === undefined) {
+      diags.add({ severity: "error", summary: "Failed to read file", detail: `The file "${path}" could not be read.` });
+      continue;
+    }
+    const { value: body, diagnostics, source } = parseFile(bytes, path);
+    sources.set(path, source);
     for (const diagnostic of diagnostics) diags.add(diagnostic);
     found.push(decodeMockFile(body, context, diags));
   }

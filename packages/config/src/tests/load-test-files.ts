@@ -1,10 +1,10 @@
 import { cleanPath } from "@landform/addrs";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { parseConfig, parseJson } from "@landform/hcl";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ConfigFiles } from "../load/config-files.js";
 import { isIgnored } from "../load/file-selection.js";
+import { parseFile } from "../load/parse-file.js";
 import { decodeTestFile } from "./decode-test-file.js";
 import { withMockData } from "./load-mock-data.js";
 import type { MockProvider, TestFile } from "./test-file.js";
@@ -82,8 +82,8 @@ async function loadOne(
     diags.add({ severity: "error", summary: "Failed to read file", detail });
     return { value: undefined, diagnostics: diags.items };
   }
-  sources.set(path, bytes);
-  const { value: body, diagnostics } = path.endsWith(".json") ? parseJson(bytes, path) : parseConfig(bytes, path);
+  const { value: body, diagnostics, source } = parseFile(bytes, path);
+  sources.set(path, source);
   diags.addAll(diagnostics);
   const context = { dialect, isOverride: false, deferred: diags, mockScope };
   const file = decodeTestFile(body, context, diags);

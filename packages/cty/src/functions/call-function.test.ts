@@ -7,6 +7,7 @@ import { dynamicUnknown, listValue, numberValue, stringValue } from "../values/c
 import { asNumber, isKnown } from "../values/inspect.js";
 import { withMark } from "../values/marks.js";
 import { refineNotNull, unknownValue } from "../values/refine.js";
+import { valueLimits } from "../values/size.js";
 import { callFunction, returnTypeOf } from "./call-function.js";
 import { argumentError, type CtyFunction, functionError, type Parameter } from "./function.js";
 
@@ -66,7 +67,7 @@ describe("callFunction", () => {
 
   it("reports results that no string could hold", () => {
     const endless: CtyFunction = { ...describeArgument, call: () => stringValue("a".repeat(2 ** 30)) };
-    expect(callFunction(endless, [value(1)])).toEqual(functionError("the result would be too long"));
+    expect(callFunction(endless, [value(1)])).toEqual(functionError(`the result would be too long: ${valueLimits}`));
   });
 
   it("leaves known results as they are", () => {

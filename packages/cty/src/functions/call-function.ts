@@ -6,6 +6,7 @@ import { dynamicUnknown } from "../values/construct.js";
 import { unionMarks, withMarks } from "../values/marks.js";
 import { withoutMarksDeep } from "../values/marks-deep.js";
 import { unknownValue } from "../values/refine.js";
+import { checkSize, sizeOf, valueLimits } from "../values/size.js";
 import { type Marks, noMarks, type Value } from "../values/value.js";
 import { argumentError, type CtyFunction, type FunctionError, functionError, type Parameter } from "./function.js";
 
@@ -27,13 +28,15 @@ export function callFunction(fn: CtyFunction, args: readonly Value[]): Value | F
   return withMarks(refined, marks);
 }
 
-/** Results that are longer than any string, array or integer of JavaScript are the caller's mistake. */
+/** Results beyond our limits, or those of JavaScript, are the caller's mistake. */
 function callWithinLimits(fn: CtyFunction, values: readonly Value[], type: Type): Value | FunctionError {
   try {
-    return fn.call(values, type);
+    const result = fn.call(values, type);
+    if (result.kind === "known") checkSize(sizeOf(result));
+    return result;
   } catch (error) {
     if (engineLimitOf(error) !== "size") throw error;
-    return functionError("the result would be too long");
+    return functionError(`the result would be too long: ${valueLimits}`);
   }
 }
 

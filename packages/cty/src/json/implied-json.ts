@@ -9,8 +9,8 @@ import {
   tupleOf,
   typesEqual,
 } from "../types/type.js";
-import { boolValue, dynamicNull, normalizeString, numberValue, stringValue } from "../values/construct.js";
-import { noMarks, type Value } from "../values/value.js";
+import { boolValue, dynamicNull, knownValue, normalizeString, numberValue, stringValue } from "../values/construct.js";
+import type { Value } from "../values/value.js";
 import { valueFromJson } from "./decode-json.js";
 import { type JsonError, jsonError } from "./json-error.js";
 import { type JsonMember, type JsonNode, parseJsonTree } from "./json-tree.js";
@@ -82,7 +82,7 @@ class ImpliedReader {
       if (element.kind === "jsonError") return element;
       raw.push(element);
     }
-    return { kind: "known", type: this.#tupleType(raw), raw, marks: noMarks, inner: 0 };
+    return knownValue(this.#tupleType(raw), raw);
   }
 
   #tupleType(elements: readonly Value[]): TupleType {
@@ -116,7 +116,7 @@ class ImpliedReader {
     if ("kind" in shape) return shape;
     const raw = new Map<string, Value>();
     for (const [name, place] of shape.places) raw.set(name, values[place] ?? dynamicNull);
-    return { kind: "known", type: shape.type, raw, marks: noMarks, inner: 0 };
+    return knownValue(shape.type, raw);
   }
 
   #typeNumber(type: Type): number {

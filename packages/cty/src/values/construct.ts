@@ -21,12 +21,14 @@ import { unionMarks } from "./marks.js";
 import {
   containsMarks,
   containsUnknown,
+  innerFlags,
   type KnownValue,
   type Marks,
   type NullValue,
   noMarks,
   noRefinement,
   type Raw,
+  sizeShift,
   type UnknownValue,
   type Value,
 } from "./value.js";
@@ -80,18 +82,30 @@ export function knownValue(type: Type, raw: Raw, marks: Marks = noMarks): KnownV
   return { kind: "known", type, raw, marks, inner: innerBits(raw) };
 }
 
+/** Sizes are capped so that `inner` stays a small integer. */
+const largestSize = 2 ** 27;
+
 function innerBits(raw: Raw): number {
   let bits = 0;
+  let size = 0;
   // By index: an iterator allocates for each element until the loop is optimized.
-  if (Array.isArray(raw)) for (let index = 0; index < raw.length; index++) bits |= bitsOf(raw[index]);
-  else if (raw instanceof Map)
+  if (Array.isArray(raw)) {
+    for (let index = 0; index < raw.length; index++) {
+      const own = bitsOf(raw[index]);
+      bits |= own;
+      size += (own >> sizeShift) + 1;
+    }
+  } else if (raw instanceof Map) {
     raw.forEach((element) => {
-      bits |= bitsOf(element);
+      const own = bitsOf(element);
+      bits |= own;
+      size += (own >> sizeShift) + 1;
     });
-  return bits;
+  }
+  return (bits & innerFlags) | (Math.min(size, largestSize) << sizeShift);
 }
 
-/** The flags that `value` contributes to its container's `inner`. */
+/** What `value` contributes to its container's `inner`: flags, and its own size above them. */
 export function bitsOf(value: Value): number {
   const marked = value.marks !== noMarks && value.marks.size > 0 ? containsMarks : 0;
   if (value.kind === "known") return value.inner | marked;

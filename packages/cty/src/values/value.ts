@@ -13,7 +13,8 @@ export interface KnownValue {
   readonly raw: Raw;
   readonly marks: Marks;
   /**
-   * The flags `containsUnknown` and `containsMarks` for nested values, excluding the value itself. 0 for primitives.
+   * The flags `containsUnknown` and `containsMarks` for nested values, excluding the value itself, and above
+   * them the number of nested values (see `sizeOf`). 0 for primitives.
    */
   readonly inner: number;
 }
@@ -43,6 +44,8 @@ export interface CapsuleRaw {
 
 export const containsUnknown = 1;
 export const containsMarks = 2;
+export const innerFlags = containsUnknown | containsMarks;
+export const sizeShift = 2;
 
 /** `"sensitive"`, `"ephemeral"`, or what a host program adds. */
 export type Mark = string;

@@ -32,6 +32,8 @@ interface Call {
   readonly callee: CtyFunction;
   readonly scope: Scope | undefined;
   readonly diags: EvaluationSink;
+  /** Advice to add to the error of a failed call. */
+  readonly note?: string;
 }
 
 export function evaluateCall(
@@ -51,9 +53,16 @@ export function evaluateCall(
   const args = written.map((argument, index) => argumentValue(call, argument, parameterAt(callee, index)));
   if (diags.errorCount > errorsBefore) return dynamicUnknown;
   const result = callFunction(callee, args);
-  if (!isFunctionError(result)) return result;
-  reportFailure(call, written, result);
-  return dynamicUnknown;
+  const advice = callee.advise?.(args);
+  if (isFunctionError(result)) {
+    reportFailure(advice === undefined ? call : { ...call, note: advice }, written, result);
+    return dynamicUnknown;
+  }
+  if (advice !== undefined) {
+    const summary = `Suspicious input to ${expression.name}`;
+    diags.add({ severity: "warning", summary, detail: advice, subject: expression.range });
+  }
+  return result;
 }
 
 /** The arguments, with the last one's elements in its place if it is expanded. `undefined`: they can't be told. */
@@ -150,5 +159,6 @@ function report(call: Call, summary: string, detail: string, subject: SourceRang
     ...(isForeign && { callee }),
   };
   const problem = { summary, detail, subject, context: expression.range, functionCall };
-  call.diags.add(expressionError(problem, about, call.scope));
+  const error = expressionError(problem, about, call.scope);
+  call.diags.add(call.note === undefined ? error : { ...error, note: call.note });
 }

@@ -1,6 +1,7 @@
 import {
   asString,
   bool,
+  checkSize,
   convert,
   dynamicUnknown,
   friendlyName,
@@ -8,6 +9,7 @@ import {
   type Marks,
   noMarks,
   objectValue,
+  sizeOf,
   string,
   tupleValue,
   unionMarks,
@@ -21,6 +23,7 @@ import { type Elements, elementsOfCollection, isIterableType } from "./elements.
 import { evaluateNode } from "./evaluate.js";
 import type { EvaluationSink } from "./evaluation-sink.js";
 import { expressionError } from "./expression-error.js";
+import { resultsPerElement } from "./nested-loops.js";
 import type { Scope } from "./scope.js";
 
 /** What the elements met so far mean for the result as a whole. */
@@ -32,16 +35,23 @@ interface Loop {
   marks: Marks;
   /** Not so once a key or condition is unknown or wrong: then the result has an unknown type. */
   complete: boolean;
+  /** Of the results so far; see `sizeOf`. */
+  size: number;
 }
+
+/** For shorter loops, looking ahead would cost a noticeable part of the loop itself. */
+const shortestPredicted = 8;
 
 export function evaluateFor(expression: ForExpression, scope: Scope | undefined, diags: EvaluationSink): Value {
   const collection = evaluateNode(expression.collection, scope, diags);
-  const loop: Loop = { expression, scope, diags, marks: collection.marks, complete: true };
+  const loop: Loop = { expression, scope, diags, marks: collection.marks, complete: true, size: 0 };
   if (!isIterable(collection, loop)) return dynamicUnknown;
   const conditionMarks = tryCondition(loop);
   if (conditionMarks === undefined) return dynamicUnknown;
   if (collection.kind !== "known") return withMarks(dynamicUnknown, unionMarks(loop.marks, conditionMarks));
   const elements = elementsOfCollection(collection);
+  const { length } = elements.values;
+  if (length >= shortestPredicted) checkSize(length * resultsPerElement(expression, scope));
   const result = expression.key === undefined ? toTuple(loop, elements) : toObject(loop, elements, expression.key);
   return withMarks(loop.complete ? result : dynamicUnknown, loop.marks);
 }
@@ -82,17 +92,15 @@ function tryCondition(loop: Loop): Marks | undefined {
 }
 
 function toTuple(loop: Loop, elements: Elements): Value {
-  const { expression, diags } = loop;
+  const { expression } = loop;
   const scopeOf = (value: Value, index: number) => elementScope(loop, keyAt(loop, elements, index), value);
   if (expression.condition === undefined) {
-    return tupleValue(
-      elements.values.map((value, index) => evaluateNode(expression.value, scopeOf(value, index), diags)),
-    );
+    return tupleValue(elements.values.map((value, index) => resultIn(loop, scopeOf(value, index))));
   }
   const results: Value[] = [];
   elements.values.forEach((value, index) => {
     const scope = scopeOf(value, index);
-    if (isIncluded(loop, scope)) results.push(evaluateNode(expression.value, scope, diags));
+    if (isIncluded(loop, scope)) results.push(resultIn(loop, scope));
   });
   return tupleValue(results);
 }
@@ -106,7 +114,7 @@ function toObject(loop: Loop, elements: Elements, keyExpression: Expression): Va
     if (!isIncluded(loop, scope)) continue;
     const key = keyOf(loop, keyExpression, scope);
     if (key === undefined) continue;
-    const result = evaluateNode(loop.expression.value, scope, loop.diags);
+    const result = resultIn(loop, scope);
     if (loop.expression.grouping) {
       addToGroup(groups, key, result);
     } else if (results.has(key)) {
@@ -118,6 +126,13 @@ function toObject(loop: Loop, elements: Elements, keyExpression: Expression): Va
   }
   for (const [key, group] of groups) results.set(key, tupleValue(group));
   return objectValue(results);
+}
+
+function resultIn(loop: Loop, scope: Scope): Value {
+  const result = evaluateNode(loop.expression.value, scope, loop.diags);
+  loop.size += sizeOf(result) + 1;
+  checkSize(loop.size);
+  return result;
 }
 
 function isIncluded(loop: Loop, scope: Scope): boolean {

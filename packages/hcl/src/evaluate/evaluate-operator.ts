@@ -68,7 +68,7 @@ function operate(
   if (leftOperand === undefined || rightOperand === undefined) return unknownValue(operation.result);
   return diags.errorCount > errorsBefore
     ? withMarks(unknownValue(operation.result), unionMarks(left.marks, right.marks))
-    : orFailed(operation.apply(leftOperand, rightOperand), operation.result, binary, scope, diags);
+    : orFailed(operation.apply(leftOperand, rightOperand, scope), operation.result, binary, scope, diags);
 }
 
 function toOperand(

@@ -2,6 +2,7 @@ import {
   asString,
   convert,
   isConversionError,
+  joinWithinLimit,
   type KnownValue,
   type Marks,
   type NullValue,
@@ -52,7 +53,7 @@ export function evaluateTemplate(
     const text = isText ? asString(value) : toText(value, part, expression, scope, diags);
     if (text !== undefined && diags.errorCount === errorsBefore) texts.push(text);
   }
-  if (known) return withMarks(stringValue(texts.join("")), marks);
+  if (known) return withMarks(stringValue(joinWithinLimit(texts)), marks);
   const trusted = diags.errorCount === errorsBefore;
   const prefix = trusted ? safePrefix(leadingBytes(texts.slice(0, prefixEnd))) : "";
   return withMarks(unknownValue(string, { notNull: true, stringPrefix: prefix }), marks);
@@ -114,7 +115,7 @@ export function evaluateTemplateFor(
     marks = unionMarks(marks, text.marks);
     texts.push(asString(text));
   }
-  return withMarks(stringValue(texts.join("")), marks);
+  return withMarks(stringValue(joinWithinLimit(texts)), marks);
 }
 
 /** One result as a string; `undefined` if that can't be, which is reported. */

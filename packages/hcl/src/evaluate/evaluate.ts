@@ -1,4 +1,4 @@
-import { dynamicUnknown, tupleValue, type Value } from "@landform/cty";
+import { checkSize, dynamicUnknown, sizeOf, tupleValue, type Value, valueLimits } from "@landform/cty";
 import { type DiagnosticSink, engineLimitOf, unreachable } from "@landform/diagnostics";
 import type { Expression, TupleExpression } from "../syntax/expression.js";
 import { evaluateCall } from "./evaluate-call.js";
@@ -38,7 +38,10 @@ const limitWords = {
     summary: nestedTooDeeply,
     detail: "This expression has more levels inside each other than can be evaluated. Split it into several values.",
   },
-  size: { summary: "Value too large", detail: "A value in this expression is larger than can be kept." },
+  size: {
+    summary: "Value too large",
+    detail: `This expression builds too large a value: ${valueLimits}. Compute fewer elements, or split it into several values.`,
+  },
 };
 
 /** `evaluate`, for expressions inside another. */
@@ -68,11 +71,11 @@ export function evaluateNode(expression: Expression, scope: Scope | undefined, d
     case "templateFor":
       return evaluateTemplateFor(expression, scope, diags);
     case "tuple":
-      return evaluateTuple(expression, scope, diags);
+      return withinLimit(evaluateTuple(expression, scope, diags));
     case "object":
-      return evaluateObject(expression, scope, diags);
+      return withinLimit(evaluateObject(expression, scope, diags));
     case "for":
-      return evaluateFor(expression, scope, diags);
+      return withinLimit(evaluateFor(expression, scope, diags));
     case "scoped":
       return evaluateScoped(expression, scope, diags);
     case "json":
@@ -82,6 +85,11 @@ export function evaluateNode(expression: Expression, scope: Scope | undefined, d
     default:
       return unreachable(expression);
   }
+}
+
+function withinLimit(value: Value): Value {
+  checkSize(sizeOf(value));
+  return value;
 }
 
 function evaluateTuple(expression: TupleExpression, scope: Scope | undefined, diags: EvaluationSink): Value {

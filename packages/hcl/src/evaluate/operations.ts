@@ -30,13 +30,15 @@ import {
   withMarks,
 } from "@landform/cty";
 import type { BinaryOperator, UnaryExpression } from "../syntax/expression.js";
+import type { Scope } from "./scope.js";
+import { dialectOf } from "./scope-lookup.js";
 
 /** An operator on values that have its operand type. */
 export interface BinaryOperation {
   /** What both operands are converted to; none for operators that take any. */
   readonly operand?: Type;
   readonly result: Type;
-  readonly apply: (left: Value, right: Value) => Value | OperationFailure;
+  readonly apply: (left: Value, right: Value, scope?: Scope) => Value | OperationFailure;
 }
 export interface UnaryOperation {
   readonly operand: Type;
@@ -80,11 +82,11 @@ function unlessNull(apply: (left: Value, right: Value) => Value): BinaryOperatio
   return (left, right) => (left.kind === "null" || right.kind === "null" ? nullOperand : apply(left, right));
 }
 
-/** Marks anywhere inside count for the operators, even where one side is null and the inside of the other plays no part. */
+/** In Terraform, nested marks count even in a comparison with null, which nested values cannot affect. */
 function withAllMarks(apply: (left: Value, right: Value) => Value): BinaryOperation["apply"] {
-  return (left, right) => {
+  return (left, right, scope) => {
     const result = apply(left, right);
-    if ((left.kind === "null") === (right.kind === "null")) return result;
+    if ((left.kind === "null") === (right.kind === "null") || dialectOf(scope) === "tofu") return result;
     return withMarks(result, deepMarksOf(left.kind === "null" ? right : left));
   };
 }

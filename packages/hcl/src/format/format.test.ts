@@ -25,9 +25,14 @@ describe("formatSource", () => {
       want: "a = <<E\n   ${x}  \nE\nb = <<-E\n\t y\n  E\n",
     },
     {
-      name: "counts no brackets in heredocs, in broken interpolations neither",
+      name: "counts the brackets that close a broken interpolation in a heredoc, as the reference tools do",
       text: "b {\nc {\na=<<-E\n  x\n  ${f(\n1,\n[2]\n)} y\nE\n}\nd=1\n}\n",
-      want: "b {\n  c {\n    a = <<-E\n  x\n  ${f(\n    1,\n    [2]\n    )} y\nE\n  }\n  d = 1\n}\n",
+      want: "b {\n  c {\n    a = <<-E\n  x\n  ${f(\n    1,\n    [2]\n)} y\nE\n}\nd = 1\n}\n",
+    },
+    {
+      name: "indents nested calls in a heredoc",
+      text: "a = <<E\n${f(\ng(\n1\n)\n)}\nE\n",
+      want: "a = <<E\n${f(\n  g(\n    1\n  )\n)}\nE\n",
     },
     { name: "spaces operators", text: "a=-1- -b*!c?[ 1,2 ]:{a=1}\n", want: "a = -1 - -b * !c ? [1, 2] : { a = 1 }\n" },
     {

@@ -1,6 +1,7 @@
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "../evaluate/scope.js";
 import { parseTokens } from "../parse/parse.js";
+import { savedTextError } from "../parse/saved-text-error.js";
 import { TokenKind as T } from "../scan/token.js";
 import type { TokenList } from "../scan/token-list.js";
 import { alignedText } from "./format-align.js";
@@ -27,7 +28,9 @@ export function formatConfig(
 ): WithDiagnostics<string> {
   const { tokens, rewrites, diagnostics } = prepare(source, filename);
   if (rewrites === undefined) {
-    return { value: typeof source === "string" ? source : new TextDecoder().decode(source), diagnostics };
+    if (typeof source === "string") return { value: source, diagnostics };
+    const cause = savedTextError(source, diagnostics);
+    return { value: new TextDecoder().decode(source), diagnostics: cause === undefined ? diagnostics : [cause] };
   }
   return { value: formatTokens(tokens, rewrites, options.dialect), diagnostics };
 }

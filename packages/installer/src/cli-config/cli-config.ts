@@ -59,6 +59,8 @@ export interface CliConfigProblems {
 export interface ConfigFile {
   readonly file: string;
   readonly items: readonly Hcl1Item[];
+  /** The file has a `provider_installation` block that could not be read. */
+  readonly hidesInstallation?: boolean;
 }
 
 /** An error without detail. */

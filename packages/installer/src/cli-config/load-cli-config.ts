@@ -1,15 +1,14 @@
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
-import { DiagnosticList, type DiagnosticSink, fileProblem, messageOf, quoted } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, fileProblem, quoted } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { isMissing } from "../write-file.js";
 import { type CliConfig, type CliConfigProblems, type ConfigFile, emptyCliConfig, summaryOnly } from "./cli-config.js";
 import { cliConfigLocations, isConfigFileName } from "./cli-config-locations.js";
 import { decodeHosts } from "./decode-hosts.js";
 import { decodeCredentialsHelper, decodeRegistryProtocols } from "./decode-registry-access.js";
-import { type Hcl1Item, hcl1FromJson, isHcl1Error, parseHcl1 } from "./hcl1.js";
 import { decodeProviderInstallation, type ProviderInstallation } from "./provider-installation.js";
-import { wrongForm } from "./wrong-form.js";
+import { readConfigFile } from "./read-config-file.js";
 
 export interface LoadedCliConfig {
   readonly value: CliConfig;
@@ -22,7 +21,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export async function loadCliConfig(env: Environment, dialect: Dialect): Promise<LoadedCliConfig> {
   const diags = new DiagnosticList();
   const files: ConfigFile[] = [];
-  for (const file of await configFiles(env, dialect, diags)) files.push({ file, items: await readItems(file, diags) });
+  for (const file of await configFiles(env, dialect, diags)) files.push(await readConfigFile(file, diags));
   const { value, problems } = await decode(files, dialect, diags);
   const config = await withEnvironment(value, env, diags);
   return { value: config, problems: { file: diags.items, installation: problems } };
@@ -58,30 +57,6 @@ async function isThere(file: string): Promise<boolean> {
   }
 }
 
-async function readItems(file: string, diags: DiagnosticSink): Promise<readonly Hcl1Item[]> {
-  let text: string;
-  try {
-    text = await readFile(file, "utf8");
-  } catch (error) {
-    diags.add(summaryOnly(`Error reading ${file}: ${fileProblem(error)}`));
-    return [];
-  }
-  const items = parseText(text);
-  const problem = isHcl1Error(items) ? items : wrongForm(items);
-  if (problem === undefined && !isHcl1Error(items)) return items;
-  diags.add(summaryOnly(`Error parsing ${file}: ${problem?.message ?? ""}`));
-  return [];
-}
-
-function parseText(text: string): ReturnType<typeof parseHcl1> {
-  if (!text.trimStart().startsWith("{")) return parseHcl1(text);
-  try {
-    return hcl1FromJson(JSON.parse(text));
-  } catch (error) {
-    return { kind: "hcl1Error", message: messageOf(error) };
-  }
-}
-
 /** Later files win. */
 async function decode(files: readonly ConfigFile[], dialect: Dialect, diags: DiagnosticSink) {
   const settings = files.map(decodeSettings);
@@ -104,6 +79,7 @@ async function decode(files: readonly ConfigFile[], dialect: Dialect, diags: Dia
     ...(helper && { credentialsHelper: helper }),
     ...(dialect.name === "tofu" && { registryProtocols: decodeRegistryProtocols(files, diags) }),
     ...(hasFeature(dialect, "ociRegistries") && (await decodeOci(files, diags))),
+    ...(files.some(({ hidesInstallation }) => hidesInstallation) && { methods: [] }),
     ...(installation !== undefined && {
       methods: installation.methods,
       devOverrides: installation.devOverrides,

@@ -1,6 +1,7 @@
 import { formatProvider } from "@landform/addrs";
+import { parseFile } from "@landform/config";
 import { DiagnosticList, fileProblem, quoted, type WithDiagnostics } from "@landform/diagnostics";
-import { contentOf, parseConfig } from "@landform/hcl";
+import { contentOf } from "@landform/hcl";
 import { readFileIfExists, writeFileAtomically } from "../write-file.js";
 import { decodeLock, lockProblem } from "./decode-lock.js";
 import { type ProviderLock, sameSelection } from "./provider-lock.js";
@@ -34,7 +35,7 @@ export async function readLockFile(file: string): Promise<WithDiagnostics<LockFi
 
 export function parseLockFile(text: string, filename: string): WithDiagnostics<LockFile> {
   const diags = new DiagnosticList();
-  const parsed = parseConfig(text, filename);
+  const parsed = parseFile(Buffer.from(text), filename, false);
   diags.addAll(parsed.diagnostics);
   const content = contentOf(
     parsed.value,

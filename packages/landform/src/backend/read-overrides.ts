@@ -1,18 +1,16 @@
 import { readFile } from "node:fs/promises";
 import type { BackendType } from "@landform/backends";
-import { askForInputsIn } from "@landform/config";
+import { askForInputsIn, parseFile } from "@landform/config";
 import { stringValue } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
-import { hasFeature, languageOf } from "@landform/dialect";
 import {
-  type Attribute,
-  type Block,
-  type Body,
-  type Expression,
-  parseConfig,
-  parseExpression,
-  parseJson,
-} from "@landform/hcl";
+  type Diagnostic,
+  DiagnosticList,
+  type DiagnosticSink,
+  hasErrors,
+  type SourceRange,
+} from "@landform/diagnostics";
+import { hasFeature, languageOf } from "@landform/dialect";
+import { type Attribute, type Block, type Body, type Expression, parseExpression } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import type { Project } from "../project.js";
 import {
@@ -57,10 +55,10 @@ export async function readOverrides(
       });
       continue;
     }
-    sources.set(option, content);
-    const parsed = option.endsWith(".json") ? parseJson(content, option) : parseConfig(content, option);
+    const parsed = parseFile(content, option);
+    sources.set(option, parsed.source);
     diags.addAll(parsed.diagnostics);
-    if (parsed.diagnostics.length > 0) continue;
+    if (hasErrors(parsed.diagnostics)) continue;
     const body = await withVariables(parsed.value, type, project, diags);
     decodeBody(body, withNothingRequired(type.schema), { dialect: languageOf(project.dialect) }, diags);
     if (!diags.hasErrors) for (const item of itemsOf(body, type.schema, diags)) value.set(nameOf(item), item);

@@ -1,7 +1,16 @@
-import { readdir, readFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { readdir } from "node:fs/promises";
 import path from "node:path";
 import { isAutoVariablesFile, parseVariablesFile, type RawInput } from "@landform/config";
-import { codeOf, DiagnosticList, type DiagnosticSink, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import {
+  codeOf,
+  DiagnosticList,
+  type DiagnosticSink,
+  fileProblem,
+  limits,
+  type WithDiagnostics,
+} from "@landform/diagnostics";
+import { readBounded } from "@landform/system";
 
 /** One `-var` or `-var-file`. Later options override earlier ones. */
 export type VariableOption =
@@ -32,9 +41,9 @@ export async function collectInputs(collect: CollectOptions): Promise<WithDiagno
     if (!name.startsWith(environmentPrefix) || text === undefined) continue;
     given.set(name.slice(environmentPrefix.length), { kind: "text", text, source: "environment" });
   }
-  for (const file of await automaticFiles(collect.directory)) await addFile({ path: file }, collect, given, diags);
+  for (const file of await automaticFiles(collect.directory)) addFile({ path: file }, collect, given, diags);
   for (const option of collect.options) {
-    if (option.kind === "file") await addFile(option, collect, given, diags);
+    if (option.kind === "file") addFile(option, collect, given, diags);
     else given.set(option.name, { kind: "text", text: option.text, source: "command-line" });
   }
   return { value: given, diagnostics: diags.items };
@@ -43,30 +52,34 @@ export async function collectInputs(collect: CollectOptions): Promise<WithDiagno
 /** Files that are read without being asked for, in the order in which they count. */
 async function automaticFiles(directory: string): Promise<readonly string[]> {
   const names = await readdir(directory).catch(() => []);
-  const present = new Set(names);
+  // A link to a file that this checkout lacks, such as secrets that CI does not have, counts as no file.
+  const standard = standardFiles.filter(
+    (name) => names.some((each) => each === name) && existsSync(path.join(directory, name)),
+  );
   const automatic = names.filter(isAutoVariablesFile).sort();
-  return [...standardFiles.filter((name) => present.has(name)), ...automatic].map((name) => path.join(directory, name));
+  return [...standard, ...automatic].map((name) => path.join(directory, name));
 }
 
-async function addFile(
+function addFile(
   file: { readonly path: string; readonly content?: Uint8Array },
   collect: CollectOptions,
   given: Map<string, RawInput>,
   diags: DiagnosticSink,
-): Promise<void> {
-  const content = file.content ?? (await readVariablesFile(file.path, diags));
+): void {
+  const content = file.content ?? readVariablesFile(file.path, diags);
   if (content === undefined) return;
-  collect.sources.set(file.path, content);
-  for (const [name, input] of parseVariablesFile(content, file.path, diags)) given.set(name, input);
+  for (const [name, input] of parseVariablesFile(content, file.path, diags, collect.sources)) given.set(name, input);
 }
 
-function readVariablesFile(file: string, diags: DiagnosticSink): Promise<Uint8Array | undefined> {
-  return readFile(file).catch((error: unknown) => {
+function readVariablesFile(file: string, diags: DiagnosticSink): Uint8Array | undefined {
+  try {
+    return readBounded(file, limits.sourceFileBytes);
+  } catch (error) {
     const isMissing = codeOf(error) === "ENOENT";
     const detail = isMissing
       ? `Given variables file ${file} does not exist.`
       : `Error while reading ${file}: ${fileProblem(error, file)}.`;
     diags.add({ severity: "error", summary: "Failed to read variables file", detail });
     return undefined;
-  });
+  }
 }

@@ -1,6 +1,7 @@
 /** What functions ask of a file system. Paths are relative to the working directory, or absolute; "/" parts them. */
 export interface FileAccess {
-  readonly read: (path: string) => Uint8Array | FileProblem;
+  /** With `limit`, reading may stop as soon as there are more bytes than that. */
+  readonly read: (path: string, limit?: number) => Uint8Array | FileProblem;
   /** What is there, links followed. */
   readonly kindOf: (path: string) => FileKind | FileProblem;
   /** The names in a directory and what they are, links not followed. Nothing where it can't be read. */

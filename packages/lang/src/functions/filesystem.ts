@@ -16,6 +16,7 @@ import {
   type Value,
   withMarks,
 } from "@landform/cty";
+import { formatMebibytes, limits } from "@landform/diagnostics";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { encodeBase64 } from "./encoding/base64.js";
@@ -106,9 +107,12 @@ function readingFunction(
 
 /** The content of a file, or why it can't be read, with advice where it is missing. */
 export function readForHumans(context: FileContext, path: string, marks: Marks): Uint8Array | string {
-  const bytes = readFileAt(context, path);
+  const bytes = readFileAt(context, path, limits.sourceFileBytes);
   if (bytes === undefined) return `failed to expand ~: ${noHome}`;
-  if (!isFileProblem(bytes)) return bytes;
+  if (!isFileProblem(bytes)) {
+    if (bytes.length <= limits.sourceFileBytes) return bytes;
+    return `${redacted(path, marks)} is larger than the limit of ${formatMebibytes(limits.sourceFileBytes)}`;
+  }
   if (!bytes.isMissing)
     return bytes.message.startsWith("read ") ? `failed to read file: ${bytes.message}` : bytes.message;
   const advice =
@@ -117,9 +121,9 @@ export function readForHumans(context: FileContext, path: string, marks: Marks):
 }
 
 /** `undefined` where the home directory in the path is not known. */
-function readFileAt(context: FileContext, path: string): Uint8Array | FileProblem | undefined {
+function readFileAt(context: FileContext, path: string, limit?: number): Uint8Array | FileProblem | undefined {
   const resolved = resolvePath(context, path);
-  return resolved === undefined ? undefined : context.files.read(resolved);
+  return resolved === undefined ? undefined : context.files.read(resolved, limit);
 }
 
 function resolvePath({ files, baseDirectory }: FileContext, path: string): string | undefined {

@@ -4,6 +4,7 @@ import {
   asNumber,
   asString,
   bool,
+  checkLength,
   conversionErrorMessage,
   convert,
   type FunctionError,
@@ -76,6 +77,7 @@ function parseVerb(format: string, start: number, nextArgument: number): Verb | 
   const match = verbSyntax.exec(format);
   if (match === null) return syntaxError(format, start);
   const [raw, flags = "", width, precision, index, letter = ""] = match;
+  checkLength(Math.max(Number(width ?? 0), Number(precision ?? 0)));
   return {
     raw,
     letter,

@@ -1,3 +1,4 @@
+import { checkLength } from "@landform/cty";
 import { RE2JS, RE2JSException, RE2JSSyntaxException } from "re2js";
 
 /** A regular expression in RE2 syntax, ready to search. */
@@ -110,6 +111,7 @@ export function replaceMatches(pattern: Pattern, text: string, template: string)
       result +=
         typeof part === "string" ? part : group === undefined ? "" : text.slice(match.starts[group], match.ends[group]);
     }
+    checkLength(result.length);
     copied = match.ends[0] ?? copied;
   }
   return result + text.slice(copied);

@@ -7,6 +7,7 @@ import {
   type FunctionError,
   functionError,
   isKnown,
+  joinWithinLimit,
   listOf,
   listValue,
   nullValue,
@@ -19,8 +20,10 @@ import {
   tupleValue,
   type Value,
 } from "@landform/cty";
+import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction, isError } from "./define.js";
 import { allMatches, compilePattern, firstMatch, type Pattern, type PatternMatch, replaceMatches } from "./pattern.js";
+import { withShortClassNames } from "./unicode-class-names.js";
 
 const parameters = [
   { name: "pattern", type: string, description: "A regular expression in RE2 syntax." },
@@ -92,7 +95,7 @@ export const replace: CtyFunction = defineFunction({
     const text = asString(argument(args, 0));
     const wanted = asString(argument(args, 1));
     const replacement = asString(argument(args, 2));
-    if (wanted.length < 2 || !wanted.startsWith("/") || !wanted.endsWith("/")) {
+    if (!isBetweenSlashes(wanted)) {
       return stringValue(replaceSubstring(text, wanted, replacement));
     }
     const pattern = compilePattern(wanted.slice(1, -1));
@@ -101,10 +104,30 @@ export const replace: CtyFunction = defineFunction({
   },
 });
 
+/** `fn` as `dialect` has it: newer releases accept more names of Unicode classes in the argument at `index`. */
+export function inDialect(fn: CtyFunction, index: number, dialect: Dialect): CtyFunction {
+  if (dialect === "terraform") return fn;
+  const rewritten = (args: readonly Value[]): readonly Value[] => {
+    const given = argument(args, index);
+    const source = isKnown(given) ? asString(given) : "";
+    if (!/\\[pP]\{/.test(source) || (fn === replace && !isBetweenSlashes(source))) return args;
+    return args.map((each, at) => (at === index ? stringValue(withShortClassNames(source)) : each));
+  };
+  return {
+    ...fn,
+    returnType: (args) => fn.returnType(rewritten(args)),
+    call: (args, type) => fn.call(rewritten(args), type),
+  };
+}
+
+function isBetweenSlashes(text: string): boolean {
+  return text.length >= 2 && text.startsWith("/") && text.endsWith("/");
+}
+
 /** The empty substring occurs before every character and at the end. */
 function replaceSubstring(text: string, wanted: string, replacement: string): string {
-  if (wanted !== "") return text.split(wanted).join(replacement);
-  return replacement + [...text].map((character) => character + replacement).join("");
+  if (wanted !== "") return joinWithinLimit(text.split(wanted), replacement);
+  return joinWithinLimit(["", ...text, ""], replacement);
 }
 
 function compiledArgument(args: readonly Value[]): Pattern | undefined {

@@ -2,6 +2,7 @@ import {
   argumentError,
   asList,
   type CtyFunction,
+  checkSize,
   convert,
   dynamic,
   type FunctionError,
@@ -128,7 +129,7 @@ export const setproduct = defineFunction({
     if (known.length < lists.length) return withMarks(unknownProduct(args, type), marks);
     const tupleType = elementType(type);
     const total = known.reduce((product, list) => product * list.length, 1);
-    if (total > maxProduct) return functionError("the result would have too many elements");
+    checkSize(total * (known.length + 1));
     const columns: (readonly Value[])[] = [];
     for (const [index, list] of known.entries()) {
       const column = convertAll(list, tupleType.kind === "tuple" ? (tupleType.elements[index] ?? dynamic) : dynamic);
@@ -143,7 +144,6 @@ export const setproduct = defineFunction({
   },
 });
 
-const maxProduct = 2 ** 26;
 const sameTypeNeeded = "all elements must be of the same type";
 
 function productType(args: readonly Value[]): Type | FunctionError {

@@ -5,6 +5,7 @@ import {
   bool,
   boolValue,
   type CtyFunction,
+  checkLength,
   compareStrings,
   falseValue,
   functionError,
@@ -12,6 +13,7 @@ import {
   isKnown,
   isNull,
   isWhollyKnown,
+  joinWithinLimit,
   listOf,
   listValue,
   number,
@@ -178,7 +180,7 @@ export const join = defineFunction({
         parts.push(asString(element));
       }
     }
-    return stringValue(parts.join(asString(separator)));
+    return stringValue(joinWithinLimit(parts, asString(separator)));
   },
 });
 
@@ -217,11 +219,10 @@ export const indent = defineFunction({
     if (spaces < 0) return functionError("the number of spaces must not be negative");
     const str = asString(argument(args, 1));
     const newlines = str.split("\n").length - 1;
-    if (spaces * newlines > maxIndentation) return functionError("the result would be too long");
+    checkLength(str.length + spaces * newlines);
     return stringValue(str.replaceAll("\n", `\n${" ".repeat(newlines === 0 ? 0 : spaces)}`));
   },
 });
-const maxIndentation = 2 ** 28;
 
 export const substr = defineFunction({
   description: "Takes a part of a string. Offset and length count characters as a reader does.",

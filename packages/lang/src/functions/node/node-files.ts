@@ -1,7 +1,7 @@
 import { type Dirent, readdirSync, readFileSync, type Stats, statSync } from "node:fs";
 import { codeOf } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
-import { homeDirectory } from "@landform/system";
+import { homeDirectory, readBounded, storedPath } from "@landform/system";
 import type { DirectoryEntry, FileAccess, FileKind, FileProblem } from "../file-access.js";
 
 /** How Go's syscall package says it. */
@@ -20,23 +20,23 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 export const nodeFiles: FileAccess = {
-  read(path) {
+  read(path, limit) {
     try {
-      return readFileSync(path);
+      return limit === undefined ? readFileSync(storedPath(path)) : readBounded(path, limit);
     } catch (error) {
       return problem(codeOf(error) === "EISDIR" ? "read" : "open", path, error);
     }
   },
   kindOf(path) {
     try {
-      return kindOf(statSync(path));
+      return kindOf(statSync(storedPath(path)));
     } catch (error) {
       return problem("stat", path, error);
     }
   },
   list(path) {
     try {
-      return readdirSync(path, { withFileTypes: true }).map(entryOf);
+      return readdirSync(storedPath(path), { withFileTypes: true }).map(entryOf);
     } catch (error) {
       if (error instanceof Error) return [];
       throw error;

@@ -1,0 +1,56 @@
+import { readFile } from "node:fs/promises";
+import { type DiagnosticSink, fileProblem, lookalikeOf, messageOf } from "@landform/diagnostics";
+import { decodeText, firstInvalidByte, fromUtf16 } from "@landform/system";
+import { type ConfigFile, summaryOnly } from "./cli-config.js";
+import { hcl1FromJson, isHcl1Error, parseHcl1 } from "./hcl1.js";
+import { wrongForm } from "./wrong-form.js";
+
+/** Read one file of the CLI configuration. After an error it has no items. */
+export async function readConfigFile(file: string, diags: DiagnosticSink): Promise<ConfigFile> {
+  const bytes = await readFile(file).then(fromUtf16, (error: unknown) => fileProblem(error));
+  if (typeof bytes === "string") {
+    diags.add(summaryOnly(`Error reading ${file}: ${bytes}`));
+    return { file, items: [] };
+  }
+  const text = decodeText(bytes);
+  const items = parseText(text);
+  const problem = isHcl1Error(items) ? items : wrongForm(items);
+  if (problem === undefined && !isHcl1Error(items)) {
+    if (withoutComments(text).includes("\ufffd") && firstInvalidByte(bytes) !== undefined) {
+      const detail = `${file} is not valid UTF-8, so some of its characters are misread. Save it as UTF-8.`;
+      diags.add({ severity: "warning", summary: "Invalid character encoding", detail });
+    }
+    return { file, items };
+  }
+  const hidesInstallation = withoutComments(text).includes("provider_installation");
+  const detail = [likelyCause(text), hidesInstallation ? noFallback : ""].filter((part) => part !== "").join("\n\n");
+  diags.add({ ...summaryOnly(`Error parsing ${file}: ${problem?.message ?? ""}`), detail });
+  return { file, items: [], hidesInstallation };
+}
+
+const noFallback =
+  "The file has a provider_installation block. Until it can be read, no provider is downloaded, so that none comes from a registry that the block excludes.";
+
+function parseText(text: string): ReturnType<typeof parseHcl1> {
+  if (!text.trimStart().startsWith("{")) return parseHcl1(text);
+  try {
+    return hcl1FromJson(JSON.parse(text));
+  } catch (error) {
+    // V8 quotes the text around the error, which may be a token.
+    const message = messageOf(error);
+    return { kind: "hcl1Error", message: message.includes('"') ? "not valid JSON" : message };
+  }
+}
+
+function withoutComments(text: string): string {
+  return text.replace(/^[ \t]*(?:#|\/\/).*/gm, "");
+}
+
+function likelyCause(text: string): string {
+  const code = withoutComments(text).replace(/"[^"\n]*"/g, "");
+  const { 0: character = "", index = 0 } = /[^\0-\x7f]/.exec(code) ?? {};
+  const line = code.slice(0, index).split("\n").length;
+  if (character === "\ufffd") return `Line ${line} is not valid UTF-8. Save the file as UTF-8.`;
+  const lookalike = lookalikeOf(character);
+  return lookalike === undefined ? "" : `Line ${line} contains ${lookalike.name}. ${lookalike.advice}`;
+}
