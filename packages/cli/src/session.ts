@@ -161,7 +161,7 @@ function stateOptions(
     uses: stateUses(flags, operation),
     writesUnlocked: !flags.lock && !readOnlyOperations.has(operation),
     ...(signal && { signal }),
-    onSlowLock: () => showLockWait(context),
+    onSlowLock: () => showLockWait(context, context.printsDocument === true || operation === "OperationTypeInvalid"),
   };
 }
 
@@ -170,10 +170,11 @@ function stateUses({ "ignore-remote-version": ignoreRemoteVersion }: StateFlagVa
   return ignoreRemoteVersion === undefined ? runs : [...runs, { kind: "edit", ignoreRemoteVersion }];
 }
 
-function showLockWait(context: CommandContext): void {
+/** Where programs read the standard output, the message goes to standard error. */
+function showLockWait(context: CommandContext, isOutputParsed: boolean): void {
   const message = "Acquiring state lock. This may take a few moments...";
-  // Programs read the standard output of commands such as `state list` and `console`.
-  if (showsText(context)) context.terminal.err(`${message}\n`);
+  const { out, err } = context.terminal;
+  if (showsText(context)) (isOutputParsed ? err : out)(`${message}\n`);
   context.jsonLog?.line({ level: "info", message, fields: { type: "state_lock_acquire" } });
 }
 

@@ -1,5 +1,5 @@
 import { dynamicUnknown, type Marks, noMarks, objectValue, type Value } from "@landform/cty";
-import { type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { type DiagnosticSink, formatCount, limits, quoted } from "@landform/diagnostics";
 import { elementsOfCollection } from "../evaluate/elements.js";
 import { scopeWith } from "../evaluate/evaluate-scoped.js";
 import type { Scope } from "../evaluate/scope.js";
@@ -24,9 +24,10 @@ function expandedBody(
   scope: Scope | undefined,
   iterators: ReadonlyMap<string, Value>,
   marks: Marks,
+  copies = 1,
 ): ExpandedBody {
   const { range, endRange } = original;
-  return { kind: "expanded", original, scope, iterators, marks, taken: nothing, range, endRange };
+  return { kind: "expanded", original, scope, iterators, marks, copies, taken: nothing, range, endRange };
 }
 
 export function contentOfExpanded(body: ExpandedBody, schema: BodySchema, diags: DiagnosticSink): BodyContent {
@@ -86,7 +87,7 @@ function expandContent(body: ExpandedBody, raw: BodyContent, schema: BodySchema,
       return rule === undefined ? [] : expandBlock(body, block, rule, diags);
     }
     return rules.has(block.type)
-      ? [withBody(block, expandedBody(block.body, body.scope, body.iterators, noMarks))]
+      ? [withBody(block, expandedBody(block.body, body.scope, body.iterators, noMarks, body.copies))]
       : [];
   });
   return { ...raw, attributes: scopedAttributes(body, raw.attributes), blocks };
@@ -127,7 +128,14 @@ function expandBlock(body: ExpandedBody, block: Block, rule: BlockRule, diags: D
     );
   }
   const { values, keyAt } = elementsOfCollection(forEach);
-  return values.flatMap((value, index) => iterate(body, block, dynamic, keyAt(index), value, diags));
+  const copies = (body.copies ?? 1) * values.length;
+  if (copies > limits.valueElements) {
+    const detail = `This dynamic block and those around it multiply to more than the limit of ${formatCount(limits.valueElements)} blocks. Check their "for_each" values.`;
+    diags.add({ severity: "error", summary: "Too many dynamic blocks", detail, subject: block.headerRange });
+    return [];
+  }
+  const repeated = { ...body, copies };
+  return values.flatMap((value, index) => iterate(repeated, block, dynamic, keyAt(index), value, diags));
 }
 
 /** The block for one element; none if its labels are wrong. */
@@ -144,7 +152,7 @@ function iterate(
   const scope = scopeWith(iterators, body.scope);
   const labels = labelsOfIteration(dynamic, scope, diags);
   if (labels === undefined) return [];
-  const content = expandedBody(dynamic.content, scope, iterators, dynamic.forEach.marks);
+  const content = expandedBody(dynamic.content, scope, iterators, dynamic.forEach.marks, body.copies);
   return [
     {
       ...block,

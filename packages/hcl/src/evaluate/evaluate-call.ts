@@ -36,6 +36,8 @@ interface Call {
   readonly note?: string;
 }
 
+const suspiciousInput = { kind: "suspiciousInput" } as const;
+
 export function evaluateCall(
   expression: FunctionCallExpression,
   scope: Scope | undefined,
@@ -60,7 +62,7 @@ export function evaluateCall(
   }
   if (advice !== undefined) {
     const summary = `Suspicious input to ${expression.name}`;
-    diags.add({ severity: "warning", summary, detail: advice, subject: expression.range });
+    diags.add({ severity: "warning", summary, detail: advice, subject: expression.range, extra: suspiciousInput });
   }
   return result;
 }
@@ -120,7 +122,7 @@ function parameterAt(callee: CtyFunction, index: number): Parameter | undefined 
 function argumentValue(call: Call, argument: Expression, parameter: Parameter | undefined): Value {
   if (parameter === undefined) return dynamicUnknown;
   if (typesEqual(parameter.type, expressionClosureType)) {
-    return capsuleValue(expressionClosureType, { expression: argument, scope: call.scope });
+    return capsuleValue(expressionClosureType, { expression: argument, scope: call.scope, warnings: call.diags });
   }
   const value = evaluateNode(argument, call.scope, call.diags);
   if (value.type === parameter.type || parameter.type.kind === "dynamic") return value;
@@ -160,5 +162,5 @@ function report(call: Call, summary: string, detail: string, subject: SourceRang
   };
   const problem = { summary, detail, subject, context: expression.range, functionCall };
   const error = expressionError(problem, about, call.scope);
-  call.diags.add(call.note === undefined ? error : { ...error, note: call.note });
+  call.diags.add(call.note === undefined ? error : { ...error, note: call.note, extra: suspiciousInput });
 }

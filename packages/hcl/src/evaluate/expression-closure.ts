@@ -1,5 +1,5 @@
 import type { CapsuleType, Value } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
+import { type DiagnosticSink, invariant } from "@landform/diagnostics";
 import type { Expression } from "../syntax/expression.js";
 import type { Scope } from "./scope.js";
 
@@ -7,6 +7,8 @@ import type { Scope } from "./scope.js";
 export interface ExpressionClosure {
   readonly expression: Expression;
   readonly scope: Scope | undefined;
+  /** For warnings that the caller must see although the function ignores the argument's errors. */
+  readonly warnings?: DiagnosticSink;
 }
 
 /**

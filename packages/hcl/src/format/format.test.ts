@@ -31,8 +31,8 @@ describe("formatSource", () => {
     },
     {
       name: "indents nested calls in a heredoc",
-      text: "a = <<E\n${f(\ng(\n1\n)\n)}\nE\n",
-      want: "a = <<E\n${f(\n  g(\n    1\n  )\n)}\nE\n",
+      text: "b {\na = <<E\n${f(\ng(\n1\n)\n)}\nE\n}\n",
+      want: "b {\n  a = <<E\n${f(\n  g(\n    1\n  )\n)}\nE\n}\n",
     },
     { name: "spaces operators", text: "a=-1- -b*!c?[ 1,2 ]:{a=1}\n", want: "a = -1 - -b * !c ? [1, 2] : { a = 1 }\n" },
     {

@@ -58,6 +58,8 @@ export interface ExpandedBody {
   readonly iterators: ReadonlyMap<string, Value>;
   /** The marks of the `for_each` value that generated this body. They apply to all its values. */
   readonly marks: Marks;
+  /** The product of the lengths of the enclosing `for_each` values; 1 if absent. */
+  readonly copies?: number;
   /** The items already consumed by partial decoding. */
   readonly taken: BodySchema;
   readonly range: SourceRange;

@@ -50,6 +50,7 @@ export function formatText(format: string, args: readonly Value[], dialect: Dial
   let nextArgument = 1;
   let highest = 0;
   for (;;) {
+    checkLength(result.length);
     const percent = format.indexOf("%", position);
     if (percent < 0) break;
     result += format.slice(position, percent);

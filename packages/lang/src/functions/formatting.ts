@@ -3,6 +3,7 @@ import {
   asList,
   asString,
   type CtyFunction,
+  checkLength,
   dynamic,
   type FunctionError,
   functionError,
@@ -75,11 +76,14 @@ export function formatlistFunction(dialect: Dialect): CtyFunction {
       if (!values.every(canIterateOver)) return unknownValue(type);
       const columns = values.map((value) => (isIterated(value) ? asList(value) : undefined));
       const texts: Value[] = [];
+      let totalLength = 0;
       for (let row = 0; row < (length ?? 1); row++) {
         const text = formatRow(format, rowOf(values, columns, row), dialect);
         if (isError(text)) {
           return values.length === 0 ? text : functionError(`error on format iteration ${row}: ${text.message}`);
         }
+        totalLength += isKnown(text) ? asString(text).length : 0;
+        checkLength(totalLength);
         texts.push(text);
       }
       return listValue(string, texts);

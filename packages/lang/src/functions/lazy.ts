@@ -39,17 +39,25 @@ export const tryFunction: CtyFunction = defineFunction({
     if (args.length === 0) return functionError("at least one argument is required");
     const failures: Diagnostic[] = [];
     for (const each of args) {
-      const { expression, scope } = expressionClosureOf(each);
+      const { expression, scope, warnings } = expressionClosureOf(each);
       const diags = new DiagnosticList();
       const value = evaluate(expression, scope, diags);
+      for (const found of diags.items) if (found.extra?.kind === "suspiciousInput") warnings?.add(asWarning(found));
       // Once all is known, the expression may still fail, or have another type and other marks.
       if (!diags.hasErrors) return isWhollyKnown(value) ? value : dynamicUnknown;
-      failures.push(...diags.items);
+      failures.push(...diags.items.filter(({ severity }) => severity === "error"));
     }
     const list = failures.map(failureLine).join("");
     return functionError(`no expression succeeded:\n${list}\nAt least one expression must produce a successful result`);
   },
 });
+
+/** Otherwise `try(jsondecode(file(...)), {})` would silently ignore a file that only has a byte order mark. */
+function asWarning(diagnostic: Diagnostic): Diagnostic {
+  return diagnostic.severity === "warning"
+    ? diagnostic
+    : { ...diagnostic, severity: "warning", summary: "Error ignored by try" };
+}
 
 function failureLine({ summary, detail, subject }: Diagnostic): string {
   const place = subject === undefined ? "" : ` (at ${formatRange(subject)})`;

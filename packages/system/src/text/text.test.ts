@@ -1,0 +1,29 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { expect, it, onTestFinished } from "vitest";
+import { decodeText, firstInvalidByte } from "./decode-text.js";
+import { readBounded } from "./read-bounded.js";
+
+it.each([
+  { form: "a byte order mark", bytes: Buffer.from("\ufeffé\nb\n") },
+  { form: "UTF-16", bytes: Buffer.from("\ufeffé\nb\n", "utf16le") },
+  { form: "CR line ends", bytes: Buffer.from("é\rb\r") },
+])("decodes text with $form", ({ bytes }) => {
+  expect(decodeText(bytes)).toBe("é\nb\n");
+});
+
+it("finds the first invalid byte", () => {
+  expect([Buffer.from("é€"), Buffer.from([0xc3, 0xa9, 0xe9, 0x20])].map(firstInvalidByte)).toEqual([undefined, 2]);
+});
+
+it.skipIf(process.platform !== "linux")("stops reading an endless file (Linux only)", () => {
+  expect(readBounded("/dev/zero", 10).length).toBeGreaterThan(10);
+});
+
+it.skipIf(process.platform !== "linux")("opens a listed name that is not UTF-8 (Linux only)", () => {
+  const directory = mkdtempSync(`${tmpdir()}/landform-text-`);
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  mkdirSync(Buffer.from(`${directory}/é`, "latin1"));
+  writeFileSync(Buffer.from(`${directory}/é/café`, "latin1"), "x");
+  expect(decodeText(readBounded(`${directory}/\ufffd/caf\ufffd`, 10))).toBe("x");
+});

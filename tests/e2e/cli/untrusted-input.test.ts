@@ -1,0 +1,118 @@
+import { symlinkSync, truncateSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { sandbox } from "../../support/sandbox.js";
+
+const plan = ["plan", "-no-color"];
+
+describe("past a limit, with a small heap", { timeout: 120_000 }, () => {
+  const env = { NODE_OPTIONS: "--max-old-space-size=256" };
+  const call = (source: string, count: number) => `module "m" {\nsource = "${source}"\ncount = ${count}\n}\n`;
+  const data = (count: number) => `resource "terraform_data" "a" { count = ${count} }\n`;
+
+  it.each([
+    { name: "count", files: { "main.tf": data(1e9) }, want: "more than the limit of 1,000,000 instances" },
+    { name: "count in a module", files: { "main.tf": call("./a", 100), "a/main.tf": data(20_000) }, want: "1,020,000" },
+    {
+      name: "nested modules",
+      files: { "main.tf": call("./a", 500), "a/main.tf": call("./b", 500), "a/b/main.tf": "" },
+      want: "Too many instances",
+    },
+  ])("$name", async ({ files, want }) => {
+    const box = sandbox(files);
+    await box.run(["get"]);
+    const { code, stderr } = await box.run(plan, { env });
+    expect({ code, text: stderr.replaceAll("\n", " ") }).toEqual({ code: 1, text: expect.stringContaining(want) });
+  });
+
+  it.each([
+    { file: "big.tf", mebibytes: 101, want: "File too large" },
+    { file: "terraform.tfvars", mebibytes: 101, want: "File too large" },
+    { file: "terraform.tfstate", mebibytes: 520, want: "State too large" },
+  ])("$file of $mebibytes MiB", async ({ file, mebibytes, want }) => {
+    const box = sandbox({ "main.tf": data(1), [file]: "" });
+    truncateSync(path.join(box.directory, file), mebibytes * 2 ** 20);
+    expect(await box.run(plan, { env })).toMatchObject({ code: 1, stderr: expect.stringContaining(want) });
+  });
+});
+
+describe("secrets", { timeout: 120_000 }, () => {
+  const secret = 'variable "pw" {\n  sensitive = true\n}\n';
+
+  it.each([
+    { name: "a bad escape", files: { "main.tf": secret, "terraform.tfvars": 'pw = "PLANTED\\q"\n' } },
+    { name: "a JSON word", files: { "main.tf": secret, "terraform.tfvars.json": '{"pw": PLANTED}' } },
+    {
+      name: "a failed validation",
+      files: {
+        "main.tf":
+          'variable "pw" {\nsensitive = true\nvalidation {\ncondition = var.pw == ""\nerror_message = "No."\n}\n}\n',
+        "terraform.tfvars": 'pw = "PLANTED"\n',
+      },
+    },
+    {
+      name: "a module's output",
+      files: {
+        "main.tf": 'module "a" { source = "./a" }\nresource "terraform_data" "a" { input = module.a.o }\n',
+        "a/main.tf": 'output "o" {\nvalue = { k = "PLANTED" }\nsensitive = true\n}\n',
+      },
+    },
+  ])("stay hidden in $name", async ({ files }) => {
+    const box = sandbox(files);
+    await box.run(["get"]);
+    for (const argv of [plan, ["plan", "-json"]]) {
+      const { stdout, stderr } = await box.run(argv, { dialect: "terraform" });
+      expect(stdout + stderr).toMatch(/Error|Plan: 1 to add/);
+      expect(stdout + stderr).not.toContain("PLANTED");
+    }
+  });
+});
+
+it("escapes control characters in every text view", { timeout: 120_000 }, async () => {
+  const box = sandbox({
+    "main.tf": `
+      locals { text = "a\\n\\u001b[2K\\u009b\\u202e\\rb" }
+      resource "terraform_data" "a" {
+        for_each = toset([local.text])
+        input    = { (local.text) = local.text }
+      }
+      import {
+        to = terraform_data.b
+        id = local.text
+      }
+      resource "terraform_data" "b" {}
+      output "o" { value = local.text }
+      check "c" {
+        assert {
+          condition     = local.text == ""
+          error_message = local.text
+        }
+      }`,
+  });
+  for (const argv of [["apply", "-auto-approve"], ["show"], ["output"], ["destroy", "-auto-approve"]]) {
+    const { code, stdout, stderr } = await box.run([...argv, "-no-color"]);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+    expect(stdout).toContain("\\x1b[2K\\u009b\\u202e\\rb");
+    expect(stdout).not.toMatch(/[\u001b\u009b\u202e\r]/);
+  }
+});
+
+it("reads files from PowerShell, and ignores a dangling terraform.tfvars", { timeout: 120_000 }, async () => {
+  const box = sandbox();
+  const files = {
+    "main.tf": 'variable "a" {}\r\noutput "o" { value = var.a }\r\n',
+    "a.auto.tfvars.json": '{"a":"Zoë"}',
+    ".terraform.lock.hcl": "# none\r\n",
+    "cli.tfrc": "disable_checkpoint = true\r\n",
+    "terraform.tfstate": '{"version":4,"serial":1,"lineage":"x","outputs":{"o":{"value":"é","type":"string"}}}',
+  };
+  for (const [name, text] of Object.entries(files)) {
+    writeFileSync(path.join(box.directory, name), Buffer.from(`\ufeff${text}`, "utf16le"));
+  }
+  symlinkSync("absent", path.join(box.directory, "terraform.tfvars"));
+  expect(await box.run(plan, { env: { TF_CLI_CONFIG_FILE: "cli.tfrc" } })).toEqual({
+    code: 0,
+    stdout: expect.stringContaining('o = "é" -> "Zoë"'),
+    stderr: "",
+  });
+});
