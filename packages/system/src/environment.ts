@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import process from "node:process";
 
 /** Environment variables by name. A variable whose value is undefined is not set. */
@@ -20,5 +21,19 @@ export function mergeEnvironments(base: Environment, added: Environment, platfor
  * holds only settings, such as `TF_VAR_size`, and adds to this process's.
  */
 export function programEnvironment(env: Environment): Environment {
-  return environmentVariable(env, "PATH") === undefined ? mergeEnvironments(process.env, env) : env;
+  const isComplete = environmentVariable(env, "PATH") !== undefined;
+  return isComplete ? withNumberedVariables(env) : mergeEnvironments(withNumberedVariables(process.env), env);
+}
+
+/** Node 20 lists a variable whose name is a number in `process.env`, but cannot read it. Linux has the value. */
+export function withNumberedVariables(env: Environment): Environment {
+  const unread = Object.keys(env).filter((name) => /^\d+$/.test(name) && env[name] === undefined);
+  if (unread.length === 0) return env;
+  try {
+    const entries = readFileSync("/proc/self/environ", "utf8").split("\0");
+    const initialValue = (name: string) => entries.find((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
+    return { ...env, ...Object.fromEntries(unread.map((name) => [name, initialValue(name)])) };
+  } catch {
+    return env;
+  }
 }

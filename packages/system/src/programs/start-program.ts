@@ -3,7 +3,7 @@ import { closeSync, statSync } from "node:fs";
 import { Socket } from "node:net";
 import process from "node:process";
 import type { Readable, Writable } from "node:stream";
-import type { Environment } from "../environment.js";
+import { type Environment, withNumberedVariables } from "../environment.js";
 import { wrapCommand } from "./command-line.js";
 import { lookUpProgram } from "./find-program.js";
 import { isHangupIgnored } from "./hangup.js";
@@ -101,7 +101,7 @@ function spawnConnected(
   );
   try {
     const child = spawn(command.file, command.args, {
-      env,
+      env: withNumberedVariables(env),
       cwd: directory,
       stdio: [
         input?.read ?? (hasInput ? "pipe" : "ignore"),
