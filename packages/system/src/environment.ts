@@ -31,7 +31,8 @@ export function withNumberedVariables(env: Environment): Environment {
   if (unread.length === 0) return env;
   try {
     const entries = readFileSync("/proc/self/environ", "utf8").split("\0");
-    const initialValue = (name: string) => entries.find((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
+    const initialValue = (name: string) =>
+      entries.find((entry) => entry.startsWith(`${name}=`))?.slice(name.length + 1);
     return { ...env, ...Object.fromEntries(unread.map((name) => [name, initialValue(name)])) };
   } catch {
     return env;

@@ -15,7 +15,10 @@ const resource = (command = "touch $MARK") =>
 
 /** The output of a bash script, in which `$LF` is landform and `$MARK` is a file outside the project `w`. */
 async function bash(script: string, { onTestFinished }: TestContext, files: Record<string, string> = {}) {
-  const box = sandbox({ "w/main.tf": resource(), "w/a.tftest.hcl": 'run "r" { command = plan }', ...files }, onTestFinished);
+  const box = sandbox(
+    { "w/main.tf": resource(), "w/a.tftest.hcl": 'run "r" { command = plan }', ...files },
+    onTestFinished,
+  );
   const env = cleanEnvironment({
     LF: landform,
     MARK: `${box.directory}/mark`,
@@ -90,7 +93,9 @@ it.for(["123", "a.b", "two words"])("hands on the inherited variable %s", async 
 
 it.skipIf(!works("setsid", "true"))("survives a hangup of its process group (needs setsid)", async (context) => {
   const files = { "w/main.tf": resource("kill -HUP 0; sleep 0.2; echo survived") };
-  expect(await bash("setsid -w nohup $LF apply -auto-approve", context, files)).toMatch(/\): survived[\s\S]*Apply complete/);
+  expect(await bash("setsid -w nohup $LF apply -auto-approve", context, files)).toMatch(
+    /\): survived[\s\S]*Apply complete/,
+  );
 });
 
 describe.concurrent.skipIf(!havePty)("on a terminal (needs python3)", () => {

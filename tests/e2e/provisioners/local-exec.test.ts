@@ -81,6 +81,7 @@ it.each(["sensitive", "ephemeral"])("keeps %s values out of the errors of failed
   ].map((body, index) => `resource "terraform_data" "a${index}" {\nprovisioner "local-exec" {\n${body}\n}\n}\n`);
   const box = sandbox({ "main.tf": `variable "token" { ${mark} = true }\n${resources.join("")}` });
   const { stdout, stderr } = await box.run(["apply", "-no-color", "-auto-approve", "-var=token=hush"]);
-  for (const reason of ["exit status 3", "the working directory", "NUL character"]) expect(stderr.replaceAll(/\s+/g, " ")).toContain(reason);
+  for (const reason of ["exit status 3", "the working directory", "NUL character"])
+    expect(stderr.replaceAll(/\s+/g, " ")).toContain(reason);
   expect(stdout + stderr).not.toContain("hush");
 });

@@ -40,7 +40,10 @@ it.each([
     dialect: dialects.tofu,
     directory: "infra",
     env: { PATH: process.env.PATH, OF_PROJECT: "project" },
-    cliConfig: { ...emptyCliConfig, devOverrides: new Map([["registry.opentofu.org/test/spy", { directory: "infra" }]]) },
+    cliConfig: {
+      ...emptyCliConfig,
+      devOverrides: new Map([["registry.opentofu.org/test/spy", { directory: "infra" }]]),
+    },
   });
   // The script speaks no protocol, so the operation may fail once it has run.
   const { value: session } = await StateSession.open(project, { lock: { operation: "apply", timeoutMs: 0 } });

@@ -88,11 +88,12 @@ it("does not save the imports and moves of a plan that is rejected", async () =>
 it.each(["complete", "partial"])("accepts the errored.tfstate of a local state with a %s journal", async (journal) => {
   await (await planned(resource("old"))).apply();
   const { project, session, plan } = await planned(resource("old") + resource("a") + resource("b"), {
-    local: { backupPath: "main.tf/backup" },
+    local: { backupPath: "blocked/backup" },
   });
   const format = vi.spyOn(JournalWriter.prototype, "format");
   // The journal ends after the first change.
   vi.spyOn(session, "checkpoint").mockImplementation(() => {
+    writeFileSync("blocked", "");
     if (journal === "partial")
       format.mockImplementation(() => {
         throw new Error("the disk is full");
@@ -264,7 +265,7 @@ describe("the journal of an unsaved apply", () => {
     await (await planned(resource("a"))).apply();
     const { project } = await open();
     await (await unsavedApply(resource("b"))).close();
-    const opened = await StateSession.open(project, { writesUnlocked: true, local: { backupPath: "main.tf/backup" } });
+    const opened = await StateSession.open(project, { writesUnlocked: true, local: { backupPath: "blocked/backup" } });
     expect(opened).toMatchObject({ value: undefined, diagnostics: [{ severity: "error" }] });
     expect(await addresses()).toEqual(["terraform_data.b"]);
   });
