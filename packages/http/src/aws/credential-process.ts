@@ -1,7 +1,5 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { text } from "node:stream/consumers";
-import { codeOf } from "@landform/diagnostics";
+import process from "node:process";
+import { runProgram } from "@landform/system";
 import type { AwsCredentials } from "./aws-signature.js";
 import { decodeCredentials } from "./decode-credentials.js";
 
@@ -15,17 +13,12 @@ export async function runCredentialProcess(
   command: string,
   env: Readonly<Record<string, string | undefined>>,
 ): Promise<AwsCredentials | string> {
-  const signal = AbortSignal.timeout(timeoutMs);
-  try {
-    const child = spawn(command, { shell: true, env, signal, stdio: ["inherit", "pipe", "inherit"] });
-    // A descendant that keeps the pipe open must not outlast the timeout.
-    signal.addEventListener("abort", () => child.stdout.destroy());
-    const [output, [status, killedBy]] = await Promise.all([text(child.stdout), once(child, "exit")]);
-    if (status !== 0) return `credential_process failed: ${killedBy ?? `exit status ${status}`}`;
-    return decodeCredentials(output, "process") ?? malformed;
-  } catch (error) {
-    return signal.aborted ? "credential_process timed out" : `credential_process failed: ${codeOf(error)}`;
-  }
+  const [shell, flag] = process.platform === "win32" ? ["cmd.exe", "/C"] : ["/bin/sh", "-c"];
+  const result = await runProgram(shell, [flag, command], { env, timeoutMs, isInteractive: true, mayPrompt: true });
+  if (result.kind === "notStarted") return `credential_process failed: ${result.reason}`;
+  if (result.timedOut) return "credential_process timed out";
+  if (result.failure !== undefined) return `credential_process failed: ${result.failure}`;
+  return decodeCredentials(result.stdout, "process") ?? malformed;
 }
 
 const malformed = 'credential_process must print a JSON object with "Version": 1, "AccessKeyId" and "SecretAccessKey"';

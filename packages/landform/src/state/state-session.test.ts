@@ -265,7 +265,7 @@ describe("the journal of an unsaved apply", () => {
     await (await planned(resource("a"))).apply();
     const { project } = await open();
     await (await unsavedApply(resource("b"))).close();
-    const opened = await StateSession.open(project, { writesUnlocked: true, local: { backupPath: "blocked/backup" } });
+    const opened = await StateSession.open(project, { writesUnlocked: true, local: { backupPath: "main.tf/backup" } });
     expect(opened).toMatchObject({ value: undefined, diagnostics: [{ severity: "error" }] });
     expect(await addresses()).toEqual(["terraform_data.b"]);
   });

@@ -18,7 +18,8 @@ describe("runProgram", () => {
     { script: "exit 3", input: "x".repeat(200_000), want: { exitCode: 3, failure: "exit status 3" } },
     { script: "(sleep 0.1; echo late) &", want: { stdout: "late\n" } },
     { script: "kill -TERM $$", want: { exitCode: -1, failure: "signal: terminated" } },
-    { script: "sleep 5 & wait", timeoutMs: 50, want: { failure: "signal: killed" } },
+    { script: "sleep 5 & wait", timeoutMs: 50, want: { failure: "signal: killed", timedOut: true } },
+    { script: "echo a", isInteractive: true, want: { stdout: "a\n", timedOut: false } },
     { script: "sleep 5", signal: AbortSignal.abort(), want: { failure: "signal: killed" } },
     { script: "pwd -P", directory: tmpdir(), want: { stdout: `${realpathSync(tmpdir())}\n` } },
   ])("$script", async ({ script, want, ...options }) => {

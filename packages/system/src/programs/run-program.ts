@@ -3,7 +3,7 @@ import type { NotStarted } from "./start-failure.js";
 import { type StartOptions, startProgram } from "./start-program.js";
 import { withTerminal } from "./terminal-turn.js";
 
-export interface RunOptions extends Pick<StartOptions, "env" | "directory" | "combinesOutput"> {
+export interface RunOptions extends Pick<StartOptions, "env" | "directory" | "combinesOutput" | "isInteractive"> {
   /** All of standard input. The null device by default. */
   readonly input?: string | Uint8Array | undefined;
   /** The program may ask for a passphrase or the like. Such programs run one at a time if there is a terminal. */
@@ -21,6 +21,8 @@ export interface FinishedProgram extends ProgramExit {
   /** Decoded as UTF-8. */
   readonly stdout: string;
   readonly stderr: string;
+  /** It was killed because of `timeoutMs`. */
+  readonly timedOut: boolean;
 }
 
 /** Run a program without a shell, until it has exited and its output has ended. Never rejects. */
@@ -53,13 +55,19 @@ async function run(
   };
   if (signal?.aborted === true) stop();
   signal?.addEventListener("abort", stop, { once: true });
-  const timer = timeoutMs === undefined ? undefined : setTimeout(stop, timeoutMs);
+  let timedOut = false;
+  const expire = (): void => {
+    timedOut = true;
+    stop();
+  };
+  const timer = timeoutMs === undefined ? undefined : setTimeout(expire, timeoutMs);
   const [exit] = await Promise.all([child.exited, child.drained]);
   clearTimeout(timer);
   signal?.removeEventListener("abort", stop);
   return {
     kind: "finished",
     ...exit,
+    timedOut,
     stdout: Buffer.concat(stdout).toString(),
     stderr: Buffer.concat(stderr).toString(),
   };

@@ -21,6 +21,8 @@ export interface StartOptions {
   readonly hasInput?: boolean;
   /** Send standard error to `stdout`, in the order of writing. */
   readonly combinesOutput?: boolean;
+  /** Hand it our own standard input and standard error, for prompts. Not with `hasInput` or `combinesOutput`. */
+  readonly isInteractive?: boolean;
   /** Kill it and its descendants when our process ends, however that happens. */
   readonly isGuarded?: boolean;
 }
@@ -80,8 +82,8 @@ interface StandardPipes {
 
 type Streams = Pick<RunningProgram, "stdin" | "stdout" | "stderr">;
 
-async function createStandardPipes({ hasInput, combinesOutput }: StartOptions): Promise<StandardPipes> {
-  const pipes = [...((await createPipes(1 + (hasInput ? 1 : 0) + (combinesOutput ? 0 : 1))) ?? [])];
+async function createStandardPipes({ hasInput, combinesOutput, isInteractive }: StartOptions): Promise<StandardPipes> {
+  const pipes = [...((await createPipes(1 + (hasInput ? 1 : 0) + (combinesOutput || isInteractive ? 0 : 1))) ?? [])];
   return { output: pipes.pop(), input: hasInput ? pipes.pop() : undefined, errors: pipes.pop() };
 }
 
@@ -89,7 +91,7 @@ async function createStandardPipes({ hasInput, combinesOutput }: StartOptions): 
 function spawnConnected(
   file: string,
   args: readonly string[],
-  { env, directory, hasInput = false, combinesOutput = false, isGuarded = false }: StartOptions,
+  { env, directory, hasInput = false, combinesOutput = false, isInteractive = false, isGuarded = false }: StartOptions,
   { input, output, errors }: StandardPipes,
 ): Streams & { readonly child: ChildProcess } {
   // A guarded program can leave our session to escape a hangup, since it is killed with us anyway.
@@ -104,9 +106,9 @@ function spawnConnected(
       env: withNumberedVariables(env),
       cwd: directory,
       stdio: [
-        input?.read ?? (hasInput ? "pipe" : "ignore"),
+        isInteractive ? "inherit" : (input?.read ?? (hasInput ? "pipe" : "ignore")),
         output?.write ?? "pipe",
-        (errors ?? output)?.write ?? "pipe",
+        isInteractive ? "inherit" : ((errors ?? output)?.write ?? "pipe"),
       ],
       detached,
       windowsHide: isGuarded,
