@@ -1,13 +1,14 @@
 import type { Dialect } from "./dialect.js";
-
-/** The first release (`major.minor`) of each product that has a feature; a product that lacks it is left out. */
-export type FeatureReleases = Readonly<Partial<Record<Dialect["name"], string>>>;
+import { engineDifferences } from "./differences/engine.js";
+import { always, type FeatureReleases, isAtLeast } from "./feature-releases.js";
 
 /**
- * What not every dialect has, in alphabetical order. Sources: the changelogs of both products; where they say nothing,
- * the oldest release in which we observed it.
+ * What not every dialect has: the standing differences between the products, then what came with a release, in
+ * alphabetical order. Sources: the changelogs of both products; where they say nothing, the oldest release in which we
+ * observed it.
  */
 export const featureReleases = {
+  ...engineDifferences,
   /** `caller` in the configuration of an action, and `-invoke` with `-target`. */
   actionCaller: { terraform: "1.16" },
   actions: { terraform: "1.14" },
@@ -43,6 +44,10 @@ export const featureReleases = {
   /** Adding or removing `count` moves the instance of a module, as it does that of a resource. */
   impliedModuleMoves: { tofu: "1.11" },
   importsInModules: { terraform: "1.16" },
+  /** `init` installs no provider that has a development override. */
+  initSkipsDevOverrides: { terraform: "1.15" },
+  /** `init` prepares a directory that has test files but no configuration files. */
+  initWithOnlyTests: { terraform: "1.12" },
   /** Triggered actions are a part of each instance's change, and are ordered with it. */
   instanceTriggers: { terraform: "1.16" },
   /** `state show -json` and `workspace list -json` print one document. OpenTofu has its own formats. */
@@ -67,10 +72,13 @@ export const featureReleases = {
   plannedPrivate: { terraform: "1.16" },
   providerForEach: { tofu: "1.9" },
   queries: { terraform: "1.14" },
+  /** `output -raw` prints no warning for a state without outputs. */
+  quietRawOutput: { terraform: "1.15" },
+  /** The plan to destroy an object that is no longer configured shows it as refreshed, not as the last run left it. */
+  refreshedOrphans: { terraform: "1.12", tofu: always },
   resourceIdentity: { terraform: "1.12", tofu: "1.12" },
   /** A `TF_VAR_` value that differs from the one in a saved plan is an error, not a warning. */
   savedInputsMustMatch: { tofu: "1.11" },
-  /** Stands for the newer expression language as a whole; see `languageOf`. */
   shortCircuitOperators: { terraform: "1.12", tofu: "1.10" },
   /** The newer wording of the warning; Terraform 1.11 has an older one. */
   stateFlagWarning: { terraform: "1.15" },
@@ -79,8 +87,14 @@ export const featureReleases = {
   /** `test -verbose` omits empty output changes, and the state after a failed apply. */
   terseVerboseTests: { terraform: "1.15" },
   testCleanupIgnoresPreventDestroy: { terraform: "1.14" },
+  /** The module under test may have ephemeral outputs. */
+  testEphemeralOutputs: { terraform: "1.14" },
+  /** An error in the `variables` of a test file fails the file and skips its runs, instead of failing a run. */
+  testFileErrorsSkipRuns: { terraform: "1.13" },
   /** `variable` blocks in test files; file-level `variables` may refer to each other and to runs. */
   testFileVariables: { terraform: "1.13" },
+  /** Planning rejects an unknown attribute in `replace_triggered_by` when its resource changes. */
+  triggerAttributesChecked: { terraform: "1.15" },
   triggerFailureModes: { terraform: "1.16" },
   /** Paths in `relevant_attributes` follow the schema, and end at a dynamically typed attribute. */
   typedRelevantAttributes: { terraform: "1.15" },
@@ -88,8 +102,14 @@ export const featureReleases = {
   typedValidation: { terraform: "1.15", tofu: "1.6" },
   /** Version 1.3 of the `-json` log, with new messages of `init`. */
   uiVersion13: { terraform: "1.15" },
+  /** An assertion may not refer to a resource that targeting left out of the run. */
+  uninitializedResourceErrors: { terraform: "1.14" },
   /** `plan` shows a provider's warning once for a block, not once for each instance and walk. */
   uniquePlanWarnings: { terraform: "1.12" },
+  /** `validate -json` reports wrong arguments in its JSON document. */
+  validateUsageAsJson: { terraform: "1.15" },
+  /** `test -verbose` shows the failures that a run expects. */
+  verboseExpectedFailures: { terraform: "1.14" },
   /** The state omits a data source's schema-sensitive paths, and `show` hides them in a set without hiding the set. */
   unstoredSchemaSensitivity: { tofu: "1.6" },
 } as const satisfies Readonly<Record<string, FeatureReleases>>;
@@ -100,17 +120,5 @@ export type Feature = keyof typeof featureReleases;
 export function hasFeature(dialect: Pick<Dialect, "name" | "version">, feature: Feature): boolean {
   const releases: FeatureReleases = featureReleases[feature];
   const first = releases[dialect.name];
-  return first !== undefined && minorOf(dialect.version) >= minorOf(first);
+  return first !== undefined && isAtLeast(dialect.version, first);
 }
-
-/** Every release of both products that we speak is a 1.x. */
-function minorOf(version: string): number {
-  let minor = minors.get(version);
-  if (minor === undefined) {
-    minor = Number.parseInt(version.slice("1.".length), 10);
-    minors.set(version, minor);
-  }
-  return minor;
-}
-
-const minors = new Map<string, number>();

@@ -1,6 +1,7 @@
 import type { Dialect } from "./dialect.js";
-import { type Feature, type FeatureReleases, featureReleases, hasFeature } from "./dialect-features.js";
+import { type Feature, featureReleases, hasFeature } from "./dialect-features.js";
 import { dialects } from "./dialects.js";
+import type { FeatureReleases } from "./feature-releases.js";
 
 /**
  * The note for a diagnostic that rejects `feature`: which releases have it, and which dialect to use. `what` completes

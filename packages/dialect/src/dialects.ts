@@ -1,5 +1,5 @@
 import type { Dialect, Language } from "./dialect.js";
-import { hasFeature } from "./dialect-features.js";
+import { isAtLeast } from "./feature-releases.js";
 
 const terraform = { name: "terraform", productName: "Terraform", registryHost: "registry.terraform.io" } as const;
 
@@ -17,6 +17,6 @@ export const dialects: Readonly<Record<Dialect["name"] | "terraform-1.15" | "ter
 /** The variant of the expression language, for `hcl` and the built-in functions, which know no releases. */
 export function languageOf(dialect: Pick<Dialect, "name" | "version">): Language {
   if (dialect.name === "tofu") return "tofu";
-  if (hasFeature(dialect, "containsNull")) return "terraform-1.16";
-  return hasFeature(dialect, "shortCircuitOperators") ? "terraform-1.15" : dialect.name;
+  if (isAtLeast(dialect.version, "1.16")) return "terraform-1.16";
+  return isAtLeast(dialect.version, "1.12") ? "terraform-1.15" : "terraform";
 }

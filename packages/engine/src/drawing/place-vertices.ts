@@ -1,4 +1,5 @@
 import { configResourceOf, formatAbsResourceInstance, formatConfigResource } from "@landform/addrs";
+import { hasFeature } from "@landform/dialect";
 import type { ResourceInstanceChange } from "@landform/plan";
 import {
   formatVariable,
@@ -31,7 +32,7 @@ function placeModule(sketch: Sketch, vertex: ModuleCallVertex): void {
 function placeVariable(sketch: Sketch, vertex: VariableVertex, { dialect }: DrawingInput): void {
   const address = formatVariable(vertex);
   const isRoot = vertex.module.path.length === 0;
-  if (dialect.name === "tofu") {
+  if (hasFeature(dialect, "variableReferenceVertices")) {
     const given = isRoot ? drawnNote(address) : { name: `${address} (expand, input)` };
     sketch.place(vertex, given, { name: `${address} (expand, reference)` });
     return;

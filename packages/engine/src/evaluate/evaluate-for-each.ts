@@ -1,6 +1,7 @@
 import { forEachProblemInTerraform, forEachProblemsInTofu } from "@landform/config";
 import { asMap, asString, elementsOf, isWhollyKnown, type Type, type Value, withoutMarks } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { valueError } from "../diagnostics.js";
 import { shellWord } from "./evaluate-count.js";
@@ -30,10 +31,9 @@ export function evaluateForEach(
 /** Report what is wrong with `value`. Is anything? */
 function isRefused(value: Value, expression: Expression, context: RepetitionContext, diags: DiagnosticSink): boolean {
   const rules = context.allowUnknown === true ? {} : { unknown: (type: Type) => unknownKeys(type, context) };
-  const problems =
-    context.dialect.name === "tofu"
-      ? forEachProblemsInTofu(value, rules)
-      : [forEachProblemInTerraform(value, rules)].filter((problem) => problem !== undefined);
+  const problems = hasFeature(context.dialect, "allForEachProblems")
+    ? forEachProblemsInTofu(value, rules)
+    : [forEachProblemInTerraform(value, rules)].filter((problem) => problem !== undefined);
   for (const { detail, summary = "Invalid for_each argument", extra } of problems) {
     diags.add(valueError(expression, context.scope, summary, detail, extra));
   }

@@ -46,7 +46,7 @@ export function resolveName(
     case "terraform":
       return resolveProduct(context, reference, diags);
     case "tofu":
-      if (context.dialect.name === "tofu") return resolveProduct(context, reference, diags);
+      if (hasFeature(context.dialect, "tofuObject")) return resolveProduct(context, reference, diags);
       return resolveResource(context, module, "managed", reference, diags);
     case "action":
       if (!hasFeature(context.dialect, "actions")) return resolveResource(context, module, "managed", reference, diags);
@@ -124,7 +124,7 @@ function valueWhileExpanding(
   { count, forEach }: ResourceConfig,
   { dialect, isValidation }: NameContext,
 ): Value | undefined {
-  if (dialect.name === "terraform" || isValidation === true) return undefined;
+  if (!hasFeature(dialect, "emptyWhileExpanding") || isValidation === true) return undefined;
   if (count !== undefined) return emptyTupleValue;
   return forEach === undefined ? undefined : emptyObjectValue;
 }

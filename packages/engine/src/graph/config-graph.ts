@@ -1,4 +1,4 @@
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { GraphRecipe, GraphTransform } from "./build-graph.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { addActionBlocks } from "./transforms/add-action-blocks.js";
@@ -50,10 +50,11 @@ export const graphWithoutImports: typeof wholeGraph = {
 };
 
 /** The reference tools find a variable's value and check it in two steps, of which one or both may be in a circle. */
-function variableInCycle(vertex: VariableVertex, { name }: Dialect): readonly string[] {
+function variableInCycle(vertex: VariableVertex, dialect: Dialect): readonly string[] {
   const address = formatVariable(vertex);
   const isGiven = vertex.input !== undefined;
-  if (name === "tofu") return [`${address} (expand, reference)`, ...(isGiven ? [`${address} (expand, input)`] : [])];
+  if (hasFeature(dialect, "variableReferenceVertices"))
+    return [`${address} (expand, reference)`, ...(isGiven ? [`${address} (expand, input)`] : [])];
   const isChecked = vertex.config.validations.length > 0;
   return [...(isChecked ? [`${address} (validation)`] : []), ...(isGiven ? [`${address} (expand)`] : [])];
 }

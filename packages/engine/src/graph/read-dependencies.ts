@@ -1,5 +1,6 @@
 import { formatConfigResource } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import { hasFeature } from "@landform/dialect";
 import { callerOf } from "../config-tree.js";
 import type { ConfigGraphInput } from "./config-graph-input.js";
 import { referencesOf } from "./references-of.js";
@@ -37,7 +38,8 @@ export function readDependencies(
   for (const reference of referencesOf(expansion, input).flatMap(({ references }) => references)) {
     for (const vertex of index.referredTo(module, reference)) {
       if (vertex.kind === "resource" && vertex.config.mode === "managed") needUnchanged(vertex);
-      else if (vertex.kind === "moduleCall" && input.dialect.name === "terraform") inheritFrom(module, vertex.called);
+      else if (vertex.kind === "moduleCall" && hasFeature(input.dialect, "readsInheritModuleDependsOn"))
+        inheritFrom(module, vertex.called);
     }
   }
   for (const { caller, called } of callsAround(input.config, module)) inheritFrom(caller, called);

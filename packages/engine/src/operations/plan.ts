@@ -68,7 +68,9 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     diags.addAll(deprecatedInputs(context, request));
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     // Terraform plans everything else then, for people to look at.
-    const lost = context.dialect.name === "terraform" ? lostImports(context, request, selection) : [];
+    const lost = !hasFeature(context.dialect, "missingImportTargetsStopPlan")
+      ? lostImports(context, request, selection)
+      : [];
     const functionResults = new Map<string, string>();
     const planning: Planning = {
       ...planned,
@@ -124,7 +126,9 @@ function planProblems(
   // Nothing is generated for a resource that is in the state. Terraform plans to destroy it, OpenTofu fails.
   const needsBlock = (target: ConfigResource) =>
     !isGenerating || request.priorState.resources.has(formatConfigResource(target));
-  const lost = dialect.name === "tofu" ? missingImportTargets(config, dialect, needsBlock) : [];
+  const lost = hasFeature(dialect, "missingImportTargetsStopPlan")
+    ? missingImportTargets(config, dialect, needsBlock)
+    : [];
   return [...(isGenerating ? notGenerated(config, dialect) : []), ...lost, ...stillDeclared(removed, config, dialect)];
 }
 
@@ -194,7 +198,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   const unconverted = unconvertedMoves(moves, run.results.previousRun);
   if (!diags.hasErrors && context.signal?.aborted !== true) diags.addAll(unconverted);
   if (hasErrors(moveProblems) || unconverted.length > 0) return undefined;
-  if (dialect.name === "terraform") diags.addAll(forgottenObjects(run.results.changes));
+  if (!hasFeature(dialect, "forgetWarningPerObject")) diags.addAll(forgottenObjects(run.results.changes));
   const blocked = diags.hasErrors ? undefined : blockedMoves(moves, dialect);
   if (blocked !== undefined) diags.add(blocked);
   await request.inspect?.(inspectionOf(run), diags.items);
@@ -261,7 +265,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   diags.addAll(await run.openObjects.close());
   keepNeeded(run, index, diags);
   deferDeletions(run);
-  if (dialect.name === "terraform") diags.addAll(forgottenObjects(run.results.changes));
+  if (!hasFeature(dialect, "forgetWarningPerObject")) diags.addAll(forgottenObjects(run.results.changes));
   return refreshed === undefined ? run.results : run.results.startingFrom(refreshed);
 }
 
@@ -285,7 +289,8 @@ async function refreshAll(planning: Planning, diags: DiagnosticList): Promise<Pl
   const found = new DiagnosticList();
   found.addAll(planProblems(context, request, removed));
   const results = found.hasErrors ? undefined : await planConfig(planning, found);
-  if (context.dialect.name === "terraform") found.addAll(lostImports(context, request, selection));
+  if (!hasFeature(context.dialect, "missingImportTargetsStopPlan"))
+    found.addAll(lostImports(context, request, selection));
   if (found.hasErrors) diags.addAll(found.items);
   return results;
 }

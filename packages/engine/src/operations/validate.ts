@@ -1,4 +1,5 @@
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { emptyState } from "@landform/state";
 import { ConstantLocals } from "../evaluate/constant-locals.js";
 import { buildGraph } from "../graph/build-graph.js";
@@ -35,7 +36,7 @@ export async function validateConfig(
 ): Promise<void> {
   const { config, dialect } = context;
   const input = { config, state: indexState(emptyState), schemas, dialect, isValidation: true };
-  const missing = dialect.name === "terraform" ? missingModules(config) : [];
+  const missing = hasFeature(dialect, "importsValidatedEarly") ? missingModules(config) : [];
   for (const diagnostic of missing) diags.add(diagnostic);
   const graph = missing.length > 0 ? undefined : buildGraph(configGraph, input, diags, context.log);
   if (graph === undefined) return;
@@ -51,6 +52,6 @@ export async function validateConfig(
     },
     diags,
   );
-  if (dialect.name === "terraform") validateUndeclaredImports(run, diags);
+  if (hasFeature(dialect, "importsValidatedEarly")) validateUndeclaredImports(run, diags);
   providers.putBack();
 }

@@ -1,5 +1,6 @@
 import type { AbsProviderConfig, LocalProviderConfig, Provider } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import { hasFeature } from "@landform/dialect";
 import { moduleAt } from "../config-tree.js";
 import { findProvider, type ProviderLookup, providerConfigAt } from "./provider-for.js";
 import type { SchemaSource } from "./schemas.js";
@@ -19,7 +20,9 @@ export function functionConfig(
   module: ModuleNode,
   lookup: ProviderLookup & { readonly schemas: SchemaSource },
 ): AbsProviderConfig | undefined {
-  const address = lookup.dialect.name === "tofu" ? findProvider(lookup, module, called, called.provider) : undefined;
+  const address = hasFeature(lookup.dialect, "configuredProviderFunctions")
+    ? findProvider(lookup, module, called, called.provider)
+    : undefined;
   if (address === undefined || !isInSchema(called, lookup.schemas)) return address;
   const owner = moduleAt(lookup.config, address.module);
   return owner !== undefined && providerConfigAt(owner, address) !== undefined ? address : undefined;

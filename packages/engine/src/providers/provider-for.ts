@@ -10,7 +10,7 @@ import {
 } from "@landform/addrs";
 import type { ActionConfig, Module, ModuleNode, ProviderConfig, ResourceConfig } from "@landform/config";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { callerOf, formatActionBlock, moduleAt } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
@@ -91,7 +91,7 @@ function passedAs({ call }: ModuleNode, { localName, alias }: LocalProviderConfi
 /** OpenTofu lets one validate a module that is meant to be called, with configurations passed, as if it were the root. */
 function isInRoot(local: LocalProviderConfig, { config: { module }, dialect, isValidation }: ProviderLookup): boolean {
   if (module.providerConfigs.has(formatLocalProviderConfig(local))) return true;
-  if (isValidation !== true || dialect.name === "terraform") return false;
+  if (isValidation !== true || !hasFeature(dialect, "rootConfigurationAliases")) return false;
   const aliases = module.requiredProviders.get(local.localName)?.configurationAliases ?? [];
   return aliases.some(({ alias }) => alias === local.alias);
 }

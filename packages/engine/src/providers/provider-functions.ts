@@ -12,6 +12,7 @@ import {
   type Value,
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { FunctionTable, MissingFunction } from "@landform/hcl";
 import type { CallFunctionResponse, FunctionSignature, FunctionsResponse } from "@landform/provider-protocol";
 import { type CalledFunction, functionConfig } from "./function-config.js";
@@ -77,7 +78,7 @@ export class ProviderFunctions {
     const address = functionConfig(called, module, this.#input);
     const configured = address && this.#input.providers.retain(address);
     if (signature !== undefined) return this.#callable(called, signature, configured);
-    if (this.#input.dialect.name !== "tofu") return undefined;
+    if (!hasFeature(this.#input.dialect, "configuredProviderFunctions")) return undefined;
     // A provider may have more functions once it is configured.
     if (this.#input.isValidation) return anyFunction;
     return configured && this.#findConfigured(called, configured);

@@ -7,7 +7,7 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode, ProvisionerConfig } from "@landform/config";
 import { type Diagnostic, groupBy, memoize, type SourceRange } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Block } from "@landform/hcl";
 import type { ResourceInstanceChange } from "@landform/plan";
 import { moduleAt, modulesIn } from "../config-tree.js";
@@ -34,7 +34,7 @@ export function removedBlocks(config: ModuleNode, dialect: Dialect): readonly Re
       ...removed,
       depth: path.length,
       from: absolute(path, removed.from),
-      destroy: removed.destroy ?? dialect.name === "terraform",
+      destroy: removed.destroy ?? hasFeature(dialect, "removedDestroysByDefault"),
     })),
   );
 }
@@ -55,7 +55,7 @@ export function removalOf(
   dialect: Dialect,
 ): RemovedBlock | undefined {
   const covering = blocksCovering(blocks, address);
-  if (dialect.name === "tofu") return covering.at(-1);
+  if (hasFeature(dialect, "removedBlocksByPosition")) return covering.at(-1);
   const effective = [...groupBy(covering, addressOf).values()].map((duplicates) =>
     duplicates.reduce(preferredDuplicate),
   );
@@ -77,7 +77,7 @@ export function provisioningRemovalOf(
   dialect: Dialect,
 ): RemovedBlock | undefined {
   const covering = blocksCovering(blocks, address);
-  if (dialect.name === "tofu") return covering[0];
+  if (hasFeature(dialect, "removedBlocksByPosition")) return covering[0];
   const own = covering.filter(({ from }) => from.kind === "resource");
   return own.findLast(({ depth }) => depth === own[0]?.depth);
 }

@@ -8,7 +8,7 @@ import {
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Action } from "@landform/plan";
 import type { ApplyResourceResponse } from "@landform/provider-protocol";
 import { assertObjectCompatible, formatProblem, withoutWriteOnly } from "@landform/schema";
@@ -99,7 +99,7 @@ function acceptedValue(
     return undefined;
   }
   const hasWriteOnly = !keepsToItself(instance, newState, invalidObject, { when: "after apply" }, diags);
-  if (hasWriteOnly && block.dialect.name === "terraform") return undefined;
+  if (hasWriteOnly && hasFeature(block.dialect, "leakedWriteOnlyDropsObject")) return undefined;
   if (!isWhollyKnown(newState)) reportUnknowns(instance, newState, diags);
   const value = unknownAsNull(hasWriteOnly ? withoutWriteOnly(newState, block.schema.block) : newState);
   if (action !== "delete" && !diags.hasErrors && response.legacyTypeSystem !== true) {

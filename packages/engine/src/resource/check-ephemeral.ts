@@ -1,6 +1,6 @@
 import { containsMark, formatPath, type Path, type Value, withoutMarksDeepWithPaths } from "@landform/cty";
 import { type Diagnostic, type DiagnosticSink, formatRange } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Body } from "@landform/hcl";
 import { attributeAtPath, type BlockSchema } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
@@ -17,7 +17,9 @@ export function checkEphemeral(
   const problems = new Map<string, Diagnostic>();
   for (const { path, marks } of withoutMarksDeepWithPaths(value).paths) {
     if (!marks.has("ephemeral") || isWriteOnly(block, path)) continue;
-    const problem = context.dialect.name === "terraform" ? terraformProblem(path, block) : tofuProblem(path);
+    const problem = hasFeature(context.dialect, "ephemeralErrorsAtBlocks")
+      ? terraformProblem(path, block)
+      : tofuProblem(path);
     const range = rangeAtPath(context.body, problem.at);
     const key = `${problem.detail} ${formatRange(range)}`;
     problems.set(key, { ...errorAt(range, problem.summary, problem.detail), address: context.address });

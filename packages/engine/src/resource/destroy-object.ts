@@ -1,5 +1,6 @@
 import { markAtPaths, nullValue } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { ResourceInstanceChange } from "@landform/plan";
 import type { DecodedObject, StoredObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -99,7 +100,9 @@ function afterDestroying(
   if (value === undefined || (value.kind === "null" && failed)) return [];
   if (value.kind === "null") return [{ kind: "object", object: undefined, ...place }];
   // Without its marks, the next plan would print the object's secrets. The Terraform dialects store what Terraform does.
-  const marked = block.dialect.name === "tofu" ? markAtPaths(value, sensitiveMarks(object.value)) : value;
+  const marked = hasFeature(block.dialect, "failedDestroyKeepsMarks")
+    ? markAtPaths(value, sensitiveMarks(object.value))
+    : value;
   const left = storedForm(instance, { ...object, value: marked, private: outcome.private }, diags);
   return left === undefined ? [] : [{ kind: "object", object: left, ...place }];
 }

@@ -1,5 +1,6 @@
 import { isWhollyKnown, type Value } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { decodeIdentity, type StoredObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
@@ -25,7 +26,7 @@ export async function readIdentity(
   }
   const identity = decodeIdentity(object, schema);
   if (identity?.kind !== "objectError") return identity;
-  if (dialect.name === "terraform") diags.add(errorAt(undefined, identity.message, ""));
+  if (hasFeature(dialect, "invalidIdentityErrors")) diags.add(errorAt(undefined, identity.message, ""));
   return undefined;
 }
 
@@ -41,7 +42,8 @@ export function knownIdentity(
   diags: DiagnosticSink,
 ): Value | undefined {
   const identity = answeredIdentity(instance, answered);
-  if (identity === undefined || isWhollyKnown(identity) || instance.block.dialect.name === "tofu") return identity;
+  if (identity === undefined || isWhollyKnown(identity) || !hasFeature(instance.block.dialect, "invalidIdentityErrors"))
+    return identity;
   const detail = `Provider ${providerAddress(instance.block)} returned an identity with unknown values for ${instance.name}. \n\n${providerBug}`;
   diags.add(errorAt(undefined, "Provider produced invalid identity", detail));
   return undefined;

@@ -1,7 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { conforms } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ImportedObject } from "@landform/provider-protocol";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
@@ -84,10 +84,17 @@ function checkedObject(
     return undefined;
   }
   // OpenTofu checks only the refresh that follows.
-  if (block.dialect.name === "terraform" && !keepsToItself(instance, imported.state, toldWriteOnly, { intro }, diags))
+  if (
+    hasFeature(block.dialect, "importResponsesChecked") &&
+    !keepsToItself(instance, imported.state, toldWriteOnly, { intro }, diags)
+  )
     return undefined;
   const foundIdentity = knownIdentity(instance, imported.identity, diags);
-  if (request.identity !== undefined && foundIdentity === undefined && block.dialect.name === "terraform") {
+  if (
+    request.identity !== undefined &&
+    foundIdentity === undefined &&
+    hasFeature(block.dialect, "importResponsesChecked")
+  ) {
     diags.add(errorAt(undefined, `import of ${instance.name} didn't return an identity`, ""));
     return undefined;
   }

@@ -1,6 +1,7 @@
 import { formatProvider } from "@landform/addrs";
 import { conforms } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject, StoredObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -18,7 +19,10 @@ export async function moveStored(
   diags: DiagnosticSink,
 ): Promise<DecodedObject | undefined> {
   const { block, name } = instance;
-  if (block.dialect.name === "terraform" && block.provider.schemas.capabilities.moveResourceState !== true) {
+  if (
+    hasFeature(block.dialect, "moveCapabilityRequired") &&
+    block.provider.schemas.capabilities.moveResourceState !== true
+  ) {
     const detail = `The provider "${formatProvider(block.provider.address.provider)}" does not support moved operations across resource types and providers.`;
     diags.add(errorAt(move.range, "Unsupported `moved` across resource types", detail));
     return undefined;
@@ -39,7 +43,11 @@ export async function moveStored(
   });
   return orUndefined(diags, (found) => {
     // Terraform moves before it knows what stands at the new address.
-    reportFromProvider(response.diagnostics, block.dialect.name === "terraform" ? {} : aboutInstance(instance), found);
+    reportFromProvider(
+      response.diagnostics,
+      !hasFeature(block.dialect, "moveDiagnosticsHaveAddress") ? {} : aboutInstance(instance),
+      found,
+    );
     const value = response.targetState;
     if (!conforms(value.type, block.type)) {
       const detail = `Provider ${providerName(block)} moved the state of ${name}, but produced an invalid result.\n\n${providerBug}`;

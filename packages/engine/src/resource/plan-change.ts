@@ -10,6 +10,7 @@ import {
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, noBytes } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Action, ActionReason, ResourceInstanceChange } from "@landform/plan";
 import { isReplace } from "@landform/plan";
 import type { PlanResourceResponse } from "@landform/provider-protocol";
@@ -79,7 +80,7 @@ export async function planChange(
     : decided;
   // Told also where something else decides, and of new objects.
   const reason = options.forced === "replace_by_triggers" ? options.forced : found;
-  const beforeIdentity = (block.dialect.name === "terraform" ? start : prior)?.identity;
+  const beforeIdentity = (!hasFeature(block.dialect, "priorIdentityInRemovals") ? start : prior)?.identity;
   const afterIdentity = answeredIdentity(instance, last.response.plannedIdentity);
   // Most objects of a large plan stay as they are, and need not be held twice.
   const isSame = action === "no-op" && !containsMarked(before) && !containsMarked(last.planned);
@@ -217,7 +218,7 @@ function decideAction(
 
 function replaceAction({ block, config }: ConfiguredInstance): Action {
   if (config.lifecycle.destroy === false)
-    return block.dialect.name === "tofu" ? "forget-then-create" : "create-then-forget";
+    return hasFeature(block.dialect, "forgetsBeforeCreating") ? "forget-then-create" : "create-then-forget";
   return block.createBeforeDestroy ? "create-then-delete" : "delete-then-create";
 }
 
@@ -235,8 +236,9 @@ async function planReplacement(
   const schema = block.schema.block;
   const { value: config, paths: configMarks } = withoutMarksDeepWithPaths(markedConfig);
   const prior = nullValue(block.type);
-  const priorIdentity =
-    block.dialect.name === "terraform" ? answeredIdentity(instance, first.response.plannedIdentity) : undefined;
+  const priorIdentity = hasFeature(block.dialect, "replacementKeepsIdentity")
+    ? answeredIdentity(instance, first.response.plannedIdentity)
+    : undefined;
   const response = await block.provider.provider.planResourceChange({
     typeName: block.typeName,
     priorState: prior,

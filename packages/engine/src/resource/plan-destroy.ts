@@ -78,7 +78,7 @@ function planForget(instance: ResourceInstance, object: DecodedObject): PlannedC
       action: "forget",
       before: object.value,
       after: nullValue(block.type),
-      ...(object.identity === undefined || block.dialect.name === "terraform"
+      ...(object.identity === undefined || !hasFeature(block.dialect, "priorIdentityInRemovals")
         ? {}
         : { beforeIdentity: object.identity }),
     },

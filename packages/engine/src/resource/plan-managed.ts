@@ -90,7 +90,7 @@ async function findObject(
   const { block, address, name } = instance;
   const found = await importObjects({ block, address, name }, importing, diags);
   if (block.deferrals?.reason !== undefined) return {};
-  const takesMarks = block.dialect.name === "tofu" && history.isPlaceholder !== true;
+  const takesMarks = hasFeature(block.dialect, "importsTakeConfigMarks") && history.isPlaceholder !== true;
   const [imported, ...others] = takesMarks ? await markedAsConfigured(instance, found) : found;
   const additional = others.flatMap(({ instance: other, object }) =>
     presentEffects(other, { recorded: object, current: object }, other.address, undefined, diags),
@@ -233,7 +233,7 @@ function effectsOf(
 function storesImportLifecycle(block: ResourceBlock, planned: PlannedChange | undefined, refresh: boolean): boolean {
   if (planned === undefined) return false;
   const storesDependencies = planned.change.action === "no-op" && block.dependencies.length > 0;
-  return storesDependencies || (!refresh && block.dialect.name === "tofu");
+  return storesDependencies || (!refresh && hasFeature(block.dialect, "unrefreshedImportsStoreLifecycle"));
 }
 
 /**

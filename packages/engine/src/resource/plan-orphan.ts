@@ -1,6 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { nullValue } from "@landform/cty";
 import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { ActionReason } from "@landform/plan";
 import { warningAt } from "../diagnostics.js";
 import type { Effect } from "./findings.js";
@@ -25,10 +26,11 @@ export async function planOrphan(
   diags: DiagnosticSink,
 ): Promise<readonly Effect[]> {
   const { previousAddress, deposedKey } = orphan;
-  const isTerraform = instance.block.dialect.name === "terraform";
-  // What Terraform is going to forget with this plan it does not look at any more.
+  const { dialect } = instance.block;
   const isLeftUnseen =
-    isTerraform && (orphan.destroy ?? instance.config?.lifecycle.destroy) === false && !options.refreshOnly;
+    !hasFeature(dialect, "refreshesForgottenObjects") &&
+    (orphan.destroy ?? instance.config?.lifecycle.destroy) === false &&
+    !options.refreshOnly;
   const isRefreshed = options.refresh && !isLeftUnseen;
   const present = await presentObject(instance, orphan, { refresh: isRefreshed }, diags);
   if (present === undefined) return [];
@@ -36,11 +38,12 @@ export async function planOrphan(
   if (options.refreshOnly) return effects;
   if (present.current === undefined)
     return deposedKey === undefined ? effects : [...effects, nothingLeft(instance, orphan)];
-  // Terraform shows what it destroys as the last run left it, unless that was left over from a replacement.
-  const object = isTerraform && deposedKey === undefined ? present.recorded : present.current;
+  const isCurrent = deposedKey !== undefined || hasFeature(dialect, "refreshedOrphans");
+  const object = isCurrent ? present.current : present.recorded;
   const planned = await planRemoval(instance, object, orphan.destroy, diags);
   if (planned === undefined) return effects;
-  if (planned.change.action === "forget" && !isTerraform) diags.add(willBeForgotten(instance));
+  if (planned.change.action === "forget" && hasFeature(dialect, "forgetWarningPerObject"))
+    diags.add(willBeForgotten(instance));
   const reason = planned.reason ?? (deposedKey === undefined ? orphan.reason : undefined);
   const change = placed(instance, previousAddress, planned, deposedKey);
   return [...effects, { kind: "change", change: reason === undefined ? change : { reason, ...change } }];

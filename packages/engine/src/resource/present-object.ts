@@ -1,6 +1,7 @@
 import { type AbsResourceInstance, providersEqual } from "@landform/addrs";
 import { compareStrings, nullValue, type Path, rawEquals, type Value } from "@landform/cty";
 import { type DiagnosticSink, noBytes } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Action } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
 import type { Move } from "../refactoring/move-objects.js";
@@ -23,7 +24,7 @@ export interface PresentObject {
 
 /** Has the object moved to a block of another type, or of another provider? */
 function isOfOtherType({ block }: ResourceInstance, { from, to, provider, isImplied }: Move): boolean {
-  if (isImplied && block.dialect.name === "tofu") return false;
+  if (isImplied && !hasFeature(block.dialect, "impliedMovesConvert")) return false;
   return from.resource.type !== to.resource.type || !providersEqual(provider, block.provider.address.provider);
 }
 

@@ -8,7 +8,7 @@ import {
 } from "@landform/addrs";
 import { attributeStep, type Path, type PathStep, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { type Expression, evaluate, type Scope, type Traversal, traversalOf } from "@landform/hcl";
 import { type Action, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt } from "../diagnostics.js";
@@ -44,7 +44,9 @@ export function isTriggered(
 
 /** Whether a change with this action can fire `replace_triggered_by`. */
 export function canTrigger(action: Action, dialect: Dialect): boolean {
-  return action === "update" || isReplace(action) || (action === "create" && dialect.name === "tofu");
+  return (
+    action === "update" || isReplace(action) || (action === "create" && hasFeature(dialect, "createFiresTriggers"))
+  );
 }
 
 function noChange({ subject }: Reference, { node, address }: LiveModule) {
@@ -106,6 +108,6 @@ function pathOf({ remaining }: Reference): Path {
 /** An unknown value counts as different. So does another sensitivity in Terraform, but not in OpenTofu. */
 function same(before: Value | undefined, after: Value | undefined, dialect: Dialect): boolean {
   if (before === undefined || after === undefined) return before === after;
-  if (dialect.name === "terraform" && !sameSensitivity(before, after)) return false;
+  if (hasFeature(dialect, "sensitivityFiresTriggers") && !sameSensitivity(before, after)) return false;
   return after.kind !== "unknown" && rawEquals(withoutMarksDeep(before).value, withoutMarksDeep(after).value);
 }

@@ -37,7 +37,7 @@ export async function checkAssertions(input: AssertionInput, inspection: Inspect
     const scope = assertionScope(input, inspection);
     const statuses = input.run.asserts.map((rule) => {
       const wrong = new DiagnosticList();
-      if (input.dialect.name === "terraform") {
+      if (hasFeature(input.dialect, "staticAssertionChecks")) {
         inspection.checkObjects(rule.condition, wrong);
         checkRuns(rule.condition, input, wrong);
       }

@@ -1,5 +1,6 @@
 import { formatReferenceable, type Reference } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { errorAt, warningAt } from "../diagnostics.js";
 
 /**
@@ -47,24 +48,24 @@ function missingFailure({ subject, range }: Reference): Diagnostic {
 export function withPrematureFailures(
   expected: readonly Reference[],
   diagnostics: readonly Diagnostic[],
-  dialect: "terraform" | "tofu",
+  dialect: Dialect,
 ): readonly Diagnostic[] {
   const warnings = (failures: readonly Diagnostic[]) => prematureFailures(expected, failures, dialect);
-  if (dialect === "tofu") return [...diagnostics, ...warnings(diagnostics)];
+  if (!hasFeature(dialect, "prematureFailureWarnings")) return [...diagnostics, ...warnings(diagnostics)];
   return diagnostics.flatMap((diagnostic) => [...warnings([diagnostic]), diagnostic]);
 }
 
 function prematureFailures(
   expected: readonly Reference[],
   diagnostics: readonly Diagnostic[],
-  dialect: "terraform" | "tofu",
+  dialect: Dialect,
 ): readonly Diagnostic[] {
   return diagnostics.flatMap(({ severity, extra }) => {
     if (severity !== "error" || extra?.kind !== "check") return [];
     const { address, objectKind } = extra;
     const reference = expected.find((one) => isAbout(one, address));
     if (reference === undefined) return [];
-    if (dialect === "terraform") {
+    if (hasFeature(dialect, "prematureFailureWarnings")) {
       const detail = `A custom condition within ${address} failed during the planning stage and prevented the requested apply operation. While this was an expected failure, the apply operation could not be executed and so the overall test case will be marked as a failure and the original diagnostic included in the test report.`;
       const isOfOutput = objectKind === "output";
       return [warningAt(isOfOutput ? reference.range : undefined, "Expected failure while planning", detail)];

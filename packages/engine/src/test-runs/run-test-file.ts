@@ -2,6 +2,7 @@ import type { ModuleNode, RawInput, TestFile, TestRun } from "@landform/config";
 import { dynamicUnknown, objectValue, type Value } from "@landform/cty";
 import { type VisitOutcome, walkGraph } from "@landform/dag";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import { emptyState, type State } from "@landform/state";
 import type { OperationContext } from "../operation.js";
@@ -51,15 +52,14 @@ export async function runTestFile(name: string, file: TestFile, suite: SuiteInpu
   const results = file.runs.flatMap((run) => progress.results.get(run) ?? []);
   const status = worstOf(["pass", ...results.map((each) => each.status)]);
   const configs = [suite.context.config, ...file.runs.flatMap((run) => suite.modules.get(run) ?? [])];
-  const isTerraform = suite.context.dialect.name === "terraform";
-  const diagnostics = isTerraform ? idleOverrides(configs, file.overrides) : [];
+  const { dialect } = suite.context;
+  const diagnostics = hasFeature(dialect, "overrideTargetsMustExist") ? [] : idleOverrides(configs, file.overrides);
   let result: TestFileResult = { name, status, runs: results, diagnostics };
   const left = [...states.values()].sort((a, b) => b.index - a.index);
   suite.emit({ kind: "cleanupStart", result, made: left });
   for (const { run, state } of left) {
     const problems = await cleanUp(name, runInput(name, file, run, state, suite, outputs), suite);
-    // In OpenTofu, a failed cleanup does not fail the tests.
-    if (isTerraform && hasErrors(problems)) result = { ...result, status: "error" };
+    if (hasFeature(dialect, "failedCleanupFailsTest") && hasErrors(problems)) result = { ...result, status: "error" };
   }
   suite.emit({ kind: "fileDone", result });
   return result;
@@ -78,7 +78,7 @@ async function visitRun(run: TestRun, progress: FileProgress, suite: SuiteInput)
   if (state !== undefined) {
     states.set(key, { state, run, index: file.runs.indexOf(run) });
     outputs.set(run.name, outputsOf(state));
-  } else if (result.plan !== undefined && suite.context.dialect.name === "terraform") {
+  } else if (result.plan !== undefined && hasFeature(suite.context.dialect, "plannedRunOutputs")) {
     outputs.set(run.name, plannedOutputs(result.plan));
   }
   results.set(run, result);

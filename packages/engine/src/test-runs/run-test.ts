@@ -80,7 +80,7 @@ async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void)
   const { run, context, variables } = prepared;
   const planned = await plan(context, planRequest(prepared));
   if (planned.value === undefined || hasErrors(planned.diagnostics)) {
-    return failed(run, withPrematureFailures(run.expectFailures, planned.diagnostics, context.dialect.name));
+    return failed(run, withPrematureFailures(run.expectFailures, planned.diagnostics, context.dialect));
   }
   onPlan(planned.value);
   const watched = watch(prepared);

@@ -19,7 +19,7 @@ import {
 } from "@landform/config";
 import { dynamicNull, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Scope } from "@landform/hcl";
 import type { State } from "@landform/state";
 import { errorAt, warningAt } from "../diagnostics.js";
@@ -52,7 +52,7 @@ export function testConfig(
 ): TestConfig {
   const providers = testProviders(file, run, diags);
   // Terraform says nothing of what a run overrides again.
-  const repeats = dialect.name === "tofu" ? diags : new DiagnosticList();
+  const repeats = hasFeature(dialect, "repeatedOverrideWarnings") ? diags : new DiagnosticList();
   const modules = merged(
     run.overrides.modules,
     file.overrides.modules,
@@ -60,7 +60,7 @@ export function testConfig(
     repeats,
   );
   const resources = merged(run.overrides.resources, file.overrides.resources, targetName, repeats);
-  if (dialect.name === "tofu") checkOverrides(root, modules, resources, diags);
+  if (hasFeature(dialect, "overrideTargetsMustExist")) checkOverrides(root, modules, resources, diags);
   else for (const warning of idleOverrides([root], run.overrides)) diags.add(warning);
   // The file may also configure providers for the modules of other runs. Those would not resolve in this module.
   const used = new Set(Array.from(usedProviders({ config: root, dialect }, state).values(), ({ type }) => type));
@@ -78,7 +78,7 @@ export function testConfig(
   }
   const own = new Set(providers.configs.values());
   const setting: TestSetting = {
-    mocks: new Mocks(resources, mocks, dialect.name),
+    mocks: new Mocks(resources, mocks, dialect),
     outputsOf: (instance) => outputsGivenTo(instance, modules),
     providerScope: (config) => (own.has(config) ? scope : undefined),
   };

@@ -10,7 +10,7 @@ import {
 } from "@landform/config";
 import { objectValue, stringValue, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, hasErrors, type SourceRange } from "@landform/diagnostics";
-import { type Dialect, languageOf } from "@landform/dialect";
+import { type Dialect, hasFeature, languageOf } from "@landform/dialect";
 import { evaluate, type FunctionTable, parseExpression, type Scope } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { orUndefined } from "../evaluate/evaluate-value.js";
@@ -69,7 +69,7 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
     );
     assign(name, value, variable.range);
   }
-  const isStrict = dialect.name === "terraform";
+  const isStrict = hasFeature(dialect, "strictTestVariables");
   const scope = testScope(values, input);
   for (const { place, variables, isOptional } of variableStages(input)) {
     const problems = isOptional ? new DiagnosticList() : diags;
@@ -96,7 +96,7 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
 function undeclaredInput(raw: RawInput, dialect: Dialect): InputValue | undefined {
   if (raw.kind === "text")
     return {
-      value: (dialect.name === "terraform" && constantIn(raw.text)) || stringValue(raw.text),
+      value: (hasFeature(dialect, "parsedUndeclaredTestInputs") && constantIn(raw.text)) || stringValue(raw.text),
       source: raw.source,
     };
   const problems = new DiagnosticList();

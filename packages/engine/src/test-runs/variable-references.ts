@@ -113,7 +113,7 @@ interface VariableStage {
 export function variableStages(input: VariablesOfRun): readonly VariableStage[] {
   const { file, run, dialect } = input;
   const last: VariableStage = { place: "run", variables: run.variables };
-  if (dialect.name === "tofu") return [{ place: "file", variables: file.variables }, last];
+  if (!hasFeature(dialect, "lazyTestVariables")) return [{ place: "file", variables: file.variables }, last];
   if (hasFeature(dialect, "testFileVariables")) return [...inDependencyOrder(input), last];
   const needed = namesNeeded(input);
   const ofProviders = new Set(variableNamesIn(providerExpressions(file), dialect).filter((name) => !needed.has(name)));

@@ -1,5 +1,6 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { GraphDraft } from "@landform/dag";
+import { hasFeature } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import type { ApplyGraphInput } from "../apply-graph-input.js";
 import type { ApplyVertex, DestroyVertex, Vertex } from "../vertex.js";
@@ -21,7 +22,9 @@ import { isDestroyedLate, objectBefore } from "./object-before.js";
 export function connectDestroys(draft: GraphDraft<Vertex>, { plan, facts, dialect }: ApplyGraphInput): void {
   const actions = [...draft.vertices()].filter((vertex) => vertex.kind === "destroy" || vertex.kind === "apply");
   if (!actions.some(({ kind }) => kind === "destroy")) return;
-  const forgotten = dialect.name === "terraform" ? [...draft.vertices()].filter((each) => each.kind === "forget") : [];
+  const forgotten = hasFeature(dialect, "forgetsOrderDestroys")
+    ? [...draft.vertices()].filter((each) => each.kind === "forget")
+    : [];
   const groups = new ChangeGroups([...actions, ...forgotten], plan.priorState);
   const edges = new GroupEdges(draft);
   for (const vertex of actions) {

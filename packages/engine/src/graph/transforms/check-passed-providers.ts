@@ -1,6 +1,7 @@
 import { type AbsProviderConfig, formatAbsProviderConfig } from "@landform/addrs";
 import type { GraphDraft } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { modulesIn } from "../../config-tree.js";
 import { errorAt } from "../../diagnostics.js";
 import { providerNamed } from "../../providers/provider-for.js";
@@ -21,7 +22,7 @@ export function checkPassedProviders(
   for (const { source: provider, configurationAliases } of root.module.requiredProviders.values()) {
     add({ module: [], provider });
     // OpenTofu lets one validate a module that is meant to be called as if it were the root.
-    if (isValidation !== true || dialect.name === "terraform") continue;
+    if (isValidation !== true || !hasFeature(dialect, "rootConfigurationAliases")) continue;
     for (const { alias } of configurationAliases) if (alias !== undefined) add({ module: [], provider, alias });
   }
   for (const node of modulesIn(root)) {

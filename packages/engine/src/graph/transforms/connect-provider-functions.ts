@@ -1,6 +1,7 @@
 import { type AbsProviderConfig, formatAbsProviderConfig } from "@landform/addrs";
 import type { GraphDraft } from "@landform/dag";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { isInSchema } from "../../providers/function-config.js";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import { functionCallsOf } from "../function-calls.js";
@@ -14,7 +15,7 @@ type Input = Pick<ConfigGraphInput, "config" | "schemas" | "dialect">;
  * that the module does not require are reported. Needs `addProviders`.
  */
 export function connectProviderFunctions(draft: GraphDraft<ConfigVertex>, input: Input, diags: DiagnosticSink): void {
-  if (input.dialect.name !== "tofu") return;
+  if (!hasFeature(input.dialect, "configuredProviderFunctions")) return;
   const vertices = [...draft.vertices()];
   const providers = new Map(
     vertices
@@ -43,7 +44,7 @@ export function connectProviderFunctions(draft: GraphDraft<ConfigVertex>, input:
  * before it is configured. OpenTofu reports a cycle. Needs all edges.
  */
 export function breakFunctionCycles(draft: GraphDraft<ConfigVertex>, input: Input): void {
-  if (input.dialect.name !== "tofu") return;
+  if (!hasFeature(input.dialect, "configuredProviderFunctions")) return;
   for (const provider of draft.vertices()) {
     if (provider.kind !== "provider") continue;
     const upstream = new Set<ConfigVertex>([provider]);

@@ -1,6 +1,6 @@
 import type { Target } from "@landform/addrs";
 import { GraphDraft, reachable } from "@landform/dag";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ConfigGraphInput } from "../config-graph-input.js";
 import type { Selection } from "../selection.js";
 import { TargetSet } from "../target-set.js";
@@ -37,7 +37,8 @@ function coveredResults(
 
 /** Is it evaluated for its own sake? Outputs of the root module are, and in OpenTofu variables with validation rules. */
 function isResult(vertex: ConfigVertex, dialect: Dialect): boolean {
-  if (vertex.kind === "variable") return dialect.name === "tofu" && vertex.config.validations.length > 0;
+  if (vertex.kind === "variable")
+    return hasFeature(dialect, "untargetedValidations") && vertex.config.validations.length > 0;
   return vertex.kind === "output" && vertex.module.path.length === 0;
 }
 

@@ -1,7 +1,7 @@
 import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
 import { nullValue, transformValue, unknownValue, type Value } from "@landform/cty";
 import { noBytes, quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { type AttributeSchema, attributeType, type BlockSchema, impliedType } from "@landform/schema";
 import { type GivenValues, MockObjects } from "./mock-objects.js";
@@ -13,7 +13,7 @@ export interface ResourceMock {
   readonly values: GivenValues;
   /** From when on values are known: others are unknown until applied. */
   readonly during: "plan" | "apply";
-  readonly dialect: Dialect["name"];
+  readonly dialect: Dialect;
 }
 
 /** A provider that keeps to its schema but does nothing: objects of `block` are what is configured, given or made up. */
@@ -24,7 +24,9 @@ export function createMockProvider(
   { address, values, during, dialect }: ResourceMock,
 ): Provider {
   const make = (config: Value, isKnown: boolean) => {
-    const texts = dialect === "tofu" ? tofuTexts(typeName) : terraformTexts(formatAbsResourceInstance(address));
+    const texts = hasFeature(dialect, "mockTextsByType")
+      ? tofuTexts(typeName)
+      : terraformTexts(formatAbsResourceInstance(address));
     const makeUp = (schema: AttributeSchema) => {
       const type = attributeType(schema);
       return isKnown ? mockValue(type, texts) : unknownValue(type);
@@ -54,7 +56,7 @@ export function createMockProvider(
       }
       const made = make(config, during === "plan");
       const result = { requiresReplace: [], plannedPrivate: noBytes, diagnostics: made.diagnostics };
-      if (dialect === "tofu") return { plannedState: made.object, ...result };
+      if (hasFeature(dialect, "mocksKnownWhenPlanned")) return { plannedState: made.object, ...result };
       return {
         plannedState: fillUnknown(keepComputed(make(config, false).object, priorState), made.object),
         ...result,

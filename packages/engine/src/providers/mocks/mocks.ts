@@ -13,21 +13,17 @@ import {
   type OverrideTarget,
 } from "@landform/config";
 import type { Value } from "@landform/cty";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ResourceMock } from "./mock-provider.js";
 
 /** What a test puts in the place of real objects and providers. */
 export class Mocks {
   readonly #overrides: readonly OverrideResource[];
   readonly #mocks: ReadonlyMap<string, MockProvider>;
-  readonly #dialect: Dialect["name"];
+  readonly #dialect: Dialect;
 
   /** `mocks` by `formatAbsProviderConfig`. */
-  constructor(
-    overrides: readonly OverrideResource[],
-    mocks: ReadonlyMap<string, MockProvider>,
-    dialect: Dialect["name"],
-  ) {
+  constructor(overrides: readonly OverrideResource[], mocks: ReadonlyMap<string, MockProvider>, dialect: Dialect) {
     this.#overrides = overrides;
     this.#mocks = mocks;
     this.#dialect = dialect;
@@ -49,14 +45,18 @@ export class Mocks {
     return this.#resourceMock(address, given?.values ?? noValues, given?.during ?? mock.during);
   }
 
-  /** In OpenTofu, values are known when they are planned. */
   #resourceMock(
     address: AbsResourceInstance,
     values: ResourceMock["values"],
     during: ResourceMock["during"] | undefined,
   ): ResourceMock {
     const dialect = this.#dialect;
-    return { address, values, during: during ?? (dialect === "terraform" ? "apply" : "plan"), dialect };
+    return {
+      address,
+      values,
+      during: during ?? (hasFeature(dialect, "mocksKnownWhenPlanned") ? "plan" : "apply"),
+      dialect,
+    };
   }
 }
 

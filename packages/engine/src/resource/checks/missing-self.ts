@@ -1,6 +1,6 @@
 import { type InstanceKey, instanceKeyValue } from "@landform/addrs";
 import { dynamicUnknown, emptyObjectValue, tupleValue } from "@landform/cty";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { indexStep, isStepProblem, type StepProblem } from "@landform/hcl";
 import type { InstanceState } from "@landform/state";
 
@@ -13,7 +13,7 @@ export function missingSelf(
   instances: ReadonlyMap<InstanceKey, InstanceState> | undefined,
   dialect: Dialect,
 ): StepProblem | undefined {
-  if (key === undefined || dialect.name !== "terraform") return undefined;
+  if (key === undefined || !hasFeature(dialect, "missingSelfErrors")) return undefined;
   const present = [...(instances ?? [])].flatMap(([other, { current }]) => (current === undefined ? [] : [other]));
   const last = present.filter((other) => typeof other === "number").reduce((a, b) => Math.max(a, b), -1);
   const collection =

@@ -7,7 +7,7 @@ import {
   formatRange,
   type SourceRange,
 } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { type Expression, expressionError, type Scope } from "@landform/hcl";
 import { comparedIn, valueError } from "../../diagnostics.js";
 import type { ModuleScope } from "../../evaluate/module-scope.js";
@@ -38,11 +38,12 @@ export function checkValidations(
   const found = new DiagnosticList();
   const { validations } = variable.config;
   // Terraform looks at the references of all rules first, OpenTofu at those of each, and at the first problem only.
-  if (dialect.name === "terraform") moduleScope.checks?.expressions(validations.flatMap(expressionsOf), found);
+  if (hasFeature(dialect, "validationReferencesFirst"))
+    moduleScope.checks?.expressions(validations.flatMap(expressionsOf), found);
   const referencesAreFine = !found.hasErrors;
   for (const rule of referencesAreFine ? validations : []) {
-    if (dialect.name === "tofu") moduleScope.checks?.expressions(expressionsOf(rule), found);
-    if (dialect.name === "tofu" && found.hasErrors) break;
+    if (!hasFeature(dialect, "validationReferencesFirst")) moduleScope.checks?.expressions(expressionsOf(rule), found);
+    if (!hasFeature(dialect, "validationReferencesFirst") && found.hasErrors) break;
     results.push(validate(rule, variable, scope, dialect, found));
   }
   found.addTo(diags);

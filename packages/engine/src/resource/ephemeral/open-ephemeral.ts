@@ -8,6 +8,7 @@ import {
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
 import { type Diagnostic, type DiagnosticSink, hasErrors, type Severity } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { OpenEphemeralResponse } from "@landform/provider-protocol";
 import { assertPlanValid, formatProblem, plannedUnknownObject } from "@landform/schema";
 import { errorAt } from "../../diagnostics.js";
@@ -57,7 +58,9 @@ function reasonToWait(
   { dependenciesPending, isDeferred = false }: OpenOptions,
 ) {
   if (!isWhollyKnown(config)) return "unknown configuration";
-  return isDeferred || (dependenciesPending && block.dialect.name === "tofu") ? "pending dependencies" : undefined;
+  return isDeferred || (dependenciesPending && hasFeature(block.dialect, "ephemeralsAwaitDependencies"))
+    ? "pending dependencies"
+    : undefined;
 }
 
 function laterValue({ block }: ConfiguredInstance, markedConfig: Value): Value {
@@ -80,17 +83,17 @@ async function openNow(
   const validated = await provider.validateEphemeralConfig(request);
   reportFromProvider(validated.diagnostics, about, diags);
   if (hasErrors(validated.diagnostics)) return undefined;
-  const isTerraform = block.dialect.name === "terraform";
+  const mustMatch = hasFeature(block.dialect, "ephemeralResultsMatchConfig");
   const response = await withEphemeralEvents(instance, "open", {
     work: () => provider.openEphemeral({ ...request, ...offerDeferral(block.deferrals) }),
     hasFailed: (answer) =>
       hasErrors(answer.diagnostics) ||
-      (!isTerraform && answer.deferred === undefined && problemWith(instance, answer) !== undefined),
+      (!mustMatch && answer.deferred === undefined && problemWith(instance, answer) !== undefined),
   });
   reportFromProvider(response.diagnostics, about, diags);
   if (hasErrors(response.diagnostics)) return undefined;
   if (block.deferrals?.record(response)) return laterValue(instance, markedConfig);
-  if (isTerraform) {
+  if (mustMatch) {
     if (!isConsistent(instance, config, response.result, diags)) return undefined;
     return opened(instance, response, paths, effects);
   }

@@ -1,4 +1,5 @@
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { errorAt } from "../../diagnostics.js";
 import { reportFromProvider } from "../provider-diagnostics.js";
 import type { ConfiguredInstance } from "../resource-block.js";
@@ -91,7 +92,7 @@ class ObjectLife {
 
   /** OpenTofu calls it complete whatever came of it. */
   readonly #hasFailed = ({ diagnostics }: { readonly diagnostics: readonly Diagnostic[] }): boolean =>
-    hasErrors(diagnostics) && this.#instance.block.dialect.name === "terraform";
+    hasErrors(diagnostics) && hasFeature(this.#instance.block.dialect, "ephemeralFailureEvents");
 
   #report(diagnostics: Parameters<typeof reportFromProvider>[0]): void {
     const { config, name } = this.#instance;

@@ -42,7 +42,7 @@ export async function generateBody(
   diags: DiagnosticSink,
 ): Promise<string | undefined> {
   const { dialect, schema } = block;
-  const marksWriteOnly = dialect.name === "tofu";
+  const marksWriteOnly = hasFeature(dialect, "generatedWriteOnlyComments");
   if (!hasFeature(dialect, "generateResourceConfig"))
     return writeBody(withoutLegacyId(schema.block), object, { from: "state", marksWriteOnly });
   const config = await configOf(block, withoutMarksDeep(object).value, diags);

@@ -2,6 +2,7 @@ import { type AbsResourceInstance, parseAbsResourceInstance } from "@landform/ad
 import type { ImportConfig } from "@landform/config";
 import { dynamicUnknown, objectValue, type Value, withoutMarks } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { asTraversal, type Expression, evaluate, type Scope, type Traversal, traversalOf } from "@landform/hcl";
 import { errorAt } from "../../diagnostics.js";
 import { evaluateValue } from "../../evaluate/evaluate-value.js";
@@ -16,9 +17,9 @@ export function importAddress(
   diags: DiagnosticSink,
 ): AbsResourceInstance | undefined {
   if (instance !== undefined) return instance;
-  const isTerraform = run.context.dialect.name === "terraform";
-  if (isTerraform && forEach === undefined) return reportComputed(to, diags);
-  const keyOf = (key: Expression) => (isTerraform ? terraformKey(key, data, diags) : tofuKey(key, data, run, diags));
+  const onlyEach = !hasFeature(run.context.dialect, "importKeyExpressions");
+  if (onlyEach && forEach === undefined) return reportComputed(to, diags);
+  const keyOf = (key: Expression) => (onlyEach ? terraformKey(key, data, diags) : tofuKey(key, data, run, diags));
   const traversal = addressTraversal(to, keyOf);
   return traversal && parseAbsResourceInstance(traversal, diags);
 }

@@ -1,6 +1,7 @@
 import { forEachProblemsInTofu } from "@landform/config";
 import { elementsOf, isWhollyKnown, type Value, withoutMarks } from "@landform/cty";
 import type { DiagnosticExtra, DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { valueError } from "../../diagnostics.js";
 import { evaluateValue } from "../../evaluate/evaluate-value.js";
@@ -37,7 +38,8 @@ function eachOf(
 ): readonly InstanceData[] {
   const marked = evaluateValue(forEach, scope, diags);
   if (marked === undefined) return [];
-  if (run.context.dialect.name === "terraform") return eachOfCollection(forEach, marked, scope, diags, allowUnknown);
+  if (hasFeature(run.context.dialect, "lenientImportForEach"))
+    return eachOfCollection(forEach, marked, scope, diags, allowUnknown);
   const problems = forEachProblemsInTofu(marked, {
     allowTuple: true,
     ...(!allowUnknown && { unknown: () => unknownKeys }),

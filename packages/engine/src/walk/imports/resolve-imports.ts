@@ -11,6 +11,7 @@ import {
   withoutMarksDeep,
 } from "@landform/cty";
 import { type DiagnosticSink, formatRange, quoted } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { identityType } from "@landform/state";
 import { moduleAt } from "../../config-tree.js";
@@ -35,7 +36,8 @@ export function resolveImports(
       const found = resolveImport(config, data, run, diags);
       if (found === undefined) continue;
       const name = formatAbsResourceInstance(found.address);
-      if (resolved.has(name) && run.context.dialect.name === "tofu") diags.add(duplicate(name, config));
+      if (resolved.has(name) && hasFeature(run.context.dialect, "duplicateImportErrors"))
+        diags.add(duplicate(name, config));
       else resolved.set(name, found);
     }
   }
@@ -81,7 +83,7 @@ export function importId(
     return undefined;
   };
   const id = asString(withoutMarks(converted).value);
-  if (id !== "" || run.context.dialect.name === "tofu") return id;
+  if (id !== "" || hasFeature(run.context.dialect, "emptyImportIds")) return id;
   return refuse("The import ID value evaluates to an empty string, please provide a non-empty value.");
 }
 
@@ -132,7 +134,9 @@ function importValue(
     );
   }
   // Both are saved in the plan. Terraform saves an ephemeral id, and crashes on an ephemeral identity.
-  for (const mark of name === "tofu" ? ["sensitive", "ephemeral"] : ["ephemeral"]) {
+  for (const mark of hasFeature(run.context.dialect, "sensitiveImportIds")
+    ? ["ephemeral"]
+    : ["sensitive", "ephemeral"]) {
     if (containsMark(value, mark)) return refuse(`The import ${noun} cannot be ${mark}.`);
   }
   return value;

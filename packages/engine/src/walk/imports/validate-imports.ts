@@ -1,6 +1,7 @@
 import { formatResource, type InstanceKey } from "@landform/addrs";
 import type { ImportConfig, ResourceConfig } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { referencesIn } from "@landform/lang";
 import { errorAt } from "../../diagnostics.js";
 import { type DeclaredImport, generationProblem, undeclaredTargets } from "../../refactoring/import-targets.js";
@@ -21,7 +22,7 @@ export function validateImports(
 ): void {
   for (const block of imports) {
     const found = new DiagnosticList();
-    const stopsAtErrors = run.context.dialect.name === "terraform";
+    const stopsAtErrors = hasFeature(run.context.dialect, "importValidationStops");
     for (const data of importRepetitions(block, run, found, true)) {
       if (!(found.hasErrors && stopsAtErrors)) validateImport(block, data, config, run, found);
     }
@@ -52,7 +53,8 @@ function validateImport(
   diags: DiagnosticList,
 ): void {
   // In OpenTofu a plan may generate configuration for addresses that do not make sense yet.
-  if (run.context.dialect.name === "terraform" && !isAddressFine(block, data, config, run, diags)) return;
+  if (hasFeature(run.context.dialect, "importsValidatedEarly") && !isAddressFine(block, data, config, run, diags))
+    return;
   if (block.id !== undefined) importId(block.id, data, run, diags, true);
   else importIdentity(block, data, run, diags, true);
 }

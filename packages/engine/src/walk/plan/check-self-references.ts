@@ -1,5 +1,6 @@
 import { formatAbsResourceInstance, formatReferenceable, type Reference } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { referencesIn, referencesInBody } from "@landform/lang";
 import { errorAt } from "../../diagnostics.js";
 import { instanceKeys } from "../../evaluate/repetition.js";
@@ -28,7 +29,7 @@ export function checkSelfReferences(expansion: ExpansionVertex, run: PlanRun): F
   const schema = resourceSchema(run.schemas, provider.provider, config);
   if (schema === undefined) return undefined;
   const options = { dialect: run.context.dialect };
-  const isStrict = run.context.dialect.name === "terraform";
+  const isStrict = !hasFeature(run.context.dialect, "emptyWhileExpanding");
   const repetition = isStrict ? [config.count, config.forEach].filter((each) => each !== undefined) : [];
   const inRepetition = repetition.flatMap((each) => referencesIn(each, ignored, options)).filter(isOwn);
   if (inRepetition.length > 0) return { diagnostics: inRepetition.map(selfReference), effects: [] };

@@ -1,7 +1,7 @@
 import { formatConfigResource, formatResource, type Reference } from "@landform/addrs";
 import { bool, conversionErrorMessage, convert, formatPath, isConversionError, type PathStep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type Dialect, languageOf } from "@landform/dialect";
+import { type Dialect, hasFeature, languageOf } from "@landform/dialect";
 import { evaluate } from "@landform/hcl";
 import { checkSteps, referencesIn } from "@landform/lang";
 import { attributeAtPath, type BlockSchema } from "@landform/schema";
@@ -18,7 +18,7 @@ export function checkLifecycle(vertex: ResourceVertex, run: Run, diags: Diagnost
   if (vertex.config.mode !== "managed") return;
   checkIgnoreChanges(vertex, run, diags);
   // Terraform finds out when it plans.
-  if (run.context.dialect.name === "terraform") return;
+  if (!hasFeature(run.context.dialect, "triggersValidated")) return;
   for (const expression of vertex.config.lifecycle.replaceTriggeredBy) {
     for (const reference of referencesIn(expression, new DiagnosticList())) checkTrigger(reference, vertex, run, diags);
   }

@@ -1,7 +1,7 @@
 import type { ProvisionerConfig, ResourceConfig } from "@landform/config";
 import { unknownValue, type Value, withoutMarks, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { type Block, type Body, justAttributes } from "@landform/hcl";
 import { decodeBody } from "@landform/lang";
 import { type BlockSchema, impliedType } from "@landform/schema";
@@ -46,7 +46,8 @@ async function validateProvisioner(
   const how = connectionBody(shared, connection);
   if (how === undefined) return;
   const through = decode(how, connectionSchema, scope, diags);
-  if (!diags.hasErrors && dialect.name === "tofu") warnAboutWinrm(attribute(through, "type"), how, diags);
+  if (!diags.hasErrors && hasFeature(dialect, "winrmDeprecated"))
+    warnAboutWinrm(attribute(through, "type"), how, diags);
 }
 
 /** An object of the schema's type, without marks; wholly unknown when references were wrong. */
@@ -61,11 +62,12 @@ function decode(body: Body, schema: BlockSchema, scope: ModuleScope, diags: Diag
 type Problem = readonly [summary: string, detail?: string];
 
 /** What no provisioner of a type can do anything with, in the order of its own checks. */
-function problemWith(type: string, config: Value, { name }: Dialect): Problem | undefined {
+function problemWith(type: string, config: Value, dialect: Dialect): Problem | undefined {
   const isSet = (argument: string) => attribute(config, argument).kind !== "null";
   switch (type) {
     case "local-exec":
-      if (name === "terraform" || !isEmpty(attribute(config, "command"))) return undefined;
+      if (!hasFeature(dialect, "emptyProvisionerArgumentErrors") || !isEmpty(attribute(config, "command")))
+        return undefined;
       return ["Invalid local-exec provisioner command", "The command must be a non-empty string."];
     case "remote-exec":
       if (["inline", "script", "scripts"].filter(isSet).length === 1) return undefined;
@@ -76,7 +78,8 @@ function problemWith(type: string, config: Value, { name }: Dialect): Problem | 
     case "file":
       if (isSet("source") && isSet("content")) return ["Cannot set both 'source' and 'content'"];
       if (!isSet("source") && !isSet("content")) return ["Must provide one of 'source' or 'content'"];
-      if (name === "terraform" || !isEmpty(attribute(config, "destination"))) return undefined;
+      if (!hasFeature(dialect, "emptyProvisionerArgumentErrors") || !isEmpty(attribute(config, "destination")))
+        return undefined;
       return ["Invalid file provisioner configuration", "The destination must be a non-empty string."];
     default:
       return undefined;
