@@ -1,11 +1,11 @@
-import { closeSync, existsSync, openSync, readSync } from "node:fs";
+
 import path from "node:path";
 import process from "node:process";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import { homeDirectory } from "@landform/system";
 import type { EmbeddedProvider } from "landform";
-import { dialects } from "landform/dialects";
+import { detectDialect, dialects } from "landform/dialects";
 import { environmentArguments } from "./arguments/environment-arguments.js";
 import { type GlobalOptions, parseGlobalOptions } from "./arguments/global-options.js";
 import { formatArguments } from "./arguments/loggable-arguments.js";
@@ -13,12 +13,11 @@ import { takeTofuViewFlags, takeViewFlags, usualView, type ViewFlags } from "./a
 import type { CommandContext } from "./command.js";
 import { commandNamed, commands, isFamily } from "./commands/index.js";
 import { completionLine } from "./completion/completion-line.js";
-import { chooseDialect, landformVersion } from "./dialect.js";
+import { landformVersion } from "./dialect.js";
 import { outputWasLost } from "./direct-writer.js";
 import { dispatch } from "./dispatch.js";
 import { openLogging } from "./logging.js";
 import { readCliConfig } from "./read-cli-config.js";
-import { satisfyingDialect } from "./required-version/satisfying-dialect.js";
 import { outputWritten, processTerminal, type Terminal } from "./terminal.js";
 import { reportCrash } from "./views/crash.js";
 
@@ -66,14 +65,7 @@ async function run(
   }
   if (options.autocomplete !== undefined)
     return changeCompletion(options.autocomplete, { program, executable }, terminal);
-  const directory = options.chdir ?? ".";
-  const dataDirectory = env.TF_DATA_DIR || ".terraform";
-  const dialect = await chooseDialect({
-    asked: options.dialect ?? env.LANDFORM_DIALECT,
-    program,
-    workingFiles: () => evidenceFiles(directory, dataDirectory),
-    satisfying: (preferred) => satisfyingDialect(preferred, directory, dataDirectory),
-  });
+  const dialect = await detectDialect({ asked: options.dialect, program, directory: options.chdir ?? ".", env });
   if ("unknownName" in dialect) {
     terminal.err(
       `There is no dialect "${dialect.unknownName}". The dialects are: ${Object.keys(dialects).join(", ")}.\n`,
@@ -178,29 +170,5 @@ function changeDirectory(directory: string, terminal: Terminal): boolean {
     const reason = codeOf(error) === "ENOTDIR" ? "not a directory" : "no such file or directory";
     terminal.err(`Error handling -chdir option: chdir ${directory}: ${reason}\n`);
     return false;
-  }
-}
-
-/** Small local files whose registry host tells which tool this folder was used with. */
-function evidenceFiles(directory: string, dataDirectory: string): readonly string[] {
-  const files = [".terraform.lock.hcl", "terraform.tfstate", path.join(dataDirectory, "terraform.tfstate")];
-  return files
-    .map((file) => path.resolve(directory, file))
-    .filter((file) => existsSync(file))
-    .map(readStart);
-}
-
-/** A state may have hundreds of megabytes, and every command asks. */
-function readStart(path: string): string {
-  try {
-    const file = openSync(path, "r");
-    try {
-      const start = Buffer.alloc(65_536);
-      return start.toString("latin1", 0, readSync(file, start));
-    } finally {
-      closeSync(file);
-    }
-  } catch {
-    return "";
   }
 }

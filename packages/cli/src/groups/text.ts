@@ -2,4 +2,3 @@
 export { nearestName } from "@landform/hcl";
 export { fmt } from "../commands/fmt.js";
 export { selectionsIn } from "../provider-selections.js";
-export { readConstraints } from "../required-version/read-constraints.js";

@@ -20,7 +20,7 @@ export const engineDifferences = {
   ephemeralErrorsAtBlocks: onlyTerraform,
   /** A failure to renew or close an ephemeral object is reported as a failed step, not a complete one. */
   ephemeralFailureEvents: onlyTerraform,
-  /** An opened ephemeral object must agree with its configuration. Otherwise only its shape is checked. */
+  /** An opened ephemeral object must agree with its configuration. Otherwise it only has to fit the schema and be known. */
   ephemeralResultsMatchConfig: onlyTerraform,
   /** An ephemeral resource is not opened in a plan while its dependencies have changes. */
   ephemeralsAwaitDependencies: onlyTofu,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { chooseDialect } from "./dialect.js";
+import { chooseDialect } from "./choose-dialect.js";
 
 const satisfying = async (preferred) => preferred;
 

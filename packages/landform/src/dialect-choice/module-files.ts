@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { selectFiles } from "@landform/config";
-import { dialects } from "landform/dialects";
+import { dialects } from "@landform/dialect";
 
 /** Where the modules of a configuration are. */
 export interface ModuleLocations {

@@ -1,7 +1,6 @@
 import path from "node:path";
 import { parseConstraints, parseVersion, satisfies } from "@landform/addrs";
-import type { Dialect } from "@landform/dialect";
-import { dialects } from "landform/dialects";
+import { type Dialect, dialects } from "@landform/dialect";
 import { locateModules, type ModuleLocations, moduleFiles } from "./module-files.js";
 
 /**
@@ -16,7 +15,7 @@ export async function satisfyingDialect(
   const locations = locateModules(directory, dataDirectory);
   // Every command asks, so the parser is loaded only if a search of the text finds a possible conflict.
   if (satisfiesAll(preferred, possibleConstraints(locations))) return preferred;
-  const { readConstraints } = await import("../groups/text.js");
+  const { readConstraints } = await import("./read-constraints.js");
   const constraints = readConstraints(locations);
   const candidates = [preferred, ...Object.values(dialects).filter(({ name }) => name === preferred.name)];
   return candidates.find((dialect) => satisfiesAll(dialect, constraints)) ?? preferred;
