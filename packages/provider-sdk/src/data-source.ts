@@ -11,6 +11,7 @@ import { encodeResult } from "./hook-result.js";
 import type { Awaitable, HookContext, ValidateHook } from "./hooks.js";
 import { Report } from "./report.js";
 import { createModel } from "./schema/model.js";
+import { checkReservedNames } from "./schema/reserved-names.js";
 import type { PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
 import { validateConfig } from "./validation/validate-object.js";
 
@@ -47,6 +48,7 @@ export function defineDataSource<const S extends SchemaDefinition, Client = unde
 ): DataSource<Client> {
   const { type, schema, description, deprecated } = definition;
   const model = createModel(schema, { description, deprecated });
+  checkReservedNames("data source", definition.type, model.block);
   return {
     kind: "dataSource",
     typeName: type,

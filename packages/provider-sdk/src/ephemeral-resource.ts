@@ -15,6 +15,7 @@ import type { Awaitable, HookContext, StoredContext, ValidateHook } from "./hook
 import { PrivateStore } from "./private-data.js";
 import { Report } from "./report.js";
 import { createModel } from "./schema/model.js";
+import { checkReservedNames } from "./schema/reserved-names.js";
 import type { PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
 import { validateConfig } from "./validation/validate-object.js";
 
@@ -54,6 +55,7 @@ export function defineEphemeral<const S extends SchemaDefinition, Client = undef
 ): EphemeralResource<Client> {
   const { type, schema, description } = definition;
   const model = createModel(schema, { description });
+  checkReservedNames("ephemeral resource", definition.type, model.block);
   return {
     kind: "ephemeralResource",
     typeName: type,

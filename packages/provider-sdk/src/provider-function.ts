@@ -1,6 +1,6 @@
 import { type FunctionError, isWhollyKnown, type Parameter, type Value } from "@landform/cty";
-import { messageOf } from "@landform/diagnostics";
 import type { CallFunctionRequest, CallFunctionResponse, FunctionSignature } from "@landform/provider-protocol";
+import { describeError } from "./describe-error.js";
 import type { Awaitable } from "./hooks.js";
 import type { Unknown } from "./schema/unknown.js";
 import { decodePart, encodePart, type ValueType } from "./schema/value-type.js";
@@ -133,7 +133,7 @@ async function callFunction<P extends Parameters, V, W>(
     const value = encodePart(returns, result);
     return value.kind === "encodeProblem" ? { error: { message: value.message } } : { result: value };
   } catch (thrown) {
-    return { error: { message: messageOf(thrown) } };
+    return { error: { message: describeError(thrown) } };
   }
 }
 

@@ -1,11 +1,11 @@
 import { asNumber, asString, formatNumber, intValue, type Path, type PathStep, stringValue } from "@landform/cty";
-import { messageOf } from "@landform/diagnostics";
 import type {
   DeferrableRequest,
   DeferrableResponse,
   ProviderDeferredReason,
   ProviderDiagnostic,
 } from "@landform/provider-protocol";
+import { describeError } from "./describe-error.js";
 import { describeValue } from "./validation/describe-value.js";
 
 /**
@@ -26,8 +26,8 @@ export class ProviderError extends Error {
   readonly summary: string;
   readonly place: Place | undefined;
 
-  constructor(summary: string, detail: string, place?: Place) {
-    super(detail);
+  constructor(summary: string, detail: string, place?: Place, options?: ErrorOptions) {
+    super(detail, options);
     this.summary = summary;
     this.place = place;
   }
@@ -99,8 +99,8 @@ export class Report implements Reporter {
   /** Report what a hook threw, as `summary` unless it has its own. */
   caught(summary: string, thrown: unknown): undefined {
     if (thrown instanceof Deferral) this.defer(thrown);
-    else if (thrown instanceof ProviderError) this.error(thrown.summary, thrown.message, thrown.place);
-    else this.error(summary, messageOf(thrown));
+    else if (thrown instanceof ProviderError) this.error(thrown.summary, describeError(thrown), thrown.place);
+    else this.error(summary, describeError(thrown));
   }
 }
 

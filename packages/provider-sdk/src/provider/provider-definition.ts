@@ -1,5 +1,6 @@
 import type { PluginLog, Provider } from "@landform/provider-protocol";
 import { createModel, noMembers } from "../schema/model.js";
+import { checkReservedNames } from "../schema/reserved-names.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import { createCatalog } from "./catalog.js";
 import { providerLog } from "./provider-log.js";
@@ -32,6 +33,7 @@ function createDefinition<S extends SchemaDefinition, Client>(
 ): ProviderDefinition {
   const { name, version, schema, description } = options;
   const model = createModel<S>(schema ?? noMembers, { description });
+  checkReservedNames("provider", name, model.block);
   const catalog = createCatalog(model.block, options);
   const parts = { model, catalog, options, configure, ...(initial !== undefined && { initial }) };
   return { name, version, open: (log) => new ProviderSession(parts, providerLog(name, log)) };

@@ -21,6 +21,7 @@ import type {
 import type { IdentitySchema, Schema } from "@landform/schema";
 import type { Call } from "../call.js";
 import { createModel, type noMembers } from "../schema/model.js";
+import { checkReservedNames } from "../schema/reserved-names.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import { validateConfig } from "../validation/validate-object.js";
 import { applyResource } from "./apply-resource.js";
@@ -65,6 +66,7 @@ export function defineResource<
 >(definition: ListableDefinition<S, Client, L>): Resource<Client> {
   const { type, schema, version = 0, description, deprecated } = definition;
   const model = createModel<S>(schema, { description, deprecated });
+  checkReservedNames("resource", definition.type, model.block);
   const identity = definition.identity && createIdentity(model, definition.identity);
   return {
     kind: "resource",
