@@ -1,4 +1,3 @@
-
 import path from "node:path";
 import process from "node:process";
 import { codeOf, fileProblem } from "@landform/diagnostics";

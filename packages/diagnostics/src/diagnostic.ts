@@ -72,6 +72,8 @@ export type DiagnosticExtra =
   | { readonly kind: "check"; readonly address: string; readonly objectKind: CheckedKind }
   /** A function's argument is probably a mistake. A warning says why in its detail, an error in its note. */
   | { readonly kind: "suspiciousInput" }
+  /** A test run expected a failure that did not occur. */
+  | { readonly kind: "missingFailure" }
   /** The note names an object that may exist without being in the state. */
   | { readonly kind: "lostObject" }
   /** A write was refused because the stored state is newer than the one that the run read. */

@@ -41,7 +41,12 @@ describe("values for variables in tests", () => {
     const ours = await box.run(["test", "-no-color", ...args], { dialect: "terraform" });
     expect(messages(ours.stderr)).toEqual(terraform);
     expect(messages((await box.run(["test", "-no-color", ...args], { dialect: "tofu" })).stderr)).toEqual(tofu);
-    if (haveTerraform) expect(ours.stderr).toBe(box.terraform(["test", "-no-color", ...args]).stderr);
+  });
+
+  it.skipIf(!haveTerraform).each(cases)("$args is reported as by terraform, if that is installed", async ({ args }) => {
+    const box = sandbox(files);
+    const ours = await box.run(["test", "-no-color", ...args], { dialect: "terraform" });
+    expect(ours.stderr).toBe(box.terraform(["test", "-no-color", ...args]).stderr);
   });
 
   it.each(["..", "/tests", "", "a/../.."])("are not read from %j, outside of the project", async (directory) => {

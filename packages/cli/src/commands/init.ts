@@ -1,6 +1,6 @@
 import { hasErrors } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import { collectInputs, type Project, sourceLookup } from "landform";
+import { collectInputs, loadTests, type Project, sourceLookup } from "landform";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags } from "../arguments/operation-flags.js";
 import { withVariablePrompts } from "../ask-variable.js";
@@ -117,7 +117,7 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   const warnings = holdWarnings();
   if (values["from-module"] !== "" && !(await initFromModule(context, view, values["from-module"]))) return 1;
   let opened = await openWithPresentModules(await projectOptions(context), values);
-  if (opened.project.sources.size === 0) {
+  if (await isEmpty(opened.project, values["test-directory"])) {
     view.message("emptyDirectory");
     return 0;
   }
@@ -147,6 +147,12 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   view.message(isCloud ? "cloudSuccess" : "success");
   if ((context.env.TF_IN_AUTOMATION ?? "") === "") view.message(isCloud ? "cloudNextSteps" : "nextSteps");
   return 0;
+}
+
+async function isEmpty(project: Project, testDirectory: string): Promise<boolean> {
+  if (project.sources.size > 0) return false;
+  if (!hasFeature(project.dialect, "initWithOnlyTests")) return true;
+  return (await loadTests(project, testDirectory)).value.files.size === 0;
 }
 
 /** After a misspelled `-var-file`, the state must not migrate to the backend that the variables' defaults describe. */

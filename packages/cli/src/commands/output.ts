@@ -1,5 +1,6 @@
 import { asBool, asNumber, asString, formatNumber, friendlyName, type Value, valueToJson } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { formatOutputs } from "@landform/json-output";
 import type { OutputState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
@@ -39,7 +40,7 @@ export const output: Command = {
     const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;
     if (name === undefined) writeJson?.(formatOutputs(outputs));
     if (outputs.size === 0 && !parsed.flags.json) {
-      report(context, [noOutputs(context)]);
+      if (!(parsed.flags.raw && hasFeature(context.dialect, "quietRawOutput"))) report(context, [noOutputs(context)]);
       return 0;
     }
     if (name !== undefined) return showOne(context, outputs.get(name), name, parsed.flags);

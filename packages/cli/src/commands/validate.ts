@@ -33,16 +33,22 @@ export const validate: Command = {
   },
   async run(context, argv) {
     const parsed = parseFlags(argv, flags);
+    const asksJson = parsed.flags.json && hasFeature(context.dialect, "validateUsageAsJson");
+    if (parsed.error !== undefined && asksJson) {
+      return showAsJson(context, {
+        severity: "error",
+        summary: "Failed to parse command-line flags",
+        detail: parsed.error,
+      });
+    }
     if (parsed.error !== undefined) return usageError(context, validate.usage, parsed.error);
     if (parsed.flags.query && !hasFeature(context.dialect, "queries")) {
       return usageError(context, validate.usage, "flag provided but not defined: -query");
     }
     if (parsed.args.length > 1) {
-      return usageDiagnostic(context, validate.usage, {
-        severity: "error",
-        summary: "Too many command line arguments",
-        detail: "Expected at most one positional argument.",
-      });
+      return asksJson
+        ? showAsJson(context, tooManyArguments)
+        : usageDiagnostic(context, validate.usage, tooManyArguments);
     }
     const { value: project, diagnostics } = await openProject({
       ...(await projectOptions(context)),
@@ -65,6 +71,17 @@ export const validate: Command = {
     return showText(context, lookup, found);
   },
 };
+
+const tooManyArguments: Diagnostic = {
+  severity: "error",
+  summary: "Too many command line arguments",
+  detail: "Expected at most one positional argument.",
+};
+
+function showAsJson({ terminal }: CommandContext, misuse: Diagnostic): number {
+  terminal.out(formatValidation([misuse], { source: () => undefined }));
+  return 1;
+}
 
 function showText(context: CommandContext, sources: SourceLookup, diagnostics: readonly Diagnostic[]): number {
   if (report(context, diagnostics, { sources })) return 1;

@@ -43,13 +43,14 @@ function runKey(file: string, run: string): string {
 }
 
 function suite(
-  { name, runs }: TestFileResult,
+  { name, runs, diagnostics }: TestFileResult,
   timings: ReadonlyMap<string, Timing>,
   sources: SourceLookup,
   stop: Stop,
 ): string {
   const count = (wanted: TestRunResult["status"]): number => runs.filter(({ status }) => status === wanted).length;
   const failed = runs.find(({ status }) => status === "error")?.run.name;
+  const fileErrors = renderAll(diagnostics.filter(isError), sources);
   const cases = runs.map((result) => {
     const timing = result.status === "skip" ? undefined : timings.get(runKey(name, result.run.name));
     const measured =
@@ -57,9 +58,11 @@ function suite(
         ? ""
         : ` time="${timing.seconds}" timestamp="${timing.startedAt.toISOString().replace(/\.\d+Z$/, "Z")}"`;
     const head = `    <testcase name="${escaped(result.run.name)}" classname="${escaped(name)}"${measured}>`;
-    const detail = outcome(result, failed, sources, stop);
+    const isSkippedByFile = result.status === "skip" && fileErrors !== "" && !stop.isInterrupted;
+    const detail = isSkippedByFile ? skippedByFile : outcome(result, failed, sources, stop);
     return detail === undefined ? `${head}</testcase>` : `${head}\n      ${detail}\n    </testcase>`;
   });
+  if (fileErrors !== "") cases.push(`    <system-err>${characterData(fileErrors)}</system-err>`);
   const counts = `tests="${runs.length}" skipped="${count("skip")}" failures="${count("fail")}" errors="${count("error")}"`;
   const start = `  <testsuite name="${escaped(name)}" ${counts}>`;
   return cases.length === 0 ? `${start}</testsuite>` : [start, ...cases, "  </testsuite>"].join("\n");
@@ -71,11 +74,9 @@ function outcome(
   sources: SourceLookup,
   stop: Stop,
 ): string | undefined {
-  const rendered = (shown: readonly Diagnostic[]) =>
-    shown.map((diagnostic) => renderDiagnostic(diagnostic, { sources, style: plain, width: 80 })).join("");
-  const errors = rendered(diagnostics.filter(isError));
+  const errors = renderAll(diagnostics.filter(isError), sources);
   const warnings = sortDiagnostics(diagnostics.filter((diagnostic) => !isError(diagnostic)));
-  const rest = warnings.length === 0 ? "" : `<system-err>${characterData(rendered(warnings))}</system-err>`;
+  const rest = warnings.length === 0 ? "" : `<system-err>${characterData(renderAll(warnings, sources))}</system-err>`;
   const also = rest === "" ? "" : `\n      ${rest}`;
   switch (status) {
     case "skip":
@@ -87,6 +88,12 @@ function outcome(
     default:
       return rest === "" ? undefined : rest;
   }
+}
+
+const skippedByFile = '<skipped message="Testcase skipped due to file-level errors"></skipped>';
+
+function renderAll(diagnostics: readonly Diagnostic[], sources: SourceLookup): string {
+  return diagnostics.map((diagnostic) => renderDiagnostic(diagnostic, { sources, style: plain, width: 80 })).join("");
 }
 
 function isError({ severity }: Diagnostic): boolean {

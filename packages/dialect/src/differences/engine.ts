@@ -8,6 +8,10 @@ export const engineDifferences = {
   configuredProviderFunctions: onlyTofu,
   /** Creating an object fires `replace_triggered_by`. */
   createFiresTriggers: onlyTofu,
+  /** An output of the root module may be deprecated. */
+  deprecatedRootOutputs: onlyTofu,
+  /** A deprecated value is reported at each use with its origin, and is followed through resource attributes. */
+  deprecationOrigins: onlyTerraform,
   /** Two `import` blocks whose computed addresses are equal are an error. Otherwise the later one counts. */
   duplicateImportErrors: onlyTofu,
   /** An import's `id` may be empty. */
@@ -46,6 +50,8 @@ export const engineDifferences = {
   importResponsesChecked: onlyTerraform,
   /** Validation of a resource's `import` blocks ends at the first error. */
   importValidationStops: onlyTerraform,
+  /** An `import` block whose target is in an overridden module is ignored, instead of being an error. */
+  importsSkipOverriddenModules: onlyTofu,
   /** An imported object is sensitive wherever its arguments are. */
   importsTakeConfigMarks: onlyTofu,
   /** Validation checks the target of an `import` block: its module, its key and references to it. */
@@ -70,6 +76,12 @@ export const engineDifferences = {
   moveCapabilityRequired: onlyTerraform,
   /** A provider's diagnostics about a move name the target instance. */
   moveDiagnosticsHaveAddress: onlyTofu,
+  /** A null value for a deprecated variable causes no warning. */
+  nullSkipsDeprecation: onlyTerraform,
+  /** An overridden resource is imported without asking its provider. */
+  overriddenImportsMocked: onlyTerraform,
+  /** An overridden module is still validated. */
+  overriddenModulesValidated: onlyTerraform,
   /** An override whose target is not declared is an error, not a warning. */
   overrideTargetsMustExist: onlyTofu,
   /** `-var` text for a variable that only tests use is read as an expression. */
@@ -102,6 +114,8 @@ export const engineDifferences = {
   staticAssertionChecks: onlyTerraform,
   /** Test variables see neither their siblings nor the module's defaults, and unused ones get a warning. */
   strictTestVariables: onlyTerraform,
+  /** A failed validation points at the value in the test file. */
+  testValueRanges: onlyTerraform,
   /** `tofu.workspace` is another name for `terraform.workspace`. */
   tofuObject: onlyTofu,
   /** Validation checks the references in `replace_triggered_by`. */

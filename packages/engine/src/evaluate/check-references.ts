@@ -88,13 +88,16 @@ function checkResourceReference(
 }
 
 function checkStepsInto(
-  { remaining, range }: Reference,
+  { subject, remaining, range }: Reference,
   config: ResourceConfig,
   schema: BlockSchema,
   { schemas, dialect }: ReferenceCheck,
   diags: DiagnosticSink,
 ): void {
   const step = remaining[0];
+  // After an instance key, an index can only be meant for the object.
+  const isInstance = subject.kind === "resourceInstance" && subject.key !== undefined && config.mode !== "list";
+  if (step?.kind === "index" && isInstance) checkSteps(remaining, schema, diags);
   if (step?.kind !== "attribute") return;
   if (config.mode === "list") {
     checkListSteps(remaining, schemas.get(config.provider), config.type, diags);

@@ -75,7 +75,7 @@ export function markDeprecatedAttributes(
 /** A repeated resource is wholly unknown during validation, so it has no attributes to mark. */
 function usesMarks({ count, forEach, mode }: ResourceConfig, dialect: Dialect): boolean {
   if (count !== undefined || forEach !== undefined || mode === "list") return false;
-  return dialect.name === "terraform" && hasFeature(dialect, "deprecatedAttributes");
+  return hasFeature(dialect, "deprecationOrigins") && hasFeature(dialect, "deprecatedAttributes");
 }
 
 const topLevelMessages = memoize(({ attributes, blockTypes }: BlockSchema): ReadonlyMap<string, string> => {
@@ -129,7 +129,7 @@ function warningFor(
   const { remaining } = reference;
   const cause = formatReference({ ...reference, remaining: remaining.slice(0, steps) });
   const whole = rangeBetween(reference.range, remaining.at(-1)?.range ?? reference.range);
-  if (dialect.name === "tofu") {
+  if (!hasFeature(dialect, "deprecationOrigins")) {
     const use = { kind: "deprecation", cause, mergeKey: cause, isRemote } as const;
     return derivedFromDeprecated("This value", { use, message: message ?? "" }, whole);
   }

@@ -106,7 +106,7 @@ const unsupportedMode = errorAt(
 function deprecatedInputs({ config, dialect }: OperationContext, { variables }: PlanRequest): readonly Diagnostic[] {
   return [...config.module.variables.values()].flatMap(({ name, deprecated, deprecatedRange, range }) => {
     if (deprecated === undefined || !variables.has(name)) return [];
-    if (dialect.name === "terraform") {
+    if (hasFeature(dialect, "nullSkipsDeprecation")) {
       const isNull = variables.get(name)?.value.kind === "null";
       return isNull ? [] : [warningAt(deprecatedRange, "Deprecated variable got a value", deprecated)];
     }

@@ -1,5 +1,5 @@
 import type { AbsResourceInstance } from "@landform/addrs";
-import { unknownValue, type Value } from "@landform/cty";
+import { unknownValue, type Value, withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type Severity } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { StepProblem } from "@landform/hcl";
@@ -88,7 +88,8 @@ async function findObject(
   if (stored !== undefined) return presentObject(instance, { ...history, stored }, options, diags);
   if (importing === undefined) return {};
   const { block, address, name } = instance;
-  const found = await importObjects({ block, address, name }, importing, diags);
+  const provider = block.importMock?.(withoutMarksDeep(await configSoFar(instance)).value) ?? block.provider;
+  const found = await importObjects({ block: { ...block, provider }, address, name }, importing, diags);
   if (block.deferrals?.reason !== undefined) return {};
   const takesMarks = hasFeature(block.dialect, "importsTakeConfigMarks") && history.isPlaceholder !== true;
   const [imported, ...others] = takesMarks ? await markedAsConfigured(instance, found) : found;
@@ -98,17 +99,19 @@ async function findObject(
   return imported && { recorded: imported.object, current: imported.object, additional };
 }
 
-/**
- * Make imported objects sensitive where the arguments are. Errors in the block are ignored: a plan reports them later,
- * and the `import` command accepts an unfinished block.
- */
+/** Errors in the block are ignored: a plan reports them later, and the `import` command accepts an unfinished block. */
+async function configSoFar({ block, config, scope }: ConfiguredInstance): Promise<Value> {
+  const decode = (diags: DiagnosticSink) => decodeBody(config.body, block.schema.block, scope, diags);
+  return settled(block.functions, decode, new DiagnosticList());
+}
+
+/** Make imported objects sensitive where the arguments are. */
 async function markedAsConfigured(
-  { block, config, scope }: ConfiguredInstance,
+  configured: ConfiguredInstance,
   imported: readonly ImportedInstance[],
 ): Promise<readonly ImportedInstance[]> {
-  const schema = block.schema.block;
-  const decode = (diags: DiagnosticSink) => decodeBody(config.body, schema, scope, diags);
-  const paths = sensitiveMarks(await settled(block.functions, decode, new DiagnosticList()));
+  const schema = configured.block.schema.block;
+  const paths = sensitiveMarks(await configSoFar(configured));
   return imported.map(({ instance, object }) => ({
     instance,
     object: { ...object, value: withConfigMarks(object.value, paths, schema) },

@@ -38,6 +38,7 @@ export function isTriggered(
     if (reference === undefined) return false;
     const changes = referredChanges(reference, module, results);
     if (changes.length === 0) diags.add(noChange(reference, module));
+    if (hasFeature(dialect, "triggerAttributesChecked")) checkAttribute(reference, changes, dialect, diags);
     return changes.some((change) => fires(change, reference, dialect));
   });
 }
@@ -96,6 +97,19 @@ function fires({ change }: ResourceInstanceChange, reference: Reference, dialect
   const path = pathOf(reference);
   if (path.length === 0) return true;
   return !same(valueAt(change.before, path), valueAt(change.after, path), dialect);
+}
+
+/** A misspelled attribute would otherwise never fire. */
+function checkAttribute(
+  { remaining: [step] }: Reference,
+  changes: readonly ResourceInstanceChange[],
+  dialect: Dialect,
+  diags: DiagnosticSink,
+): void {
+  const type = changes.find(({ change }) => canTrigger(change.action, dialect))?.change.after.type;
+  if (step?.kind !== "attribute" || type?.kind !== "object" || type.attributes.has(step.name)) return;
+  const detail = `The resource has no attribute named "${step.name}", so this trigger can never fire. Name one of its attributes, or the whole resource.`;
+  diags.add(errorAt(step.range, "Unsupported attribute", detail));
 }
 
 function pathOf({ remaining }: Reference): Path {

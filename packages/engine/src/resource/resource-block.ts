@@ -1,6 +1,6 @@
 import { type AbsResourceInstance, formatAbsProviderConfig, formatProvider } from "@landform/addrs";
 import type { ModuleNode, ResourceConfig } from "@landform/config";
-import type { ObjectType } from "@landform/cty";
+import type { ObjectType, Value } from "@landform/cty";
 import type { Limiter } from "@landform/dag";
 import { quoted } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
@@ -22,6 +22,8 @@ export interface ResourceBlock {
   readonly type: ObjectType;
   readonly identity: IdentitySchema | undefined;
   readonly provider: ConfiguredProvider;
+  /** Set where a test mocks the instance: the provider to import it with, which makes the object from its configuration. */
+  readonly importMock?: (config: Value) => ConfiguredProvider;
   readonly capabilities: Required<ResourceCapabilities>;
   readonly dialect: Dialect;
   /** The whole configuration. */

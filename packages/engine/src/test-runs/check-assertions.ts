@@ -73,6 +73,12 @@ function assertionScope(
     resolve(reference, diags) {
       const [step] = reference.steps;
       const name = step?.kind === "attribute" ? step.name : undefined;
+      const isIncomplete = step === undefined && (reference.root === "run" || reference.root === "output");
+      if (isIncomplete && hasFeature(dialect, "staticAssertionChecks")) {
+        const detail = `"${reference.root}" is not a value by itself. Name one of its members, as in ${reference.root}.NAME.`;
+        diags.add(errorAt(referenceRange(reference, 0), "Invalid reference", detail));
+        return unresolved(reference);
+      }
       if (reference.root === "run") return resolveRun(reference, outputs, diags, explain);
       if (name === undefined) return undefined;
       if (reference.root === "output") {

@@ -15,13 +15,25 @@ export function settleFailures(
   const left = diagnostics.flatMap((diagnostic) => {
     const { extra } = diagnostic;
     if (extra?.kind !== "check") return [diagnostic];
-    const isFailure = diagnostic.severity === "error" || extra.objectKind === "check";
-    const matching = isFailure ? expected.filter((reference) => isAbout(reference, extra.address)) : [];
+    const matching = expectationsMetBy(diagnostic, expected);
     for (const reference of matching) missing.delete(reference);
     if (matching.length > 0) return [];
     return [extra.objectKind === "check" ? { ...diagnostic, severity: "error" as const } : diagnostic];
   });
   return [...left, ...Array.from(missing, missingFailure)];
+}
+
+/** The diagnostics that `settleFailures` removes. */
+export function expectedAmong(
+  expected: readonly Reference[],
+  diagnostics: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  return diagnostics.filter((diagnostic) => expectationsMetBy(diagnostic, expected).length > 0);
+}
+
+function expectationsMetBy({ severity, extra }: Diagnostic, expected: readonly Reference[]): readonly Reference[] {
+  if (extra?.kind !== "check" || (severity !== "error" && extra.objectKind !== "check")) return [];
+  return expected.filter((reference) => isAbout(reference, extra.address));
 }
 
 /** A whole resource stands for all its instances. */
@@ -30,15 +42,13 @@ function isAbout({ subject }: Reference, address: string): boolean {
   return address === name || (subject.kind === "resource" && address.startsWith(`${name}[`));
 }
 
-const missingSummary = "Missing expected failure";
-
-export function isMissingFailure({ summary }: Diagnostic): boolean {
-  return summary === missingSummary;
+export function isMissingFailure({ extra }: Diagnostic): boolean {
+  return extra?.kind === "missingFailure";
 }
 
 function missingFailure({ subject, range }: Reference): Diagnostic {
   const detail = `The checkable object, ${formatReferenceable(subject)}, was expected to report an error but did not.`;
-  return errorAt(range, missingSummary, detail);
+  return { ...errorAt(range, "Missing expected failure", detail), extra: { kind: "missingFailure" } };
 }
 
 /**

@@ -41,20 +41,22 @@ interface FileProgress {
   readonly states: Map<string, ModuleState>;
   readonly outputs: Map<string, Value>;
   readonly results: Map<TestRun, TestRunResult>;
+  /** Errors outside the runs. */
+  readonly errors: Diagnostic[];
 }
 
 /** Do the runs of a file, each with the state that earlier runs of its module left, then destroy all of it. */
 export async function runTestFile(name: string, file: TestFile, suite: SuiteInput): Promise<TestFileResult> {
   suite.emit({ kind: "fileStart", file: name });
-  const progress: FileProgress = { name, file, states: new Map(), outputs: new Map(), results: new Map() };
+  const progress: FileProgress = { name, file, states: new Map(), outputs: new Map(), results: new Map(), errors: [] };
   await walkGraph(runOrder(file), { visit: (run) => visitRun(run, progress, suite), atOnce: suite.runParallelism });
-  const { states, outputs } = progress;
+  const { states, outputs, errors } = progress;
   const results = file.runs.flatMap((run) => progress.results.get(run) ?? []);
-  const status = worstOf(["pass", ...results.map((each) => each.status)]);
+  const status = worstOf([errors.length > 0 ? "error" : "pass", ...results.map((each) => each.status)]);
   const configs = [suite.context.config, ...file.runs.flatMap((run) => suite.modules.get(run) ?? [])];
   const { dialect } = suite.context;
   const diagnostics = hasFeature(dialect, "overrideTargetsMustExist") ? [] : idleOverrides(configs, file.overrides);
-  let result: TestFileResult = { name, status, runs: results, diagnostics };
+  let result: TestFileResult = { name, status, runs: results, diagnostics: [...errors, ...diagnostics] };
   const left = [...states.values()].sort((a, b) => b.index - a.index);
   suite.emit({ kind: "cleanupStart", result, made: left });
   for (const { run, state } of left) {
@@ -67,19 +69,27 @@ export async function runTestFile(name: string, file: TestFile, suite: SuiteInpu
 
 /** After an error in any run, those that have not started are skipped. */
 async function visitRun(run: TestRun, progress: FileProgress, suite: SuiteInput): Promise<VisitOutcome> {
-  const { name, file, states, outputs, results } = progress;
+  const { name, file, states, outputs, results, errors } = progress;
   const key = stateKey(run);
-  const isSkipped = suite.stop?.aborted === true || [...results.values()].some(({ status }) => status === "error");
+  const isSkipped =
+    suite.stop?.aborted === true || errors.length > 0 || [...results.values()].some(({ status }) => status === "error");
   if (!isSkipped) suite.emit({ kind: "runStart", file: name, run });
   const onPlan = (plan: Plan) => suite.emit({ kind: "runPlanned", file: name, run, plan });
-  const { result, state }: RunOutcome = isSkipped
+  const {
+    result,
+    state,
+    ephemeralOutputs = new Map<string, Value>(),
+    fileErrors = [],
+  }: RunOutcome = isSkipped
     ? skipped(run)
     : await runTest(runInput(name, file, run, states.get(key)?.state ?? emptyState, suite, outputs), onPlan);
+  // Parallel runs find the same errors.
+  if (errors.length === 0) errors.push(...fileErrors);
   if (state !== undefined) {
     states.set(key, { state, run, index: file.runs.indexOf(run) });
-    outputs.set(run.name, outputsOf(state));
+    outputs.set(run.name, objectValue(new Map([...outputsOf(state), ...ephemeralOutputs])));
   } else if (result.plan !== undefined && hasFeature(suite.context.dialect, "plannedRunOutputs")) {
-    outputs.set(run.name, plannedOutputs(result.plan));
+    outputs.set(run.name, objectValue(new Map([...plannedOutputs(result.plan), ...ephemeralOutputs])));
   }
   results.set(run, result);
   suite.emit({ kind: "runDone", file: name, result, made: [...states.values()] });
@@ -90,14 +100,14 @@ function skipped(run: TestRun): RunOutcome {
   return { result: { run, status: "skip", diagnostics: [] } };
 }
 
-function outputsOf({ outputs }: State): Value {
-  return objectValue(new Map(Array.from(outputs, ([name, { value }]) => [name, value])));
+function outputsOf({ outputs }: State): ReadonlyMap<string, Value> {
+  return new Map(Array.from(outputs, ([name, { value }]) => [name, value]));
 }
 
 /** Terraform lets later runs see what a run that only plans found out. */
-function plannedOutputs({ outputChanges }: Plan): Value {
+function plannedOutputs({ outputChanges }: Plan): ReadonlyMap<string, Value> {
   const kept = outputChanges.filter(({ action }) => action !== "delete");
-  return objectValue(new Map(kept.map(({ name, after }) => [name, after.kind === "unknown" ? dynamicUnknown : after])));
+  return new Map(kept.map(({ name, after }) => [name, after.kind === "unknown" ? dynamicUnknown : after]));
 }
 
 function runInput(

@@ -1,5 +1,5 @@
 import type { ModuleNode, RawInput, TestFile, TestRun } from "@landform/config";
-import { emptyObjectValue } from "@landform/cty";
+import { emptyObjectValue, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, hasErrors } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { formatTraversal } from "@landform/hcl";
@@ -9,8 +9,9 @@ import { functionsFor } from "../evaluate/functions.js";
 import type { Inspect, OperationContext, PlanRequest } from "../operation.js";
 import { apply } from "../operations/apply.js";
 import { plan } from "../operations/plan.js";
+import { validate } from "../operations/validate.js";
 import { type Assertions, checkAssertions } from "./check-assertions.js";
-import { isMissingFailure, settleFailures, withPrematureFailures } from "./expected-failures.js";
+import { expectedAmong, isMissingFailure, settleFailures, withPrematureFailures } from "./expected-failures.js";
 import type { RunOutputs } from "./resolve-run.js";
 import { testConfig } from "./test-config.js";
 import { type TestRunResult, worstOf } from "./test-results.js";
@@ -33,37 +34,61 @@ export interface RunOutcome {
   readonly result: TestRunResult;
   /** Set when something may have changed. */
   readonly state?: State;
+  /** Outputs for later runs that neither the plan nor the state holds. */
+  readonly ephemeralOutputs?: ReadonlyMap<string, Value>;
+  /** Errors of the file that made it skip the run. */
+  readonly fileErrors?: readonly Diagnostic[];
 }
 
 /** A run made ready: its module and variables as the test wants them. */
 interface PreparedRun extends RunInput {
   readonly variables: TestVariables;
+  /** The module with what its overridden modules declare. */
+  readonly declared: ModuleNode;
 }
 
 /** Plan, apply unless the run only plans, and check what came of it. `onPlan` is told what is about to be applied. */
 export async function runTest(input: RunInput, onPlan: (plan: Plan) => void): Promise<RunOutcome> {
   const diags = new DiagnosticList();
-  const prepared = prepare(input, diags);
+  const ofFile = new DiagnosticList();
+  const prepared = prepare(input, diags, hasFeature(input.context.dialect, "testFileErrorsSkipRuns") ? ofFile : diags);
+  if (ofFile.hasErrors)
+    return { result: { run: input.run, status: "skip", diagnostics: [] }, fileErrors: ofFile.items };
+  if (prepared !== undefined) diags.addAll(await overriddenModuleErrors(prepared));
   const outcome =
-    prepared === undefined
+    prepared === undefined || diags.hasErrors
       ? failed(input.run, [])
       : await (input.run.command === "plan" ? planOnly(prepared) : planAndApply(prepared, onPlan));
   const diagnostics = [...diags.items, ...outcome.result.diagnostics];
   return { ...outcome, result: { ...outcome.result, diagnostics } };
 }
 
-function prepare(input: RunInput, diags: DiagnosticList): PreparedRun | undefined {
+/** `ofFile` takes the problems of the file's variables. */
+function prepare(input: RunInput, diags: DiagnosticList, ofFile = diags): PreparedRun | undefined {
   const { context, file, run, given, outputs } = input;
   const { config, dialect } = context;
   diags.addAll(run.problems ?? []);
   if (diags.hasErrors) return undefined;
   const functions = functionsFor(context, { isApply: false });
   const declared = config.module.variables;
-  const variables = testVariables({ file, run, given, declared, outputs, functions, dialect }, diags);
-  if (diags.hasErrors) return undefined;
+  const variables = testVariables({ file, run, given, declared, outputs, functions, dialect }, diags, ofFile);
+  if (diags.hasErrors || ofFile.hasErrors) return undefined;
   const tested = testConfig(config, { file, run, scope: variables.scope, dialect, state: input.state }, diags);
   if (diags.hasErrors) return undefined;
-  return { ...input, variables, context: { ...context, config: tested.config, test: tested.setting } };
+  return {
+    ...input,
+    variables,
+    declared: tested.declared,
+    context: { ...context, config: tested.config, test: tested.setting },
+  };
+}
+
+/** The plan does not see what overridden modules declare, so their errors are found by a validation before it. */
+async function overriddenModuleErrors({ context, declared }: PreparedRun): Promise<readonly Diagnostic[]> {
+  if (declared === context.config || !hasFeature(context.dialect, "overriddenModulesValidated")) return [];
+  const { diagnostics } = await validate({ ...context, config: declared });
+  // The plan evaluates the validation rules again, and compares their failures with those that are expected.
+  return diagnostics.filter(({ severity, extra }) => severity === "error" && extra?.kind !== "check");
 }
 
 async function planOnly(prepared: PreparedRun): Promise<RunOutcome> {
@@ -73,7 +98,11 @@ async function planOnly(prepared: PreparedRun): Promise<RunOutcome> {
   const diagnostics = settleFailures(run.expectFailures, planned.diagnostics);
   const isShown = planned.value !== undefined && !hasErrors(diagnostics);
   const seen = isShown ? { plan: planned.value } : {};
-  return { result: { ...conclude(prepared, diagnostics, watched.assertions()), ...seen } };
+  const result = { ...conclude(prepared, diagnostics, watched.assertions()), ...seen };
+  return {
+    result: withExpectedFailures(result, planned.diagnostics, prepared),
+    ephemeralOutputs: watched.ephemeralOutputs,
+  };
 }
 
 async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void): Promise<RunOutcome> {
@@ -90,10 +119,26 @@ async function planAndApply(prepared: PreparedRun, onPlan: (plan: Plan) => void)
   const ofPlan = planned.diagnostics.filter(({ extra }) => extra?.kind !== "check" || extra.objectKind !== "check");
   const all = [...ofPlan, ...settleFailures(run.expectFailures, diagnostics)];
   const showsState = !hasErrors(all) || !hasFeature(context.dialect, "terseVerboseTests");
+  const result = {
+    ...conclude(prepared, all, watched.assertions()),
+    plan: planned.value,
+    ...(showsState && { state }),
+  };
   return {
     state,
-    result: { ...conclude(prepared, all, watched.assertions()), plan: planned.value, ...(showsState && { state }) },
+    result: withExpectedFailures(result, diagnostics, prepared),
+    ephemeralOutputs: watched.ephemeralOutputs,
   };
+}
+
+/** A verbose test shows the failures that it expected. They do not change the run's status. */
+function withExpectedFailures(
+  result: TestRunResult,
+  diagnostics: readonly Diagnostic[],
+  { run, verbose, context }: PreparedRun,
+): TestRunResult {
+  if (!verbose || !hasFeature(context.dialect, "verboseExpectedFailures")) return result;
+  return { ...result, diagnostics: [...expectedAmong(run.expectFailures, diagnostics), ...result.diagnostics] };
 }
 
 /** Destroy what is left of runs; `input.run` is the last that changed the state. */
@@ -143,7 +188,12 @@ function planRequest({ run, state, variables, context }: PreparedRun): PlanReque
 function watch({ file, run, outputs, variables, context, verbose }: PreparedRun) {
   let assertions: Assertions | undefined;
   const { dialect, config } = context;
+  const ephemeralOutputs = new Map<string, Value>();
   const inspect: Inspect = async (inspection) => {
+    for (const { name, ephemeral } of config.module.outputs.values()) {
+      const value = ephemeral ? inspection.output(name) : undefined;
+      if (value !== undefined) ephemeralOutputs.set(name, value);
+    }
     const input = {
       run,
       runs: file.runs,
@@ -155,7 +205,7 @@ function watch({ file, run, outputs, variables, context, verbose }: PreparedRun)
     };
     assertions = await checkAssertions(input, inspection);
   };
-  return { inspect, assertions: () => assertions };
+  return { inspect, assertions: () => assertions, ephemeralOutputs };
 }
 
 /** Assertions say nothing where something else went wrong. */

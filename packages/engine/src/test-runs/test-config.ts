@@ -1,10 +1,8 @@
 import {
   formatAbsProviderConfig,
   formatLocalProviderConfig,
-  formatModule,
   formatModuleInstance,
   type LocalProviderConfig,
-  type ModuleInstance,
 } from "@landform/addrs";
 import {
   formatOverrideTarget,
@@ -17,7 +15,6 @@ import {
   type TestFile,
   type TestRun,
 } from "@landform/config";
-import { dynamicNull, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Scope } from "@landform/hcl";
@@ -28,10 +25,13 @@ import { usedProviders } from "../providers/load-schemas.js";
 import { Mocks } from "../providers/mocks/mocks.js";
 import { providerNamed } from "../providers/provider-for.js";
 import { checkOverrides, idleOverrides } from "./check-overrides.js";
+import { outputsGivenTo, withOverriddenModules } from "./override-modules.js";
 
 /** A configuration as a run wants it. */
 export interface TestConfig {
   readonly config: ModuleNode;
+  /** The same before its modules are overridden. It is `config` itself if none is. */
+  readonly declared: ModuleNode;
   readonly setting: TestSetting;
 }
 
@@ -82,7 +82,8 @@ export function testConfig(
     outputsOf: (instance) => outputsGivenTo(instance, modules),
     providerScope: (config) => (own.has(config) ? scope : undefined),
   };
-  return { config: withoutModules({ ...root, module }, modules), setting };
+  const declared = { ...root, module };
+  return { config: withOverriddenModules(declared, modules, dialect), declared, setting };
 }
 
 interface TestProviders {
@@ -157,56 +158,3 @@ function merged<T extends OverrideModule | OverrideResource>(
 }
 
 const blockNames = { managed: "override_resource", data: "override_data" } as const;
-
-/** What is given as the outputs of one module instance, where an override names it by a key. */
-function outputsGivenTo(
-  instance: ModuleInstance,
-  overrides: readonly OverrideModule[],
-): ReadonlyMap<string, Value> | undefined {
-  const isNamed = ({ target }: OverrideModule) =>
-    target.length === instance.length &&
-    hasKey(target) &&
-    target.every(({ name, key }, index) => {
-      const step = instance[index];
-      return step?.name === name && (key === undefined || key === step.key);
-    });
-  return overrides.find(isNamed)?.outputs;
-}
-
-function hasKey(target: ModuleInstance): boolean {
-  return target.some(({ key }) => key !== undefined);
-}
-
-/** Modules that are overridden with all their instances are nothing but the outputs that are given for them. */
-function withoutModules(node: ModuleNode, overrides: readonly OverrideModule[]): ModuleNode {
-  const override = overrides.find(
-    ({ target }) => !hasKey(target) && formatModuleInstance(target) === formatModule(node.path),
-  );
-  if (override !== undefined) return hollow(node, override);
-  if (overrides.length === 0) return node;
-  const children = Array.from(node.children, ([name, child]) => [name, withoutModules(child, overrides)] as const);
-  return { ...node, children: new Map(children) };
-}
-
-function hollow(node: ModuleNode, { outputs: given }: OverrideModule): ModuleNode {
-  const outputs = Array.from(node.module.outputs, ([name, output]) => {
-    const value = given.get(name) ?? dynamicNull;
-    const expression = { kind: "literal", value, range: output.expression.range } as const;
-    return [name, { ...output, expression, dependsOn: [], preconditions: [] }] as const;
-  });
-  const module: Module = {
-    ...node.module,
-    providerConfigs: new Map(),
-    locals: new Map(),
-    outputs: new Map(outputs),
-    moduleCalls: new Map(),
-    managedResources: new Map(),
-    dataResources: new Map(),
-    ephemeralResources: new Map(),
-    actions: new Map(),
-    checks: new Map(),
-    moved: [],
-    removed: [],
-  };
-  return { ...node, module, children: new Map() };
-}

@@ -39,7 +39,7 @@ export interface TestVariables {
 }
 
 /** The values for a run, each from the nearest place that says something: the run, its file, outside, the default. */
-export function testVariables(input: TestVariablesInput, diags: DiagnosticSink): TestVariables {
+export function testVariables(input: TestVariablesInput, diags: DiagnosticSink, ofFile = diags): TestVariables {
   const { file, run, given, declared, dialect } = input;
   const inputs = new Map<string, InputValue>();
   const values = new Map<string, Value>();
@@ -65,14 +65,15 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink):
     const context = { address: `var.${name}`, dialect };
     const value = markInput(
       variable,
-      prepareInputValue(variable, raw && parseInput(raw, variable, diags), context, diags),
+      prepareInputValue(variable, raw && parseInput(raw, variable, ofFile), context, ofFile),
     );
     assign(name, value, variable.range);
   }
   const isStrict = hasFeature(dialect, "strictTestVariables");
   const scope = testScope(values, input);
   for (const { place, variables, isOptional } of variableStages(input)) {
-    const problems = isOptional ? new DiagnosticList() : diags;
+    const reported = place === "file" ? ofFile : diags;
+    const problems = isOptional ? new DiagnosticList() : reported;
     const inPlace = isStrict ? testScope(new Map(set), input) : scope;
     const evaluated = Array.from(variables, ([name, expression]) => {
       if (isStrict && !isAvailable(expression, { place, run, file, set, outputs: input.outputs, dialect }, problems)) {

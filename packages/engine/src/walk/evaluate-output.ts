@@ -13,7 +13,7 @@ import {
   withoutMarksDeep,
 } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Action, OutputChange } from "@landform/plan";
 import type { OutputState } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -62,7 +62,8 @@ export function evaluateOutput(vertex: OutputVertex, run: Run, options: OutputOp
       name: config.name,
       value: markedAs(config, value, module, run.context.dialect),
     });
-    if (!isRoot) continue;
+    // Only a module under test has an ephemeral output at the root. Its value must reach neither plan nor state.
+    if (!isRoot || config.ephemeral) continue;
     effects.push({ kind: "outputChange", change: outputChange(config, options.before.get(config.name), value) });
   }
   return { diagnostics: diags.items, effects };
@@ -122,13 +123,14 @@ function inModule(module: string, name: string): string {
 /** A secret may leave the root module only where the output says so, and an ephemeral value never. */
 function mayLeave(value: Value, config: OutputConfig, isRoot: boolean, run: Run, diags: DiagnosticSink): boolean {
   const { dialect } = run.context;
-  if (config.deprecated !== undefined && isRoot && dialect.name === "terraform") {
+  if (config.deprecated !== undefined && isRoot && !hasFeature(dialect, "deprecatedRootOutputs")) {
     const detail =
       "Root module outputs cannot be deprecated, as there is no higher-level module to inform of the deprecation.";
     diags.add(errorAt(config.deprecatedRange, "Root module output deprecated", detail));
     return false;
   }
-  if (config.ephemeral && isRoot) {
+  const isUnderTest = run.context.test !== undefined && hasFeature(dialect, "testEphemeralOutputs");
+  if (config.ephemeral && isRoot && !isUnderTest) {
     diags.add(dialect.name === "terraform" ? ephemeralRootOutput(config) : invalidRootOutput(config));
     return false;
   }
@@ -173,7 +175,7 @@ function markedAs(config: OutputConfig, value: Value, module: LiveModule, dialec
   const marked = config.ephemeral ? withMark(sensitive, "ephemeral") : sensitive;
   const { deprecated } = config;
   if (deprecated === undefined || module.parent === undefined) return marked;
-  if (dialect.name === "terraform") return markIfDeprecated(marked, config, module);
+  if (hasFeature(dialect, "deprecationOrigins")) return markIfDeprecated(marked, config, module);
   return withMark(marked, deprecatedMark(module, config, deprecated));
 }
 

@@ -2,7 +2,7 @@ import { formatModule, formatModuleInstance } from "@landform/addrs";
 import { type InputValue, markInput, prepareInputValue } from "@landform/config";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { warningAt } from "../diagnostics.js";
 import { useOfDeprecated } from "../evaluate/deprecation.js";
 import { evaluateValue } from "../evaluate/evaluate-value.js";
@@ -24,7 +24,7 @@ function deprecation(vertex: VariableVertex, run: Run): Diagnostic | undefined {
   const { config, input, module } = vertex;
   const [instance] = run.modules.instancesOf(module);
   if (config.deprecated === undefined || input === undefined || instance === undefined) return undefined;
-  if (run.context.dialect.name === "terraform") {
+  if (hasFeature(run.context.dialect, "nullSkipsDeprecation")) {
     const isNull = argument(vertex, instance, run, new DiagnosticList())?.value.kind === "null";
     return isNull ? undefined : warningAt(input.range, "Deprecated variable got a value", config.deprecated);
   }
@@ -74,8 +74,8 @@ function evaluateIn(module: LiveModule, vertex: VariableVertex, conversions: Con
 }
 
 /** Terraform points at what a test file gives. */
-function isOfTest(given: InputValue | undefined, { name }: Dialect): boolean {
-  return name === "terraform" && given?.source === "call";
+function isOfTest(given: InputValue | undefined, dialect: Dialect): boolean {
+  return hasFeature(dialect, "testValueRanges") && given?.source === "call";
 }
 
 /** What the module call gives; evaluated where the call stands. */

@@ -1,8 +1,13 @@
+import { formatResource, type Reference } from "@landform/addrs";
 import { withMark } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { referencesIn } from "@landform/lang";
+import { errorAt } from "../diagnostics.js";
 import { checksFirst } from "../evaluate/check-first.js";
 import { checkReferences } from "../evaluate/check-references.js";
+import type { LiveModule } from "../evaluate/live-module.js";
+import { resourceConfig } from "../evaluate/resource-config.js";
 import type { Inspection } from "../operation.js";
 import type { Run } from "./run.js";
 
@@ -25,6 +30,8 @@ export function inspectionOf(run: Run, module = run.modules.root): Inspection {
     checkObjects(expression, diags) {
       const found = referencesIn(expression, new DiagnosticList(), { dialect, inTest: true });
       checkReferences(found, check, diags);
+      if (context.test !== undefined && hasFeature(dialect, "uninitializedResourceErrors"))
+        reportUnvisited(found, module, diags);
     },
     output(name) {
       const value = module.value("output", name);
@@ -32,4 +39,16 @@ export function inspectionOf(run: Run, module = run.modules.root): Inspection {
     },
     settle: (work) => providerFunctions.settle(work),
   };
+}
+
+/** Report references to declared resources that the walk did not reach. */
+function reportUnvisited(references: readonly Reference[], module: LiveModule, diags: DiagnosticSink): void {
+  for (const { subject, range } of references) {
+    if (subject.kind !== "resource" && subject.kind !== "resourceInstance") continue;
+    const name = formatResource(subject.resource);
+    if (module.resource(name) !== undefined || resourceConfig(module.node.module, subject.resource) === undefined)
+      continue;
+    const detail = `This run did not plan or apply ${name}, so it has no value. If the run has targets, add it to them.`;
+    diags.add(errorAt(range, "Reference to uninitialized resource", detail));
+  }
 }

@@ -1,4 +1,5 @@
 import type { AbsResourceInstance } from "@landform/addrs";
+import type { Value } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { createMockProvider } from "../providers/mocks/mock-provider.js";
 import { DeferralSink } from "../resource/deferral/deferral-sink.js";
@@ -23,6 +24,15 @@ export function instanceBlock(
     if (run.unexpanded === "any") return provider && { ...block, provider, deferrals: new DeferralSink() };
     return provider === block.provider ? block : provider && { ...block, provider };
   }
-  const provider = createMockProvider(block.provider.provider, block.typeName, block.schema.block, resourceMock);
-  return { ...block, provider: { ...block.provider, provider } };
+  const mocked = (importConfig?: Value) => ({
+    ...block.provider,
+    provider: createMockProvider(
+      block.provider.provider,
+      block.typeName,
+      block.schema.block,
+      resourceMock,
+      importConfig,
+    ),
+  });
+  return { ...block, provider: mocked(), importMock: mocked };
 }

@@ -1,6 +1,6 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { CliConfig } from "@landform/installer";
 
 /** Results may not be those of any release: told by commands that change things or check them. */
@@ -10,9 +10,11 @@ export function devOverrideWarnings(config: CliConfig, dialect: Dialect): readon
   return warnings(config, dialect, advice);
 }
 
-/** What `init` says instead: it installs what is not going to be used. */
+/** What `init` says instead. */
 export function devOverrideInitWarnings(config: CliConfig, dialect: Dialect): readonly Diagnostic[] {
-  const advice = `Skip ${dialect.name} init when using provider development overrides. It is not necessary and may error unexpectedly.`;
+  const advice = hasFeature(dialect, "initSkipsDevOverrides")
+    ? "These providers are not installed, and their entries in the lock file stay as they are."
+    : `Skip ${dialect.name} init when using provider development overrides. It is not necessary and may error unexpectedly.`;
   return warnings(config, dialect, advice);
 }
 

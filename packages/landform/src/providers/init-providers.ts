@@ -6,6 +6,7 @@ import {
   providersEqual,
 } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type CliConfig,
   type EmbeddedProvider,
@@ -17,6 +18,7 @@ import {
   installProviders,
   type LockFile,
   mirrorMethods,
+  type ProviderLock,
   type ProviderRequirement,
   providerRequirements,
   ServiceHosts,
@@ -68,6 +70,8 @@ export async function initProviders(project: Project, options: InitProvidersOpti
   const locks = withPredecessorLocks(project.lockFile, dialect);
   const diagnostics: Diagnostic[] = [...devOverrideInitWarnings(cliConfig, dialect), ...locks.diagnostics];
   const toInstall: ProviderRequirement[] = [];
+  const skipsOverrides = hasFeature(dialect, "initSkipsDevOverrides");
+  const keptLocks = new Map<string, ProviderLock>();
   const emit = (event: ProviderEvent): void => {
     project.log.debug?.(`provider ${formatProvider(event.provider)}: ${event.kind}`);
     options.onEvent?.(event);
@@ -84,6 +88,10 @@ export async function initProviders(project: Project, options: InitProvidersOpti
       else diagnostics.push(problem);
     } else if (own !== undefined && isMetBy(requirement, own)) {
       emit({ kind: "embedded", provider, version: own.version ?? "" });
+    } else if (skipsOverrides && cliConfig.devOverrides.has(formatProvider(provider))) {
+      // Colleagues without the override still need the selection.
+      const lock = locks.value.get(formatProvider(provider));
+      if (lock !== undefined) keptLocks.set(formatProvider(provider), lock);
     } else if (!project.reattached.has(formatProvider(provider))) {
       toInstall.push(requirement);
     }
@@ -111,7 +119,7 @@ export async function initProviders(project: Project, options: InitProvidersOpti
   for (const requirement of installed.standIns) {
     emit({ kind: "embedded", provider: requirement.provider, version: standInFor(requirement)?.version ?? "" });
   }
-  const selected = options.only === undefined ? installed.locks : new Map([...locks.value, ...installed.locks]);
+  const selected = new Map([...(options.only === undefined ? keptLocks : locks.value), ...installed.locks]);
   return { ...installed, locks: selected, diagnostics: [...diagnostics, ...installed.diagnostics] };
 }
 

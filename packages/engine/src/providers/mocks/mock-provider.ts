@@ -4,6 +4,7 @@ import { noBytes, quoted } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Provider, ProviderDiagnostic } from "@landform/provider-protocol";
 import { type AttributeSchema, attributeType, type BlockSchema, impliedType } from "@landform/schema";
+import { unknownAsNull } from "@landform/state";
 import { type GivenValues, MockObjects } from "./mock-objects.js";
 import { mockValue, terraformTexts, tofuTexts } from "./mock-value.js";
 
@@ -14,14 +15,22 @@ export interface ResourceMock {
   /** From when on values are known: others are unknown until applied. */
   readonly during: "plan" | "apply";
   readonly dialect: Dialect;
+  /** An override block names the object. Without one, it cannot be imported. */
+  readonly isOverridden: boolean;
+  /** The provider is mocked too, so the real one is not configured. */
+  readonly isProviderMocked: boolean;
 }
 
-/** A provider that keeps to its schema but does nothing: objects of `block` are what is configured, given or made up. */
+/**
+ * A provider that keeps to its schema but does nothing: objects of `block` are what is configured, given or made up.
+ * `importConfig` is the configuration of an object that is about to be imported.
+ */
 export function createMockProvider(
   real: Provider,
   typeName: string,
   block: BlockSchema,
-  { address, values, during, dialect }: ResourceMock,
+  { address, values, during, dialect, isOverridden, isProviderMocked }: ResourceMock,
+  importConfig?: Value,
 ): Provider {
   const make = (config: Value, isKnown: boolean) => {
     const texts = hasFeature(dialect, "mockTextsByType")
@@ -70,9 +79,16 @@ export function createMockProvider(
       const newState = fillUnknown(plannedState, made.object);
       return { newState, private: noBytes, diagnostics: made.diagnostics };
     },
-    importResourceState: async () => ({ imported: [], diagnostics: [unsupported("Importing", typeName)] }),
+    async importResourceState(request) {
+      if (!isProviderMocked && !hasFeature(dialect, "overriddenImportsMocked"))
+        return real.importResourceState(request);
+      if (!isOverridden || importConfig === undefined) return { imported: [], diagnostics: [notImportable(address)] };
+      const { object, diagnostics } = make(unknownAsNull(importConfig), true);
+      const { identity } = request;
+      return { imported: [{ typeName, state: object, private: noBytes, ...(identity && { identity }) }], diagnostics };
+    },
     async moveResourceState() {
-      return { targetState: nullValue(type), targetPrivate: noBytes, diagnostics: [unsupported("Moving", typeName)] };
+      return { targetState: nullValue(type), targetPrivate: noBytes, diagnostics: [notMovable(typeName)] };
     },
     validateDataSourceConfig: (request) => real.validateDataSourceConfig(request),
     async readDataSource({ config }) {
@@ -101,9 +117,14 @@ export function createMockProvider(
 
 const fine = { diagnostics: [] };
 
-function unsupported(what: string, typeName: string): ProviderDiagnostic {
-  const detail = `${what} is not supported for objects that a test makes up, such as this ${quoted(typeName)}.`;
-  return { severity: "error", summary: `${what} is not supported in tests`, detail };
+function notImportable(address: AbsResourceInstance): ProviderDiagnostic {
+  const detail = `A mock provider has no existing objects to import. Add an override_resource block whose target is ${formatAbsResourceInstance(address)}.`;
+  return { severity: "error", summary: "Invalid import request", detail };
+}
+
+function notMovable(typeName: string): ProviderDiagnostic {
+  const detail = `Moving is not supported for objects that a test makes up, such as this ${quoted(typeName)}.`;
+  return { severity: "error", summary: "Moving is not supported in tests", detail };
 }
 
 /** What is known of an object that is there already stays as it is. */

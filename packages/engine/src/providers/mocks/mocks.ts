@@ -35,27 +35,21 @@ export class Mocks {
 
   /** What is used for an instance; `undefined`: its provider is asked. */
   for(address: AbsResourceInstance, provider: AbsProviderConfig): ResourceMock | undefined {
-    const override = mostSpecific(this.#overrides, address);
-    if (override !== undefined) return this.#resourceMock(address, override.values, override.during);
     const mock = this.#mocks.get(formatAbsProviderConfig(provider));
-    if (mock === undefined) return undefined;
-    const inMock = mostSpecific(mock.overrides, address);
+    const own = mostSpecific(this.#overrides, address);
+    if (own === undefined && mock === undefined) return undefined;
+    const override = own ?? mostSpecific(mock?.overrides ?? [], address);
     const { mode, type } = address.resource;
-    const given = inMock ?? mock.defaults.find((defaults) => defaults.mode === mode && defaults.type === type);
-    return this.#resourceMock(address, given?.values ?? noValues, given?.during ?? mock.during);
-  }
-
-  #resourceMock(
-    address: AbsResourceInstance,
-    values: ResourceMock["values"],
-    during: ResourceMock["during"] | undefined,
-  ): ResourceMock {
+    const given = override ?? mock?.defaults.find((defaults) => defaults.mode === mode && defaults.type === type);
+    const during = given?.during ?? (own === undefined ? mock?.during : undefined);
     const dialect = this.#dialect;
     return {
       address,
-      values,
+      values: given?.values ?? noValues,
       during: during ?? (hasFeature(dialect, "mocksKnownWhenPlanned") ? "plan" : "apply"),
       dialect,
+      isOverridden: override !== undefined,
+      isProviderMocked: mock !== undefined,
     };
   }
 }

@@ -1,9 +1,17 @@
 import { type AbsResourceInstance, parseAbsResourceInstance } from "@landform/addrs";
 import type { ImportConfig } from "@landform/config";
 import { dynamicUnknown, objectValue, type Value, withoutMarks } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import { asTraversal, type Expression, evaluate, type Scope, type Traversal, traversalOf } from "@landform/hcl";
+import {
+  asTraversal,
+  type Expression,
+  evaluate,
+  type Scope,
+  type Traversal,
+  traversalOf,
+  traversalsIn,
+} from "@landform/hcl";
 import { errorAt } from "../../diagnostics.js";
 import { evaluateValue } from "../../evaluate/evaluate-value.js";
 import type { InstanceData } from "../../evaluate/repetition.js";
@@ -62,8 +70,13 @@ function terraformKey(
   const each = objectValue({ key: eachKey, value: eachValue });
   const scope: Scope = { variables: new Map([["each", each]]), dialect: "terraform" };
   const found = new DiagnosticList();
-  const { value, marks } = withoutMarks(evaluate(expression, scope, found));
-  for (const diagnostic of found.items) diags.add(withKnownNames(diagnostic));
+  for (const { root, rootRange } of traversalsIn(expression)) {
+    if (root === "each") continue;
+    const detail = `There is no variable named "${root}".Only "each.key" and "each.value" can be used in import address index expressions.`;
+    found.add(errorAt(rootRange, "Unknown variable", detail));
+  }
+  const { value, marks } = withoutMarks(found.hasErrors ? dynamicUnknown : evaluate(expression, scope, found));
+  found.addTo(diags);
   if (found.hasErrors) return undefined;
   if (marks.has("sensitive")) {
     const detail = "Import address index expression cannot be sensitive.";
@@ -75,12 +88,6 @@ function terraformKey(
   const detail = "Invalid resource instance key: either a string or an integer is required.";
   diags.add(errorAt(expression.range, "Invalid address", detail));
   return undefined;
-}
-
-function withKnownNames(diagnostic: Diagnostic): Diagnostic {
-  if (diagnostic.summary !== "Unknown variable") return diagnostic;
-  const hint = 'Only "each.key" and "each.value" can be used in import address index expressions.';
-  return { ...diagnostic, detail: diagnostic.detail + hint };
 }
 
 function tofuKey(expression: Expression, data: InstanceData, run: Run, diags: DiagnosticSink): Value | undefined {

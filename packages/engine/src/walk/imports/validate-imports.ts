@@ -1,5 +1,5 @@
 import { formatResource, type InstanceKey } from "@landform/addrs";
-import type { ImportConfig, ResourceConfig } from "@landform/config";
+import type { ResourceConfig } from "@landform/config";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { referencesIn } from "@landform/lang";
@@ -23,7 +23,9 @@ export function validateImports(
   for (const block of imports) {
     const found = new DiagnosticList();
     const stopsAtErrors = hasFeature(run.context.dialect, "importValidationStops");
-    for (const data of importRepetitions(block, run, found, true)) {
+    const isCircular =
+      hasFeature(run.context.dialect, "importsValidatedEarly") && refersToTarget(block, "for_each", config, found);
+    for (const data of isCircular ? [] : importRepetitions(block, run, found, true)) {
       if (!(found.hasErrors && stopsAtErrors)) validateImport(block, data, config, run, found);
     }
     found.addTo(diags);
@@ -46,7 +48,7 @@ export function validateUndeclaredImports(run: Run, diags: DiagnosticSink): void
 }
 
 function validateImport(
-  block: ImportConfig,
+  block: DeclaredImport,
   data: ImportRepetition,
   config: ResourceConfig,
   run: Run,
@@ -60,7 +62,7 @@ function validateImport(
 }
 
 function isAddressFine(
-  block: ImportConfig,
+  block: DeclaredImport,
   data: ImportRepetition,
   config: ResourceConfig,
   run: Run,
@@ -73,7 +75,7 @@ function isAddressFine(
     diags.add(errorAt(block.to.range, "Invalid import 'to' expression", `The target resource ${problem}.`));
     return false;
   }
-  return block.id === undefined || !refersTo(config, block.id, diags);
+  return !refersToTarget(block, "id", config, diags);
 }
 
 function keyProblem(key: InstanceKey, { count, forEach }: ResourceConfig): string | undefined {
@@ -83,14 +85,32 @@ function keyProblem(key: InstanceKey, { count, forEach }: ResourceConfig): strin
   return forEach === undefined ? undefined : "is using for_each";
 }
 
-function refersTo(config: ResourceConfig, id: NonNullable<ImportConfig["id"]>, diags: DiagnosticSink): boolean {
+/** Report an argument that needs the resource which the block is about to import. */
+function refersToTarget(
+  block: DeclaredImport,
+  argument: keyof typeof selfReferenceMessages,
+  config: ResourceConfig,
+  diags: DiagnosticSink,
+): boolean {
+  const expression = argument === "id" ? block.id : block.forEach;
+  // A resource of the same name in another module is another resource.
+  if (expression === undefined || block.target.module.length !== block.declaredIn.path.length) return false;
   const own = formatResource(config);
-  for (const { subject, range } of referencesIn(id, new DiagnosticList())) {
+  for (const { subject, range } of referencesIn(expression, new DiagnosticList())) {
     if (subject.kind !== "resource" && subject.kind !== "resourceInstance") continue;
     if (formatResource(subject.resource) !== own) continue;
-    const detail = "The import ID cannot reference the resource being imported.";
-    diags.add(errorAt(range, "Invalid import id argument", detail));
+    const { summary, detail } = selfReferenceMessages[argument];
+    diags.add(errorAt(range, summary, detail));
     return true;
   }
   return false;
 }
+
+const selfReferenceMessages = {
+  id: { summary: "Invalid import id argument", detail: "The import ID cannot reference the resource being imported." },
+  for_each: {
+    summary: "Invalid for_each argument",
+    detail:
+      "This for_each refers to the resource that the block imports, which has no instances until they are imported. Use the collection that the resource's own for_each uses.",
+  },
+};
