@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/dialect";
 import type { GlobalOptions } from "./arguments/global-options.js";
 import type { CommandContext } from "./command.js";
 import { type CommandEntry, type CommandFamily, commandNamed, commands, isFamily } from "./commands/index.js";
@@ -43,7 +44,7 @@ function memberName(
   given: string | undefined,
   { dialect }: CommandContext,
 ): string | undefined {
-  const isAlias = dialect.name === "tofu" && given !== undefined && Object.hasOwn(aliases, given);
+  const isAlias = hasFeature(dialect, "commandAliases") && given !== undefined && Object.hasOwn(aliases, given);
   return isAlias ? aliases[given] : given;
 }
 

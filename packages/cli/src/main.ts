@@ -2,6 +2,7 @@ import path from "node:path";
 import process from "node:process";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
+import { hasFeature } from "@landform/dialect";
 import { homeDirectory } from "@landform/system";
 import type { EmbeddedProvider } from "landform";
 import { detectDialect, dialects } from "landform/dialects";
@@ -71,8 +72,9 @@ async function run(
     );
     return 1;
   }
-  const { rest, error, ...shown } =
-    dialect.name === "tofu" ? takeTofuViewFlags(options.rest) : { ...usualView, rest: options.rest };
+  const { rest, error, ...shown } = hasFeature(dialect, "viewOptions")
+    ? takeTofuViewFlags(options.rest)
+    : { ...usualView, rest: options.rest };
   const logging = openLogging(env, terminal.err);
   const { log } = logging;
   log.info?.(`${dialect.productName} version: ${dialect.version}`);

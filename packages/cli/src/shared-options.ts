@@ -28,8 +28,9 @@ export function withSharedOptions(command: Command, name: string, dialect: Diale
 
 const showSensitive: SharedOption = {
   help: [{ flag: "-show-sensitive", text: "Show sensitive values instead of redacting them." }],
-  appliesTo: (command, { name }) =>
-    name === "tofu" && /^(?:plan|apply|destroy|refresh|show|output|state_show|console|import)$/.test(command),
+  appliesTo: (command, dialect) =>
+    hasFeature(dialect, "showSensitiveOption") &&
+    /^(?:plan|apply|destroy|refresh|show|output|state_show|console|import)$/.test(command),
   wrap: (run) => (context, argv) => {
     const { value = false, rest } = takeSwitch(argv, "show-sensitive");
     return run({ ...context, showSensitive: value }, rest);
@@ -47,7 +48,8 @@ const tofuView: SharedOption = {
       text: 'Which modules may cause deprecation warnings: "all" (the default), "local" or "none".',
     },
   ],
-  appliesTo: (command, { name }) => name === "tofu" && /^(?:plan|apply|destroy|refresh)$/.test(command),
+  appliesTo: (command, dialect) =>
+    hasFeature(dialect, "viewOptions") && /^(?:plan|apply|destroy|refresh)$/.test(command),
   wrap: (run) => run,
 };
 

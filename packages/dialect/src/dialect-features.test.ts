@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { hasFeature } from "./dialect-features.js";
+import { featureReleases, hasFeature } from "./dialect-features.js";
+import { languageOf } from "./dialects.js";
+import { commandDifferences } from "./differences/command.js";
+import { configurationDifferences } from "./differences/configuration.js";
+import { engineDifferences } from "./differences/engine.js";
+import { serviceDifferences } from "./differences/service.js";
 
 describe("hasFeature", () => {
   it.each([
@@ -11,4 +16,27 @@ describe("hasFeature", () => {
   ] as const)("$name $version, $feature: $want", ({ feature, want, ...dialect }) => {
     expect(hasFeature(dialect, feature)).toBe(want);
   });
+});
+
+describe("the differences between the products", () => {
+  it("hold in every release", () => {
+    expect(hasFeature({ name: "tofu", version: "1.6.0" }, "createFiresTriggers")).toBe(true);
+    expect(hasFeature({ name: "terraform", version: "1.16.0" }, "createFiresTriggers")).toBe(false);
+  });
+
+  it("do not replace each other or a feature of a release", () => {
+    const rows = [commandDifferences, configurationDifferences, engineDifferences, serviceDifferences].flatMap(
+      Object.entries,
+    );
+    expect(new Set(rows.map(([name]) => name)).size).toBe(rows.length);
+    expect(rows.filter(([name, releases]) => featureReleases[name] !== releases)).toEqual([]);
+  });
+});
+
+it.each([
+  ["1.11.4", "terraform"],
+  ["1.12.0", "terraform-1.15"],
+  ["1.16.0", "terraform-1.16"],
+])("Terraform %s has the language %s", (version, language) => {
+  expect(languageOf({ name: "terraform", version })).toBe(language);
 });

@@ -1,5 +1,8 @@
 import type { Dialect } from "./dialect.js";
+import { commandDifferences } from "./differences/command.js";
+import { configurationDifferences } from "./differences/configuration.js";
 import { engineDifferences } from "./differences/engine.js";
+import { serviceDifferences } from "./differences/service.js";
 import { always, type FeatureReleases, isAtLeast } from "./feature-releases.js";
 
 /**
@@ -8,6 +11,9 @@ import { always, type FeatureReleases, isAtLeast } from "./feature-releases.js";
  * observed it.
  */
 export const featureReleases = {
+  ...serviceDifferences,
+  ...commandDifferences,
+  ...configurationDifferences,
   ...engineDifferences,
   /** `caller` in the configuration of an action, and `-invoke` with `-target`. */
   actionCaller: { terraform: "1.16" },

@@ -15,7 +15,7 @@ import type {
   VariableConfig,
 } from "@landform/config";
 import { compareStrings, dynamic, typeToJson } from "@landform/cty";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { AttributeSchema, BlockSchema } from "@landform/schema";
 import type {
   ActionConfigDocument,
@@ -54,7 +54,7 @@ interface Context {
 }
 
 function moduleDocument({ module, path, children }: ModuleNode, context: Context): ModuleDocument {
-  const ephemerals = context.dialect.name === "tofu" ? [module.ephemeralResources] : [];
+  const ephemerals = hasFeature(context.dialect, "detailedConfigurationJson") ? [module.ephemeralResources] : [];
   const resources = [module.managedResources, module.dataResources, ...ephemerals].flatMap((each) =>
     [...each.values()]
       .map((resource) => resourceDocument(resource, path, context))
@@ -84,7 +84,7 @@ function outputDocument(output: OutputConfig, { dialect }: Context): OutputConfi
   return {
     ...(sensitive && { sensitive }),
     ...(ephemeral && { ephemeral }),
-    ...(deprecated && dialect.name === "tofu" && { deprecated }),
+    ...(deprecated && hasFeature(dialect, "detailedConfigurationJson") && { deprecated }),
     expression: expressionDocument(output.expression, dialect),
     ...dependsOnMember(dependsOn),
     ...(description && { description }),
@@ -166,16 +166,16 @@ function moduleCallDocument(call: ModuleCall, child: ModuleNode | undefined, con
 
 /** Terraform tells less. */
 function variableDocument(variable: VariableConfig, { dialect }: Context): VariableDocument {
-  const isTofu = dialect.name === "tofu";
+  const isDetailed = hasFeature(dialect, "detailedConfigurationJson");
   const { constraint, description, sensitive, ephemeral, deprecated } = variable;
   const defaultJson = variable.default && valueJson(variable.default);
   return {
-    ...(isTofu && constraint.kind !== "dynamic" && { type: typeToJson(constraint) }),
+    ...(isDetailed && constraint.kind !== "dynamic" && { type: typeToJson(constraint) }),
     ...(defaultJson !== undefined && { default: defaultJson }),
     ...(description && { description }),
-    ...(isTofu && variable.default === undefined && { required: true }),
+    ...(isDetailed && variable.default === undefined && { required: true }),
     ...(sensitive && { sensitive }),
-    ...(isTofu && ephemeral && { ephemeral }),
-    ...(isTofu && deprecated && { deprecated }),
+    ...(isDetailed && ephemeral && { ephemeral }),
+    ...(isDetailed && deprecated && { deprecated }),
   };
 }

@@ -1,7 +1,7 @@
 import { formatReferenceable, type Reference, type Referenceable } from "@landform/addrs";
 import { compareStrings, type Value } from "@landform/cty";
 import { DiagnosticList, groupBy } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import {
   type Block,
   type Body,
@@ -37,7 +37,9 @@ function documentOf(
   dialect: Dialect,
 ): ExpressionDocument {
   const json = constant && valueJson(constant);
-  const told = references.filter(({ subject }) => dialect.name === "tofu" || subject.kind !== "providerFunction");
+  const told = references.filter(
+    ({ subject }) => hasFeature(dialect, "providerFunctionReferences") || subject.kind !== "providerFunction",
+  );
   const texts = told.flatMap(referenceTexts);
   return { ...(json !== undefined && { constant_value: json }), ...(texts.length > 0 && { references: texts }) };
 }

@@ -2,7 +2,7 @@ import { compareAbsResourceInstances } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { compareStrings, type Value } from "@landform/cty";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { formatTimestamp, isApplyable, isComplete, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { outputChangeDocument, pathSteps, resourceChangeDocument } from "./change-document.js";
 import { checkDocuments } from "./checks-document.js";
@@ -57,7 +57,7 @@ export function planDocument(
     ...(plan.relevantAttributes.length > 0 && { relevant_attributes: relevantAttributeDocuments(plan) }),
     ...(plan.checkResults.length > 0 && { checks: checkDocuments(plan.checkResults) }),
     timestamp: formatTimestamp(plan.timestamp),
-    ...(dialect.name === "terraform" && { applyable: isApplyable(plan), complete: isComplete(plan) }),
+    ...(hasFeature(dialect, "planCompletenessFlags") && { applyable: isApplyable(plan), complete: isComplete(plan) }),
     errored: plan.errored,
   };
   return { value, diagnostics: diags.items };

@@ -1,5 +1,5 @@
 import { bool, string, type Value } from "@landform/cty";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { type ArgumentDefaults, readArguments } from "../arguments/read-arguments.js";
 import { optionalAttributes } from "../arguments/schema.js";
 import type { BackendContext, BackendType } from "../backend.js";
@@ -41,12 +41,12 @@ const defaults: ArgumentDefaults = {
 /** Names of table and index can be chosen in OpenTofu only. */
 function settingsFrom(config: Value, { dialect, env }: BackendContext): PgSettings {
   const { text, flag } = readArguments(config, defaults, env);
-  const isTofu = dialect.name === "tofu";
+  const hasTableOptions = hasFeature(dialect, "pgTableOptions");
   return {
     connection: text("conn_str"),
     schema: text("schema_name"),
-    table: isTofu ? text("table_name") : "states",
-    index: isTofu ? text("index_name") : "states_by_name",
+    table: hasTableOptions ? text("table_name") : "states",
+    index: hasTableOptions ? text("index_name") : "states_by_name",
     makes: {
       schema: !flag("skip_schema_creation"),
       table: !flag("skip_table_creation"),

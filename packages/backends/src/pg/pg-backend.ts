@@ -1,4 +1,5 @@
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { StateStore } from "@landform/state";
 import type { ClientConfig } from "pg";
 import { type Backend, type BackendContext, type CreatedBackend, defaultWorkspace } from "../backend.js";
@@ -130,7 +131,7 @@ class PgBackend implements Backend {
 
 /** OpenTofu has one for each table; the two tools must not take turns with one table at the same time. */
 function creationKey({ schema, table }: PgSettings, { dialect }: BackendContext): string {
-  return dialect.name === "terraform" ? "-1" : String(-fnv32(`${schema}\0${table}`));
+  return hasFeature(dialect, "pgTableOptions") ? String(-fnv32(`${schema}\0${table}`)) : "-1";
 }
 
 /** The hash function FNV-1 of 32 bits. */

@@ -1,5 +1,6 @@
 import { normaliseHostname } from "@landform/addrs";
 import { asList, asMap, asString, attributeOf, dynamic, nullValue, type Value } from "@landform/cty";
+import { hasFeature } from "@landform/dialect";
 import { readArguments } from "../arguments/read-arguments.js";
 import type { BackendContext, BackendProblem } from "../backend.js";
 import { problem } from "../remote-problems.js";
@@ -27,7 +28,7 @@ export function readSettings(
   const workspaces = attributeOf(config, "workspaces") ?? nullValue(dynamic);
   const mapping = type === "cloud" ? cloudMapping(workspaces, env.TF_WORKSPACE ?? "") : remoteMapping(workspaces);
   if ("severity" in mapping) return mapping;
-  const defaultHost = context.dialect.name === "terraform" ? "app.terraform.io" : "";
+  const defaultHost = hasFeature(context.dialect, "defaultCloudHost") ? "app.terraform.io" : "";
   const host = text("hostname") || env.TF_CLOUD_HOSTNAME || defaultHost;
   if (host === "") return missingHostname(type);
   const hostname = normaliseHostname(host);

@@ -74,7 +74,7 @@ function experimentProblems(flags: Flags, dialect: Dialect, env: CommandContext[
 }
 
 function stateFlagWarnings({ state }: Flags, dialect: Dialect): readonly Diagnostic[] {
-  if (state === undefined || dialect.name !== "terraform") return [];
+  if (state === undefined || !hasFeature(dialect, "stateFlagDeprecated")) return [];
   const detail = hasFeature(dialect, "stateFlagWarning")
     ? 'Use the "path" attribute within the "local" backend to specify a file for state storage'
     : "Use `path` attribute within the `local` backend instead: https://developer.hashicorp.com/terraform/language/v1.10.x/settings/backends/local#path";

@@ -48,9 +48,9 @@ export const console: Command = {
     // Only -json-into opens a log: -json is rejected below.
     const context = await withJsonLog(given, []);
     const ordered: OrderedFlag[] = [];
-    const isTofu = context.dialect.name === "tofu";
+    const takesJson = hasFeature(context.dialect, "jsonForAllCommands");
     const known = hasFeature(context.dialect, "consoleScope") ? { ...flags, scope: flag.string() } : flags;
-    const parsed = parseFlags(argv, isTofu ? { ...known, json: flag.bool() } : known, (one) => ordered.push(one));
+    const parsed = parseFlags(argv, takesJson ? { ...known, json: flag.bool() } : known, (one) => ordered.push(one));
     if (parsed.error !== undefined) return usageError(context, console.usage, parsed.error);
     if ("json" in parsed.flags && parsed.flags.json === true) {
       report(context, [jsonNotAllowed]);
@@ -171,20 +171,20 @@ type EvaluateOne = (text: string) => Promise<string | undefined>;
 /** Evaluate piped input up to the first error. OpenTofu prints every result, Terraform only the last. */
 async function evaluateInput(context: CommandContext, evaluateOne: EvaluateOne): Promise<number> {
   const input = Buffer.from(await context.terminal.readAll()).toString("utf8");
-  const isTofu = context.dialect.name === "tofu";
+  const isMultiline = hasFeature(context.dialect, "multilineConsole");
   let last = "";
   for (const expression of expressionsOnLines(input)) {
     const text = expression.trim();
     if (text === "exit") break;
     // OpenTofu waits for the rest, and says nothing when none comes.
-    if (isTofu && isUnfinished(text)) break;
+    if (isMultiline && isUnfinished(text)) break;
     if (text === "") continue;
     const result = await evaluateOne(text);
     if (result === undefined) return 1;
-    if (isTofu) tell(context, sentence(result));
+    if (isMultiline) tell(context, sentence(result));
     last = result;
   }
-  if (!isTofu) tell(context, sentence(last));
+  if (!isMultiline) tell(context, sentence(last));
   return 0;
 }
 

@@ -115,7 +115,7 @@ const resourcesOnly = "";
 /** OpenTofu draws the steps of planning when no type is given. */
 function defaultType({ dialect }: CommandContext, { plan }: Subject): string {
   if (plan !== undefined) return "apply";
-  return dialect.name === "tofu" ? "plan" : resourcesOnly;
+  return hasFeature(dialect, "planGraphByDefault") ? "plan" : resourcesOnly;
 }
 
 function operationOf(type: string): DrawRequest["operation"] | undefined {

@@ -7,7 +7,7 @@ import {
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList, hasErrors, quoted, SourceText } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { parseTraversal } from "@landform/hcl";
 import { importIntoState, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -119,7 +119,7 @@ function readAddress(context: CommandContext, text: string): AbsResourceInstance
   diags.addAll(traversal.diagnostics);
   const isReserved =
     traversal.value !== undefined &&
-    context.dialect.name === "terraform" &&
+    hasFeature(context.dialect, "reservedAddressKeywords") &&
     reportReservedKeyword(traversal.value, diags);
   const address = isReserved ? undefined : traversal.value && parseAbsResourceInstance(traversal.value, diags);
   if (address !== undefined && address.resource.mode !== "managed") {

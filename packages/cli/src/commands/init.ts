@@ -103,10 +103,13 @@ export const init: Command = {
       return 1;
     }
     // Terraform asks for `const` variables when it plans, but not here.
-    return initialize(withVariablePrompts(context, parsed.flags.input && context.dialect.name === "tofu"), {
-      ...parsed.flags,
-      backend: parsed.flags.backend && parsed.flags.cloud,
-    });
+    return initialize(
+      withVariablePrompts(context, parsed.flags.input && hasFeature(context.dialect, "initAsksForVariables")),
+      {
+        ...parsed.flags,
+        backend: parsed.flags.backend && parsed.flags.cloud,
+      },
+    );
   },
 };
 

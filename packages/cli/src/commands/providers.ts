@@ -2,6 +2,7 @@ import path from "node:path";
 import { formatProvider, impliedProvider } from "@landform/addrs";
 import type { ModuleNode, TestFile } from "@landform/config";
 import { hasErrors } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { constraintText, moduleRequirements, type ProviderRequirement, stateRequirements } from "@landform/installer";
 import type { State } from "@landform/state";
 import {
@@ -78,7 +79,7 @@ function testLines(project: Project, { files, modules }: ProjectTests): readonly
 
 /** Only OpenTofu lists the `provider` blocks of a test file. */
 function providerBlockLines({ root, dialect }: Project, file: TestFile): readonly TreeLine[] {
-  if (dialect.name !== "tofu") return [];
+  if (!hasFeature(dialect, "providersListsTestBlocks")) return [];
   const labels = Array.from(file.providers.values(), ({ name }) => {
     const provider = root.module.requiredProviders.get(name)?.source ?? impliedProvider(name, dialect.registryHost);
     return providerLabel({ provider, constraints: [] });

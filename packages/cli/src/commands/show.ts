@@ -1,6 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { providerRequirements } from "@landform/installer";
 import {
   configurationDocument,
@@ -49,7 +50,7 @@ export const show: Command = {
     ],
   },
   async run(context, argv) {
-    if (context.dialect.name === "tofu") return showChosen(context, argv);
+    if (hasFeature(context.dialect, "showTargetOptions")) return showChosen(context, argv);
     const parsed = parseFlags(argv, flags);
     if (parsed.error !== undefined) return usageError(context, show.usage, parsed.error);
     const [file, ...extra] = parsed.args;

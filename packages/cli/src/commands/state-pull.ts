@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/dialect";
 import { formatStateFile } from "@landform/state";
 import { StateSession } from "landform";
 import { parseFlags } from "../arguments/flags.js";
@@ -21,7 +22,7 @@ export const statePull: Command = {
     const { value: session, diagnostics } = await StateSession.open(project, {});
     if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
     report({ ...context, printsDocument: true }, session.journalWarnings);
-    const layout = context.dialect.name === "tofu" ? "compact" : "indented";
+    const layout = hasFeature(context.dialect, "compactStateJson") ? "compact" : "indented";
     if (session.manager.exists)
       context.terminal.out(`${formatStateFile(session.manager.file(), layout, context.dialect)}\n`);
     return 0;

@@ -7,6 +7,7 @@ import {
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList, quoted } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { formatPlainJson, type ModuleValues, type ResourceValues, stateDocument } from "@landform/json-output";
 import type { State } from "@landform/state";
 import { openProject, SchemaCatalog } from "landform";
@@ -40,7 +41,8 @@ const show: Command = withJsonOption({
     if (text === undefined || extra.length > 0) {
       return wrongArguments(context, show.usage, "Exactly one argument expected.");
     }
-    const isReserved = context.dialect.name === "terraform" && reportReservedKeyword(text, new DiagnosticList());
+    const isReserved =
+      hasFeature(context.dialect, "reservedAddressKeywords") && reportReservedKeyword(text, new DiagnosticList());
     const address = isReserved ? undefined : parseAbsResourceInstance(text);
     if (address === undefined) return notOneInstance(context, parsing(text));
     const stored = await readStateOnly(context, parsed.flags.state);

@@ -6,6 +6,7 @@ import {
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type State, type StoredObject, WorkingState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
@@ -64,7 +65,7 @@ async function run(
     return wrongArguments(context, usage, `The ${word} command expects exactly one argument.`, "Invalid arguments");
   }
   const diags = new DiagnosticList();
-  const isReserved = context.dialect.name === "terraform" && reportReservedKeyword(text, diags);
+  const isReserved = hasFeature(context.dialect, "reservedAddressKeywords") && reportReservedKeyword(text, diags);
   const address = isReserved ? undefined : parseAbsResourceInstance(text, diags);
   if (address === undefined) {
     report(context, diags.items);

@@ -79,7 +79,7 @@ async function runTests(
   if (report(context, tests.diagnostics, { sources: lookup })) return 1;
   const chosen = [...loaded.files].filter(([name]) => values.filter.length === 0 || values.filter.includes(name));
   const files = new Map(chosen);
-  if (context.dialect.name === "tofu" && values.filter.length > 0 && files.size === 0)
+  if (hasFeature(context.dialect, "emptyFilterWarning") && values.filter.length > 0 && files.size === 0)
     report(context, [nothingFiltered]);
   const interrupts = watchInterrupts(context);
   const rootOf = (run: TestRun) => loaded.modules.get(run) ?? project.root;

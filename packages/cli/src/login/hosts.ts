@@ -1,4 +1,5 @@
 import { normaliseHostname } from "@landform/addrs";
+import { hasFeature } from "@landform/dialect";
 import { parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { report } from "../views/report.js";
@@ -28,7 +29,7 @@ export async function withHost(
     terminal.err(renderUsage(usage, program));
     return 1;
   }
-  const isRequired = dialect.name === "tofu";
+  const isRequired = hasFeature(dialect, "loginNeedsHost");
   if (args.length > 1 || (args.length === 0 && isRequired)) {
     const [name] = usage.synopsis.split(" ");
     const problem = `The ${name} command expects ${isRequired ? "exactly" : "at most"} one argument: the host to ${purpose}.`;

@@ -57,7 +57,7 @@ export function appliedSummary(
     change: changed,
     import: imported,
     remove: destroyed,
-    ...(dialect.name === "tofu" && { forget: forgotten }),
+    ...(hasFeature(dialect, "forgetCounts") && { forget: forgotten }),
     ...(hasFeature(dialect, "actions") && { action_invocation: invoked }),
     operation: destroying ? "destroy" : "apply",
   };

@@ -1,5 +1,6 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import { quoted } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { ModuleEvent } from "@landform/installer";
 import { cloudNames, type ProviderEvent } from "landform";
 import type { CommandContext } from "../command.js";
@@ -41,8 +42,9 @@ export interface InitView {
 export function createInitView(context: CommandContext): InitView {
   const { jsonLog } = context;
   if (jsonLog === undefined) return textView(context);
-  const json =
-    context.dialect.name === "terraform" ? terraformJsonView(context, jsonLog) : tofuJsonView(context, jsonLog);
+  const json = hasFeature(context.dialect, "initJsonMessageCodes")
+    ? terraformJsonView(context, jsonLog)
+    : tofuJsonView(context, jsonLog);
   if (!showsText(context)) return json;
   const text = textView(context);
   return {

@@ -1,7 +1,7 @@
 import type { Provider } from "@landform/addrs";
 import type { ModuleNode, TestFile, TestRun } from "@landform/config";
 import { hasErrors, type SourceLookup, wrapParagraphs } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type {
   CleanupResult,
   TestEvent,
@@ -88,7 +88,7 @@ function progressView(context: CommandContext, sources: SourceLookup, verbose: V
 function textView(context: CommandContext, sources: SourceLookup, schemas: SchemaCatalog | undefined): Progress {
   const { terminal, dialect } = context;
   const { style } = terminal;
-  const isTerraform = dialect.name === "terraform";
+  const isStreamed = hasFeature(dialect, "streamedTestProgress");
   const colored = (status: TestStatus) => {
     const word = statusWord(status);
     if (status === "pass") return style.green(word);
@@ -99,18 +99,18 @@ function textView(context: CommandContext, sources: SourceLookup, schemas: Schem
     terminal.out(`  run ${JSON.stringify(result.run.name)}... ${colored(result.status)}\n`);
     if (schemas !== undefined) terminal.out(verboseText(result, schemas, context));
     report(context, result.diagnostics, { sources });
-    if (isTerraform && result.diagnostics.some(({ severity }) => severity === "warning")) terminal.out("\n");
+    if (isStreamed && result.diagnostics.some(({ severity }) => severity === "warning")) terminal.out("\n");
   };
   const onEvent = (event: TestEvent): void => {
     switch (event.kind) {
       case "fileStart":
-        if (isTerraform) fileLine(event.file, style.gray("in progress"));
+        if (isStreamed) fileLine(event.file, style.gray("in progress"));
         break;
       case "runDone":
-        if (isTerraform) showRun(event.result);
+        if (isStreamed) showRun(event.result);
         break;
       case "cleanupStart":
-        if (isTerraform) fileLine(event.result.name, style.gray("tearing down"));
+        if (isStreamed) fileLine(event.result.name, style.gray("tearing down"));
         else {
           fileLine(event.result.name, colored(event.result.status));
           event.result.runs.forEach(showRun);
@@ -120,7 +120,7 @@ function textView(context: CommandContext, sources: SourceLookup, schemas: Schem
         showCleanup(context, event.file, event.result, sources);
         break;
       case "fileDone":
-        if (isTerraform) fileLine(event.result.name, colored(event.result.status));
+        if (isStreamed) fileLine(event.result.name, colored(event.result.status));
         report(context, event.result.diagnostics, { sources });
         break;
     }
@@ -165,7 +165,7 @@ function showCleanup(
   if (left.length === 0) return;
   say(`\n${leftText(dialect, place)}\n`);
   terminal.err(listOfObjects(left));
-  if (dialect.name === "tofu") terminal.err(`\n${writingState}\n`);
+  if (hasFeature(dialect, "savesTestLeftovers")) terminal.err(`\n${writingState}\n`);
 }
 
 const writingState = `Writing state to file: ${leftoverStateFile}`;
@@ -208,8 +208,8 @@ function jsonView(
   sources: SourceLookup,
   verbose: VerboseTests | undefined,
 ): Progress {
-  const isTerraform = dialect.name === "terraform";
-  const done = isTerraform ? ("complete" as const) : undefined;
+  const isStreamed = hasFeature(dialect, "streamedTestProgress");
+  const done = isStreamed ? ("complete" as const) : undefined;
   const tell = (place: TestPlace, diagnostics: TestRunResult["diagnostics"]) => {
     for (const diagnostic of diagnostics) log.line(testDiagnosticLine(place, diagnostic, sources));
   };
@@ -224,24 +224,22 @@ function jsonView(
   const onEvent = (event: TestEvent): void => {
     switch (event.kind) {
       case "fileStart":
-        if (isTerraform) log.line(testStatusLine({ file: event.file }, undefined, "starting"));
+        if (isStreamed) log.line(testStatusLine({ file: event.file }, undefined, "starting"));
         break;
       case "runStart":
-        if (isTerraform) log.line(testStatusLine({ file: event.file, run: event.run.name }, undefined, "starting"));
+        if (isStreamed) log.line(testStatusLine({ file: event.file, run: event.run.name }, undefined, "starting"));
         break;
       case "runDone":
-        if (isTerraform) showRun(event.file, event.result);
+        if (isStreamed) showRun(event.file, event.result);
         break;
       case "cleanupStart": {
         const { name, status, runs } = event.result;
-        log.line(
-          testStatusLine({ file: name }, isTerraform ? undefined : status, isTerraform ? "teardown" : undefined),
-        );
-        if (!isTerraform) for (const run of runs) showRun(name, run);
+        log.line(testStatusLine({ file: name }, isStreamed ? undefined : status, isStreamed ? "teardown" : undefined));
+        if (!isStreamed) for (const run of runs) showRun(name, run);
         break;
       }
       case "runCleanupStart":
-        if (isTerraform) log.line(testStatusLine({ file: event.file, run: event.run.name }, undefined, "teardown"));
+        if (isStreamed) log.line(testStatusLine({ file: event.file, run: event.run.name }, undefined, "teardown"));
         break;
       case "cleanupDone": {
         const { run, diagnostics, state } = event.result;
@@ -254,7 +252,7 @@ function jsonView(
         break;
       }
       case "fileDone":
-        if (isTerraform) log.line(testStatusLine({ file: event.result.name }, event.result.status, done));
+        if (isStreamed) log.line(testStatusLine({ file: event.result.name }, event.result.status, done));
         tell({ file: event.result.name }, event.result.diagnostics);
         break;
     }

@@ -1,3 +1,4 @@
+import { hasFeature } from "@landform/dialect";
 import { takeSwitch } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
 
@@ -14,7 +15,7 @@ export function withJsonOption(command: Command): Command {
   return {
     ...command,
     async run(context, argv) {
-      if (context.dialect.name !== "tofu") return command.run(context, argv);
+      if (!hasFeature(context.dialect, "jsonForAllCommands")) return command.run(context, argv);
       return command.run(await withJsonLog(context, argv), takeSwitch(argv, "json").rest);
     },
   };

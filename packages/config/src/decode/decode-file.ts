@@ -7,7 +7,7 @@ import type { LocalConfig, MovedConfig, RemovedConfig, VersionRequirement } from
 import { checkExperiments } from "./check-experiments.js";
 import { decodeAction } from "./decode-action.js";
 import { type CheckBlock, decodeCheck } from "./decode-check.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { decodeImport, type ImportBlock } from "./decode-import.js";
 import { checkLanguageBlock } from "./decode-language.js";
 import { checkListNames, decodeList } from "./decode-list.js";
@@ -72,7 +72,7 @@ function fileSchema({ dialect }: DecodeContext): BodySchema {
 /** Decode the top level of a configuration file. What is wrong in one block leaves the others as they are. */
 export function decodeFile(body: Body, filename: string, context: DecodeContext, diags: DiagnosticSink): DecodedFile {
   const file = emptyFile(requiredVersionsIn(body, filename, context, diags));
-  if (!isTofu(context)) checkExperiments(body, diags);
+  if (hasFeature(context.dialect, "languageEditions")) checkExperiments(body, diags);
   const content = contentOf(body, fileSchema(context), withFeatureNotes("file", context, diags));
   for (const block of content.blocks) decodeBlock(block, file, context, diags);
   return file;

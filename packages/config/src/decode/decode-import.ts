@@ -19,7 +19,7 @@ import {
   traversalOf,
 } from "@landform/hcl";
 import type { ProviderRef } from "../module.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { decodeProviderRef } from "./decode-provider-ref.js";
 import { expressionInJson } from "./quoted-reference.js";
 import { withFeatureNotes } from "./unsupported-features.js";
@@ -69,9 +69,15 @@ export function decodeImport(block: Block, context: DecodeContext, diags: Diagno
   const toAttribute = content.attributes.get("to");
   const target = toAttribute && decodeTo(toAttribute, context, problems);
   problems.addTo(diags);
-  if (toAttribute !== undefined && target === undefined && isTofu(context)) return undefined;
+  if (toAttribute !== undefined && target === undefined && hasFeature(context.dialect, "importDecodingContinues"))
+    return undefined;
   // Terraform does not look further after a mistake, unless it is that there is no reference to the target.
-  if (problems.hasErrors && toAttribute !== undefined && isReference(toAttribute, context) && !isTofu(context))
+  if (
+    problems.hasErrors &&
+    toAttribute !== undefined &&
+    isReference(toAttribute, context) &&
+    !hasFeature(context.dialect, "importDecodingContinues")
+  )
     return undefined;
   const provider = content.attributes.get("provider");
   if (provider !== undefined && target !== undefined && target.target.module.length > 0) {
@@ -86,7 +92,7 @@ export function decodeImport(block: Block, context: DecodeContext, diags: Diagno
   const providerRef = provider && decodeProviderRef(provider.expression, "provider", context, diags);
   const id = content.attributes.get("id");
   const identity = content.attributes.get("identity");
-  if (isTofu(context)) checkIdentification(content, block, diags);
+  if (hasFeature(context.dialect, "importIdentificationErrors")) checkIdentification(content, block, diags);
   else if (hasIdentities && (id === undefined) === (identity === undefined)) {
     const detail =
       id === undefined
@@ -117,7 +123,7 @@ type ImportTarget = Pick<ImportBlock, "to" | "target" | "instance">;
 function decodeTo(attribute: Attribute, context: DecodeContext, diags: DiagnosticSink): ImportTarget | undefined {
   const to = expressionInJson(attribute.expression, context, diags);
   if (to === undefined) return undefined;
-  if (isTofu(context)) return targetOf(to, diags);
+  if (!hasFeature(context.dialect, "reservedAddressKeywords")) return targetOf(to, diags);
   const traversal = addressOf(to, new DiagnosticList());
   const isReserved = traversal !== undefined && reportReservedKeyword(traversal, diags);
   const target = isReserved ? undefined : targetOf(to, new DiagnosticList());

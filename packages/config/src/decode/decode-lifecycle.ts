@@ -38,7 +38,7 @@ const schemaWithDestroy: BodySchema = {
 };
 
 function lifecycleSchema(context: DecodeContext): BodySchema {
-  if (isTofu(context)) return tofuSchema;
+  if (hasFeature(context.dialect, "enabledArgument")) return tofuSchema;
   if (hasFeature(context.dialect, "lifecycleDestroy")) return schemaWithDestroy;
   return hasFeature(context.dialect, "actions") ? schemaWithTriggers : terraformSchema;
 }
@@ -84,7 +84,9 @@ function managedArguments(content: BodyContent, context: DecodeContext, diags: D
   const destroy = decodeBool(content.attributes.get("destroy"), context, diags);
   const ignoreChanges = content.attributes.get("ignore_changes");
   const triggers = content.attributes.get("replace_triggered_by");
-  const prevent = isTofu(context) ? preventDestroy?.expression : decodeBool(preventDestroy, context, diags);
+  const prevent = hasFeature(context.dialect, "preventDestroyExpressions")
+    ? preventDestroy?.expression
+    : decodeBool(preventDestroy, context, diags);
   const ignored = ignoreChanges && decodeIgnoreChanges(ignoreChanges, context, diags);
   return {
     ...(createBeforeDestroy !== undefined && { createBeforeDestroy }),

@@ -1,8 +1,9 @@
 import { type MoveEndpoint, moveScope, parseMoveEndpoint, reportReservedKeyword } from "@landform/addrs";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Attribute, asTraversal, type Block, type BodySchema, contentOf } from "@landform/hcl";
 import type { MovedConfig } from "../module.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 
 const movedSchema: BodySchema = {
   attributes: [
@@ -20,7 +21,7 @@ export function decodeMoved(block: Block, context: DecodeContext, diags: Diagnos
   const toAttribute = content.attributes.get("to");
   const from = decodeEndpoint(fromAttribute, context, problems);
   const to = decodeEndpoint(toAttribute, context, problems);
-  if (isTofu(context)) {
+  if (hasFeature(context.dialect, "movedEndpointModes")) {
     if (!isMovable(from)) problems.add(notMovable("from", block));
     if (!isMovable(to)) problems.add(notMovable("to", block));
   }
@@ -49,7 +50,11 @@ function decodeEndpoint(
   diags: DiagnosticSink,
 ): MoveEndpoint | undefined {
   const traversal = attribute && asTraversal(attribute.expression, diags);
-  if (traversal === undefined || (!isTofu(context) && reportReservedKeyword(traversal, diags))) return undefined;
+  if (
+    traversal === undefined ||
+    (hasFeature(context.dialect, "reservedAddressKeywords") && reportReservedKeyword(traversal, diags))
+  )
+    return undefined;
   return parseMoveEndpoint(traversal, diags);
 }
 

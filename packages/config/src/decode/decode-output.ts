@@ -1,5 +1,6 @@
 import type { Reference } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   type Block,
@@ -12,7 +13,7 @@ import type { CheckRule } from "../check-rule.js";
 import type { TypeConstraint } from "../evaluate/convert-to-constraint.js";
 import { schemaIn } from "../merge/override-schema.js";
 import { decodeCheckRule } from "./decode-check-rule.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { decodeDependsOn } from "./decode-depends-on.js";
 import { decodeBool, decodeString } from "./literal.js";
 import { checkName } from "./names.js";
@@ -105,7 +106,8 @@ function decodeDeprecated(
   diags: DiagnosticSink,
 ): string | undefined {
   const message = decodeString(attribute, context, diags);
-  if (message === undefined || !isTofu(context) || message.trim() !== "") return message;
+  if (message === undefined || !hasFeature(context.dialect, "blankDeprecationErrors") || message.trim() !== "")
+    return message;
   diags.add({
     severity: "error",
     summary: "Invalid `deprecated` attribute",

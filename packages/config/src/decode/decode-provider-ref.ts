@@ -1,5 +1,6 @@
 import { parseProviderPart } from "@landform/addrs";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Expression, type Traversal, traversalOf } from "@landform/hcl";
 import type { ProviderRef } from "../module.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
@@ -14,13 +15,19 @@ export function decodeProviderRef(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): ProviderRef | undefined {
-  const expression = isTofu(context) ? expressionInJson(written, context, diags) : written;
+  const expression = hasFeature(context.dialect, "providerInstanceKeys")
+    ? expressionInJson(written, context, diags)
+    : written;
   if (expression === undefined) return undefined;
-  const computedKey = expression.kind === "index" && isTofu(context) ? expression.key : undefined;
-  const named = expression.kind === "index" && isTofu(context) ? expression.collection : expression;
+  const computedKey =
+    expression.kind === "index" && hasFeature(context.dialect, "providerInstanceKeys") ? expression.key : undefined;
+  const named =
+    expression.kind === "index" && hasFeature(context.dialect, "providerInstanceKeys")
+      ? expression.collection
+      : expression;
   const unquoted = unquoteReference(named, "reference", context, diags);
   const traversal = traversalOf(unquoted);
-  const longest = isTofu(context) && computedKey === undefined ? 2 : 1;
+  const longest = hasFeature(context.dialect, "providerInstanceKeys") && computedKey === undefined ? 2 : 1;
   if (traversal === undefined || traversal.steps.length > longest) {
     diags.add(notAReference(unquoted, argument, context));
     return undefined;

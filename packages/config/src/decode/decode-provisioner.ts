@@ -1,4 +1,5 @@
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   type Block,
@@ -120,7 +121,7 @@ function isAllowedInDestroy(traversal: Traversal, context: DecodeContext): boole
     case "terraform":
       return true;
     case "tofu":
-      return isTofu(context);
+      return hasFeature(context.dialect, "tofuObject");
     case "count":
       return only === "index";
     case "each":

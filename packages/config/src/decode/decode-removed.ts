@@ -1,5 +1,6 @@
 import { parseRemoveEndpoint, type RemoveEndpoint } from "@landform/addrs";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Attribute, asTraversal, type Block, type BodySchema, contentOf } from "@landform/hcl";
 import type { ProvisionerConfig, RemovedConfig } from "../module.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
@@ -23,7 +24,11 @@ const lifecycleSchema: BodySchema = { attributes: [{ name: "destroy" }], blocks:
 /** Decode a `removed` block; `undefined` when it does not say what was removed. */
 export function decodeRemoved(block: Block, context: DecodeContext, diags: DiagnosticSink): RemovedConfig | undefined {
   const problems = new DiagnosticList();
-  const content = contentOf(block.body, isTofu(context) ? removedSchema : removedInTerraform, problems);
+  const content = contentOf(
+    block.body,
+    hasFeature(context.dialect, "removedConnections") ? removedInTerraform : removedSchema,
+    problems,
+  );
   const fromAttribute = content.attributes.get("from");
   const from = decodeFrom(fromAttribute, context, problems);
   const destroy = decodeDestroy(content.blocks, context, problems);
@@ -34,7 +39,8 @@ export function decodeRemoved(block: Block, context: DecodeContext, diags: Diagn
     if (provisioner === undefined || !checkProvisioner(provisioner, nested, from, block, context, problems)) continue;
     provisioners.push(provisioner);
   }
-  if (isTofu(context) && !problems.hasErrors) warnAboutDestroy(destroy, provisioners, block, problems);
+  if (hasFeature(context.dialect, "removedDestroyWarnings") && !problems.hasErrors)
+    warnAboutDestroy(destroy, provisioners, block, problems);
   problems.addTo(diags);
   if (from === undefined) return undefined;
   return {
@@ -53,9 +59,9 @@ function decodeDestroy(blocks: readonly Block[], context: DecodeContext, diags: 
     summary: "Duplicate lifecycle block",
     detail: (first: string) => `The removed block already has a lifecycle block at ${first}.`,
   };
-  const lifecycles = isTofu(context)
-    ? [singleBlock(blocks, "lifecycle", message, diags)]
-    : blocks.filter((block) => block.type === "lifecycle");
+  const lifecycles = hasFeature(context.dialect, "removedConnections")
+    ? blocks.filter((block) => block.type === "lifecycle")
+    : [singleBlock(blocks, "lifecycle", message, diags)];
   let destroy: boolean | undefined;
   for (const lifecycle of lifecycles) {
     const content = lifecycle && contentOf(lifecycle.body, lifecycleSchema, diags);
@@ -87,7 +93,7 @@ function decodeConnection(
 
 /** Terraform says of what is not known that it is no resource. */
 function mayBeProvisioned(from: RemoveEndpoint | undefined, context: DecodeContext): boolean {
-  return from === undefined ? isTofu(context) : from.kind !== "module";
+  return from === undefined ? !hasFeature(context.dialect, "removedProvisionerTargetErrors") : from.kind !== "module";
 }
 
 function decodeFrom(
@@ -108,7 +114,7 @@ function checkProvisioner(
   diags: DiagnosticSink,
 ): boolean {
   const isWrongTarget = !mayBeProvisioned(from, context);
-  if (isWrongTarget && !isTofu(context)) {
+  if (isWrongTarget && hasFeature(context.dialect, "removedProvisionerTargetErrors")) {
     const detail = "Provisioners are valid only when a removed block targets a managed resource.";
     diags.add({ severity: "error", summary: "Invalid provisioner block", detail, subject: block.headerRange });
     return false;

@@ -1,8 +1,9 @@
 import type { Reference } from "@landform/addrs";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Attribute, asStaticList, type Expression } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { expressionInJson } from "./quoted-reference.js";
 
 /** Decode `replace_triggered_by`: expressions that each name one resource, with `count.index` or `each.key` as key. */
@@ -21,7 +22,7 @@ export function decodeReplaceTriggeredBy(
     }
     expressions.push(expression);
     // Terraform looks at no further references once one is wrong.
-    if (failed && !isTofu(context)) continue;
+    if (failed && !hasFeature(context.dialect, "allTriggerProblems")) continue;
     const problems = new DiagnosticList();
     const references = referencesIn(expression, problems, { dialect: context.dialect });
     if (!problems.hasErrors) checkReferences(references, expression, problems);

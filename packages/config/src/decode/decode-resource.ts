@@ -1,5 +1,6 @@
 import type { Resource } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Attribute, type Block, type BodyContent, type BodySchema, partialContentOf } from "@landform/hcl";
 import type { ProvisionerConfig } from "../module.js";
 import { type DecodeContext, isTofu } from "./decode-context.js";
@@ -46,17 +47,19 @@ export function decodeResource(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): ResourceBlock {
-  const hasManagedBlocks = mode === "managed" || (mode === "ephemeral" && isTofu(context));
+  const hasManagedBlocks =
+    mode === "managed" || (mode === "ephemeral" && hasFeature(context.dialect, "ephemeralProvisionerBlocks"));
   const { content, remain } = partialContentOf(block.body, hasManagedBlocks ? managedSchema : readOnlySchema, diags);
   const address = addressOf(block, mode);
   checkNames(block, address, context, diags);
   const count = content.attributes.get("count");
   const forEach = content.attributes.get("for_each");
   const { instances } = words[mode];
-  if (!isTofu(context)) checkRepetition({ count, forEach, enabled: undefined }, instances, context, diags);
+  if (!hasFeature(context.dialect, "enabledCountsAsRepetition"))
+    checkRepetition({ count, forEach, enabled: undefined }, instances, context, diags);
   const common = commonArguments(content, context, diags);
   const lifecycle = decodeLifecycleOf(content, address, context, diags);
-  if (isTofu(context)) {
+  if (hasFeature(context.dialect, "enabledCountsAsRepetition")) {
     checkRepetition({ count, forEach, enabled: lifecycle.enabledAttribute }, instances, context, diags);
   }
   reportReservedBlocks(content.blocks, ["locals"], words[mode].block, context.dialect.productName, diags);

@@ -1,4 +1,5 @@
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   type Block,
@@ -14,7 +15,7 @@ import {
 import { decodeEncryption } from "../encryption/decode-encryption.js";
 import type { EncryptionConfig } from "../encryption/encryption.js";
 import type { BackendConfig, CloudConfig } from "../module.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { checkLocalName } from "./decode-provider-ref.js";
 import { decodeRequiredProviders, type RequiredProvidersBlock } from "./decode-required-providers.js";
 import { withFeatureNotes } from "./unsupported-features.js";
@@ -46,7 +47,8 @@ const tofuSchema: BodySchema = { attributes, blocks: [...blocks, { type: "encryp
 /** Decode a `terraform` block. Version requirements are read apart, before anything else (`version-requirements.ts`). */
 export function decodeTerraform(block: Block, context: DecodeContext, diags: DiagnosticSink): TerraformBlock {
   const content = contentOf(block.body, schemaFor(context), withFeatureNotes("terraform", context, diags));
-  if (!isTofu(context)) checkLanguage(content.attributes.get("language"), context, diags);
+  if (hasFeature(context.dialect, "languageEditions"))
+    checkLanguage(content.attributes.get("language"), context, diags);
   const backends: BackendConfig[] = [];
   const clouds: CloudConfig[] = [];
   const encryptions: EncryptionConfig[] = [];
@@ -82,7 +84,7 @@ export function decodeTerraform(block: Block, context: DecodeContext, diags: Dia
 }
 
 function schemaFor(context: DecodeContext): BodySchema {
-  const schema = isTofu(context) ? tofuSchema : terraformSchema;
+  const schema = hasFeature(context.dialect, "encryption") ? tofuSchema : terraformSchema;
   if (context.stateStores !== true) return schema;
   return { attributes, blocks: [...schema.blocks, { type: "state_store", labels: ["type"] }] };
 }

@@ -1,6 +1,7 @@
 import { parseReference } from "@landform/addrs";
 import { dynamic, dynamicUnknown, formatPath, isConversionError, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   type Block,
@@ -16,7 +17,7 @@ import type { CheckRule } from "../check-rule.js";
 import { conversionMessage } from "../evaluate/conversion-message.js";
 import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import { decodeRuleParts } from "./decode-check-rule.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { decodeVariableType, type VariableType } from "./decode-variable-type.js";
 import { decodeBool, decodeString } from "./literal.js";
 import { isModuleMetaName } from "./module-call-schema.js";
@@ -64,7 +65,7 @@ export function decodeVariable(block: Block, context: DecodeContext, diags: Diag
   const nullableAttribute = content.attributes.get("nullable");
   const nullable = decodeBool(nullableAttribute, context, diags);
   const constant = decodeBool(content.attributes.get("const"), context, diags);
-  if (constant === true && !isTofu(context)) {
+  if (constant === true && !hasFeature(context.dialect, "constMayBeConfidential")) {
     if (sensitive === true) diags.add(constConflict("sensitive", block));
     if (ephemeral === true) diags.add(constConflict("ephemeral", block));
   }
@@ -113,7 +114,8 @@ function decodeDeprecated(
   diags: DiagnosticSink,
 ): string | undefined {
   const message = decodeString(attribute, context, diags);
-  if (message === undefined || !isTofu(context) || message.trim() !== "") return message;
+  if (message === undefined || !hasFeature(context.dialect, "blankDeprecationErrors") || message.trim() !== "")
+    return message;
   diags.add({
     severity: "error",
     summary: "Invalid `deprecated` value",
@@ -137,7 +139,8 @@ function decodeDefault(
   const converted = isConverted ? convertToConstraint(value, type ?? { constraint: dynamic }) : value;
   const summary = "Invalid default value for variable";
   const subject = attribute.expression.range;
-  if (isTofu(context) && type !== undefined) warnAboutDiscarded(attribute, type, diags);
+  if (hasFeature(context.dialect, "discardedAttributeWarnings") && type !== undefined)
+    warnAboutDiscarded(attribute, type, diags);
   if (isConversionError(converted)) {
     const detail = `This default value is not compatible with the variable's type constraint: ${conversionMessage(converted, context)}.`;
     diags.add({ severity: "error", summary, detail, subject });

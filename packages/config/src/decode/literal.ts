@@ -1,8 +1,9 @@
 import { asBool, asString, bool, convert, isConversionError, string, type Type, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Attribute, type Expression, evaluate, startRange } from "@landform/hcl";
 import { conversionMessage } from "../evaluate/conversion-message.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 
 /** A constant bool argument; `undefined` when it is absent or, as `diags` then tells, not one. */
 export function decodeBool(
@@ -34,7 +35,7 @@ function decodeConstant(
   const value = evaluate(expression, undefined, problems);
   problems.addTo(diags);
   // OpenTofu leaves it at the first problem; Terraform goes on with the unknown that stands for the result.
-  if (problems.hasErrors && isTofu(context)) return undefined;
+  if (problems.hasErrors && hasFeature(context.dialect, "literalsStopAtErrors")) return undefined;
   return constantOf(value, type, expression, context, diags);
 }
 

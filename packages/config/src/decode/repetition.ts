@@ -1,6 +1,7 @@
 import { type DiagnosticSink, rangeBetween, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import type { Attribute } from "@landform/hcl";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 
 /** The arguments that decide how many instances there are; at most one may be given. */
 export interface RepetitionArguments {
@@ -20,7 +21,7 @@ export function checkRepetition(
   const attributes = [count, enabled, forEach].filter((attribute) => attribute !== undefined);
   if (attributes.length < 2) return;
   const names = listOf(attributes.map((attribute) => `"${attribute.name}"`));
-  if (isTofu(context)) {
+  if (hasFeature(context.dialect, "enabledCountsAsRepetition")) {
     const only = instances === "module instances" ? "Only one should" : "Only one may";
     diags.add({
       severity: "error",

@@ -85,8 +85,10 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
   const loader = new TreeLoader(directory, options);
   const draft = await loader.loadRoot(diags);
   const draftIsFine = !diags.hasErrors;
-  const goesOn = isTofu(loader.context) && options.forOperation === true && draftIsFine;
-  const isInstalling = options.forInstalling === true && !isTofu(loader.context);
+  const goesOn =
+    hasFeature(loader.context.dialect, "loadsPastFailedSources") && options.forOperation === true && draftIsFine;
+  const isInstalling =
+    options.forInstalling === true && hasFeature(loader.context.dialect, "installsDespiteRootErrors");
   let rootIsFine = false;
   const errorsSoFar = () => diags.items.filter(({ severity }) => severity === "error");
   let rootErrors = errorsSoFar();
@@ -106,7 +108,8 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
   const mayCheckProviders = hasFeature(options.dialect, "moduleSourceVariables") ? !diags.hasErrors : rootIsFine;
   if (mayCheckProviders) validateProviderConfigs(root.node, loader.context, diags);
   if (!diags.hasErrors) checkImportProviders(root.node, loader.context, diags);
-  if (!diags.hasErrors && !isTofu(loader.context)) checkRequiredVersions(root.node, loader.context, diags);
+  if (!diags.hasErrors && !hasFeature(loader.context.dialect, "incompatibleModuleHidesErrors"))
+    checkRequiredVersions(root.node, loader.context, diags);
   const versions = new DiagnosticList();
   if (isInstalling) checkRequiredVersions(root.node, loader.context, versions);
   const value = { root: root.node, rootErrors, sources: loader.sources, evaluator: root.evaluator };

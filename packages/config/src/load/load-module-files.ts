@@ -1,6 +1,7 @@
 import { cleanPath } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
-import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import { hasFeature } from "@landform/dialect";
+import type { DecodeContext } from "../decode/decode-context.js";
 import { type DecodedFile, decodeFile, decodeQueryFile } from "../decode/decode-file.js";
 import { addFile, addRequiredProviders } from "../merge/add-file.js";
 import { emptyDraft, type ModuleDraft } from "../merge/module-draft.js";
@@ -50,7 +51,9 @@ export async function loadModuleFiles(
   // After the override files, which do not apply to query files.
   for (const file of decodedOf(queries)) addFile(draft, file, context, problems);
   checkStoreProvider(draft, problems);
-  const incompatible = isTofu(context) ? incompatibilities(draft.requiredVersions, context) : [];
+  const incompatible = hasFeature(context.dialect, "incompatibleModuleHidesErrors")
+    ? incompatibilities(draft.requiredVersions, context)
+    : [];
   if (incompatible.length > 0) return { draft, syntaxProblems: [], problems: incompatible };
   const syntaxProblems = all.flatMap((file) => file.syntaxProblems);
   return { draft, syntaxProblems, problems: problems.items };

@@ -1,7 +1,8 @@
 import { formatLocalProviderConfig, formatResource, type Reference } from "@landform/addrs";
 import { type DiagnosticSink, formatRange, invariant, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { overrideBody } from "@landform/hcl";
-import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { DecodedFile } from "../decode/decode-file.js";
 import type { ModuleCallBlock } from "../decode/decode-module-call.js";
 import type { OutputBlock } from "../decode/decode-output.js";
@@ -169,7 +170,7 @@ function overrideResource(
     const { type, name, mode } = override.address;
     invariant(mode !== "list", "override files have no list blocks");
     // Terraform looks at overrides of neither ephemeral resources nor `removed` blocks.
-    if (mode === "ephemeral" && !isTofu(context)) return;
+    if (mode === "ephemeral" && !hasFeature(context.dialect, "ephemeralOverrides")) return;
     const { summary, noun, block } = missingResourceWords[mode];
     const detail = `There is no ${type} ${noun} named "${name}". An override file can only override ${block} defined in a primary configuration file.`;
     diags.add({ severity: "error", summary, detail, subject: override.range });
@@ -203,7 +204,11 @@ function reportStatements(file: DecodedFile, context: DecodeContext, diags: Diag
   const statements = [
     { found: file.moved, name: "moved", noun: "Records of moved objects" },
     { found: file.imports, name: "import", noun: "Import blocks" },
-    { found: isTofu(context) ? file.removed : [], name: "Removed", noun: "Removed blocks" },
+    {
+      found: hasFeature(context.dialect, "removedOverrideErrors") ? file.removed : [],
+      name: "Removed",
+      noun: "Removed blocks",
+    },
   ];
   for (const { found, name, noun } of statements) {
     for (const { block } of found) {

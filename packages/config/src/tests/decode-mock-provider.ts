@@ -1,4 +1,5 @@
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Attribute, type Block, type Body, type BodySchema, contentOf, isValidIdentifier } from "@landform/hcl";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import { checkLocalName } from "../decode/decode-provider-ref.js";
@@ -49,7 +50,11 @@ export function decodeMockProvider(
 }
 
 function decode(block: Block, context: DecodeContext, diags: DiagnosticSink): MockProvider {
-  const content = contentOf(block.body, isTofu(context) ? tofuSchema : terraformSchema, diags);
+  const content = contentOf(
+    block.body,
+    hasFeature(context.dialect, "mockDataFiles") ? terraformSchema : tofuSchema,
+    diags,
+  );
   const name = block.labels[0] ?? "";
   checkLocalName(name, block.headerRange, diags);
   const alias = decodeAlias(content.attributes.get("alias"), context, diags);
@@ -122,7 +127,9 @@ function decodeDefaults(
   diags: DiagnosticSink,
 ): readonly MockDefaults[] {
   const schema: BodySchema = {
-    attributes: isTofu(context) ? [{ name: "defaults" }] : [{ name: "defaults" }, { name: "override_during" }],
+    attributes: !hasFeature(context.dialect, "overrideDuring")
+      ? [{ name: "defaults" }]
+      : [{ name: "defaults" }, { name: "override_during" }],
     blocks: [],
   };
   const defaults: MockDefaults[] = [];
@@ -132,7 +139,7 @@ function decodeDefaults(
     const values = decodeValues(
       content.attributes.get("defaults"),
       context,
-      isTofu(context) ? diags : new DiagnosticList(),
+      hasFeature(context.dialect, "mockDefaultErrors") ? diags : new DiagnosticList(),
     );
     const during = decodePhase(content.attributes.get("override_during"), diags);
     defaults.push({

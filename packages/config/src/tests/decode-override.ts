@@ -9,6 +9,7 @@ import {
 } from "@landform/addrs";
 import { asMap, type Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, type SourceRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   asTraversal,
@@ -84,9 +85,12 @@ function decodeSound<T>(
 }
 
 function overrideSchema(valuesName: string, context: DecodeContext): BodySchema {
-  const target = { name: "target", required: isTofu(context) };
+  const target = { name: "target", required: hasFeature(context.dialect, "strictOverrideTargets") };
   const common = [target, { name: valuesName }];
-  return { attributes: isTofu(context) ? common : [...common, { name: "override_during" }], blocks: [] };
+  return {
+    attributes: !hasFeature(context.dialect, "overrideDuring") ? common : [...common, { name: "override_during" }],
+    blocks: [],
+  };
 }
 
 function decodeOverrideResource(
@@ -96,7 +100,7 @@ function decodeOverrideResource(
 ): OverrideResource | undefined {
   const content = contentOf(block.body, overrideSchema("values", context), diags);
   const targetAttribute = content.attributes.get("target");
-  const target = isTofu(context)
+  const target = hasFeature(context.dialect, "strictOverrideTargets")
     ? targetAttribute && decodeTarget(targetAttribute.expression, diags)
     : decodeResourceTarget(block, targetAttribute, diags);
   const values = decodeOverrideValues(block, content.attributes.get("values"), context, diags);
@@ -111,7 +115,7 @@ function decodeOverrideResource(
 function decodeOverrideModule(block: Block, context: DecodeContext, diags: DiagnosticSink): OverrideModule | undefined {
   const content = contentOf(block.body, overrideSchema("outputs", context), diags);
   const targetAttribute = content.attributes.get("target");
-  const target = isTofu(context)
+  const target = hasFeature(context.dialect, "strictOverrideTargets")
     ? targetAttribute && decodeTofuModuleTarget(targetAttribute, context, diags)
     : decodeModuleTarget(block, targetAttribute, diags);
   const outputs = decodeOverrideValues(block, content.attributes.get("outputs"), context, diags);

@@ -6,6 +6,7 @@ import {
   type Reference,
 } from "@landform/addrs";
 import { DiagnosticList, type DiagnosticSink, formatRange } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import {
   type Attribute,
   asStaticList,
@@ -18,7 +19,7 @@ import {
 } from "@landform/hcl";
 import type { CheckRule } from "../check-rule.js";
 import { decodeSoundCheckRule } from "../decode/decode-check-rule.js";
-import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import { decodePassedProviders } from "../decode/decode-module-call.js";
 import { decodeBool, decodeString } from "../decode/literal.js";
 import { checkName } from "../decode/names.js";
@@ -45,7 +46,11 @@ const terraformSchema: BodySchema = {
 };
 
 export function decodeRun(block: Block, context: DecodeContext, diags: DiagnosticSink): TestRun {
-  const schema = schemaForDialect("run", isTofu(context) ? tofuSchema : terraformSchema, context);
+  const schema = schemaForDialect(
+    "run",
+    hasFeature(context.dialect, "runStateKeys") ? terraformSchema : tofuSchema,
+    context,
+  );
   const content = contentOf(block.body, schema, withFeatureNotes("run", context, diags));
   const parallel = decodeBool(content.attributes.get("parallel"), context, diags);
   const name = block.labels[0] ?? "";
@@ -192,7 +197,7 @@ function decodeModule(
 ): TestRunModule | undefined {
   const [block, ...others] = found.filter((each) => each.type === "module");
   if (block === undefined) return undefined;
-  for (const other of isTofu(context) ? others : []) {
+  for (const other of hasFeature(context.dialect, "repeatedRunModuleErrors") ? others : []) {
     const detail = `This run block already has a module block defined at ${formatRange(block.headerRange)}.`;
     diags.add({ severity: "error", summary: 'Multiple "module" blocks', detail, subject: other.headerRange });
   }

@@ -6,8 +6,9 @@ import {
   formatRange,
   type SourceRange,
 } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type Block, type Body, type BodySchema, contentOf, justAttributes } from "@landform/hcl";
-import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import { decodeProvider } from "../decode/decode-provider.js";
 import { decodeVariable } from "../decode/decode-variable.js";
 import { decodeBool } from "../decode/literal.js";
@@ -93,7 +94,7 @@ function decodeRuns(blocks: readonly Block[], context: DecodeContext, diags: Dia
     const run = decodeRun(block, context, problems);
     const before = first.get(run.name);
     if (before === undefined) first.set(run.name, block);
-    else if (!isTofu(context)) problems.add(duplicateRun(run, block, before));
+    else if (hasFeature(context.dialect, "uniqueTestNames")) problems.add(duplicateRun(run, block, before));
     problems.addTo(diags);
     if (!problems.hasErrors) runs.push(run);
   }
@@ -120,7 +121,8 @@ function decodeAllProviders(
     const mock = block.type === "mock_provider" ? decodeMockProvider(block, context, diags) : undefined;
     const name = nameOf(provider ?? mock) ?? block.labels[0] ?? "";
     const first = names.get(name);
-    if (first !== undefined && !isTofu(context)) diags.add(repeatedProvider(name, block, first));
+    if (first !== undefined && hasFeature(context.dialect, "uniqueTestNames"))
+      diags.add(repeatedProvider(name, block, first));
     else if (mock !== undefined && mockProviders.has(name)) diags.add(repeatedMockInTofu(name, block));
     else if (mock !== undefined) mockProviders.set(name, mock);
     else if (provider !== undefined) providers.set(name, provider);

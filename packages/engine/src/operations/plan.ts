@@ -68,9 +68,9 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     diags.addAll(deprecatedInputs(context, request));
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     // Terraform plans everything else then, for people to look at.
-    const lost = !hasFeature(context.dialect, "missingImportTargetsStopPlan")
-      ? lostImports(context, request, selection)
-      : [];
+    const lost = hasFeature(context.dialect, "missingImportTargetsStopPlan")
+      ? []
+      : lostImports(context, request, selection);
     const functionResults = new Map<string, string>();
     const planning: Planning = {
       ...planned,

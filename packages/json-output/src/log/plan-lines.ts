@@ -151,7 +151,7 @@ function countChanges(
     change: count("update"),
     import: changes.filter(({ change }) => change.importing !== undefined).length,
     remove: count("delete", "delete-then-create", "create-then-delete"),
-    ...(dialect.name === "tofu" && { forget: count("forget", "forget-then-create") }),
+    ...(hasFeature(dialect, "forgetCounts") && { forget: count("forget", "forget-then-create") }),
     ...(hasFeature(dialect, "actions") && { action_invocation: invocations }),
     operation: "plan",
   };

@@ -65,7 +65,7 @@ export function statusWord(status: TestLineStatus): string {
 export function testStateDocumentLine(place: TestPlace, state: StateDocument, shown: ShownWith): LogLine {
   const message = "-verbose flag enabled, printing state";
   const { values } = state;
-  const payload = isTerraform(shown)
+  const payload = includesSchemas(shown)
     ? { state_format_version: state.format_version, ...rootFirst(values), ...schemaFields(shown) }
     : state;
   return { level: "info", message, fields: { type: "test_state", test_state: payload, ...placeFields(place) } };
@@ -76,7 +76,7 @@ export function testPlanDocumentLine(place: TestPlace, plan: PlanDocument, shown
   const message = "-verbose flag enabled, printing plan";
   const { format_version, output_changes, resource_changes, resource_drift, relevant_attributes } = plan;
   const { prior_state: _, ...withoutPrior } = plan;
-  const payload = isTerraform(shown)
+  const payload = includesSchemas(shown)
     ? {
         plan_format_version: format_version,
         ...((output_changes !== undefined || !hasFeature(shown.dialect, "terseVerboseTests")) && {
@@ -98,8 +98,8 @@ export interface ShownWith {
   readonly dialect: Dialect;
 }
 
-function isTerraform({ dialect }: ShownWith): boolean {
-  return dialect.name === "terraform";
+function includesSchemas({ dialect }: ShownWith): boolean {
+  return hasFeature(dialect, "testJsonSchemas");
 }
 
 function rootFirst(values: StateValues | undefined) {

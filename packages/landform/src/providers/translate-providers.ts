@@ -1,5 +1,5 @@
 import { formatProvider, type Provider } from "@landform/addrs";
-import { type Dialect, dialects } from "@landform/dialect";
+import { type Dialect, dialects, hasFeature } from "@landform/dialect";
 import { providerRequirements } from "@landform/installer";
 import type { State } from "@landform/state";
 import type { Project } from "../project.js";
@@ -10,7 +10,7 @@ import type { Project } from "../project.js";
  */
 export function translateProviders({ root, dialect, env }: Project, state: State): State {
   const { OPENTOFU_STATEFILE_PROVIDER_ADDRESS_TRANSLATION: setting } = env;
-  if (dialect.name !== "tofu" || setting === "0") return state;
+  if (!hasFeature(dialect, "translatesProviderAddresses") || setting === "0") return state;
   const foreign = [...state.resources].filter(([, { provider }]) => isFromTerraform(provider.provider));
   if (foreign.length === 0) return state;
   const required = providerRequirements(root);

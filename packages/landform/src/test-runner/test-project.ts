@@ -2,6 +2,7 @@ import path from "node:path";
 import { cleanPath } from "@landform/addrs";
 import { checkTestProviders, type ModuleNode, type TestFile, type TestRun } from "@landform/config";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { type TestEvent, type TestSuiteResult, test } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
 import { collectInputs, type VariableOption } from "../inputs/collect-inputs.js";
@@ -32,7 +33,7 @@ export async function loadTests(
 ): Promise<WithDiagnostics<ProjectTests>> {
   const { dialect, directory } = project;
   const diags = new DiagnosticList();
-  if (dialect.name === "terraform" && !isLocal(testDirectory)) {
+  if (hasFeature(dialect, "localTestDirectory") && !isLocal(testDirectory)) {
     const value = { files: new Map(), modules: new Map(), lookup: sourceLookup(project.sources), directory };
     return { value, diagnostics: [foreignTestDirectory] };
   }
@@ -93,7 +94,7 @@ export async function testProject(
   if (diagnostics.some(({ severity }) => severity === "error")) return { value: undefined, diagnostics };
   const inBoth = new Map([...own.value, ...forTests.value]);
   // In Terraform, the files for variables in the test directory are for the tests there alone.
-  const isEverywhere = project.dialect.name === "tofu";
+  const isEverywhere = hasFeature(project.dialect, "sharedTestVariableFiles");
   const givenTo = (name: string) =>
     isEverywhere || name.startsWith(`${cleanPath(testDirectory)}/`) ? inBoth : own.value;
   let saving = Promise.resolve<readonly Diagnostic[]>([]);
@@ -105,7 +106,7 @@ export async function testProject(
     runParallelism,
     ...(stop && { stop }),
     onEvent: (event) => {
-      if (event.kind === "cleanupDone" && project.dialect.name === "tofu") {
+      if (event.kind === "cleanupDone" && hasFeature(project.dialect, "savesTestLeftovers")) {
         saving = saving.then(async (earlier) => [...earlier, ...(await saveLeftovers(project, event.result.state))]);
       }
       onEvent?.(event);

@@ -10,7 +10,7 @@ import {
   withoutMarksDeepWithPaths,
 } from "@landform/cty";
 import { noBytes, quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { impliedType } from "@landform/schema";
 import { type CheckResult, identityType, type ObjectSchemas } from "@landform/state";
 import type { ActionInvocation } from "../action-invocation.js";
@@ -62,7 +62,7 @@ export function encodePlan(plan: Plan, schemas: SchemaLookup, dialect: Dialect):
     .bool(20, plan.errored)
     .string(21, formatTimestamp(plan.timestamp))
     .messages(functionResultsField, [...(plan.functionResults ?? [])].map(encodeFunctionResult));
-  if (dialect.name === "terraform") message.bool(25, isApplyable(plan)).bool(26, isComplete(plan));
+  if (hasFeature(dialect, "planCompletenessFlags")) message.bool(25, isApplyable(plan)).bool(26, isComplete(plan));
   message.messages(
     deferredChangesField,
     plan.deferred.map((each) => encodeDeferredChange(each, schemas, dialect, problem)),

@@ -1,5 +1,5 @@
 import { type Diagnostic, joinDiagnostics, noBytes } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { formatStateFile, readStateFile, type StateFile, unstorableOutputs } from "@landform/state";
 import type { Plan } from "../plan.js";
 import { type ArchiveEntry, readArchive, writeArchive } from "./archive.js";
@@ -32,7 +32,7 @@ export async function formatPlanFile(
   const unstorable = unstorableOutputs(plan.priorState);
   if (unstorable.length > 0) return planFileError("write", unstorableText(unstorable));
   const state = { terraformVersion: dialect.version, serial, lineage };
-  const layout = dialect.name === "tofu" ? "compact" : "indented";
+  const layout = hasFeature(dialect, "compactStateJson") ? "compact" : "indented";
   const text = (name: string, text: string): ArchiveEntry => ({ name, content: Buffer.from(text) });
   return writeArchive(
     [

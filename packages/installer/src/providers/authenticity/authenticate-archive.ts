@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import type { Provider } from "@landform/addrs";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { archiveFileHash } from "../package-hash.js";
 import type { PackageHasher } from "../package-hasher.js";
 import type { Platform } from "../platform.js";
@@ -76,7 +76,8 @@ async function checkSums(check: SignedSums, request: AuthenticationRequest): Pro
   const believed = [...reported, ...[...listed.values()].map((one) => `zh:${one}`)];
   if (maySkipSignature(check, request)) return { authenticity: { kind: "signingSkipped" }, verified: [hash], believed };
   const signer = await verifySignature(check, {
-    refusesExpiredKeys: dialect.name === "tofu" && request.env.OPENTOFU_ENFORCE_GPG_EXPIRATION === "true",
+    refusesExpiredKeys:
+      hasFeature(dialect, "optionalSignatures") && request.env.OPENTOFU_ENFORCE_GPG_EXPIRATION === "true",
   });
   if ("kind" in signer) {
     const reason = signer.message;
@@ -116,7 +117,7 @@ async function checkReport(
 
 /** OpenTofu's own registry has providers whose makers' keys it does not know. */
 function maySkipSignature({ keys }: SignedSums, { provider, dialect, env }: AuthenticationRequest): boolean {
-  if (dialect.name !== "tofu" || keys.length > 0) return false;
+  if (!hasFeature(dialect, "optionalSignatures") || keys.length > 0) return false;
   return provider.hostname === dialect.registryHost && env.OPENTOFU_ENFORCE_GPG_VALIDATION !== "true";
 }
 
