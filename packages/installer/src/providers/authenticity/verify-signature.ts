@@ -1,3 +1,4 @@
+import { messageOf } from "@landform/diagnostics";
 import type { Key } from "openpgp";
 import type { SignedSums, SigningKey } from "../provider-package.js";
 import type { Signer } from "./authenticity.js";
@@ -24,56 +25,36 @@ export interface TrustedKeys {
 
 const hashicorp: TrustedKeys = { officialFingerprint: officialKeyFingerprint, partnersKey };
 
-/** Who signed the list of sums: the first of the keys that its signature is from. */
+/** Find who signed the list of sums, trying each key in turn. If none did, report the first failure. */
 export async function verifySignature(
   { sums, signature, keys }: Pick<SignedSums, "sums" | "signature" | "keys">,
   options: SignatureOptions,
 ): Promise<Signer | SignatureProblem> {
-  const { createMessage, readKeys, readSignature, verify } = await import("openpgp");
+  const [{ readKeys }, { findSigner }] = await Promise.all([import("openpgp"), import("./find-signer.js")]);
+  const problems: SignatureProblem[] = [];
   for (const key of keys) {
-    let verificationKeys: Key[];
-    try {
-      verificationKeys = await readKeys({ armoredKeys: key.armored });
-    } catch (error) {
-      return signatureProblem(`error decoding signing key: openpgp: invalid argument: ${armorProblem(error)}`);
+    const keyring = await readKeys({ armoredKeys: key.armored }).catch(armorProblem);
+    if (typeof keyring === "string") {
+      problems.push(signatureProblem(`error decoding signing key: openpgp: invalid argument: ${keyring}`));
+      continue;
     }
-    try {
-      const { signatures } = await verify({
-        message: await createMessage({ binary: new Uint8Array(sums) }),
-        signature: await readSignature({ binarySignature: new Uint8Array(signature) }),
-        verificationKeys,
-        date: null,
-        format: "binary",
-      });
-      const signer = signatures.map(({ keyID }) => verificationKeys.find((one) => one.getKeys(keyID).length > 0))[0];
-      if (signer === undefined) continue;
-      await everyVerified(signatures, signer);
-      if (options.refusesExpiredKeys && (await hasExpired(signer))) continue;
-      return await levelOf(signer, key, options.trusted ?? hashicorp);
-    } catch (error) {
-      return signatureProblem(`error checking signature: openpgp: ${messageOf(error)}`);
+    const found = await findSigner(new Uint8Array(sums), new Uint8Array(signature), keyring).catch(
+      (error: unknown) => ({ kind: "invalid", message: parseProblem(error) }) as const,
+    );
+    if (found.kind === "unknown") continue;
+    if (found.kind !== "verified") {
+      const problem = signatureProblem(`error checking signature: openpgp: ${found.message}`);
+      // A copy of the key from before its revocation must not rescue the signature.
+      if (found.kind === "revoked") return problem;
+      problems.push(problem);
+    } else if (!(options.refusesExpiredKeys && found.hasExpired)) {
+      const signer = await levelOf(found.key, key, options.trusted ?? hashicorp);
+      if (!("kind" in signer)) return signer;
+      problems.push(signer);
     }
   }
-  return signatureProblem("authentication signature from unknown issuer");
+  return problems[0] ?? signatureProblem("authentication signature from unknown issuer");
 }
-
-async function hasExpired(key: Key): Promise<boolean> {
-  const end = await key.getExpirationTime();
-  return end instanceof Date && end.getTime() < Date.now();
-}
-
-async function everyVerified(signatures: readonly { readonly verified: Promise<true> }[], signer: Key): Promise<void> {
-  for (const { verified } of signatures) {
-    await verified.catch((error: unknown) => {
-      if (messageOf(error) !== "Signed digest did not match") throw error;
-      const { algorithm } = signer.getAlgorithmInfo();
-      const name = Object.entries(algorithmNames).find(([start]) => algorithm.startsWith(start))?.[1] ?? algorithm;
-      throw new Error(`invalid signature: ${name} verification failure`);
-    });
-  }
-}
-
-const algorithmNames: Readonly<Record<string, string>> = { rsa: "RSA", dsa: "DSA", ecdsa: "ECDSA", eddsa: "EdDSA" };
 
 async function levelOf(signer: Key, key: SigningKey, trusted: TrustedKeys): Promise<Signer | SignatureProblem> {
   const keyId = signer.getKeyID().toHex().toUpperCase();
@@ -85,35 +66,28 @@ async function levelOf(signer: Key, key: SigningKey, trusted: TrustedKeys): Prom
     : signatureProblem(`error verifying trust signature: openpgp: ${problem}`);
 }
 
-/** Why a key is not one that the holder of `partners` vouches for. */
+/** Why `trustSignature` is not a signature of the key by the holder of `partners`; undefined if it is. */
 async function trustProblem({ armored, trustSignature }: SigningKey, partners: string): Promise<string | undefined> {
-  const { createMessage, readKeys, readSignature, unarmor, verify } = await import("openpgp");
+  const [{ readKeys, unarmor }, { findSigner }] = await Promise.all([import("openpgp"), import("./find-signer.js")]);
   try {
     const { data } = await unarmor(armored);
     if (!(data instanceof Uint8Array)) return "the key cannot be read";
-    const { signatures } = await verify({
-      message: await createMessage({ binary: data }),
-      signature: await readSignature({ armoredSignature: trustSignature }),
-      verificationKeys: await readKeys({ armoredKeys: partners }),
-      date: null,
-      format: "binary",
-    });
-    for (const { verified } of signatures) await verified;
-    return signatures.length === 0 ? "signature made by unknown entity" : undefined;
+    const found = await findSigner(data, trustSignature, await readKeys({ armoredKeys: partners }));
+    if (found.kind === "verified") return undefined;
+    return found.kind === "unknown" ? "signature made by unknown entity" : found.message;
   } catch (error) {
-    return messageOf(error);
+    return parseProblem(error);
   }
 }
 
 function armorProblem(error: unknown): string {
-  const message = messageOf(error);
+  const message = parseProblem(error);
   return message.includes("armor") ? "no armored data found" : message;
 }
 
-function messageOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
-  if (message.startsWith("Error during parsing")) return "invalid data: tag byte does not have MSB set";
-  return message.startsWith("Could not find signing key") ? "signature made by unknown entity" : message;
+function parseProblem(error: unknown): string {
+  const message = messageOf(error);
+  return message.startsWith("Error during parsing") ? "invalid data: tag byte does not have MSB set" : message;
 }
 
 function signatureProblem(message: string): SignatureProblem {
