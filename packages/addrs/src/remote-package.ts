@@ -62,7 +62,9 @@ function detectSshOfGit(text: string): Detected | undefined {
   const { path, query } = splitQuery(rest);
   const parameters = new URLSearchParams(query);
   parameters.sort();
-  return { kind: "git", url: `ssh://git@${host}/${path}${query === "" ? "" : `?${parameters.toString()}`}` };
+  // Go escapes these two the other way round, and the manifest of installed modules is shared with the reference tools.
+  const sorted = parameters.toString().replaceAll("%7E", "~").replaceAll("*", "%2A");
+  return { kind: "git", url: `ssh://git@${host}/${path}${sorted === "" ? "" : `?${sorted}`}` };
 }
 
 /** All repositories there are Git's since 2020. */
@@ -113,7 +115,7 @@ function isUrl(text: string): boolean {
   return authorityForm.test(authority) && !/%(?![0-9A-Fa-f]{2})/.test(path);
 }
 
-const authorityForm = /^(?:[^@\s[\]<>"\\^`{|}]*@)?(?:\[[^\]]*\]|[^:@\s%\\^`{|}]*)(?::\d*)?$/;
+const authorityForm = /^(?:[^\s[\]<>"\\^`{|}]*@)?(?:\[[^\]]*\]|[^:@\s%\\^`{|}]*)(?::\d*)?$/;
 
 function hasControlCharacter(text: string): boolean {
   return [...text].some((character) => character < " " || character === "\u007f");

@@ -15,6 +15,7 @@ export type {
 } from "./diagnostic.js";
 export { engineLimitOf } from "./engine-limit.js";
 export { escapeControls, escapeLine, escapeMessage } from "./escape-controls.js";
+export { escapeRegExp } from "./escape-regexp.js";
 export { fileProblem } from "./file-problem.js";
 export { formatJsonLogEntry, formatLogEntry } from "./format-log-entry.js";
 export { addToGroup, groupBy } from "./group-by.js";

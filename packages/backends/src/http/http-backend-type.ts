@@ -1,5 +1,6 @@
 import { asMap, asString, attributeOf, bool, mapOf, number, string, type Value } from "@landform/cty";
 import type { Dialect } from "@landform/dialect";
+import { parseLiteralUrl } from "@landform/http";
 import { type ArgumentDefaults, type Arguments, readArguments } from "../arguments/read-arguments.js";
 import { optionalAttributes } from "../arguments/schema.js";
 import type { BackendType } from "../backend.js";
@@ -116,10 +117,10 @@ function settingsFrom({ text, flag, number }: Arguments): Omit<HttpStateSettings
     text("client_private_key_pem"),
   ];
   return {
-    url: new URL(text("address")),
+    ...literal(text("address")),
     updateMethod: text("update_method"),
-    ...(lock !== "" && { lock: { url: new URL(lock), method: text("lock_method") } }),
-    ...(unlock !== "" && { unlock: { url: new URL(unlock), method: text("unlock_method") } }),
+    ...(lock !== "" && { lock: { ...literal(lock), method: text("lock_method") } }),
+    ...(unlock !== "" && { unlock: { ...literal(unlock), method: text("unlock_method") } }),
     ...(username !== "" && { credentials: `${username}:${text("password")}` }),
     tls: {
       verifies: !flag("skip_cert_verification"),
@@ -132,4 +133,8 @@ function settingsFrom({ text, flag, number }: Arguments): Omit<HttpStateSettings
       mostMs: number("retry_wait_max") * 1000,
     },
   };
+}
+
+function literal(address: string): Pick<HttpStateSettings, "url" | "path"> {
+  return parseLiteralUrl(address) ?? { url: new URL(address) };
 }

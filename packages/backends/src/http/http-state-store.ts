@@ -1,6 +1,14 @@
 import { createHash } from "node:crypto";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
-import { discardBody, type HttpAnswer, HttpClient, isHttpProblem, readBytes, type TlsSettings } from "@landform/http";
+import {
+  discardBody,
+  type HttpAnswer,
+  HttpClient,
+  type HttpRequest,
+  isHttpProblem,
+  readBytes,
+  type TlsSettings,
+} from "@landform/http";
 import {
   formatLockInfoJson,
   type LockAttempt,
@@ -14,8 +22,7 @@ import type { BackendContext } from "../backend.js";
 import { loadingProblem, savingProblem } from "../remote-problems.js";
 import { type RetryRule, withRetries } from "./with-retries.js";
 
-export interface HttpStateSettings {
-  readonly url: URL;
+export interface HttpStateSettings extends Address {
   readonly updateMethod: string;
   /** Without: states are not locked. */
   readonly lock?: HttpCall;
@@ -29,8 +36,9 @@ export interface HttpStateSettings {
   readonly retries: RetryRule;
 }
 
-interface HttpCall {
-  readonly url: URL;
+type Address = Pick<HttpRequest, "url" | "path">;
+
+interface HttpCall extends Address {
   readonly method: string;
 }
 
@@ -53,7 +61,7 @@ export class HttpStateStore implements StateStore {
   }
 
   async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
-    const answer = await this.#ask("get state", { url: this.#settings.url, method: "GET" });
+    const answer = await this.#ask("get state", { ...addressOf(this.#settings, undefined), method: "GET" });
     if (typeof answer === "string") return unreadable(answer);
     if (answer.status !== 200) discardBody(answer);
     if (answer.status === 204 || answer.status === 404) return { value: undefined, diagnostics: [] };
@@ -64,8 +72,8 @@ export class HttpStateStore implements StateStore {
   }
 
   async write(snapshot: Uint8Array): Promise<readonly Diagnostic[]> {
-    const { url, updateMethod: method } = this.#settings;
-    const answer = await this.#ask("upload state", { url: withLockId(url, this.#held), method }, snapshot);
+    const { updateMethod: method } = this.#settings;
+    const answer = await this.#ask("upload state", { ...addressOf(this.#settings, this.#held), method }, snapshot);
     if (typeof answer === "string") return [savingProblem(answer)];
     discardBody(answer);
     return [200, 201, 204].includes(answer.status) ? [] : [savingProblem(`HTTP error: ${answer.status}`)];
@@ -98,7 +106,7 @@ export class HttpStateStore implements StateStore {
   }
 
   /** A text: why there is no answer. */
-  async #ask(what: string, { url, method }: HttpCall, body?: Uint8Array): Promise<HttpAnswer | string> {
+  async #ask(what: string, call: HttpCall, body?: Uint8Array): Promise<HttpAnswer | string> {
     const { credentials, retries } = this.#settings;
     this.#log.debug?.(`Executing HTTP remote state request for: ${JSON.stringify(what)}`);
     const headers = {
@@ -106,7 +114,7 @@ export class HttpStateStore implements StateStore {
       ...(credentials !== undefined && { Authorization: `Basic ${Buffer.from(credentials).toString("base64")}` }),
       ...(body !== undefined && { "Content-Type": "application/json", "Content-MD5": md5(body) }),
     };
-    const answer = await withRetries(this.#client, { url, method, headers, ...(body && { body }) }, retries);
+    const answer = await withRetries(this.#client, { ...call, headers, ...(body && { body }) }, retries);
     if (typeof answer === "string") return `Failed to ${what}: ${answer}`;
     this.#log.debug?.(`HTTP remote state request for ${JSON.stringify(what)} returned status code: ${answer.status}`);
     return answer;
@@ -140,13 +148,13 @@ async function heldBy(answer: HttpAnswer, own: LockInfo): Promise<LockAttempt> {
     : { kind: "held", message: `HTTP remote state already locked: ID=${holder.id}`, holder };
 }
 
-/** The server is told under which lock we write. Go's programs sort the parameters. */
-function withLockId(url: URL, held: LockInfo | undefined): URL {
-  if (held === undefined) return url;
+/** The address of the state. A write names its lock in the query, whose parameters are then sorted, as in Go. */
+function addressOf({ url, path = `${url.pathname}${url.search}` }: Address, held: LockInfo | undefined): Address {
+  if (held === undefined) return { url, path };
   const changed = new URL(url);
   changed.searchParams.set("ID", held.id);
   changed.searchParams.sort();
-  return changed;
+  return { url: changed, path: `${path.replace(/\?.*/, "")}${changed.search.replaceAll("%7E", "~")}` };
 }
 
 function md5(bytes: Uint8Array): string {

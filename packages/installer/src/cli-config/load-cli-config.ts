@@ -111,10 +111,9 @@ function decodeSettings({ items }: ConfigFile): Partial<CliConfig> {
 
 /** Environment variables win over files. */
 async function withEnvironment(config: CliConfig, env: Environment, diags: DiagnosticSink): Promise<CliConfig> {
-  const given = env.TF_PLUGIN_CACHE_DIR || config.sharedDirectory;
   const mayBreak = env.TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE ?? "";
   const mayBreakLocks = config.mayBreakLocks || !["", "0"].includes(mayBreak);
-  const sharedDirectory = expandVariables(given ?? "", env);
+  const sharedDirectory = env.TF_PLUGIN_CACHE_DIR || expandVariables(config.sharedDirectory ?? "", env);
   if (sharedDirectory === "") return { ...withoutCache(config), mayBreakLocks };
   const found = await stat(sharedDirectory).catch((error: unknown) => fileProblem(error));
   if (typeof found !== "string") return { ...config, mayBreakLocks, sharedDirectory };

@@ -1,12 +1,10 @@
-import type { Readable } from "node:stream";
-
-/** Something in an archive, which comes from others: nothing of it is to be trusted. */
+/** An entry of an archive. Archives come from others, so nothing in it is trusted. */
 export interface ArchiveEntry {
-  /** With slashes; of a directory possibly with one at its end. */
-  readonly name: string;
-  readonly isDirectory: boolean;
+  /** The stored bytes, which need not be UTF-8, with slashes between directories. */
+  readonly name: Buffer;
+  readonly kind: "file" | "directory" | "link";
   /** Permission bits; 0 where the archive has none. */
   readonly mode: number;
-  /** What is stored for it: of a link whatever the format keeps there. To be read before the next entry comes. */
-  read(): Promise<Readable>;
+  /** The content, or whatever the format stores for a link. Valid only until the next entry is requested. */
+  read(): AsyncIterable<Buffer>;
 }

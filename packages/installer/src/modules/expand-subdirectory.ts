@@ -1,5 +1,6 @@
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
+import { escapeRegExp } from "@landform/diagnostics";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 
 /**
@@ -34,20 +35,38 @@ async function stepsInto(directory: string, step: string, pattern: RegExp): Prom
   return names.filter((name) => pattern.test(name)).sort();
 }
 
-/** Undefined for what is no pattern. */
+/** Undefined if the step is a malformed pattern. */
 function patternOf(step: string): RegExp | undefined {
-  const source = step.replaceAll(
-    /\\(.)|\[(\^?)((?:\\.|[^\]\\])+)\]|[*?]|[^*?[\\]/gsu,
-    (token, escaped: string | undefined, not: string | undefined, set: string | undefined) => {
-      if (token === "*") return "[^/]*";
-      if (token === "?") return "[^/]";
-      if (set !== undefined) return `[${not ?? ""}${set.replaceAll("[", "\\[")}]`;
-      return (escaped ?? token).replace(/[\\^$.|+()[\]{}/-]/, "\\$&");
-    },
-  );
-  try {
-    return new RegExp(`^${source}$`, "su");
-  } catch {
-    return undefined;
+  let source = "";
+  for (const [token, members] of step.matchAll(/\[((?:\\.|[^\]\\])*)\]|\\?./gsu)) {
+    const part = members === undefined ? tokenSource(token) : classSource(members);
+    if (part === undefined) return undefined;
+    source += part;
   }
+  return new RegExp(`^${source}$`, "su");
+}
+
+function tokenSource(token: string): string | undefined {
+  if (token === "*") return ".*";
+  if (token === "?") return ".";
+  return token === "[" || token === "\\" ? undefined : literalSource(token);
+}
+
+/** A hyphen must be escaped unless it forms a range. A reversed range matches nothing. */
+function classSource(content: string): string | undefined {
+  const negation = content.startsWith("^") ? "^" : "";
+  const members = [...content.slice(negation.length).matchAll(/(\\.|[^-])(?:-(\\.|[^-]))?|-/gsu)];
+  if (members.length === 0 || members.some(([text]) => text === "-")) return undefined;
+  const ranges = members
+    .map(([, first = "", last = first]) => [first, last] as const)
+    .filter(([first, last]) => codeOf(first) <= codeOf(last));
+  return `[${negation}${ranges.map((range) => range.map(literalSource).join("-")).join("")}]`;
+}
+
+function literalSource(token: string): string {
+  return escapeRegExp(token.replace(/^\\/, ""));
+}
+
+function codeOf(token: string): number {
+  return token.codePointAt(token.startsWith("\\") ? 1 : 0) ?? 0;
 }

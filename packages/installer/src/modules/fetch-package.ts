@@ -1,9 +1,10 @@
-import { cp, readFile, rm } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { splitSubdirectory } from "@landform/addrs";
 import { fileProblem } from "@landform/diagnostics";
 import { archiveFormatOf } from "./archive-format.js";
 import { type Checksum, checksumInList, checksumProblem, parseChecksum } from "./checksum.js";
+import { copyPackage } from "./copy-package.js";
 import { expandSubdirectory } from "./expand-subdirectory.js";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "./fetch-problem.js";
 import type { PackageGetters } from "./package-getter.js";
@@ -69,13 +70,16 @@ async function follow(
     return fetchProblem(`no getter available for X-Terraform-Get source protocol: ${JSON.stringify(parsed.kind)}`);
   }
   if (subdirectory === "") return fetchPackage(address, target, getters, redirects + 1);
+  if (subdirectory.split("/").includes("..")) {
+    return fetchProblem(`subdirectory path "${subdirectory}" leads outside of the module package`);
+  }
   const whole = `${target}.whole`;
   const problem = await fetchPackage(address, whole, getters, redirects + 1);
   if (problem !== undefined) return problem;
   const found = await expandSubdirectory(whole, subdirectory);
   if (isFetchProblem(found)) return found;
   try {
-    await cp(path.join(whole, found), target, { recursive: true, verbatimSymlinks: true });
+    await copyPackage(path.join(whole, found), target, true);
     return undefined;
   } catch (error) {
     return fetchProblem(fileProblem(error));

@@ -1,4 +1,6 @@
-import { rm, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
+import path from "node:path";
+import { writeInPlace } from "@landform/system";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import { fileFromRepository } from "./file-from-repository.js";
 import type { PackageGetter } from "./package-getter.js";
@@ -20,7 +22,8 @@ async function clone(url: PackageUrl, target: string, env: Environment): Promise
   const ref = parameterOf(url, "ref");
   // Git would take it for an option.
   if (ref.startsWith("-")) return fetchProblem(`invalid ref: ${JSON.stringify(ref)}`);
-  const key = await placeKey(parameterOf(url, "sshkey"), `${target}.key`);
+  // The path is absolute because Git runs in another directory for submodules.
+  const key = await placeKey(parameterOf(url, "sshkey"), path.resolve(`${target}.key`));
   if (typeof key === "object") return key;
   try {
     const options = { env: key === undefined ? env : withKey(env, key) };
@@ -46,10 +49,12 @@ function depthOf(url: PackageUrl): number {
 }
 
 /** Where the key is now, for `ssh` to read; undefined without one. */
-async function placeKey(base64: string, file: string): Promise<string | FetchProblem | undefined> {
+async function placeKey(parameter: string, file: string): Promise<string | FetchProblem | undefined> {
+  // The base64 command wraps its lines, and an unescaped plus sign in a query reads as a space.
+  const base64 = parameter.replaceAll(/[\r\n]/g, "").replaceAll(" ", "+");
   if (base64 === "") return undefined;
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(base64)) return fetchProblem("illegal base64 data in sshkey");
-  await writeFile(file, Buffer.from(base64, "base64"), { mode: 0o600, flag: "wx" });
+  await writeInPlace(file, Buffer.from(base64, "base64"), { mode: 0o600, mustBeNew: true });
   return file;
 }
 

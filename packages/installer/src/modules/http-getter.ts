@@ -1,8 +1,16 @@
-import { discardBody, type HttpAnswer, type HttpClient, isHttpProblem, readBytes, saveBody } from "@landform/http";
+import {
+  discardBody,
+  type HttpAnswer,
+  type HttpClient,
+  isHttpProblem,
+  parseLiteralUrl,
+  readBytes,
+  saveBody,
+} from "@landform/http";
 import { netrcAuthorization } from "../services/netrc.js";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "./fetch-problem.js";
 import type { Elsewhere, PackageGetter } from "./package-getter.js";
-import { formatPackageUrl, type PackageUrl, withParameter } from "./package-url.js";
+import { formatPackageUrl, type PackageUrl, redactedUrl, withParameter } from "./package-url.js";
 import type { Environment } from "./run-program.js";
 import { sourceInPage } from "./source-in-page.js";
 
@@ -29,24 +37,15 @@ export function httpGetter(http: HttpClient, env: Environment): PackageGetter {
 
 async function get(url: PackageUrl, http: HttpClient, env: Environment): Promise<HttpAnswer | FetchProblem> {
   const text = formatPackageUrl(url);
-  if (!URL.canParse(text)) return fetchProblem(`Get ${JSON.stringify(text)}: http: no Host in request URL`);
-  const address = new URL(text);
-  const authorization = await authorizationFor(address, env);
-  address.username = "";
-  address.password = "";
+  const address = parseLiteralUrl(text);
+  if (address === undefined) return fetchProblem(`Get "${redactedUrl(url)}": http: no Host in request URL`);
+  const authorization = await netrcAuthorization(address.url, env);
   const headers = authorization === undefined ? {} : { Authorization: authorization };
-  const answer = await http.send({ url: address, headers });
+  const answer = await http.send({ ...address, headers });
   if (isHttpProblem(answer)) return fetchProblem(answer.message);
   if (answer.status >= 200 && answer.status < 300) return answer;
   discardBody(answer);
   return fetchProblem(`bad response code: ${answer.status}`);
-}
-
-/** The address may have a name and a password of its own. */
-async function authorizationFor(address: URL, env: Environment): Promise<string | undefined> {
-  if (address.username === "") return netrcAuthorization(address, env);
-  const [name, password] = [address.username, address.password].map(decodeURIComponent);
-  return `Basic ${Buffer.from(`${name}:${password}`).toString("base64")}`;
 }
 
 async function whereItIs(answer: HttpAnswer): Promise<Elsewhere | FetchProblem> {

@@ -6,6 +6,7 @@ import { expandSubdirectory } from "./expand-subdirectory.js";
 import { isFetchProblem } from "./fetch-problem.js";
 import { type InstalledCode, type ModuleInstallation, placeOf } from "./module-installation.js";
 import type { ModuleSources } from "./module-sources.js";
+import { redactedAddress } from "./package-url.js";
 
 /** A module in a package of its own, fetched from where the source says. */
 export async function installRemoteModule(
@@ -14,7 +15,7 @@ export async function installRemoteModule(
   sources: ModuleSources,
 ): Promise<InstalledCode | undefined> {
   const { path: callPath, call, packageDirectory, diags, tell, dialect } = installation;
-  tell({ kind: "download", path: callPath, source: address });
+  tell({ kind: "download", path: callPath, source: redactedAddress(address) });
   if (call.versionConstraint !== undefined) {
     const detail = `Cannot apply a version constraint to module "${call.name}" (at ${placeOf(call)}) because it doesn't come from a module registry.`;
     diags.add({ severity: "error", summary: "Invalid version constraint", detail, subject: call.range });
@@ -38,7 +39,7 @@ export async function installRemoteModule(
 }
 
 export function downloadProblem({ call }: ModuleInstallation, address: string, message: string): Diagnostic {
-  const detail = `Could not download module "${call.name}" (${placeOf(call)}) source code from "${address}": ${message}`;
+  const detail = `Could not download module "${call.name}" (${placeOf(call)}) source code from "${redactedAddress(address)}": ${message}`;
   return { severity: "error", summary: "Failed to download module", detail, subject: call.range };
 }
 

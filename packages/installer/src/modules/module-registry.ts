@@ -102,7 +102,7 @@ export class ModuleRegistry {
     const answer = await this.#hosts.ask(hostname, url);
     if (!isHttpProblem(answer)) return answer;
     // The reference tools name the whole address here, and only the host when they ask for providers.
-    const message = answer.status === undefined ? answer.message : answer.message.replace(/\S+$/, url.href);
+    const message = answer.status === undefined ? answer.message : answer.message.replace(/\S+$/, () => url.href);
     return fetchProblem(registryProblem({ ...answer, message }, this.#hosts.dialect));
   }
 }

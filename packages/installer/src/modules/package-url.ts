@@ -1,10 +1,13 @@
+import { compareStrings } from "@landform/cty";
+
 /** Where a package is fetched from. Parameters are apart: some of them are for us, not for the server. */
 export interface PackageUrl {
   /** In lower case, without its colon. */
   readonly scheme: string;
   /** What follows the scheme up to the query, escaped where it must be: `//host/path`. */
   readonly location: string;
-  readonly parameters: readonly (readonly [name: string, value: string])[];
+  /** Unescaped. `written` is the pair as the address has it, which a signed address depends on. */
+  readonly parameters: readonly (readonly [name: string, value: string, written?: string])[];
   /** Without its `#`; empty for none. */
   readonly fragment: string;
 }
@@ -25,10 +28,14 @@ export function parsePackageAddress(text: string): PackageAddress | undefined {
   const url = {
     scheme: scheme.toLowerCase(),
     location: escaped(location),
-    parameters: [...new URLSearchParams(query ?? "")],
+    parameters: (query ?? "").split("&").flatMap(parseParameter),
     fragment,
   };
   return { kind: kind ?? url.scheme, url };
+}
+
+function parseParameter(written: string): PackageUrl["parameters"] {
+  return [...new URLSearchParams(`?${written}`)].map(([name, value]) => [name, value, written]);
 }
 
 /** The first of that name; empty when there is none. */
@@ -44,28 +51,28 @@ export function withParameter(url: PackageUrl, name: string, value: string): Pac
   return { ...url, parameters: [...url.parameters, [name, value]] };
 }
 
-/** Parameters are sorted by their names. */
+/** Parameters keep their order and their spelling. */
 export function formatPackageUrl({ scheme, location, parameters, fragment }: PackageUrl): string {
-  const query = new URLSearchParams(parameters.map(([name, value]): [string, string] => [name, value]));
-  query.sort();
-  const text = query.size === 0 ? "" : `?${query.toString()}`;
-  return `${scheme}:${location}${text}${fragment === "" ? "" : `#${fragment}`}`;
+  const query = parameters.map(([name, value, written]) => written ?? new URLSearchParams([[name, value]]).toString());
+  return `${scheme}:${location}${query.length === 0 ? "" : `?${query.join("&")}`}${fragment === "" ? "" : `#${fragment}`}`;
 }
 
-const secretParameters = new Set(["sshkey", "aws_access_key_id", "aws_access_key_secret", "aws_access_token"]);
-
-/** For messages: with `redacted` in the place of secrets. */
+/** For messages: parameters are sorted, as the reference tools show them, and secrets are hidden. */
 export function redactedUrl(url: PackageUrl): string {
-  const location = url.location.replace(/^(\/\/[^/@:]*):[^/@]*@/, "$1:redacted@");
-  const parameters = url.parameters.map(
-    ([name, value]) => [name, secretParameters.has(name) ? "redacted" : value] as const,
-  );
-  return formatPackageUrl({ ...url, location, parameters });
+  const parameters = url.parameters.toSorted(([a], [b]) => compareStrings(a, b));
+  return redactedAddress(formatPackageUrl({ ...url, parameters }));
+}
+
+/** An address with `redacted` in place of its password and its secret parameters. */
+export function redactedAddress(address: string): string {
+  return address
+    .replace(/^([^/?]*\/\/[^/?:]*):[^/?]*@/, "$1:redacted@")
+    .replaceAll(/([?&](?:sshkey|aws_access_key_id|aws_access_key_secret|aws_access_token)=)[^&#]*/g, "$1redacted");
 }
 
 /** The host with its port; empty without. */
 export function hostOf({ location }: PackageUrl): string {
-  return /^\/\/(?:[^/@]*@)?([^/]*)/.exec(location)?.[1] ?? "";
+  return /^\/\/(?:[^/]*@)?([^/]*)/.exec(location)?.[1] ?? "";
 }
 
 /** Unescaped, as names of files and objects are. */
@@ -84,6 +91,9 @@ export function splitFileName(url: PackageUrl): { readonly directory: PackageUrl
   return { directory: { ...url, location: url.location.slice(0, slash) }, name: url.location.slice(slash + 1) };
 }
 
+/** A user name may be an e-mail address: only the last `@` ends the credentials, and Git needs the others escaped. */
 function escaped(location: string): string {
-  return location.replaceAll(/[^A-Za-z0-9$&+,/:;=@\-_.~!'()*%[\]]/gu, (character) => encodeURIComponent(character));
+  return location
+    .replace(/^\/\/[^/]*(?=@)/, (credentials) => credentials.replaceAll("@", "%40"))
+    .replaceAll(/[^A-Za-z0-9$&+,/:;=@\-_.~!'()*%[\]]/gu, (character) => encodeURIComponent(character));
 }

@@ -1,37 +1,44 @@
-import { once } from "node:events";
-import { Readable } from "node:stream";
+import type { Readable } from "node:stream";
+import type { Headers } from "tar-stream";
 import type { ArchiveEntry } from "./archive-entry.js";
+import { ArchiveLimits } from "./archive-limits.js";
 
-/** Go through a tar archive and hand each entry to `visit`, one after the other. Rejects where it is damaged. */
-export async function readTar(bytes: Readable, visit: (entry: ArchiveEntry) => Promise<void>): Promise<void> {
-  const { Parser } = await import("tar");
-  let failure: Error | undefined;
-  const fail = (error: unknown): void => {
-    failure ??= error instanceof Error ? error : new Error(String(error));
-  };
-  let visited = Promise.resolve();
-  const parser = new Parser({
-    onwarn: (code, message) => {
-      if (damage.has(code)) fail(new Error(`archive/tar: invalid tar header (${String(message)})`));
-    },
-    onReadEntry: (entry) => {
-      const isDirectory = entry.type === "Directory" || entry.type === "GNUDumpDir";
-      const read = () => Promise.resolve(Readable.from(entry, { objectMode: false }));
-      const work = visit({ name: entry.path, isDirectory, mode: (entry.mode ?? 0) & 0o777, read });
-      // The parser goes on when an entry is read; what nobody wants to read is thrown away.
-      visited = visited.then(() => work.catch(fail)).then(() => entry.resume());
-    },
+/** The entries of a tar archive. Throws where it is damaged, and before any entry that would exceed the limits. */
+export async function* readTar(bytes: Readable): AsyncGenerator<ArchiveEntry> {
+  const { default: tar } = await import("tar-stream");
+  // Latin-1 maps each byte to one character, so names in any encoding survive.
+  const entries = tar.extract({ filenameEncoding: "latin1", allowUnknownFormat: true });
+  const limits = new ArchiveLimits();
+  let failure: unknown;
+  entries.on("error", (error) => {
+    failure = error;
   });
-  parser.on("error", fail);
-  const ended = once(parser, "end");
-  for await (const chunk of bytes) {
-    if (!parser.write(Buffer.from(chunk))) await Promise.race([once(parser, "drain"), visited.then(() => undefined)]);
-    if (failure !== undefined) throw failure;
+  // The library's streams are not Node's: `pipeline` would wait forever for one that has already failed.
+  async function* contentOf(entry: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    try {
+      yield* entry;
+    } catch (error) {
+      throw failure ?? error;
+    }
   }
-  parser.end();
-  await ended;
-  await visited;
-  if (failure !== undefined) throw failure;
+  bytes.on("error", (error) => entries.destroy(error));
+  bytes.pipe(entries);
+  try {
+    for await (const entry of entries) {
+      const { type, mode = 0, size = 0 } = entry.header;
+      limits.add(size);
+      const fileKind = type === "symlink" || type === "link" ? "link" : "file";
+      const kind = type === "directory" ? type : fileKind;
+      yield { name: nameOf(entry.header), kind, mode: mode & 0o777, read: () => contentOf(entry) };
+      entry.resume();
+    }
+  } finally {
+    bytes.destroy();
+  }
 }
 
-const damage: ReadonlySet<string> = new Set(["TAR_BAD_ARCHIVE", "TAR_ABORT", "TAR_ENTRY_INVALID"]);
+/** A name from a pax header is always UTF-8. */
+function nameOf(header: Headers): Buffer {
+  const pax = "pax" in header ? header.pax : undefined;
+  return Buffer.from(header.name, typeof pax === "object" && pax !== null && "path" in pax ? "utf8" : "latin1");
+}

@@ -1,21 +1,50 @@
+import zlib from "node:zlib";
+import type { Entry, ZipFile } from "yauzl";
 import type { ArchiveEntry } from "./archive-entry.js";
+import { ArchiveLimits } from "./archive-limits.js";
 
-/** Go through a zip archive and hand each entry to `visit`, one after the other. Rejects where it is damaged. */
-export async function readZip(file: string, visit: (entry: ArchiveEntry) => Promise<void>): Promise<void> {
+/** The entries of a zip archive. Throws where it is damaged, and before the first entry if it declares too much. */
+export async function* readZip(file: string): AsyncGenerator<ArchiveEntry> {
   const { openPromise } = await import("yauzl");
-  const archive = await openPromise(file, { lazyEntries: true, autoClose: false }).catch((error: unknown) => {
+  // The library would read a name without the UTF-8 flag, as the zip of macOS writes it, as code page 437.
+  const options = { lazyEntries: true, autoClose: false, decodeStrings: false };
+  const archive = await openPromise(file, options).catch((error: unknown) => {
     throw new Error("zip: not a valid zip file", { cause: error });
   });
   try {
+    const limits = new ArchiveLimits();
+    const entries: Entry[] = [];
     for await (const entry of archive.eachEntry()) {
-      await visit({
-        name: entry.fileName,
-        isDirectory: entry.fileName.endsWith("/"),
-        mode: (entry.externalFileAttributes >>> 16) & 0o777,
-        read: () => archive.openReadStreamPromise(entry),
-      });
+      limits.add(entry.uncompressedSize);
+      entries.push(entry);
     }
+    for (const entry of entries) yield { ...describe(entry), read: () => contentOf(archive, entry) };
   } finally {
     archive.close();
   }
+}
+
+/** The codes of Unix and macOS in the "version made by" field. */
+const unixSystems: ReadonlySet<number> = new Set([3, 19]);
+const slash = 0x2f;
+const backslash = 0x5c;
+
+function describe({ fileNameRaw, versionMadeBy, externalFileAttributes }: Entry): Omit<ArchiveEntry, "read"> {
+  const isUnix = unixSystems.has(versionMadeBy >> 8);
+  const mode = externalFileAttributes >>> 16;
+  // Windows PowerShell separates directories with backslashes, which no name on that system can contain.
+  const name = isUnix ? fileNameRaw : Buffer.from(fileNameRaw.map((byte) => (byte === backslash ? slash : byte)));
+  const type = mode & 0o170000;
+  const isDirectory = name.at(-1) === slash || type === 0o040000 || (!isUnix && (externalFileAttributes & 0x10) !== 0);
+  const fileKind = type === 0o120000 ? "link" : "file";
+  return { name, mode: mode & 0o777, kind: isDirectory ? "directory" : fileKind };
+}
+
+async function* contentOf(archive: ZipFile, entry: Entry): AsyncGenerator<Buffer> {
+  let checksum = 0;
+  for await (const chunk of await archive.openReadStreamPromise(entry)) {
+    checksum = zlib.crc32(chunk, checksum);
+    yield chunk;
+  }
+  if (entry.crc32 !== 0 && checksum !== entry.crc32) throw new Error("zip: checksum error");
 }

@@ -2,14 +2,18 @@ declare module "seek-bzip" {
   interface ByteSource {
     readByte(): number;
     read(target: Uint8Array, start: number, length: number): number;
-    eof(): boolean;
   }
   interface ByteSink {
     writeByte(byte: number): void;
   }
-  const Bunzip: {
-    /** Throws for what is not bzip2. `multistream`: several files one after the other. */
-    decode(input: ByteSource, output: ByteSink, multistream: boolean): void;
-  };
-  export default Bunzip;
+  /** The steps of the library's `decode`, which itself cannot pause between blocks. Each throws on damaged data. */
+  export default class Bunzip {
+    /** Reads the header of a stream. */
+    constructor(input: ByteSource, output: ByteSink);
+    readonly reader: { read(bits: number): number };
+    readonly streamCRC: number;
+    /** False at the end of the stream, where its checksum follows. */
+    _init_block(): boolean;
+    _read_bunzip(): void;
+  }
 }

@@ -56,10 +56,17 @@ describe("expandSubdirectory", () => {
     ["*", { message: 'subdir "*" matches multiple paths' }],
     ["absent", { message: 'subdir "absent" not found' }],
     ["absent/*", { message: 'subdir "absent/*" not found' }],
+    ["iam-role", "iam-role"],
+    ["iam-*", "iam-role"],
+    ["iam[\\-_]role", "iam-role"],
+    ["v1.0 (a+b)$", "v1.0 (a+b)$"],
+    ["v1.? (a+b)\\$", "v1.0 (a+b)$"],
+    ["[z-ai]am-role", "iam-role"],
+    ["[a-]", { message: "syntax error in pattern" }],
     ["[", { message: "syntax error in pattern" }],
     ["a.b", { message: 'subdir "a.b" not found' }],
   ])("%s", async (subdirectory, want) => {
-    const directory = scratch(["modules/inner/main.tf", "other/main.tf", "axb/main.tf"]);
+    const directory = scratch(["modules/inner/main.tf", "other/main.tf", "axb/main.tf", "iam-role/a", "v1.0 (a+b)$/a"]);
     const found = await expandSubdirectory(directory, subdirectory);
     if (typeof want === "string") expect(found).toBe(want);
     else expect(found).toMatchObject(want);
@@ -147,11 +154,19 @@ describe("addresses of packages", () => {
     ["git::ssh://git@h:2/a.git?ref=x&depth=1", "ssh://git@h:2/a.git?depth=1&ref=x"],
     ["HTTPS://h/a b?b=2&a=1#frag", "https://h/a%20b?a=1&b=2#frag"],
     ["git::ext::sh -c x", "ext::sh%20-c%20x"],
+    ["https://a@b:p@ss@h/x", "https://a%40b:redacted@h/x"],
     ["https://u:p@h/x?sshkey=k", "https://u:redacted@h/x?sshkey=redacted"],
   ])("%s stands for %s", (address, want) => {
     const parsed = parsePackageAddress(address);
     expect(parsed && redactedUrl(parsed.url)).toBe(want);
-    if (!want.includes("redacted")) expect(parsed && formatPackageUrl(parsed.url)).toBe(want);
+  });
+
+  it.each([
+    ["https://h/./a?z=~&a=%7e*'&flag", "https://h/./a?z=~&a=%7e*'&flag"],
+    ["git::https://ann@example.test:p@h/a@b", "https://ann%40example.test:p@h/a@b"],
+  ])("%s is requested as %s", (address, want) => {
+    const parsed = parsePackageAddress(address);
+    expect(parsed && formatPackageUrl(parsed.url)).toBe(want);
   });
 
   it.each(["", "x", "foo::bar", "/x"])("%j is none", (address) => {

@@ -13,21 +13,23 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { gzipSync } from "node:zlib";
 import { expect, it, onTestFinished } from "vitest";
+import { tarOf, zipOf } from "../../../../tests/support/archives.js";
 import { archiveFormatOf } from "./archive-format.js";
 import { unpackArchive } from "./unpack-archive.js";
 
 const have = (program: string) => spawnSync(program, ["--version"]).error === undefined;
 
-it.each([
+it.for([
   { name: "a.zip", argv: ["zip", "-qry", "../a.zip", "."], link: "main.tf" },
   { name: "a.tar", argv: ["tar", "-cf", "../a.tar", "."], link: "" },
   { name: "a.tar.gz", argv: ["tar", "-czf", "../a.tar.gz", "."], link: "" },
   { name: "a.tgz", argv: ["tar", "-czf", "../a.tgz", "."], link: "" },
   { name: "a.tar.bz2", argv: ["tar", "-cjf", "../a.tar.bz2", "."], link: "" },
   { name: "a.tar.xz", argv: ["tar", "-cJf", "../a.tar.xz", "."], link: "" },
-])("unpacks $name as the reference tools do", async ({ name, argv: [program = "", ...argv], link }) => {
-  if (!have(program)) return;
+])("unpacks $name as the reference tools do", async ({ name, argv: [program = "", ...argv], link }, { skip }) => {
+  skip(!have(program), `${program} is not installed`);
   const directory = scratch();
   const source = path.join(directory, "source");
   mkdirSync(path.join(source, "modules/inner"), { recursive: true });
@@ -49,18 +51,54 @@ it.each([
 });
 
 it.each([
-  { name: "up.tar", bytes: () => tarOf("../../escaped", "x"), want: "entry contains '..': ../../escaped" },
-  { name: "inner.tar", bytes: () => tarOf("a/../../escaped", "x"), want: "entry contains '..': a/../../escaped" },
-  { name: "up.zip", bytes: () => zipOf("../escaped", "x"), want: "entry contains '..': ../escaped" },
-  { name: "absolute.zip", bytes: () => zipOf("/tmp/escaped", "x"), want: "entry contains '..': /tmp/escaped" },
-  { name: "empty.tar", bytes: () => Buffer.alloc(1024), want: /^archive\/tar: invalid tar header/ },
+  {
+    name: "up.tar",
+    bytes: () => tarOf([{ name: "../../escaped", content: "x" }]),
+    want: "entry contains '..': ../../escaped",
+  },
+  {
+    name: "inner.tar",
+    bytes: () => tarOf([{ name: "a/../../escaped", content: "x" }]),
+    want: "entry contains '..': a/../../escaped",
+  },
+  {
+    name: "up.zip",
+    bytes: () => zipOf([{ name: "../escaped", content: "x" }]),
+    want: "entry contains '..': ../escaped",
+  },
+  {
+    name: "damaged.zip",
+    bytes: () =>
+      Buffer.from(
+        zipOf([{ name: "a", content: "text" }])
+          .toString("latin1")
+          .replace("text", "test"),
+        "latin1",
+      ),
+    want: "zip: checksum error",
+  },
+  {
+    name: "understated.zip",
+    bytes: () => zipOf([{ name: "a", content: "x".repeat(5000), size: 1 }], { deflates: true }),
+    want: /^too many bytes/,
+  },
+  { name: "empty.tar", bytes: () => Buffer.alloc(1024), want: "empty archive: FILE" },
   { name: "nonsense.zip", bytes: () => Buffer.from("nonsense"), want: "zip: not a valid zip file" },
   { name: "nonsense.tgz", bytes: () => Buffer.from("nonsense"), want: "gzip: invalid header" },
   { name: "nonsense.tar", bytes: () => Buffer.alloc(4096, "n"), want: /^archive\/tar: invalid tar header/ },
   { name: "nonsense.tar.bz2", bytes: () => Buffer.from("nonsense"), want: /^Not bzip data/ },
   { name: "cut.tar.bz2", bytes: () => Buffer.from("BZh91AY&SY"), want: "unexpected EOF" },
   { name: "nonsense.txz", bytes: () => Buffer.from("nonsense".repeat(9)), want: /./ },
-  { name: "cut.tar", bytes: () => tarOf("a", "x".repeat(5000)).subarray(0, 2048), want: /./ },
+  {
+    name: "cut.tar",
+    bytes: () => tarOf([{ name: "a", content: "x".repeat(5000) }]).subarray(0, 2048),
+    want: "unexpected EOF",
+  },
+  {
+    name: "cut.tgz",
+    bytes: () => gzipSync(tarOf([{ name: "a", content: "x".repeat(500_000) }]), { level: 0 }).subarray(0, 300_000),
+    want: "unexpected EOF",
+  },
   {
     name: "one.gz",
     bytes: () => Buffer.from(""),
@@ -76,12 +114,41 @@ it.each([
   expect(existsSync(path.join(directory, "target/escaped"))).toBe(false);
 });
 
-it("keeps absolute names of tar archives inside", async () => {
+const latin1 = Buffer.from("café.txt", "latin1");
+const long = `${"é".repeat(70)}.txt`;
+
+it.each([
+  { file: "unflagged.zip", bytes: zipOf([{ name: "café.txt" }]), want: "café.txt" },
+  { file: "flagged.zip", bytes: zipOf([{ name: "日本.txt" }], { flagsUtf8: true }), want: "日本.txt" },
+  { file: "latin1.zip", bytes: zipOf([{ name: latin1 }]), want: latin1 },
+  { file: "backslash.zip", bytes: zipOf([{ name: "a\\b" }]), want: "a\\b" },
+  { file: "windows.zip", bytes: zipOf([{ name: "a\\b" }], { system: "windows" }), want: "a/b" },
+  { file: "absolute.zip", bytes: zipOf([{ name: "/inside/a" }]), want: "inside/a" },
+  { file: "absolute.tar", bytes: tarOf([{ name: "/inside/a" }]), want: "inside/a" },
+  { file: "latin1.tar", bytes: tarOf([{ name: latin1 }]), want: latin1 },
+  { file: "gnu.tar", bytes: tarOf([{ name: long }]), want: long },
+  { file: "pax.tar", bytes: tarOf([{ name: long }], "pax"), want: long },
+])("keeps the name in $file", async ({ file, bytes, want }) => {
   const directory = scratch();
-  const file = path.join(directory, "a.tar");
-  writeFileSync(file, tarOf("/etc/escaped", "x"));
-  expect(await unpack(file, path.join(directory, "target"))).toBeUndefined();
-  expect(readFileSync(path.join(directory, "target/etc/escaped"), "utf8")).toBe("x");
+  writeFileSync(path.join(directory, file), bytes);
+  expect(await unpack(path.join(directory, file), path.join(directory, "target"))).toBeUndefined();
+  expect(statSync(Buffer.concat([Buffer.from(`${directory}/target/`), Buffer.from(want)])).isFile()).toBe(true);
+});
+
+const gibibytes = 1024 ** 3;
+
+it.each([
+  {
+    file: "a.zip",
+    bytes: zipOf([{ name: "a" }, ...["b", "c"].map((name) => ({ name, size: 3 * gibibytes }))], { deflates: true }),
+  },
+  { file: "a.tar", bytes: tarOf([{ name: "a", size: 5 * gibibytes }]) },
+])("refuses $file by its declared size, before writing anything", async ({ file, bytes }) => {
+  const directory = scratch();
+  writeFileSync(path.join(directory, file), bytes);
+  const problem = await unpack(path.join(directory, file), path.join(directory, "target"));
+  expect(problem?.message).toMatch(/^archive larger than limit: it declares at least \d+ bytes/);
+  expect(readdirSync(path.join(directory, "target"))).toEqual([]);
 });
 
 function unpack(file: string, target: string) {
@@ -94,42 +161,4 @@ function scratch(): string {
   const directory = mkdtempSync(path.join(tmpdir(), "unpack-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   return directory;
-}
-
-/** One file, by the format's table of fields. */
-function tarOf(name: string, content: string): Buffer {
-  const header = Buffer.alloc(512);
-  header.write(name, 0);
-  header.write("0000644\0", 100);
-  header.write(`${content.length.toString(8).padStart(11, "0")}\0`, 124);
-  header.write("        0", 148);
-  header.write("ustar\u000000", 257);
-  const sum = header.reduce((total, byte) => total + byte, 0);
-  header.write(`${sum.toString(8).padStart(6, "0")}\0 `, 148);
-  const body = Buffer.alloc(Math.ceil(content.length / 512) * 512);
-  body.write(content);
-  return Buffer.concat([header, body, Buffer.alloc(1024)]);
-}
-
-/** One stored file; the checksum is that of nobody's reading. */
-function zipOf(name: string, content: string): Buffer {
-  const local = Buffer.alloc(30);
-  local.write("PK\u0003\u0004");
-  local.writeUInt16LE(20, 4);
-  local.writeUInt32LE(content.length, 18);
-  local.writeUInt32LE(content.length, 22);
-  local.writeUInt16LE(name.length, 26);
-  const central = Buffer.alloc(46);
-  central.write("PK\u0001\u0002");
-  central.writeUInt16LE(20, 6);
-  central.writeUInt32LE(content.length, 20);
-  central.writeUInt32LE(content.length, 24);
-  central.writeUInt16LE(name.length, 28);
-  const end = Buffer.alloc(22);
-  end.write("PK\u0005\u0006");
-  end.writeUInt16LE(1, 8);
-  end.writeUInt16LE(1, 10);
-  end.writeUInt32LE(46 + name.length, 12);
-  end.writeUInt32LE(30 + name.length + content.length, 16);
-  return Buffer.concat([local, Buffer.from(name + content), central, Buffer.from(name), end]);
 }

@@ -16,7 +16,7 @@ export async function unpackBytes(file: string, compression: Compression): Promi
       return packed.pipe(unpacked);
     }
     case "bzip2":
-      return Readable.from(await unpackBzip2(await readFile(file)), { objectMode: false });
+      return Readable.from(unpackBzip2(await readFile(file)), { objectMode: false });
     case "xz": {
       const { default: xz } = await import("xz-decompress");
       return Readable.from(new xz.XzReadableStream(webStream(file)), { objectMode: false });
@@ -36,15 +36,21 @@ function webStream(file: string): ReadableStream<Uint8Array> {
 }
 
 const chunkBytes = 1024 * 1024;
-const mostBytes = 1024 * 1024 * 1024;
 
-/** In one go: the library does not wait for input. */
-async function unpackBzip2(packed: Uint8Array): Promise<readonly Uint8Array[]> {
-  const { default: bzip2 } = await import("seek-bzip");
+/** One block at a time, so that memory stays small and an archive that is too large is refused early. */
+async function* unpackBzip2(packed: Uint8Array): AsyncGenerator<Uint8Array> {
+  const { default: Bunzip } = await import("seek-bzip");
   const source = new ByteSource(packed);
   const sink = new ByteSink();
-  bzip2.decode(source, sink, true);
-  return sink.end();
+  // Parallel compressors write several streams, one after the other.
+  do {
+    const stream = new Bunzip(source, sink);
+    while (stream._init_block()) {
+      stream._read_bunzip();
+      yield* sink.take();
+    }
+    if (stream.reader.read(32) >>> 0 !== stream.streamCRC) throw new Error("bzip2 data invalid: checksum mismatch");
+  } while (!source.eof());
 }
 
 class ByteSource {
@@ -82,13 +88,14 @@ class ByteSink {
     this.#chunk[this.#length++] = byte;
   }
 
-  end(): readonly Uint8Array[] {
-    return [...this.#full, this.#chunk.subarray(0, this.#length)];
+  /** What was written since the last call. */
+  take(): readonly Uint8Array[] {
+    this.#next();
+    return this.#full.splice(0);
   }
 
   #next(): void {
-    this.#full.push(this.#chunk);
-    if (this.#full.length * chunkBytes >= mostBytes) throw new Error(`archive larger than limit: ${mostBytes}`);
+    this.#full.push(this.#chunk.subarray(0, this.#length));
     this.#chunk = new Uint8Array(chunkBytes);
     this.#length = 0;
   }

@@ -32,13 +32,13 @@ export async function fetchPackage(found: ProviderPackage, options: FetchOptions
 }
 
 async function download(
-  { url, retries }: HttpArchive,
+  { url, path: target, retries }: HttpArchive,
   file: string,
   { http, dialect, env }: FetchOptions,
 ): Promise<void> {
   const authorization = await netrcAuthorization(url, env);
   const headers = authorization === undefined ? {} : { Authorization: authorization };
-  const answer = await http.send({ url, headers, retries });
+  const answer = await http.send({ url, ...(target !== undefined && { path: target }), headers, retries });
   if (isHttpProblem(answer)) throw new Error(unanswered(url, answer, dialect));
   if (answer.status !== 200) {
     discardBody(answer);

@@ -95,7 +95,8 @@ async function isIntact(directory: string, hashes: readonly string[], { hasher }
 }
 
 async function checkAgainstLock(location: PackageLocation, release: Release, request: InstallRequest): Promise<void> {
-  const hashes = release.lock?.hashes ?? [];
+  // A zh: hash is that of an archive, so it says nothing about a directory in an unpacked mirror.
+  const hashes = (release.lock?.hashes ?? []).filter((hash) => location.kind === "archive" || !hash.startsWith("zh:"));
   if (hashes.length === 0 || (await matchesHashes(location, hashes, request.hasher))) return;
   const { name } = request.dialect;
   const [kind, hint] =

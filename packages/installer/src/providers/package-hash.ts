@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { open, readdir, realpath, stat } from "node:fs/promises";
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import { openArchive } from "./archive.js";
+import { archivedFiles } from "./archive.js";
 import type { PackageLocation } from "./provider-package.js";
 
 /** One file of a package: its name relative to the package, with slashes, and the SHA-256 of its content in hex. */
@@ -49,18 +49,13 @@ async function directoryHash(directory: string): Promise<string> {
 }
 
 async function archiveContentHash(file: string): Promise<string> {
-  const archive = await openArchive(file);
-  try {
-    const files: FileDigest[] = [];
-    for await (const entry of archive.files()) {
-      const digest = createHash("sha256");
-      for await (const chunk of await entry.read()) digest.update(chunk);
-      files.push({ name: entry.name, sha256: digest.digest("hex") });
-    }
-    return hashOfFiles(files);
-  } finally {
-    archive.close();
+  const files: FileDigest[] = [];
+  for await (const entry of archivedFiles(file)) {
+    const digest = createHash("sha256");
+    for await (const chunk of entry.read()) digest.update(chunk);
+    files.push({ name: entry.name, sha256: digest.digest("hex") });
   }
+  return hashOfFiles(files);
 }
 
 /** The `zh:` hash of an archive: of the file itself. */

@@ -5,7 +5,7 @@ import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { makeDirectory } from "@landform/diagnostics/node";
 import { removingAtExit } from "../temporary-directory.js";
-import { openArchive } from "./archive.js";
+import { archivedFiles } from "./archive.js";
 import { filesOf, packageHash } from "./package-hash.js";
 import type { PackageLocation } from "./provider-package.js";
 
@@ -91,18 +91,13 @@ async function linkOrCopy(source: string, target: string): Promise<void> {
 
 /** Unpack a zip archive into a new directory. Links in it are refused: a package is plain files. */
 export async function unpackArchive(file: string, directory: string): Promise<void> {
-  const archive = await openArchive(file);
-  try {
-    await makeDirectory(directory);
-    for await (const entry of archive.files()) {
-      const target = path.join(directory, entry.name);
-      if (entry.isLink || !target.startsWith(directory + path.sep))
-        throw new Error(`the archive entry "${entry.name}" is not a plain file below the package`);
-      await makeDirectory(path.dirname(target));
-      await pipeline(await entry.read(), createWriteStream(target, { flags: "wx" }));
-      if (entry.mode !== 0) await chmod(target, entry.mode);
-    }
-  } finally {
-    archive.close();
+  await makeDirectory(directory);
+  for await (const entry of archivedFiles(file)) {
+    if (entry.kind === "link")
+      throw new Error(`the archive entry "${entry.name}" is not a plain file below the package`);
+    const target = path.join(directory, entry.name);
+    await makeDirectory(path.dirname(target));
+    await pipeline(entry.read(), createWriteStream(target, { flags: "wx" }));
+    if (entry.mode !== 0) await chmod(target, entry.mode);
   }
 }

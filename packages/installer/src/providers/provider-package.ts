@@ -33,6 +33,8 @@ interface SourceArchive {
 export interface HttpArchive {
   readonly kind: "remote";
   readonly url: URL;
+  /** The path and query as the source wrote them, which a signed address depends on. */
+  readonly path?: string;
   /** How often the download may be tried again. */
   readonly retries: number;
   /** How to tell that the archive is the right one; without it nobody knows. */

@@ -15,6 +15,11 @@ describe("tokenFor", () => {
     { hostname: "my-app.example.com", env: { "TF_TOKEN_my-app_example_com": "dash" }, want: "dash" },
     { hostname: "пример.example.com", env: { "TF_TOKEN_xn--e1afmkfd_example_com": "puny" }, want: "puny" },
     { hostname: "пример.example.com", env: { TF_TOKEN_xn____e1afmkfd_example_com: "puny" }, want: "puny" },
+    { hostname: "my-app.example.com", env: { TF_TOKEN_MY__APP_EXAMPLE_COM: "upper" }, want: "upper" },
+    { hostname: "my-app.example.com", env: { "TF_TOKEN_my-app.example.com": "dots" }, want: "dots" },
+    { hostname: "my-app.example.com", env: { TF_TOKEN_MY_APP_EXAMPLE_COM: "x" }, want: undefined },
+    { hostname: "пример.example.com", env: { TF_TOKEN_пример_example_com: "unicode" }, want: "unicode" },
+    { hostname: "app.example.com:8443", env: { "TF_TOKEN_app_example_com:8443": "port" }, want: "port" },
     { hostname: "other.example.com", env: { TF_TOKEN_app_example_com: "x" }, want: undefined },
     { hostname: "app.example.com:8443", env: { TF_TOKEN_app_example_com: "x" }, want: undefined },
   ])("$hostname with $env", async ({ hostname, env, want }) => {

@@ -41,11 +41,14 @@ export async function tokenFor(
   return helperToken(helper, asciiHost(hostname));
 }
 
-/** In the names of variables a dot is `_` and a dash may be `__`; international names are in punycode. */
+/** After the prefix, `__` stands for a hyphen and `_` for a dot. Any spelling of the host name counts; the last wins. */
 function environmentToken(hostname: string, env: Environment): string | undefined {
-  if (hostname.includes(":")) return undefined;
-  const dots = asciiHost(hostname).replaceAll(".", "_");
-  return env[`TF_TOKEN_${dots.replaceAll("-", "__")}`] || env[`TF_TOKEN_${dots}`] || undefined;
+  const prefix = "TF_TOKEN_";
+  const wanted = asciiHost(hostname);
+  const hostOf = (name: string) => asciiHost(name.slice(prefix.length).replaceAll("__", "-").replaceAll("_", "."));
+  return Object.entries(env).findLast(
+    ([name, token]) => token && name.startsWith(prefix) && hostOf(name) === wanted,
+  )?.[1];
 }
 
 export function asciiHost(hostname: string): string {

@@ -9,6 +9,7 @@ machine trap login no password no
 machine b.example
   login bob
   password other
+machine a.example:8443 login ann password port
 default login anyone password none
 `;
 
@@ -16,6 +17,8 @@ describe("netrcEntry", () => {
   it.each([
     { host: "a.example", want: { login: "alice", password: "secret" } },
     { host: "b.example", want: { login: "bob", password: "other" } },
+    { host: "a.example:8443", want: { login: "ann", password: "port" } },
+    { host: "a.example:81", want: { login: "alice", password: "secret" } },
     { host: "trap", want: { login: "anyone", password: "none" } },
   ])("$host", ({ host, want }) => {
     expect(netrcEntry(text, host)).toMatchObject(want);

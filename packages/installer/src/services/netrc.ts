@@ -1,19 +1,16 @@
 import path from "node:path";
 import process from "node:process";
-import { homeDirectory } from "@landform/system";
+import { type Environment, homeDirectory } from "@landform/system";
 import { readFileIfExists } from "../write-file.js";
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** What the user's `.netrc` says to show to the host of `url`, unless the address itself has a password. */
 export async function netrcAuthorization(url: URL, env: Environment): Promise<string | undefined> {
   if (url.username !== "" || url.password !== "") return undefined;
   const name = process.platform === "win32" ? "_netrc" : ".netrc";
   const home = homeDirectory(env);
-  const file = env.NETRC || (home && path.join(home, name));
-  if (!file) return undefined;
-  const text = await readFileIfExists(file).catch(() => undefined);
-  const entry = text === undefined ? undefined : netrcEntry(text, url.hostname);
+  const file = env.NETRC || (home === undefined ? undefined : path.join(home, name));
+  const text = file === undefined ? undefined : await readFileIfExists(file).catch(() => undefined);
+  const entry = text === undefined ? undefined : netrcEntry(text, url.host);
   if (entry === undefined) return undefined;
   return `Basic ${Buffer.from(`${entry.login}:${entry.password}`).toString("base64")}`;
 }
@@ -23,10 +20,11 @@ interface NetrcEntry {
   readonly password: string;
 }
 
-/** Of the host, else the default one. */
-export function netrcEntry(text: string, hostname: string): NetrcEntry | undefined {
+/** The entry for the host with its port, else for the host alone, else the default entry. */
+export function netrcEntry(text: string, host: string): NetrcEntry | undefined {
   // A macro ends with an empty line and has commands that look like entries.
   const words = text
+    .replaceAll("\r\n", "\n")
     .replaceAll(/^macdef.*(?:\n.+)*/gm, "")
     .replaceAll(/^\s*#.*$/gm, "")
     .split(/\s+/);
@@ -38,5 +36,6 @@ export function netrcEntry(text: string, hostname: string): NetrcEntry | undefin
     else if (words[index] === "login" && last !== undefined) last.login = words[++index] ?? "";
     else if (words[index] === "password" && last !== undefined) last.password = words[++index] ?? "";
   }
-  return entries.find(({ host }) => host === hostname) ?? entries.find(({ host }) => host === undefined);
+  const entryFor = (name: string | undefined) => entries.find((entry) => entry.host?.toLowerCase() === name);
+  return entryFor(host) ?? entryFor(host.replace(/:\d+$/, "")) ?? entryFor(undefined);
 }

@@ -1,3 +1,4 @@
+import { escapeRegExp } from "@landform/diagnostics";
 import type { Dialect } from "@landform/hcl";
 import { type FileAccess, isFileProblem } from "./file-access.js";
 
@@ -198,7 +199,7 @@ function parseSegment(step: string, dialect: Dialect): Segment | undefined {
       if (character === "\\") position++;
       if (position >= step.length) return undefined;
       const point = String.fromCodePoint(step.codePointAt(position) ?? 0);
-      source += escapeForRegExp(point);
+      source += escapeRegExp(point);
       position += point.length - 1;
     }
   }
@@ -214,12 +215,7 @@ function classSource(content: string, dialect: Dialect): string | undefined {
   for (const [text, first = "", , last] of members) {
     if (text === "-" || (last === undefined && text.endsWith("\\"))) return undefined;
     if (last !== undefined && (last.codePointAt(0) ?? 0) < (first.codePointAt(0) ?? 0)) continue;
-    source += escapeForRegExp(first) + (last === undefined ? "" : `-${escapeForRegExp(last)}`);
+    source += escapeRegExp(first) + (last === undefined ? "" : `-${escapeRegExp(last)}`);
   }
   return source === "" ? (isNegated ? "." : "[^\\s\\S]") : `[${isNegated ? "^" : ""}${source}]`;
-}
-
-/** By its code point: which other escapes are right depends on whether it stands in a class. */
-function escapeForRegExp(character: string): string {
-  return `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`;
 }

@@ -1,5 +1,5 @@
 import type { Resource } from "@landform/addrs";
-import { memoize } from "@landform/diagnostics";
+import { escapeRegExp, memoize } from "@landform/diagnostics";
 
 /** How hard to push the resources that match a pattern. For each setting, the last matching limit that has it counts. */
 export interface ResourceLimit {
@@ -26,5 +26,5 @@ export function limitFor(
 
 const matcherOf = memoize(({ pattern }: ResourceLimit): RegExp => {
   const literals = (pattern.includes(".") ? pattern : `${pattern}.*`).split(/\*+/);
-  return new RegExp(`^${literals.map((text) => text.replaceAll(/[$()+.?[\\\]^{|}]/g, "\\$&")).join("[^.]*")}$`);
+  return new RegExp(`^${literals.map(escapeRegExp).join("[^.]*")}$`);
 });

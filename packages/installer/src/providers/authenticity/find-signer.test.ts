@@ -13,7 +13,10 @@ let count = 0;
 /** Run GnuPG on the first day of a year. */
 function gpg(year: number, args: readonly string[], input: string | Buffer = ""): Buffer {
   const options = ["--homedir", home, "--batch", "--pinentry-mode", "loopback", "--passphrase", ""];
-  return execFileSync("gpg", [...options, "--faked-system-time", `${year}0101T000000!`, ...args], { input, stdio: "pipe" });
+  return execFileSync("gpg", [...options, "--faked-system-time", `${year}0101T000000!`, ...args], {
+    input,
+    stdio: "pipe",
+  });
 }
 
 /** A key made in 2015. */

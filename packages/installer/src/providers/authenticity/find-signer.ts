@@ -40,7 +40,11 @@ const types = openpgp.enums.signature;
 /** SHA-1 is accepted, as in Terraform and OpenTofu. MD5 and RIPEMD-160 are not. */
 const config = { ...openpgp.config, rejectMessageHashAlgorithms: openpgp.config.rejectHashAlgorithms };
 
-async function checkSignature(data: Uint8Array, packet: openpgp.SignaturePacket, key: openpgp.Key): Promise<SignerSearch> {
+async function checkSignature(
+  data: Uint8Array,
+  packet: openpgp.SignaturePacket,
+  key: openpgp.Key,
+): Promise<SignerSearch> {
   const [issuer] = key.getKeys(packet.issuerKeyID);
   if (issuer === undefined) return { kind: "unknown" };
   const primary = await primaryStanding(key);
@@ -62,7 +66,11 @@ interface Standing {
 }
 
 /** Taken from the primary user ID, preferring one that is not revoked. Undefined if no user ID is certified. */
-async function primaryStanding({ keyPacket: key, users, revocationSignatures }: openpgp.Key): Promise<Standing | undefined> {
+async function primaryStanding({
+  keyPacket: key,
+  users,
+  revocationSignatures,
+}: openpgp.Key): Promise<Standing | undefined> {
   const identities: Standing[] = [];
   for (const user of users.filter(({ userID }) => userID !== null)) {
     const data = { key, userID: user.userID };
@@ -86,7 +94,8 @@ async function subkeyStanding(subkey: openpgp.Subkey): Promise<Standing | undefi
   const data = { key, bind: subkey.keyPacket };
   const selfSignature = await newestValid(subkey.bindingSignatures, key, types.subkeyBinding, data);
   const consent = selfSignature?.embeddedSignature;
-  if (!selfSignature || !consent || !(await isValid(consent, subkey.keyPacket, types.keyBinding, data))) return undefined;
+  if (!selfSignature || !consent || !(await isValid(consent, subkey.keyPacket, types.keyBinding, data)))
+    return undefined;
   const revocation = await newestValid(subkey.revocationSignatures, key, types.subkeyRevocation, data);
   return { selfSignature, isRevoked: revocation !== undefined };
 }

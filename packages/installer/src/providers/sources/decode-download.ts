@@ -1,14 +1,15 @@
+import { type LiteralUrl, resolveLiteralUrl } from "@landform/http";
 import type { Platform } from "../platform.js";
 import type { PlatformHashes, SigningKey } from "../provider-package.js";
 import { type JsonObject, jsonObject, objectsIn, textIn, textsIn } from "./json-document.js";
 
 /** What a registry says of one package. */
 export interface Download {
-  readonly url: URL;
+  readonly url: LiteralUrl;
   readonly filename: string;
   readonly sha256: string;
-  readonly sumsUrl: URL;
-  readonly signatureUrl: URL;
+  readonly sumsUrl: LiteralUrl;
+  readonly signatureUrl: LiteralUrl;
   readonly keys: readonly SigningKey[];
   /** Newer registries tell the hashes of all packages of the release. */
   readonly packages: ReadonlyMap<Platform, PlatformHashes>;
@@ -41,11 +42,9 @@ export function decodeDownload(
   return { url, filename: textIn(document, "filename"), sha256, sumsUrl, signatureUrl, keys, packages };
 }
 
-function addressIn(document: JsonObject, name: string, base: URL): URL | undefined {
-  const text = textIn(document, name);
-  if (!URL.canParse(text, base.href)) return undefined;
-  const url = new URL(text, base);
-  return url.protocol === "http:" || url.protocol === "https:" ? url : undefined;
+function addressIn(document: JsonObject, name: string, base: URL): LiteralUrl | undefined {
+  const address = resolveLiteralUrl(textIn(document, name), base);
+  return address?.url.protocol === "http:" || address?.url.protocol === "https:" ? address : undefined;
 }
 
 function packagesIn(document: JsonObject): ReadonlyMap<Platform, PlatformHashes> | string {

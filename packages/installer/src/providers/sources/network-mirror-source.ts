@@ -1,5 +1,5 @@
 import { formatProvider, formatVersion, type Provider, parseVersion, type Version } from "@landform/addrs";
-import { discardBody, isHttpProblem, readBytes } from "@landform/http";
+import { discardBody, isHttpProblem, readBytes, resolveLiteralUrl } from "@landform/http";
 import { registryProblem, type ServiceHosts } from "../../services/service-hosts.js";
 import type { Platform } from "../platform.js";
 import type { ProviderPackage } from "../provider-package.js";
@@ -77,14 +77,14 @@ export function networkMirrorSource({ url, hosts, retries, trustsAllHashes }: Ne
       const archive = jsonObject(archives?.get(platform));
       if (archive === undefined) return { kind: "noPlatform", platform };
       const relative = textIn(archive, "url");
-      if (!URL.canParse(relative, answer.url.href))
-        return queryFailed(provider, `provider mirror returned invalid URL "${relative}"`);
+      const address = resolveLiteralUrl(relative, answer.url);
+      if (address === undefined) return queryFailed(provider, `provider mirror returned invalid URL "${relative}"`);
       const hashes = textsIn(archive, "hashes");
       const others = trustsAllHashes ? hashesOfOthers(archives, platform) : [];
       const check = hashes.length + others.length === 0 ? undefined : ({ kind: "hashes", hashes, others } as const);
       const location = {
         kind: "remote",
-        url: new URL(relative, answer.url),
+        ...address,
         retries,
         ...(check && { check }),
       } as const;

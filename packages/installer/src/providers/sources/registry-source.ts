@@ -1,5 +1,5 @@
 import { formatProvider, formatVersion, type Provider, parseVersion, type Version } from "@landform/addrs";
-import { discardBody, isHttpProblem, readBytes } from "@landform/http";
+import { discardBody, isHttpProblem, type LiteralUrl, readBytes } from "@landform/http";
 import { serviceUrl } from "../../services/discover-services.js";
 import { registryProblem, type ServiceHosts } from "../../services/service-hosts.js";
 import type { Platform } from "../platform.js";
@@ -62,7 +62,7 @@ export class RegistrySource implements PackageSource {
       return this.#queryFailed(provider, `failed to retrieve cryptographic signature for provider: ${signature}`);
     const { url, filename, sha256, keys, packages } = download;
     const check = { kind: "signedSums", filename, sha256, sums, signature, keys, packages } as const;
-    const location = { kind: "remote", url, retries: this.#retries, check } as const;
+    const location = { kind: "remote", ...url, retries: this.#retries, check } as const;
     return { provider, version, platform, location };
   }
 
@@ -140,8 +140,8 @@ export class RegistrySource implements PackageSource {
   }
 
   /** Of the release's checksums. Why not, in a text. */
-  async #readFile(url: URL): Promise<Buffer | string> {
-    const answer = await this.#hosts.http.send({ url, ...this.#hosts.limits });
+  async #readFile(address: LiteralUrl): Promise<Buffer | string> {
+    const answer = await this.#hosts.http.send({ ...address, ...this.#hosts.limits });
     if (isHttpProblem(answer)) return registryProblem(answer, this.#hosts.dialect);
     if (answer.status !== 200) {
       discardBody(answer);

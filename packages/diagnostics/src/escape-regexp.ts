@@ -1,0 +1,5 @@
+/** The source of a pattern that matches exactly `text`: in a character class or outside, with any flags. */
+export function escapeRegExp(text: string): string {
+  // A backslash before a hyphen is valid only in a class under the `u` flag, so punctuation is written by its code.
+  return text.replaceAll(/[!-/:-@[-^`{-~]/g, (character) => `\\x${character.charCodeAt(0).toString(16)}`);
+}
