@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { type EncryptionProblem, isEncryptionProblem, type StateEncryption } from "@landform/state";
 import { encryptionProblem, seal, unseal } from "@landform/state/encryption";
 
-/** Keeps the lines of one journal from others' eyes, at once: nothing may wait between a line and what it tells of. */
+/** Encrypts the lines of one journal. It is synchronous, because a record must be written before its call starts. */
 export interface JournalCipher {
   /** The key of the lines, encrypted as states are; stands in the journal. */
   readonly lockedKey: string;
@@ -17,6 +17,8 @@ export interface JournalEncryption {
   newCipher(): Promise<JournalCipher | EncryptionProblem | undefined>;
   /** For a journal with this locked key in it. */
   cipherFor(lockedKey: string): Promise<JournalCipher | EncryptionProblem>;
+  /** Whether an unencrypted state would be accepted, and so an unencrypted journal. */
+  readonly acceptsPlain?: () => Promise<boolean>;
 }
 
 /** Journals whose keys are encrypted as states are. */
@@ -36,8 +38,11 @@ export function encryptJournals(states: StateEncryption): JournalEncryption {
       const bytes = Buffer.from(typeof key === "string" ? key : "", "base64");
       return bytes.length === 32 ? cipherWith(bytes, lockedKey) : encryptionProblem("there is no key in it");
     },
+    acceptsPlain: async () => !isEncryptionProblem(await states.decrypt(Buffer.from(plainState))),
   };
 }
+
+const plainState = '{"version":4,"terraform_version":"1.0.0","serial":0,"lineage":""}';
 
 function cipherWith(key: Uint8Array, lockedKey: string): JournalCipher {
   return {

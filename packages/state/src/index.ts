@@ -1,11 +1,15 @@
 export { checkImport } from "./check-import.js";
 export { newDeposedKey } from "./deposed-key.js";
 export { formatIdentities } from "./format-identities.js";
+export { isStateConflict } from "./guarded-writer.js";
 export type { ApplyJournal, ObjectChange, ProviderOperation } from "./journal/apply-journal.js";
-export { formatJournalRecord, type JournalRecord } from "./journal/journal-record.js";
+export type { CarriedJournal, CarriedRun, Heartbeat, OpenOperation } from "./journal/carried-journal.js";
+export { readHeartbeat } from "./journal/carried-journal-json.js";
+export { formatJournalRecord, type JournalRecord, journaledName, journalPosition } from "./journal/journal-record.js";
 export { moveRecords } from "./journal/move-records.js";
 export { readJournal } from "./journal/read-journal.js";
-export { type OpenOperation, type Replay, replayJournal } from "./journal/replay-journal.js";
+export { mayHaveCreated, reconcileJournal } from "./journal/reconcile-journal.js";
+export { type Replay, replayJournal, replayRecords } from "./journal/replay-journal.js";
 export { indentJson } from "./json-layout.js";
 export { describeLock, formatLockInfoJson, type LockInfo, parseLockInfoJson } from "./lock-info.js";
 export { isMoveRefusal, type MovedInState, type MoveRefusal, moveInState } from "./move-in-state.js";
@@ -42,6 +46,7 @@ export { acquireStateLock, type LockOptions, releaseStateLock } from "./state-lo
 export { StateManager } from "./state-manager.js";
 export {
   type LockAttempt,
+  type LockStatus,
   maxSideObjectBytes,
   type SideObjects,
   type SnapshotDetails,

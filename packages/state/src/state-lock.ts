@@ -45,7 +45,7 @@ export async function releaseStateLock(
 async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOptions): Promise<LockAttempt> {
   const ended = timeoutSignal(options.timeoutMs, options.signal);
   for (let delayMs = firstDelayMs; ; ) {
-    const attempt = await locking.tryLock(info);
+    const attempt = await tryOnce(locking, info);
     if (attempt.kind !== "held") return attempt;
     if (attempt.retryNow === true) continue;
     const mayBeReleased = attempt.retryLater ?? Boolean(attempt.holder?.id);
@@ -53,6 +53,22 @@ async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOpti
     if (!(await sleepUnlessEnded(delayMs, ended))) return attempt;
     delayMs = Math.min(delayMs * 2, longestDelayMs);
   }
+}
+
+/** If the answer to a lock request is lost, the run holds a lock that its store does not know of. Release it and retry. */
+async function tryOnce(locking: StateLocking, info: LockInfo): Promise<LockAttempt> {
+  const attempt = await locking.tryLock(info);
+  if (attempt.kind === "locked") return attempt;
+  const holder = attempt.kind === "held" ? attempt.holder : await currentHolder(locking);
+  // Some stores replace the ID with their own.
+  const isOwn = holder !== undefined && (holder.id === info.id || holder.info.includes(info.id));
+  if (!isOwn || (await locking.unlock(holder.id)).kind !== "unlocked") return attempt;
+  return locking.tryLock(info);
+}
+
+async function currentHolder(locking: StateLocking): Promise<LockInfo | undefined> {
+  const result = await locking.holder?.();
+  return result?.kind === "done" ? result.value : undefined;
 }
 
 async function withSlowNotice<T>(onSlow: (() => void) | undefined, work: () => Promise<T>): Promise<T> {

@@ -152,7 +152,7 @@ describe("StateManager", () => {
       const { store, manager } = await opened();
       store.content = Buffer.from(stored);
       manager.setState(stateWith("new"));
-      expect((await manager.persist()).map(({ summary: text }) => text)).toEqual(["Failed to save state"]);
+      expect((await manager.persist()).map(({ summary: text }) => text)).toEqual(["State changed during the run"]);
       expect(store.log).toEqual([]);
     });
 

@@ -1,13 +1,16 @@
-import { type Diagnostic, hasErrors, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, type Log, silentLog } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { checkImport } from "./check-import.js";
-import { isEncryptedState, readStateFile } from "./read-state-file.js";
+import { GuardedWriter } from "./guarded-writer.js";
+import type { CarriedJournal } from "./journal/carried-journal.js";
+import { isEncryptedState } from "./read-state-file.js";
 import type { State, StateFile } from "./state.js";
 import { type EncryptionProblem, isEncryptionProblem, type StateEncryption } from "./state-encryption.js";
 import type { StateStore } from "./state-store.js";
 import { statesEqual } from "./states-equal.js";
+import { decodeSnapshot, encodeSnapshot, encryptionErrors } from "./stored-snapshot.js";
 import { emptyState } from "./working-state.js";
-import { formatStateFile, unstorableOutputs } from "./write-state-file.js";
+import { unstorableOutputs } from "./write-state-file.js";
 
 interface PersistOptions {
   /** The state and its serial come from another store; see `StateStore.writesUnchanged`. */
@@ -41,40 +44,68 @@ export class StateManager {
   /** The bytes of `#unsaved`, if they can serve as its backup: unencrypted, and written by this version. */
   #unsavedBytes: Uint8Array | undefined;
 
+  /** Only for stores that other machines reach. */
+  #guard: GuardedWriter | undefined;
+
   /** Without `encryption`, what is stored is in the clear. */
   constructor(store: StateStore, dialect: Dialect, log: Log = silentLog, encryption?: StateEncryption) {
     this.#store = store;
     this.#dialect = dialect;
     this.#log = log;
     this.#encryption = encryption;
+    this.#guard = this.#newGuard();
   }
 
   /** Read the latest snapshot and forget changes that are not persisted. On errors the state is empty. */
   async refresh(): Promise<readonly Diagnostic[]> {
     const { value: stored, diagnostics } = await this.#store.read();
-    const decrypted = stored && (await this.#decrypt(stored));
-    const read = decrypted?.value && readStateFile(decrypted.value, this.#dialect);
-    this.#stored = read?.value;
+    const read = await decodeSnapshot(stored, this.#dialect, this.#encryption);
+    this.#stored = read.value?.file;
+    this.#isOldEncryption = read.value?.isOldEncryption ?? false;
+    this.#guard = this.#newGuard(stored);
     this.#logRead();
     this.#isForced = false;
     this.#current = this.#stored;
     this.#unsaved = this.#stored;
     const isCurrent = this.#encryption === undefined && this.#stored?.terraformVersion === this.#dialect.version;
     this.#unsavedBytes = isCurrent && this.#store.writeBackup !== undefined ? stored : undefined;
-    return [...diagnostics, ...(decrypted?.diagnostics ?? []), ...(read?.diagnostics ?? [])];
+    return [...diagnostics, ...read.diagnostics];
   }
 
-  async #decrypt(stored: Uint8Array): Promise<WithDiagnostics<Uint8Array | undefined>> {
-    this.#isOldEncryption = false;
-    if (this.#encryption === undefined || stored.length === 0) return { value: stored, diagnostics: [] };
-    const decrypted = await this.#encryption.decrypt(stored);
-    if (isEncryptionProblem(decrypted)) return { value: undefined, diagnostics: encryptionErrors(decrypted) };
-    this.#isOldEncryption = !decrypted.isCurrent;
-    return { value: decrypted.plain, diagnostics: [] };
+  #newGuard(bytes?: Uint8Array): GuardedWriter | undefined {
+    if (this.#store.writesUnchanged) return undefined;
+    const decode = async (stored: Uint8Array) => (await decodeSnapshot(stored, this.#dialect, this.#encryption)).value?.file;
+    return new GuardedWriter(this.#store, decode, this.#stored && bytes && { file: this.#stored, bytes });
+  }
+
+  /** Name the apply that writes from now on, so that a snapshot recovered from its own journal is no conflict. */
+  setRun(id: string): void {
+    if (this.#guard !== undefined) this.#guard.run = id;
+  }
+
+  /** Errors if a shared store cannot be read, or another run has written to it since `refresh`. */
+  async checkUnchanged(): Promise<readonly Diagnostic[]> {
+    return this.#guard?.check() ?? [];
   }
 
   get state(): State {
     return this.#current?.state ?? emptyState;
+  }
+
+  /** The journal that the snapshot carries. It stays through changes of the state. */
+  get journal(): CarriedJournal | undefined {
+    return this.#current?.journal;
+  }
+
+  /** Change the carried journal; nothing is written before `persist`. */
+  setJournal(journal: CarriedJournal | undefined): void {
+    const isEmpty = (journal?.run ?? journal?.recovered) === undefined && journal?.unresolved.length === 0;
+    this.#current = { ...this.file(), journal: isEmpty ? undefined : journal };
+  }
+
+  /** The serial of the snapshot that was last read or written. */
+  get storedSerial(): number {
+    return this.#stored?.serial ?? 0;
   }
 
   /** Did the store have a snapshot? */
@@ -119,15 +150,13 @@ export class StateManager {
   async persist(options: PersistOptions = {}): Promise<readonly Diagnostic[]> {
     const { isCopy = false, raisesSerial = false, minimumSerial = 0, onWrite } = options;
     const file = this.file();
-    const differs = this.#stored === undefined || !statesEqual(file.state, this.#stored.state);
+    const differs = this.#stored === undefined || file.journal !== this.#stored.journal || !statesEqual(file.state, this.#stored.state);
     // Where the store is not written without need, another encryption is a change like any other.
     const changed = differs || raisesSerial || (this.#isOldEncryption && !this.#store.writesUnchanged);
     if (!changed && !this.#store.writesUnchanged && isSamePlace(file, this.#stored)) return [];
-    const others = await this.#madeByOthers();
-    if (others.length > 0) return others;
     const backupDiagnostics = await this.#backUpBefore(file);
     if (hasErrors(backupDiagnostics)) return backupDiagnostics;
-    const hasChanged = changed || (this.#stored !== undefined && this.#unsaved === undefined);
+    const hasChanged = changed || !this.#store.writesUnchanged || (this.#stored !== undefined && this.#unsaved === undefined);
     const serial = this.#isNextInHistory(file, changed, isCopy) ? file.serial + 1 : file.serial;
     const next = { ...file, serial: hasChanged ? Math.max(serial, minimumSerial) : serial };
     this.#log.trace?.(serialMessage(file, next));
@@ -135,7 +164,8 @@ export class StateManager {
     if (isEncryptionProblem(encrypted)) return encryptionErrors(encrypted);
     onWrite?.(next.serial);
     const isEncrypted = this.#encryption !== undefined && isEncryptedState(encrypted);
-    const diagnostics = await this.#store.write(encrypted, { file: next, isForced: this.#isForced, isEncrypted });
+    const diagnostics = await (this.#guard ?? this.#store).write(encrypted, { file: next, isForced: this.#isForced, isEncrypted });
+    if (typeof diagnostics === "number") return this.persist({ ...options, minimumSerial: diagnostics + 1 });
     // After an error too: when it is kept elsewhere then, it must be newer than what is stored.
     if (!hasErrors(diagnostics) || !this.#store.writesUnchanged) this.#current = next;
     if (hasErrors(diagnostics)) return diagnostics;
@@ -146,9 +176,8 @@ export class StateManager {
   }
 
   /** As it is stored: files on disk are laid out for people. */
-  async #encrypt(file: StateFile): Promise<Uint8Array | EncryptionProblem> {
-    const snapshot = Buffer.from(formatStateFile(file, "indented", this.#dialect));
-    return this.#encryption?.encrypt(snapshot, this.#store.writesUnchanged ? "indented" : "compact") ?? snapshot;
+  #encrypt(file: StateFile): Promise<Uint8Array | EncryptionProblem> {
+    return encodeSnapshot(file, this.#dialect, this.#encryption, this.#store.writesUnchanged ? "indented" : "compact");
   }
 
   #logRead(): void {
@@ -166,14 +195,6 @@ export class StateManager {
     return this.#store.writesUnchanged ? changed && !isCopy : true;
   }
 
-  /** Nobody else may have made the first snapshot meanwhile, in a place that others reach too. */
-  async #madeByOthers(): Promise<readonly Diagnostic[]> {
-    if (this.#stored !== undefined || this.#store.writesUnchanged) return [];
-    const { value, diagnostics } = await this.#store.read();
-    if (hasErrors(diagnostics)) return diagnostics;
-    return value === undefined || value.length === 0 ? [] : [madeMeanwhile];
-  }
-
   async #backUpBefore(file: StateFile): Promise<readonly Diagnostic[]> {
     const previous = this.#unsaved;
     if (previous === undefined || this.#store.writeBackup === undefined) return [];
@@ -188,17 +209,6 @@ export class StateManager {
     this.#unsavedBytes = undefined;
     return diagnostics;
   }
-}
-
-const madeMeanwhile: Diagnostic = {
-  severity: "error",
-  summary: "Failed to save state",
-  detail:
-    "Error saving state: someone else stored a state where there was none when this run began, so it was not overwritten.",
-};
-
-function encryptionErrors({ message, diagnostics }: EncryptionProblem): readonly Diagnostic[] {
-  return diagnostics ?? [{ severity: "error", summary: message, detail: "" }];
 }
 
 function serialMessage({ serial }: StateFile, next: StateFile): string {

@@ -38,6 +38,8 @@ export interface SnapshotDetails {
   /** The snapshot replaces the stored one whatever their lineages and serials are. */
   readonly isForced: boolean;
   readonly isEncrypted: boolean;
+  /** Aborted when the run has given up on this write, which must not be retried then. */
+  readonly signal?: AbortSignal;
 }
 
 /** `run`: evaluate the configuration against the state. `edit`: change the state other than by applying a plan. */
@@ -50,7 +52,11 @@ export interface StateLocking {
   unlock(id: string): Promise<UnlockResult>;
   /** Read the lock without changing it. The value is undefined if nobody holds it. */
   readonly holder?: () => Promise<StoreResult<LockInfo | undefined>>;
+  /** For stores without `holder`: check whether the lock that `tryLock` took is still held. */
+  readonly confirm?: () => Promise<LockStatus>;
 }
+
+export type LockStatus = "held" | "lost" | "unknown";
 
 /**
  * Small objects that belong to one workspace's state: the remote journal and the lock's heartbeat. Terraform and

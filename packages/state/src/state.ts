@@ -1,5 +1,6 @@
 import type { AbsProviderConfig, InstanceKey, ModuleInstance, Resource } from "@landform/addrs";
 import type { Path, Value } from "@landform/cty";
+import type { CarriedJournal } from "./journal/carried-journal.js";
 
 /** An immutable snapshot of the managed objects. A walk records its changes in a `WorkingState`. */
 export interface State {
@@ -84,4 +85,6 @@ export interface StateFile {
   readonly serial: number;
   readonly lineage: string;
   readonly state: State;
+  /** Read and written only by `StateManager`, so it is in no saved plan or `state pull`. */
+  readonly journal?: CarriedJournal | undefined;
 }

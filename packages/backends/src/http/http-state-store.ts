@@ -13,7 +13,9 @@ import {
   formatLockInfoJson,
   type LockAttempt,
   type LockInfo,
+  type LockStatus,
   parseLockInfoJson,
+  type SnapshotDetails,
   type StateLocking,
   type StateStore,
   type UnlockResult,
@@ -50,6 +52,10 @@ export class HttpStateStore implements StateStore {
   readonly #client: HttpClient;
   readonly #log: Log;
   #held: LockInfo | undefined;
+  /** The server has refused a repeated request for the held lock, so granting one means that the lock was gone. */
+  #refusesHolder = false;
+  /** Another run has the lock now. Many servers ignore the ID in an unlock request, and would release it. */
+  #isTaken = false;
 
   constructor(settings: HttpStateSettings, { dialect, env, log }: BackendContext) {
     this.#settings = settings;
@@ -57,7 +63,7 @@ export class HttpStateStore implements StateStore {
     this.#log = log;
     const { lock } = settings;
     if (lock !== undefined)
-      this.locking = { tryLock: (info) => this.#tryLock(lock, info), unlock: (id) => this.#unlock(id) };
+      this.locking = { tryLock: (info) => this.#tryLock(lock, info), unlock: (id) => this.#unlock(id), confirm: () => this.#confirm(lock) };
   }
 
   async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
@@ -71,9 +77,9 @@ export class HttpStateStore implements StateStore {
     return { value: bytes.length === 0 ? undefined : bytes, diagnostics: [] };
   }
 
-  async write(snapshot: Uint8Array): Promise<readonly Diagnostic[]> {
+  async write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]> {
     const { updateMethod: method } = this.#settings;
-    const answer = await this.#ask("upload state", { ...addressOf(this.#settings, this.#held), method }, snapshot);
+    const answer = await this.#ask("upload state", { ...addressOf(this.#settings, this.#held), method }, snapshot, details?.signal);
     if (typeof answer === "string") return [savingProblem(answer)];
     discardBody(answer);
     return [200, 201, 204].includes(answer.status) ? [] : [savingProblem(`HTTP error: ${answer.status}`)];
@@ -81,19 +87,41 @@ export class HttpStateStore implements StateStore {
 
   async #tryLock(call: HttpCall, info: LockInfo): Promise<LockAttempt> {
     this.#held = undefined;
+    let attempt = await this.#requestLock(call, info);
+    // Only a second request shows whether one without an answer took the lock.
+    if (attempt.kind === "failed" && this.#settings.retries.max === 0) attempt = await this.#requestLock(call, info);
+    const isOwn = attempt.kind === "locked" || (attempt.kind === "held" && attempt.holder?.id === info.id);
+    if (!isOwn) return attempt;
+    this.#held = info;
+    this.#isTaken = false;
+    return { kind: "locked", id: info.id, diagnostics: [] };
+  }
+
+  /** The protocol cannot read a lock, but a refused request for it names the holder. */
+  async #confirm(call: HttpCall): Promise<LockStatus> {
+    const held = this.#held;
+    if (held === undefined) return "unknown";
+    const attempt = await this.#requestLock(call, held);
+    if (attempt.kind === "locked") return this.#refusesHolder ? "lost" : "unknown";
+    if (attempt.kind === "failed" || !attempt.holder?.id) return "unknown";
+    this.#isTaken = attempt.holder.id !== held.id;
+    this.#refusesHolder = true;
+    return this.#isTaken ? "lost" : "held";
+  }
+
+  async #requestLock(call: HttpCall, info: LockInfo): Promise<LockAttempt> {
     const answer = await this.#ask("lock", call, Buffer.from(formatLockInfoJson(info)));
     if (typeof answer === "string") return { kind: "failed", message: answer };
-    if (answer.status === 409 || answer.status === 423) return heldBy(answer, info);
+    if (answer.status === 409 || answer.status === 423) return heldBy(answer);
     discardBody(answer);
     if (answer.status !== 200) return { kind: "failed", message: refusalOf(answer) };
-    this.#held = info;
     return { kind: "locked", id: info.id, diagnostics: [] };
   }
 
   async #unlock(id: string): Promise<UnlockResult> {
     const { unlock } = this.#settings;
     const held = this.#held;
-    if (unlock === undefined) return { kind: "unlocked" };
+    if (unlock === undefined || this.#isTaken) return { kind: "unlocked" };
     if (held !== undefined && held.id !== id)
       return { kind: "failed", message: `lock id "${id}" does not match existing lock`, holder: held };
     const body = formatLockInfoJson(held ?? { ...nobody, id });
@@ -106,7 +134,7 @@ export class HttpStateStore implements StateStore {
   }
 
   /** A text: why there is no answer. */
-  async #ask(what: string, call: HttpCall, body?: Uint8Array): Promise<HttpAnswer | string> {
+  async #ask(what: string, call: HttpCall, body?: Uint8Array, signal?: AbortSignal): Promise<HttpAnswer | string> {
     const { credentials, retries } = this.#settings;
     this.#log.debug?.(`Executing HTTP remote state request for: ${JSON.stringify(what)}`);
     const headers = {
@@ -114,7 +142,7 @@ export class HttpStateStore implements StateStore {
       ...(credentials !== undefined && { Authorization: `Basic ${Buffer.from(credentials).toString("base64")}` }),
       ...(body !== undefined && { "Content-Type": "application/json", "Content-MD5": md5(body) }),
     };
-    const answer = await withRetries(this.#client, { ...call, headers, ...(body && { body }) }, retries);
+    const answer = await withRetries(this.#client, { ...call, headers, signal, ...(body && { body }) }, retries);
     if (typeof answer === "string") return `Failed to ${what}: ${answer}`;
     this.#log.debug?.(`HTTP remote state request for ${JSON.stringify(what)} returned status code: ${answer.status}`);
     return answer;
@@ -138,13 +166,13 @@ function refusalOf({ status }: HttpAnswer): string {
 }
 
 /** The server's answer says who holds the lock. If that can't be told, it is worth while to try again all the same. */
-async function heldBy(answer: HttpAnswer, own: LockInfo): Promise<LockAttempt> {
+async function heldBy(answer: HttpAnswer): Promise<LockAttempt> {
   const bytes = await readBytes(answer);
   if (isHttpProblem(bytes))
-    return { kind: "held", message: "HTTP remote state already locked, failed to read body", holder: own };
+    return { kind: "held", message: "HTTP remote state already locked, failed to read body", retryLater: true };
   const holder = parseLockInfoJson(bytes.toString());
   return holder === undefined
-    ? { kind: "held", message: "HTTP remote state already locked, failed to unmarshal body", holder: own }
+    ? { kind: "held", message: "HTTP remote state already locked, failed to unmarshal body", retryLater: true }
     : { kind: "held", message: `HTTP remote state already locked: ID=${holder.id}`, holder };
 }
 

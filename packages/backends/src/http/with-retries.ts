@@ -26,7 +26,7 @@ export async function withRetries(
     const isProblem = isHttpProblem(outcome);
     if (!isProblem && !isBusy(outcome.status)) return outcome;
     if (!isProblem) discardBody(outcome);
-    if (attempts > max || (isProblem && !outcome.isTemporary)) {
+    if (attempts > max || request.signal?.aborted === true || (isProblem && !outcome.isTemporary)) {
       const cause = isProblem ? `: ${outcome.message}` : "";
       return `${request.method ?? "GET"} ${withoutPassword(request.url)} giving up after ${attempts} attempt(s)${cause}`;
     }

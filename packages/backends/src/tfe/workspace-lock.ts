@@ -1,5 +1,6 @@
 import { setTimeout } from "node:timers/promises";
-import type { LockAttempt, LockInfo, StateLocking, UnlockResult } from "@landform/state";
+import type { LockAttempt, LockInfo, LockStatus, StateLocking, UnlockResult } from "@landform/state";
+import { memberAt } from "../json-document.js";
 import { type ApiResource, textOf } from "./json-api.js";
 import { isTfeError } from "./tfe-client.js";
 import type { TfeConnection } from "./tfe-connection.js";
@@ -12,20 +13,27 @@ export class WorkspaceLock implements StateLocking {
   /** Set after a failed upload: the lock then stays, so that nobody plans from an outdated state. */
   isStateOutdated = false;
   readonly #connection: TfeConnection;
+  readonly #path: string;
   readonly #actions: string;
   readonly #id: string;
   #isHeld = false;
+  #isLost = false;
+  /** Unique to a run, and the only part of a lock that tells two runs of one user apart. */
+  #reason = "";
 
   constructor(workspace: ApiResource, connection: TfeConnection) {
     this.#connection = connection;
-    this.#actions = `workspaces/${workspace.id}/actions`;
+    this.#path = `workspaces/${workspace.id}`;
+    this.#actions = `${this.#path}/actions`;
     this.#id = `${connection.settings.organization}/${textOf(workspace, "name")}`;
   }
 
-  async tryLock({ who, operation }: LockInfo): Promise<LockAttempt> {
-    const reason = `Locked by landform (${who}, ${operation})`;
+  async tryLock({ id, who, operation }: LockInfo): Promise<LockAttempt> {
+    const reason = `Locked by landform (${who}, ${operation}, ${id})`;
+    this.#reason = reason;
     const response = await this.#connection.client.call("POST", `${this.#actions}/lock`, { reason });
-    if (!isTfeError(response)) {
+    // After a lost answer, the retry conflicts with the run's own lock.
+    if (!isTfeError(response) || (response.status === 409 && (await this.#status()) === "held")) {
       this.#isHeld = true;
       return { kind: "locked", id: this.#id, diagnostics: [] };
     }
@@ -33,9 +41,25 @@ export class WorkspaceLock implements StateLocking {
     return { kind: "held", message: `workspace already locked (lock ID: "${this.#id}")`, retryLater: true };
   }
 
+  readonly confirm = async (): Promise<LockStatus> => {
+    const status = await this.#status();
+    this.#isLost ||= status === "lost";
+    return status;
+  };
+
+  async #status(): Promise<LockStatus> {
+    const workspace = await this.#connection.client.resource("GET", this.#path);
+    if (isTfeError(workspace)) return "unknown";
+    if (memberAt(workspace.attributes, "locked") === false) return "lost";
+    const reason = textOf(workspace, "locked-reason");
+    if (reason === "") return "unknown";
+    return reason === this.#reason ? "held" : "lost";
+  }
+
   async unlock(id: string): Promise<UnlockResult> {
     if (id !== this.#id) return failed(`lock ID "${id}" does not match existing lock ID "${this.#id}"`);
     if (!this.#isHeld) return this.#forceUnlock();
+    if (this.#isLost) return { kind: "unlocked" };
     if (this.isStateOutdated)
       return failed(
         `the workspace stays locked because its state could not be uploaded. Run "force-unlock ${id}" before you push the state or try again.`,

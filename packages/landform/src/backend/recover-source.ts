@@ -1,10 +1,13 @@
 import { existsSync, renameSync } from "node:fs";
+import { LocalBackend } from "@landform/backends";
 import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
 import type { JournalEncryption } from "@landform/encryption";
 import type { Project } from "../project.js";
 import { journalBackend, journalPath, journalStatus } from "../state/find-journal.js";
-import { recoverJournal } from "../state/recover-journal.js";
-import { type Migration, openState, withLock } from "./migrate-states.js";
+import { HeldLock } from "../state/held-lock.js";
+import { hasRemoteJournal, listBatches, recoverState } from "../state/recover-state.js";
+import { recoverySettings } from "../state/recovery-settings.js";
+import { type Migration, openState } from "./migrate-states.js";
 
 /**
  * Recover the journals of killed applies into the source of a migration. Afterwards they could not be found, because
@@ -15,26 +18,48 @@ export async function recoverSource(
   project: Project,
   encryption: JournalEncryption | undefined,
 ): Promise<readonly Diagnostic[]> {
-  if (!existsSync(project.dataDirectory.journals)) return [];
-  const { from, dialect } = migration;
-  const listed = await from.backend.workspaces();
+  const { backend } = migration.from;
+  if (backend instanceof LocalBackend && !existsSync(project.dataDirectory.journals)) return [];
+  const listed = await backend.workspaces();
   if (hasErrors(listed.diagnostics)) return listed.diagnostics;
   const diagnostics: Diagnostic[] = [];
   for (const workspace of listed.value) {
-    const file = await journalPath({ ...project, workspace }, from.backend);
-    const status = journalStatus(file, dialect);
-    if (status === "none" || status === "active") continue;
-    // With `-reconfigure` or without a record of the backend, the source is local whichever backend was in use.
-    if (from.digest === undefined && journalBackend(file, dialect) !== undefined) continue;
-    const source = await openState(from, workspace, migration);
-    if (Array.isArray(source)) return [...diagnostics, ...source];
-    const result = await withLock(migration, source, "migration source state", async () => ({
-      diagnostics: await recoverJournal({ file, backend: from.digest }, source.manager, dialect, encryption),
-      isDeclined: false,
-    }));
-    diagnostics.push(...result.diagnostics);
+    diagnostics.push(...(await recoverWorkspace(migration, { ...project, workspace }, encryption)));
+    if (hasErrors(diagnostics)) break;
   }
   return diagnostics;
+}
+
+async function recoverWorkspace(migration: Migration, project: Project, encryption: JournalEncryption | undefined): Promise<readonly Diagnostic[]> {
+  const { from, dialect, lock } = migration;
+  const file = await journalPath(project, from.backend);
+  const status = journalStatus(file, dialect);
+  // With `-reconfigure` or without a record of the backend, the source is local whichever backend was in use.
+  const hasFile = status !== "none" && (from.digest !== undefined || journalBackend(file, dialect) === undefined);
+  if (status === "active" || (!hasFile && from.backend instanceof LocalBackend)) return [];
+  const source = await openState(from, project.workspace, migration);
+  // The migration reports a state that it needs and cannot read.
+  if (Array.isArray(source)) return hasFile ? source : [];
+  const { store, manager } = source;
+  const { sideObjects } = store;
+  if (!hasFile && !hasRemoteJournal(manager, await listBatches(sideObjects))) return [];
+  const diagnostics: Diagnostic[] = [];
+  const held = lock && (await HeldLock.acquire(store, {
+    ...lock,
+    dialect,
+    operation: "migration source state",
+    leaseMs: recoverySettings(project.env).value.leaseMs,
+    encryption: migration.encryption,
+    notify: (warning) => diagnostics.push(warning),
+  }));
+  if (held !== undefined && hasErrors(held.diagnostics)) return held.diagnostics;
+  diagnostics.push(...(await manager.refresh()));
+  if (!hasErrors(diagnostics)) {
+    const target = hasFile ? { file, backend: from.digest } : undefined;
+    const batches = await listBatches(sideObjects);
+    diagnostics.push(...(await recoverState({ manager, sideObjects, batches, target, dialect, encryption })));
+  }
+  return [...diagnostics, ...((await held?.value?.release()) ?? [])];
 }
 
 /** After the migration: a list of objects that may have been created follows its state to a local file with another name. */

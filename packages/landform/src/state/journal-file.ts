@@ -10,9 +10,8 @@ import {
   writeSync,
 } from "node:fs";
 import path from "node:path";
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { fileProblem } from "@landform/diagnostics";
 import type { JournalCipher } from "@landform/encryption";
-import type { ApplyJournal, ObjectChange, ProviderOperation } from "@landform/engine";
 import type { JournalRecord } from "@landform/state";
 import { JournalWriter } from "./journal-text.js";
 
@@ -20,33 +19,31 @@ import { JournalWriter } from "./journal-text.js";
 const ownerOnly = 0o600;
 
 /**
- * The journal of one run on disk. A record is with the operating system when a call returns, so nothing is lost when
- * this process dies; on its way to the disk, where a power failure finds it, it is a few milliseconds later.
+ * The journal of one run on disk. A record has reached the operating system when `append` returns, so it survives the
+ * process. It survives a power failure a few milliseconds later.
  */
-export class JournalFile implements ApplyJournal {
+export class JournalFile {
   readonly #file: string;
   readonly #header: readonly JournalRecord[];
   readonly #writer: JournalWriter;
-  readonly #open = new Set<string>();
+  readonly #onFailure: (problem: string) => void;
   /** An end adds nothing to the state, so it goes with the next record, or alone before the event loop goes on. */
   readonly #ends: JournalRecord[] = [];
   #areEndsDue = false;
   #descriptor: number | undefined;
-  #changes = 0;
   #isStopped = false;
   #isSyncing = false;
   #isSynced = true;
 
-  /** The file is created, starting with `header`, when the first record is written. It replaces an older journal. */
-  constructor(file: string, header: readonly JournalRecord[], cipher?: JournalCipher) {
+  /**
+   * The file is created, starting with `header`, when the first record is written. It replaces an older journal.
+   * Nothing is written after a failure.
+   */
+  constructor(file: string, header: readonly JournalRecord[], cipher: JournalCipher | undefined, onFailure: (problem: string) => void) {
     this.#file = file;
     this.#writer = new JournalWriter(cipher);
     this.#header = header;
-  }
-
-  /** The number of object changes so far. */
-  get changes(): number {
-    return this.#changes;
+    this.#onFailure = onFailure;
   }
 
   /** The file exists, but a failed write ended it early. */
@@ -54,24 +51,12 @@ export class JournalFile implements ApplyJournal {
     return this.#isStopped && this.#descriptor !== undefined;
   }
 
-  begin(operation: ProviderOperation): void {
-    this.#open.add(nameOf(operation));
-    this.#write({ kind: "begin", ...operation });
-  }
-
-  change({ address, deposedKey, object, provider, providerKey }: ObjectChange): void {
-    this.#changes++;
-    this.#write(
-      object === undefined
-        ? { kind: "gone", address, deposedKey }
-        : { kind: "object", address, deposedKey, object, provider: { config: provider, key: providerKey } },
-    );
-  }
-
-  end(operation: ProviderOperation): void {
-    const { address, deposedKey } = operation;
-    if (!this.#open.delete(nameOf(operation))) return;
-    this.#ends.push({ kind: "end", address, deposedKey });
+  append(record: JournalRecord): void {
+    if (record.kind !== "end") {
+      this.#write(record);
+      return;
+    }
+    this.#ends.push(record);
     if (this.#areEndsDue) return;
     this.#areEndsDue = true;
     process.nextTick(() => {
@@ -85,13 +70,10 @@ export class JournalFile implements ApplyJournal {
     if (this.#descriptor !== undefined) this.#write({ kind: "saving", serial });
   }
 
-  /**
-   * Delete the journal if the first `savedChanges` are all that happened. After a second interrupt, calls can still be
-   * running, or have finished while the state was being saved.
-   */
-  finish(savedChanges: number): void {
-    if (this.#descriptor === undefined || this.#open.size > 0 || this.#changes > savedChanges) return;
-    removeJournal(this.#file);
+  /** Stop writing, and delete the file if this run created it. */
+  remove(): void {
+    if (this.#descriptor !== undefined) removeJournal(this.#file);
+    this.#isStopped = true;
     this.close();
   }
 
@@ -103,10 +85,6 @@ export class JournalFile implements ApplyJournal {
     this.#isStopped = true;
   }
 
-  /**
-   * On a full disk or in a folder that is read-only the run goes on without a journal: it only helps when a run is
-   * killed, and what was done so far must still get into the state.
-   */
   #write(record?: JournalRecord): void {
     const records = this.#ends.splice(0);
     if (record !== undefined) records.push(record);
@@ -114,8 +92,9 @@ export class JournalFile implements ApplyJournal {
     try {
       this.#descriptor ??= createJournal(this.#file, this.#header, this.#writer);
       writeWhole(this.#descriptor, records.map((each) => this.#writer.format(each)).join(""));
-    } catch {
+    } catch (error) {
       this.#isStopped = true;
+      this.#onFailure(fileProblem(error, this.#file));
       return;
     }
     this.#isSynced = false;
@@ -138,10 +117,6 @@ export class JournalFile implements ApplyJournal {
 /** A record cut short ends what can be read of the journal, so nothing may follow it. */
 function writeWhole(descriptor: number, lines: string): void {
   if (writeSync(descriptor, lines) < Buffer.byteLength(lines)) throw new Error("the disk is full");
-}
-
-function nameOf({ address, deposedKey }: ProviderOperation): string {
-  return `${formatAbsResourceInstance(address)} ${deposedKey ?? ""}`;
 }
 
 /** The text of a journal that a killed run left; `undefined`: there is none. */

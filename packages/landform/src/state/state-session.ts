@@ -1,33 +1,23 @@
-import process from "node:process";
-import {
-  defaultWorkspace,
-  LocalBackend,
-  type LocalBackendOptions,
-  newLockInfo,
-  saveErroredState,
-} from "@landform/backends";
+import { defaultWorkspace, type LocalBackendOptions, saveErroredState } from "@landform/backends";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import type { Encryption, JournalCipher } from "@landform/encryption";
-import type { ApplyJournal } from "@landform/engine";
-import {
-  acquireStateLock,
-  moveRecords,
-  releaseStateLock,
-  type State,
-  type StateFile,
-  type StateLocking,
-  StateManager,
-  type StateStore,
-  type StateUse,
-} from "@landform/state";
+import { type ApplyJournal, isStateConflict, type State, type StateFile, StateManager, type StateStore, type StateUse } from "@landform/state";
 import { backendBlock } from "../backend/backend-block.js";
 import { backendDigest } from "../backend/backend-digest.js";
-import { createBackend, defaultSettings, openBackend, settingsInUse } from "../backend/open-backend.js";
+import { createBackend, defaultSettings, settingsInUse } from "../backend/open-backend.js";
 import type { Project } from "../project.js";
-import { type JournalStatus, journalPath, journalStatus } from "./find-journal.js";
-import { JournalFile, removeJournal } from "./journal-file.js";
-import { type JournalTarget, readReminder, recoverJournal, unreadJournal } from "./recover-journal.js";
+import { journalPath, journalStatus } from "./find-journal.js";
+import { HeldLock, lockLost } from "./held-lock.js";
+import { unreadJournal } from "./interrupted-run.js";
+import { removeJournal } from "./journal-file.js";
+import { type JournalTarget, readReminder } from "./recover-journal.js";
+import { carriedReminder, hasRemoteJournal, listBatches, recoverState } from "./recover-state.js";
+import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
+import { RunJournal } from "./run-journal.js";
+import { SnapshotWriter } from "./snapshot-writer.js";
+import { Watchdog, watchStore } from "./watch-store.js";
+
+export { type FoundLocking, findLocking } from "./find-locking.js";
 
 export interface StateOptions {
   /** `-state`, `-state-out`, `-backup`. */
@@ -46,27 +36,14 @@ export interface StateOptions {
   readonly signal?: AbortSignal;
   /** Called when locking or unlocking is slow enough to tell the user. */
   readonly onSlowLock?: () => void;
+  /**
+   * Called with warnings that must not wait for the end of a step, such as a backend that does not answer. Without it,
+   * they are among the diagnostics of `open`, `save` or `close`.
+   */
+  readonly onNotice?: (warning: Diagnostic) => void;
+  /** `false`: no journal file is read or written. */
+  readonly journal?: false;
 }
-
-/** A workspace's lock mechanism, for `force-unlock`. */
-export interface FoundLocking {
-  readonly locking: StateLocking;
-  /** The lock stays when the process that took it is gone. */
-  readonly outlivesProcess: boolean;
-}
-
-export async function findLocking(project: Project): Promise<WithDiagnostics<FoundLocking | undefined>> {
-  const backend = await openBackend(project);
-  if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics };
-  const { value: store, diagnostics } = await backend.value.open(project.workspace);
-  const problems = [...backend.diagnostics, ...diagnostics];
-  if (store === undefined) return { value: undefined, diagnostics: problems };
-  const { locking } = store;
-  if (locking === undefined) return { value: undefined, diagnostics: [...problems, noLocking] };
-  return { value: { locking, outlivesProcess: !(backend.value instanceof LocalBackend) }, diagnostics: problems };
-}
-
-const noLocking: Diagnostic = { severity: "error", summary: "Locking is disabled for this backend", detail: "" };
 
 /**
  * The result of a save. `stateJson` is set if the state could not be written anywhere, and must be shown to the user.
@@ -76,89 +53,70 @@ export interface SavedState {
   readonly stateJson?: string;
 }
 
+interface SessionParts {
+  readonly project: Project;
+  readonly options: StateOptions;
+  readonly settings: RecoverySettings;
+  readonly encryption: Encryption;
+  readonly store: StateStore;
+  readonly target: JournalTarget | undefined;
+}
+
 /**
  * The state of one run, locked from `open` to `close`. A state that the backend rejects is written to
  * `errored.tfstate`.
  */
 export class StateSession {
   readonly manager: StateManager;
-  readonly #encryption: Encryption;
+  readonly #parts: SessionParts;
   readonly #store: StateStore;
-  readonly #dialect: Dialect;
-  readonly #directory: string;
-  readonly #onSlowLock: (() => void) | undefined;
-  readonly #journalTarget: JournalTarget;
-  #journalCipher: JournalCipher | undefined;
-  #journal: JournalFile | undefined;
+  readonly #snapshots: SnapshotWriter;
+  /** Warnings that wait for the next result, because there is no `onNotice`. */
+  readonly #notices: Diagnostic[];
+  readonly #notify: Notify;
+  #lock: HeldLock | undefined;
+  #cipher: JournalCipher | undefined;
+  #journal: RunJournal | undefined;
+  /** The side objects can be listed, so a later run would find a journal in them. */
+  #hasSideObjects = false;
   #hasRecovered = false;
   /** The journal of another run that this session has not recovered. */
-  #unreadJournal: JournalStatus = "none";
+  #unreadJournal: "none" | "active" | "abandoned" = "none";
   #journalWarnings: readonly Diagnostic[] = [];
-  #lockId: string | undefined;
-  #writing: Promise<readonly Diagnostic[]> | undefined;
-  /** The last call of `save`, which follows all earlier ones. */
+  /** The last call of `save` since the current apply began. It follows all earlier ones. */
   #saving: Promise<SavedState> | undefined;
-  /** `save` has been called since the current apply began. */
-  #isFinal = false;
   #isClosed = false;
-  readonly #intervalMs: number;
-  readonly #signal: AbortSignal | undefined;
-  #lastWriteMs = 0;
-  #lastWriteEnd: number;
-  /** Makes the state as it is, of the last change that is not written yet. */
-  #latest: (() => State) | undefined;
-  /** Before the first change, and the changes since. */
-  #firstSerial = 0;
-  #changes = 0;
-  /** The serial of the last write, even if it failed. */
-  #attemptedSerial = 0;
-  #timer: NodeJS.Timeout | undefined;
 
-  private constructor(
-    store: StateStore,
-    journalTarget: JournalTarget,
-    encryption: Encryption,
-    project: Project,
-    options: StateOptions,
-  ) {
-    this.#encryption = encryption;
-    this.#store = store;
-    this.#dialect = project.dialect;
-    this.#directory = project.directory;
-    this.#onSlowLock = options.onSlowLock;
-    this.#intervalMs = persistIntervalMs(project.env);
-    this.#lastWriteEnd = store.writesUnchanged ? Number.NEGATIVE_INFINITY : performance.now();
-    this.#signal = options.signal;
-    options.signal?.addEventListener("abort", () => this.#hurry(), { once: true });
-    this.#journalTarget = journalTarget;
-    this.manager = new StateManager(store, project.dialect, project.log, encryption.state);
+  private constructor(parts: SessionParts, watchdog: Watchdog, notices: Diagnostic[]) {
+    const { project, options, settings, encryption, store } = parts;
+    const { dialect, log } = project;
+    this.#parts = parts;
+    this.#notices = notices;
+    this.#notify = notifier(options, notices);
+    const checkLock = async () => ((await this.#lock?.confirm()) === "lost" ? [lockLost] : []);
+    this.#store = store.writesUnchanged ? store : watchStore(store, watchdog, checkLock);
+    this.manager = new StateManager(this.#store, dialect, log, encryption.state);
+    this.#snapshots = new SnapshotWriter(this.manager, this.#store, { dialect, settings, notify: this.#notify, signal: options.signal });
   }
 
   static async open(project: Project, options: StateOptions): Promise<WithDiagnostics<StateSession | undefined>> {
+    const { value: settings, diagnostics: invalid } = recoverySettings(project.env);
+    if (invalid.length > 0) return { value: undefined, diagnostics: invalid };
     const encryption = await usableEncryption(project, options);
     if (encryption.value === undefined) return { value: undefined, diagnostics: encryption.diagnostics };
-    const isDetached = options.bypassesBackend === true && (backendBlock(project)?.type ?? "local") !== "local";
-    const settings = isDetached ? { value: defaultSettings(), diagnostics: [] } : await settingsInUse(project);
-    if (settings.value === undefined) return { value: undefined, diagnostics: settings.diagnostics };
-    const backend = await createBackend(settings.value, project, options.local);
-    if (backend.value === undefined) return { value: undefined, diagnostics: backend.diagnostics };
-    const store = await backend.value.open(isDetached ? defaultWorkspace : project.workspace);
-    if (store.value === undefined)
-      return { value: undefined, diagnostics: [...backend.diagnostics, ...store.diagnostics] };
-    const journal = { file: await journalPath(project, backend.value), backend: await backendDigest(settings.value) };
-    const session = new StateSession(store.value, journal, encryption.value, project, options);
-    const opening = [...store.diagnostics, ...(options.uses ?? []).flatMap((use) => session.checkUse(use))];
+    const notices: Diagnostic[] = [];
+    const watchdog = new Watchdog(settings.backendTimeoutMs, notifier(options, notices));
+    const opened = await openStore(project, options, watchdog);
+    if (opened.value === undefined) return { value: undefined, diagnostics: opened.diagnostics };
+    const parts = { project, options, settings, encryption: encryption.value, ...opened.value };
+    const session = new StateSession(parts, watchdog, notices);
+    const opening = [...opened.diagnostics, ...(options.uses ?? []).flatMap((use) => session.checkUse(use))];
     if (hasErrors(opening)) return { value: undefined, diagnostics: opening };
-    if (options.lock !== undefined)
-      project.log.trace?.(`backend/local: requesting state lock for workspace ${JSON.stringify(project.workspace)}`);
-    const lockProblems = await session.#lock(options);
+    const lockProblems = await session.#acquireLock();
     if (hasErrors(lockProblems)) return { value: undefined, diagnostics: lockProblems };
-    const readProblems = await session.manager.refresh();
-    // The backend's journal must not be replayed into another file.
-    const recovered = hasErrors(readProblems) || isDetached ? [] : await session.#recover(options);
-    const problems = [...encryption.diagnostics, ...opening, ...lockProblems, ...readProblems, ...recovered];
-    if (!hasErrors(problems)) return { value: session, diagnostics: problems };
-    return { value: undefined, diagnostics: [...readProblems, ...recovered, ...(await session.close())] };
+    const readProblems = await session.#read();
+    if (hasErrors(readProblems)) return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
+    return { value: session, diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems] };
   }
 
   /** An error if the workspace forbids this use, as one with remote execution does for local runs. */
@@ -169,28 +127,6 @@ export class StateSession {
   /** What the snapshot may lack according to a journal, which a session that only reads leaves alone. */
   get journalWarnings(): readonly Diagnostic[] {
     return this.#journalWarnings;
-  }
-
-  async #recover({ lock, writesUnlocked }: StateOptions): Promise<readonly Diagnostic[]> {
-    const status = journalStatus(this.#journalTarget.file, this.#dialect);
-    if (status === "none") return [];
-    if (status === "active" || (lock === undefined && writesUnlocked !== true)) {
-      this.#unreadJournal = status;
-      this.#journalWarnings =
-        status === "reminder"
-          ? await readReminder(this.#journalTarget, this.manager, this.#dialect, this.#encryption.journal)
-          : [unreadJournal("warning")];
-      return [];
-    }
-    const before = this.manager.serial;
-    const diagnostics = await recoverJournal(
-      this.#journalTarget,
-      this.manager,
-      this.#dialect,
-      this.#encryption.journal,
-    );
-    this.#hasRecovered = this.manager.serial !== before;
-    return diagnostics;
   }
 
   /**
@@ -208,176 +144,161 @@ export class StateSession {
 
   /** Call when the workspace has been deleted: its journal must not outlive it into another one of the same name. */
   discardJournal(): void {
-    removeJournal(this.#journalTarget.file);
+    if (this.#parts.target !== undefined) removeJournal(this.#parts.target.file);
   }
 
   /** Check the store and obtain the encryption keys before any change is made, so that neither can prevent saving it. */
   async prepareToSave(): Promise<readonly Diagnostic[]> {
     if (this.#isClosed) return [sessionClosed];
     if (this.#unreadJournal === "abandoned") return [unreadJournal("error")];
-    const problems = [...((await this.#store.checkWritable?.()) ?? []), ...(await this.#encryption.prepare())];
+    const problems = [...((await this.#parts.store.checkWritable?.()) ?? []), ...(await this.#parts.encryption.prepare())];
     if (hasErrors(problems)) return problems;
-    const cipher = await this.#encryption.journal?.newCipher();
+    const cipher = await this.#parts.encryption.journal?.newCipher();
     if (cipher !== undefined && "kind" in cipher)
       return cipher.diagnostics ?? [{ severity: "error", summary: "Failed to save state", detail: cipher.message }];
-    this.#journalCipher = cipher;
+    this.#cipher = cipher;
     return [];
   }
 
-  /**
-   * Begin an apply of a plan with `priorState`. Call `prepareToSave` first. Returns the journal for its changes, unless a
-   * concurrent run is using the file.
-   */
+  /** Begin an apply of a plan with `priorState`, and return the journal for its changes. Call `prepareToSave` first. */
   startApply(priorState: State): ApplyJournal | undefined {
-    const { lineage, serial, state } = this.manager.file();
-    this.#firstSerial = serial;
-    this.#changes = 0;
-    this.#isFinal = false;
-    if (this.#unreadJournal === "active") return undefined;
-    const { file, backend } = this.#journalTarget;
-    const header = [
-      { kind: "start", lineage, serial, pid: process.pid, backend } as const,
-      ...moveRecords(state, priorState),
-    ];
-    this.#journal = new JournalFile(file, header, this.#journalCipher);
+    this.#saving = undefined;
+    this.#journal = new RunJournal({
+      manager: this.manager,
+      snapshots: this.#snapshots,
+      priorState,
+      // A concurrent run is using the file.
+      target: this.#unreadJournal === "active" ? undefined : this.#parts.target,
+      isRemote: !this.#store.writesUnchanged,
+      sideObjects: this.#hasSideObjects ? this.#store.sideObjects : undefined,
+      lock: this.#lock,
+      cipher: this.#cipher,
+      settings: this.#parts.settings,
+      notify: this.#notify,
+    });
+    this.#snapshots.start(priorState, this.#journal);
     return this.#journal;
   }
 
   /** Schedule an intermediate snapshot. Writes are throttled, and `snapshot` is called when one starts. */
   checkpoint(snapshot: () => State): void {
-    // Abandoned work must not start a write beside the final one.
-    if (this.#isFinal || this.#isClosed) return;
-    this.#latest = snapshot;
-    if (this.#writing !== undefined || this.#timer !== undefined) return;
-    const waitMs = Math.max(this.#lastWriteEnd + this.#restMs() - performance.now(), this.#initialDelayMs());
-    if (waitMs <= 0) this.#writeLatest();
-    else if (Number.isFinite(waitMs)) this.#timer = setTimeout(() => this.#writeLatest(), waitMs);
-  }
-
-  /** OpenTofu raises the serial once in a short apply, which therefore gets no intermediate snapshot. */
-  #initialDelayMs(): number {
-    const isFirst = this.manager.serial === this.#firstSerial;
-    return isFirst && this.#dialect.name === "tofu" && this.#signal?.aborted !== true ? minimumRestMs : 0;
-  }
-
-  /** Local files are cheap to write; with others the tools wait for a while, but not once they are told to stop. */
-  #restMs(): number {
-    const needed = Math.max(minimumRestMs, restPerWrite * this.#lastWriteMs);
-    if (this.#store.writesUnchanged || this.#signal?.aborted === true) return needed;
-    return Math.max(needed, this.#intervalMs, this.#store.snapshotIntervalMs ?? 0);
-  }
-
-  /** Told to stop: what is not written yet is written now. */
-  #hurry(): void {
-    if (this.#writing !== undefined) return;
-    clearTimeout(this.#timer);
-    this.#writeLatest();
+    this.#snapshots.checkpoint(snapshot);
   }
 
   /** Count a finished change towards the serial. */
   countChange(): void {
-    this.#changes++;
-  }
-
-  #writeLatest(): void {
-    this.#timer = undefined;
-    const snapshot = this.#latest;
-    if (snapshot === undefined) return;
-    this.#latest = undefined;
-    this.manager.setState(snapshot());
-    const started = performance.now();
-    this.#writing = this.#persist(this.#changes).finally(() => {
-      this.#lastWriteEnd = performance.now();
-      this.#lastWriteMs = this.#lastWriteEnd - started;
-      this.#writing = undefined;
-      if (this.#latest !== undefined) this.checkpoint(this.#latest);
-    });
-  }
-
-  /** Every changed snapshot gets a new serial. In a local file, Terraform also raises it for each of `steps`. */
-  #persist(steps: number): Promise<readonly Diagnostic[]> {
-    const countsSteps = this.#dialect.name === "terraform" && this.#store.writesUnchanged;
-    return this.manager.persist({
-      minimumSerial: countsSteps ? this.#firstSerial + steps : 0,
-      onWrite: (serial) => {
-        this.#attemptedSerial = serial;
-        this.#journal?.saving(serial);
-      },
-    });
+    this.#snapshots.countChange();
   }
 
   /** Save the latest checkpoint before an immediate exit, unless the final state is already being saved. */
   saveLatest(): Promise<SavedState> {
-    if (this.#isFinal && this.#saving !== undefined) return this.#saving;
-    return this.save(this.#latest?.() ?? this.manager.state);
+    return this.#saving ?? this.save(this.#snapshots.currentState);
   }
 
   /** Write the final state. */
   save(state: State): Promise<SavedState> {
     if (this.#isClosed) return Promise.resolve({ diagnostics: [sessionClosed] });
-    this.#isFinal = true;
     this.#saving = this.#save(state, this.#saving);
     return this.#saving;
-  }
-
-  #cancelCheckpoint(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-    this.#latest = undefined;
-  }
-
-  async #save(state: State, previous: Promise<SavedState> | undefined): Promise<SavedState> {
-    const savedChanges = this.#journal?.changes ?? 0;
-    this.#cancelCheckpoint();
-    await this.#writing;
-    await previous;
-    this.manager.setState(state);
-    const diagnostics = await this.#persist(this.#changes === 0 ? 0 : this.#changes + 1);
-    if (!hasErrors(diagnostics)) {
-      this.#journal?.finish(savedChanges);
-      return { diagnostics };
-    }
-    const errored = await saveErroredState(this.#erroredFile(), this.#directory, this.#dialect, this.#encryption.state);
-    return { ...errored, diagnostics: [...diagnostics, ...errored.diagnostics] };
-  }
-
-  /** `state push` must find this newer than the stored snapshot, and than one recovered from a partial journal. */
-  #erroredFile(): StateFile {
-    const file = this.manager.file();
-    // A failed write has already raised the serial, except for a local file.
-    const serial = Math.max(this.#attemptedSerial, file.serial + (this.#store.writesUnchanged ? 1 : 0));
-    return { ...file, serial: this.#journal?.isPartial === true ? serial + 1 : serial };
   }
 
   /** Wait for pending writes, including those of abandoned work, then release the lock. */
   async close(): Promise<readonly Diagnostic[]> {
     this.#isClosed = true;
-    this.#cancelCheckpoint();
-    await this.#writing;
+    await this.#snapshots.stop();
     await this.#saving;
-    this.#journal?.close();
-    const id = this.#lockId;
-    const { locking } = this.#store;
-    if (id === undefined || locking === undefined) return [];
-    this.#lockId = undefined;
-    return releaseStateLock(locking, id, {
-      dialect: this.#dialect,
-      ...(this.#onSlowLock && { onSlow: this.#onSlowLock }),
-    });
+    await this.#journal?.close();
+    const problems = (await this.#lock?.release()) ?? [];
+    return [...this.#notices.splice(0), ...problems];
   }
 
-  async #lock({ lock, signal }: StateOptions): Promise<readonly Diagnostic[]> {
-    const { locking } = this.#store;
-    if (lock === undefined || locking === undefined) return [];
-    const { value, diagnostics } = await acquireStateLock(locking, newLockInfo(lock.operation, this.#dialect), {
-      dialect: this.#dialect,
-      timeoutMs: lock.timeoutMs,
+  async #acquireLock(): Promise<readonly Diagnostic[]> {
+    const { project, options, settings, encryption } = this.#parts;
+    const { lock, signal, onSlowLock } = options;
+    if (lock === undefined) return [];
+    project.log.trace?.(`backend/local: requesting state lock for workspace ${JSON.stringify(project.workspace)}`);
+    const { value, diagnostics } = await HeldLock.acquire(this.#store, {
+      ...lock,
+      dialect: project.dialect,
+      leaseMs: settings.leaseMs,
+      encryption: encryption.state,
+      notify: this.#notify,
       ...(signal && { signal }),
-      ...(this.#onSlowLock && { onSlow: this.#onSlowLock }),
+      ...(onSlowLock && { onSlow: onSlowLock }),
     });
-    this.#lockId = value;
+    this.#lock = value;
     return diagnostics;
   }
+
+  /** Read the snapshot, and recover interrupted runs if this session may write. */
+  async #read(): Promise<readonly Diagnostic[]> {
+    const { manager } = this;
+    const { project, options, target } = this.#parts;
+    const { dialect } = project;
+    const { sideObjects } = this.#store;
+    const encryption = this.#parts.encryption.journal;
+    const [problems, batches] = await Promise.all([manager.refresh(), listBatches(sideObjects)]);
+    if (hasErrors(problems)) return problems;
+    this.#hasSideObjects = batches.kind === "done";
+    const status = target === undefined ? "none" : journalStatus(target.file, dialect);
+    if (status === "active") this.#unreadJournal = status;
+    const mayWrite = options.lock !== undefined || options.writesUnlocked === true;
+    // The run that has the journal file open may be frozen, and have lost its lock to this one.
+    const hasOwnRemoteLock = this.#lock !== undefined && !this.#store.writesUnchanged;
+    if (mayWrite && (status !== "active" || hasOwnRemoteLock)) {
+      const before = manager.serial;
+      const file = status === "active" || status === "none" ? undefined : target;
+      const recovered = await recoverState({ manager, sideObjects, batches, target: file, dialect, encryption });
+      this.#hasRecovered = manager.serial !== before;
+      return [...problems, ...recovered];
+    }
+    if (status !== "active" && (status === "abandoned" || hasRemoteJournal(manager, batches))) this.#unreadJournal = "abandoned";
+    const reminder = target && status === "reminder" ? await readReminder(target, manager, dialect, encryption) : [];
+    const unread = this.#unreadJournal === "none" ? [] : [unreadJournal("warning")];
+    this.#journalWarnings = [...unread, ...reminder, ...carriedReminder(manager)];
+    return problems;
+  }
+
+  async #save(state: State, previous: Promise<SavedState> | undefined): Promise<SavedState> {
+    const { project, encryption } = this.#parts;
+    const written = await this.#snapshots.writeFinal(state, previous);
+    const isNew = (cause: Diagnostic) => !written.some(({ summary }) => summary === cause.summary);
+    const diagnostics = [...this.#notices.splice(0), ...(this.#journal?.haltCause.filter(isNew) ?? []), ...written];
+    if (!hasErrors(written)) return { diagnostics };
+    const errored = await saveErroredState(this.#erroredFile(written), project.directory, project.dialect, encryption.state);
+    return { ...errored, diagnostics: [...diagnostics, ...errored.diagnostics] };
+  }
+
+  /**
+   * `state push` must find this newer than the stored snapshot, and than one recovered from a partial journal, but not
+   * newer than a snapshot of another run.
+   */
+  #erroredFile(errors: readonly Diagnostic[]): StateFile {
+    const file = this.#snapshots.unsavedFile();
+    if (errors.some((error) => isStateConflict(error) || error === lockLost)) return { ...file, serial: this.manager.storedSerial + 1 };
+    return this.#journal?.isPartial === true ? { ...file, serial: file.serial + 1 } : file;
+  }
+}
+
+function notifier({ onNotice }: StateOptions, notices: Diagnostic[]): Notify {
+  return onNotice ?? ((warning) => notices.push(warning));
+}
+
+async function openStore(project: Project, options: StateOptions, watchdog: Watchdog): Promise<WithDiagnostics<Pick<SessionParts, "store" | "target"> | undefined>> {
+  const isDetached = options.bypassesBackend === true && (backendBlock(project)?.type ?? "local") !== "local";
+  const settings = isDetached ? { value: defaultSettings(), diagnostics: [] } : await settingsInUse(project);
+  if (settings.value === undefined) return { value: undefined, diagnostics: settings.diagnostics };
+  const { value: backend, diagnostics } = await createBackend(settings.value, project, options.local);
+  if (backend === undefined) return { value: undefined, diagnostics };
+  const store = await watchdog.watch(
+    () => backend.open(isDetached ? defaultWorkspace : project.workspace),
+    (error) => ({ value: undefined, diagnostics: [error] }),
+  );
+  if (store.value === undefined) return { value: undefined, diagnostics: [...diagnostics, ...store.diagnostics] };
+  // The backend's journal must not be replayed into another file.
+  const hasFile = options.journal !== false && !isDetached;
+  const target = hasFile ? { file: await journalPath(project, backend), backend: await backendDigest(settings.value) } : undefined;
+  return { value: { store: store.value, target }, diagnostics: store.diagnostics };
 }
 
 /** Where the state is locked it may be written, so the keys are made while that is all that can go wrong. */
@@ -395,12 +316,3 @@ const sessionClosed: Diagnostic = {
   summary: "State session is closed",
   detail: "The state is no longer locked and may have changed. Open a new session.",
 };
-
-/** Intermediate snapshots take at most a tenth of the time. */
-const restPerWrite = 10;
-const minimumRestMs = 200;
-
-/** Seconds between intermediate snapshots of states that are not local files; never fewer than 20. */
-function persistIntervalMs({ TF_STATE_PERSIST_INTERVAL: given = "" }: Project["env"]): number {
-  return 1000 * Math.max(20, /^\d+$/.test(given) ? Number(given) : 0);
-}

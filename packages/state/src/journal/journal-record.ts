@@ -1,15 +1,10 @@
-import { type AbsResourceInstance, formatAbsProviderInstance, formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsProviderInstance, formatAbsResourceInstance } from "@landform/addrs";
 import { formatObject } from "../format-object.js";
 import { compact } from "../layout.js";
 import type { StoredObject } from "../state.js";
 import type { ManagingProvider } from "../working-state.js";
 import { resourceHeader } from "../write-state-file.js";
-
-/** Which object a record is about. */
-export interface JournaledObject {
-  readonly address: AbsResourceInstance;
-  readonly deposedKey?: string | undefined;
-}
+import type { JournaledObject, OpenOperation } from "./carried-journal.js";
 
 /** One line of a journal. The first is always a `start`. */
 export type JournalRecord =
@@ -21,14 +16,38 @@ export type JournalRecord =
       readonly pid?: number;
       /** A digest of the backend configuration, unless the state is a local file. */
       readonly backend?: string | undefined;
+      /** Identifies the run in its snapshots and journal batches, if the journal travels with the state. */
+      readonly run?: string | undefined;
+      /** In a batch: the `journalPosition` at its end, and the number of records that follow. */
+      readonly position?: number;
+      readonly records?: number;
     }
-  /** A provider is about to be asked. */
-  | ({ readonly kind: "begin"; readonly action: string } & JournaledObject)
+  /** A provider call is about to start. */
+  | OpenOperation
   | ({ readonly kind: "object"; readonly object: StoredObject; readonly provider: ManagingProvider } & JournaledObject)
   | ({ readonly kind: "gone" } & JournaledObject)
   | ({ readonly kind: "end" } & JournaledObject)
   /** A snapshot with this serial is about to be written. */
   | { readonly kind: "saving"; readonly serial: number };
+
+/** Stored in the `start` record. Journals without a version have the same format. */
+export const journalVersion = 1;
+
+/** The address of an object as shown to users, unique within a state. */
+export function journaledName({ address, deposedKey }: JournaledObject): string {
+  const name = formatAbsResourceInstance(address);
+  return deposedKey === undefined ? name : `${name} (deposed object ${deposedKey})`;
+}
+
+/** How far a run has got: the number of its intents and results. Of two copies of a journal, the higher is newer. */
+export function journalPosition(records: readonly JournalRecord[]): number {
+  return records.filter(({ kind }) => kind === "begin" || kind === "object" || kind === "gone").length;
+}
+
+/** The JSON form of an operation. */
+export function formatOperation({ action, address, deposedKey }: OpenOperation): object {
+  return { action, address: formatAbsResourceInstance(address), deposed: deposedKey };
+}
 
 /** What comes before the state file in a line. It is cut out as text, for its numbers to stay exact. */
 export const objectPrefix = '{"kind":"object","state":';
@@ -36,6 +55,7 @@ export const objectPrefix = '{"kind":"object","state":';
 /** A record as a line of JSON. An object stands in a state file of its own, so that it is read as all others are. */
 export function formatJournalRecord(record: JournalRecord): string {
   if (record.kind === "object") return `${objectPrefix}${stateOf(record)}}\n`;
+  if (record.kind === "start") return `${JSON.stringify({ ...record, version: journalVersion })}\n`;
   if (!("address" in record)) return `${JSON.stringify(record)}\n`;
   const { kind, address, deposedKey: deposed } = record;
   const action = kind === "begin" ? record.action : undefined;

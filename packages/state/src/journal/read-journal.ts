@@ -2,12 +2,10 @@ import { parseAbsResourceInstance } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { readStateFile } from "../read-state-file.js";
-import { type JournaledObject, type JournalRecord, objectPrefix } from "./journal-record.js";
+import type { JournaledObject, OpenOperation } from "./carried-journal.js";
+import { type JournalRecord, journalVersion, objectPrefix } from "./journal-record.js";
 
-/**
- * The records of a journal, up to a line that is not complete: the process was killed while it wrote that, and did
- * nothing after it. None where the text is no journal.
- */
+/** The records of a journal, up to the first line that is incomplete or damaged. None if the text is no journal. */
 export function readJournal(text: string, dialect: Dialect): readonly JournalRecord[] {
   const records: JournalRecord[] = [];
   for (const line of text.split("\n").slice(0, -1)) {
@@ -24,24 +22,22 @@ function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {
   const fields = parseLine(line);
   switch (fields?.kind) {
     case "start": {
-      const { lineage, serial, pid, backend } = fields;
-      if (typeof lineage !== "string" || typeof serial !== "number") return undefined;
+      const { lineage, serial, pid, backend, run, position, records, version = journalVersion } = fields;
+      if (typeof lineage !== "string" || typeof serial !== "number" || version !== journalVersion) return undefined;
       return {
         kind: "start",
         lineage,
         serial,
         ...(typeof pid === "number" && { pid }),
         ...(typeof backend === "string" && { backend }),
+        ...(typeof run === "string" && { run }),
+        ...(typeof position === "number" && typeof records === "number" && { position, records }),
       };
     }
     case "saving":
       return typeof fields.serial === "number" ? { kind: "saving", serial: fields.serial } : undefined;
-    case "begin": {
-      const object = journaledObject(fields);
-      return object && typeof fields.action === "string"
-        ? { kind: "begin", action: fields.action, ...object }
-        : undefined;
-    }
+    case "begin":
+      return readOperation(fields);
     case "gone":
     case "end": {
       const object = journaledObject(fields);
@@ -52,6 +48,11 @@ function readRecord(line: string, dialect: Dialect): JournalRecord | undefined {
     default:
       return undefined;
   }
+}
+
+export function readOperation(fields: Fields): OpenOperation | undefined {
+  const object = journaledObject(fields);
+  return object && typeof fields.action === "string" ? { kind: "begin", action: fields.action, ...object } : undefined;
 }
 
 function parseLine(line: string): Fields | undefined {

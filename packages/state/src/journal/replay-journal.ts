@@ -1,12 +1,10 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import type { State, StateFile } from "../state.js";
 import { WorkingState } from "../working-state.js";
-import type { JournaledObject, JournalRecord } from "./journal-record.js";
+import type { OpenOperation } from "./carried-journal.js";
+import { type JournalRecord, journaledName } from "./journal-record.js";
 
-/** An operation that no one saw the end of. */
-export type OpenOperation = Extract<JournalRecord, { kind: "begin" }>;
-
-/** What a journal that was left behind tells. */
+/** The result of replaying a journal. */
 export interface Replay {
   /** The state with everything that happened. */
   readonly state: State;
@@ -20,15 +18,20 @@ export interface Replay {
 export function replayJournal(records: readonly JournalRecord[], stored: StateFile | undefined): Replay | undefined {
   const [start] = records;
   if (start?.kind !== "start" || !follows(records, start, stored)) return undefined;
-  const working = new WorkingState(stored?.state);
+  return replayRecords(records, stored?.state);
+}
+
+/** Apply records to a state that is known to be of the same run. */
+export function replayRecords(records: readonly JournalRecord[], state: State | undefined): Replay {
+  const working = new WorkingState(state);
   const open = new Map<string, OpenOperation>();
   for (const record of records) {
     switch (record.kind) {
       case "begin":
-        open.set(nameOf(record), record);
+        open.set(journaledName(record), record);
         break;
       case "end":
-        open.delete(nameOf(record));
+        open.delete(journaledName(record));
         break;
       case "object": {
         const name = formatAbsResourceInstance(record.address);
@@ -60,9 +63,4 @@ function follows(
   const serials = records.flatMap((record) => (record.kind === "saving" ? [record.serial] : []));
   const isOurs = start.lineage === stored.lineage || start.lineage === "";
   return isOurs && [start.serial, ...serials].includes(stored.serial);
-}
-
-function nameOf({ address, deposedKey }: JournaledObject): string {
-  const name = formatAbsResourceInstance(address);
-  return deposedKey === undefined ? name : `${name} (deposed object ${deposedKey})`;
 }

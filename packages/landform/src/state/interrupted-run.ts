@@ -1,0 +1,66 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import { journaledName, mayHaveCreated, type OpenOperation, type State } from "@landform/state";
+
+/** After a recovery. `wasChanged`: it added something to the state. */
+export function interrupted(wasChanged: boolean, open: readonly OpenOperation[], state: State): Diagnostic {
+  const parts: string[] = [];
+  if (wasChanged) parts.push("Changes that it had made and not saved yet have been added to the state.");
+  const created = open.filter((operation) => mayHaveCreated(operation, state));
+  const others = open.filter((operation) => !mayHaveCreated(operation, state));
+  if (created.length > 0) {
+    parts.push(
+      `These objects may have been created, but are not in the state:\n${list(created)}\n\nLook for them before you apply: import those that are there, or delete them by hand. Otherwise they are created again.`,
+    );
+  }
+  if (created.some(({ action }) => action === "replace")) {
+    parts.push("For a replacement, the state still has the old object. Look for a second one beside it.");
+  }
+  if (others.length > 0)
+    parts.push(`It is not known how these operations ended; the objects are looked at again:\n${list(others)}`);
+  return warning(parts.join("\n\n"), open);
+}
+
+/** About a journal that was not recovered, because the run that writes it may still be under way. */
+export function unreadJournal(severity: Diagnostic["severity"]): Diagnostic {
+  const detail =
+    "An apply is still running or was interrupted, so its last changes may not be in the state yet. The next operation that locks the state, such as a plan, adds them.";
+  return { severity, summary: "The state may be incomplete", detail };
+}
+
+export const incompleteJournal: Diagnostic = {
+  severity: "warning",
+  summary: "The journal of an interrupted run is incomplete",
+  detail:
+    "Part of the journal is cut off or damaged, for example by a full disk. That run may have changed objects that are neither in the state nor named here. Compare the next plan with what exists before you apply it.",
+  extra: { kind: "journalFailure" },
+};
+
+export function undecryptable(place: string, problem: string): Diagnostic {
+  return warning(`Its last changes may not be in the state. They are recorded in ${place}, which can't be read: ${problem}.`, []);
+}
+
+export function ofOtherBackend(operations: readonly OpenOperation[]): Diagnostic {
+  const detail = `That run used another backend configuration, so its changes have not been added to this state. To save them, initialize that configuration again and run a plan. Applying changes here first discards the record of these operations:\n${list(operations)}`;
+  return warning(detail, operations);
+}
+
+/** `wasChanged`: new objects of that run have been added all the same. */
+export function doesNotFit(open: readonly OpenOperation[], wasChanged = false): Diagnostic {
+  const outcome = wasChanged ? "only its new objects at unused addresses have been added" : "what that run did last can't be added to it";
+  const operations = open.length === 0 ? "" : ` These operations may have happened without being in the state:\n${list(open)}`;
+  return warning(`The state has been changed since by someone else, so ${outcome}.${operations}`, open);
+}
+
+function warning(detail: string, open: readonly OpenOperation[]): Diagnostic {
+  const unknown = open.map(({ address, deposedKey, action }) => ({
+    address: formatAbsResourceInstance(address),
+    action,
+    ...(deposedKey !== undefined && { deposedKey }),
+  }));
+  return { severity: "warning", summary: "An earlier run was interrupted", detail, extra: { kind: "interruptedRun", unknown } };
+}
+
+function list(operations: readonly OpenOperation[]): string {
+  return operations.map((operation) => `  - ${journaledName(operation)} (${operation.action})`).join("\n");
+}

@@ -1,0 +1,37 @@
+import { setImmediate } from "node:timers/promises";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { StateManager } from "@landform/state";
+import { type HeldLock, lockLost } from "./held-lock.js";
+
+/** Reading a whole state is costly, so it takes at most a tenth of the time. */
+const restPerRead = 10;
+const minimumRestMs = 250;
+
+/**
+ * Create the check before each change of a remote state's objects. It returns errors if the lock is lost or, where the
+ * lock cannot be confirmed, if another run has written the state. Changes that start together share one check.
+ */
+export function createLockCheck(lock: HeldLock | undefined, manager: StateManager): () => Promise<readonly Diagnostic[]> {
+  let next: Promise<readonly Diagnostic[]> | undefined;
+  let reading: Promise<readonly Diagnostic[]> = Promise.resolve([]);
+  let readAgainAt = 0;
+  const read = async () => {
+    const started = performance.now();
+    readAgainAt = Number.POSITIVE_INFINITY;
+    const problems = await manager.checkUnchanged();
+    readAgainAt = performance.now() + Math.max(minimumRestMs, restPerRead * (performance.now() - started));
+    return problems;
+  };
+  const check = async () => {
+    next = undefined;
+    const status = await lock?.confirm();
+    if (status === "held") return [];
+    if (status === "lost") return [lockLost];
+    if (performance.now() >= readAgainAt) reading = read();
+    return reading;
+  };
+  return () => {
+    next ??= setImmediate().then(check);
+    return next;
+  };
+}

@@ -1,0 +1,276 @@
+import process from "node:process";
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import type { JournalCipher } from "@landform/encryption";
+import {
+  type ApplyJournal,
+  type CarriedJournal,
+  isStateConflict,
+  type JournalRecord,
+  journaledName,
+  moveRecords,
+  type ObjectChange,
+  type OpenOperation,
+  type ProviderOperation,
+  type SideObjects,
+  type State,
+  type StateManager,
+} from "@landform/state";
+import { Announcements } from "./announcements.js";
+import { BatchWriter } from "./batch-writer.js";
+import type { HeldLock } from "./held-lock.js";
+import type { StartRecord } from "./journal-batches.js";
+import { JournalFile } from "./journal-file.js";
+import { createLockCheck } from "./lock-check.js";
+import { beatsPerLease } from "./lock-lease.js";
+import type { JournalTarget } from "./recover-journal.js";
+import type { Notify, RecoverySettings } from "./recovery-settings.js";
+import type { PreparedSnapshot, SnapshotJournal, SnapshotWriter } from "./snapshot-writer.js";
+
+export interface RunJournalOptions {
+  readonly manager: StateManager;
+  readonly snapshots: SnapshotWriter;
+  readonly priorState: State;
+  /** Undefined: keep no journal file. */
+  readonly target: JournalTarget | undefined;
+  readonly isRemote: boolean;
+  readonly sideObjects: SideObjects | undefined;
+  readonly lock: HeldLock | undefined;
+  readonly cipher: JournalCipher | undefined;
+  readonly settings: RecoverySettings;
+  readonly notify: Notify;
+}
+
+/** With rarer snapshots, operations must not wait for one, and the lock gets no heartbeat from them. */
+const frequentIntervalMs = 10_000;
+/** When no operation has started for this long, snapshots announce none. */
+const idleAfterMs = 10_000;
+
+/**
+ * The journal of one apply. It goes to a local file, and for a remote state also to side objects. Where one of these
+ * fails or does not exist, the snapshots carry the journal. If they fail too, no further change starts.
+ */
+export class RunJournal implements ApplyJournal, SnapshotJournal {
+  readonly #options: RunJournalOptions;
+  readonly #id = crypto.randomUUID().replaceAll("-", "").slice(-16);
+  readonly #halt = new AbortController();
+  readonly halted = this.#halt.signal;
+  readonly #file: JournalFile | undefined;
+  readonly #batches: BatchWriter | undefined;
+  /** What holds the journal besides the file. */
+  #carrier: "none" | "batches" | "snapshots" = "none";
+  readonly #checkLock: (() => Promise<readonly Diagnostic[]>) | undefined;
+  readonly #earlier: CarriedJournal | undefined;
+  readonly #running = new Map<string, OpenOperation>();
+  #position: number;
+  #lastBeginAt: number | undefined;
+  #plan: { readonly list: () => readonly ProviderOperation[]; readonly parallelism: number } | undefined;
+  #announcements: Announcements | undefined;
+  #heartbeat: NodeJS.Timeout | undefined;
+  #cleanup: Promise<unknown> = Promise.resolve();
+  #isEnded = false;
+  #haltCause: readonly Diagnostic[] = [];
+
+  constructor(options: RunJournalOptions) {
+    const { manager, priorState, target, isRemote, sideObjects, lock, cipher, settings } = options;
+    this.#options = options;
+    this.#earlier = manager.journal;
+    const { lineage, serial, state } = manager.file();
+    const moves = moveRecords(state, priorState);
+    this.#position = moves.length;
+    const travels = isRemote && settings.remoteJournal !== "off";
+    const start: StartRecord = { kind: "start", lineage, serial, ...(travels && { run: this.#id }) };
+    manager.setRun(this.#id);
+    this.#checkLock = isRemote ? createLockCheck(lock, manager) : undefined;
+    const header = [{ ...start, pid: process.pid, backend: target?.backend }, ...moves];
+    this.#file = target && new JournalFile(target.file, header, cipher, (problem) => this.#onFileFailure(problem));
+    if (!travels) return;
+    this.#carrier = sideObjects !== undefined && settings.remoteJournal === "auto" ? "batches" : "snapshots";
+    if (sideObjects === undefined || this.#carrier !== "batches") return;
+    this.#batches = new BatchWriter(sideObjects, {
+      start,
+      cipher,
+      progress: () => ({ position: this.#position, running: [...this.#running.values()] }),
+      onFailure: ({ kind, message }) => this.#useSnapshots(kind === "denied" ? undefined : message),
+    });
+    for (const record of moves) this.#batches.add(record);
+  }
+
+  get reliesOnSnapshots(): boolean {
+    return this.#carrier === "snapshots" && this.#lastBeginAt !== undefined;
+  }
+
+  /** The errors that halted the apply. */
+  get haltCause(): readonly Diagnostic[] {
+    return this.#haltCause;
+  }
+
+  /** The journal file exists, but a failed write ended it early. */
+  get isPartial(): boolean {
+    return this.#file?.isPartial === true;
+  }
+
+  expect(list: () => readonly ProviderOperation[], parallelism: number): void {
+    this.#plan = { list, parallelism };
+  }
+
+  begin(operation: ProviderOperation): void | Promise<void> {
+    if (this.#isEnded) return this.#stop([]);
+    const record: OpenOperation = { kind: "begin", ...operation };
+    this.#running.set(journaledName(record), record);
+    this.#lastBeginAt = performance.now();
+    this.#record(record);
+    if (this.#carrier !== "none" || this.#checkLock !== undefined) return this.#secure(record);
+  }
+
+  change({ address, deposedKey, object, provider, providerKey }: ObjectChange): void {
+    if (object === undefined) {
+      this.#record({ kind: "gone", address, deposedKey });
+      return;
+    }
+    const record = { kind: "object", address, deposedKey, object, provider: { config: provider, key: providerKey } } as const;
+    this.#record(record);
+    if (this.#carrier === "none" || deposedKey !== undefined) return;
+    // Once the new object is recorded, only the rest of an ordinary create is open.
+    const operation = this.#running.get(journaledName(record));
+    if (operation?.action === "replace") this.#running.set(journaledName(record), { ...operation, action: "create" });
+  }
+
+  end({ address, deposedKey }: ProviderOperation): void {
+    const record = { kind: "end", address, deposedKey } as const;
+    if (!this.#running.delete(journaledName(record))) return;
+    this.#record(record);
+    if (this.reliesOnSnapshots) this.#options.snapshots.checkpoint();
+  }
+
+  prepareSnapshot(isFinal: boolean): PreparedSnapshot {
+    if (isFinal) this.#end();
+    const position = this.#position;
+    const isComplete = isFinal && this.#running.size === 0;
+    const ready = this.#carrier === "batches" && this.#lastBeginAt !== undefined ? this.#endBatch() : undefined;
+    const batches = this.#batches?.count ?? 0;
+    const announcement = this.reliesOnSnapshots && !isFinal ? this.#announce() : undefined;
+    return {
+      carried: this.#carried(isComplete, batches, announcement?.operations ?? []),
+      ready,
+      onWrite: (serial) => this.#file?.saving(serial),
+      onEnd: (diagnostics) => {
+        if (hasErrors(diagnostics)) return this.#onSnapshotFailure(diagnostics);
+        announcement?.onStored();
+        // After a second interrupt, calls can still be running, or finish while the state is being saved.
+        if (isComplete && position === this.#position) return this.#discard();
+        // The last batch names the running operations, even if another tool rewrites the snapshot.
+        this.#cleanup = this.#cleanup.then(() => this.#batches?.deleteBefore(batches - 1));
+      },
+    };
+  }
+
+  /** Stop writing, and leave what is not in the state for the next run to recover. */
+  async close(): Promise<void> {
+    this.#end();
+    this.#file?.close();
+    if (this.#carrier === "batches" && this.#lastBeginAt !== undefined) await this.#batches?.endBatch();
+    this.#carrier = "none";
+    await this.#cleanup;
+  }
+
+  #record(record: JournalRecord): void {
+    if (record.kind !== "end") this.#position++;
+    this.#file?.append(record);
+    if (this.#carrier === "batches") this.#batches?.add(record);
+  }
+
+  async #secure(operation: OpenOperation): Promise<void> {
+    const [checked, stored] = await Promise.all([this.#checkLock?.() ?? [], this.#store(operation)]);
+    if (hasErrors(checked) || hasErrors(stored) || this.#isEnded) this.#stop(hasErrors(checked) ? checked : stored);
+    // A file that ends early must not pass for the record of what follows.
+    else if (this.isPartial) this.#file?.remove();
+  }
+
+  async #store(operation: OpenOperation): Promise<readonly Diagnostic[]> {
+    if (this.#carrier === "none") return [];
+    const isAnnounced = this.#announcementsOfPlan().start(operation);
+    if (this.#carrier === "batches" && (await this.#batches?.flush()) === true) return [];
+    this.#startHeartbeat();
+    const diagnostics = isAnnounced ? [] : await this.#options.snapshots.writeSoon();
+    if (diagnostics === undefined) this.#end();
+    return diagnostics ?? [];
+  }
+
+  #announcementsOfPlan(): Announcements {
+    this.#announcements ??= new Announcements(this.#plan?.list() ?? [], this.#plan?.parallelism ?? 1);
+    return this.#announcements;
+  }
+
+  #announce() {
+    const isIdle = performance.now() - (this.#lastBeginAt ?? 0) > idleAfterMs;
+    return this.#announcementsOfPlan().announce(this.#isRare() ? "all" : isIdle ? "none" : "some");
+  }
+
+  #isRare(): boolean {
+    return this.#options.snapshots.journalIntervalMs > frequentIntervalMs;
+  }
+
+  #endBatch(): Promise<boolean> | undefined {
+    this.#batches?.add({ kind: "saving", serial: this.#options.manager.serial + 1 });
+    return this.#batches?.endBatch();
+  }
+
+  /** The creates of earlier runs stay on record until an apply that changes something has ended. */
+  #carried(isComplete: boolean, batches: number, next: readonly OpenOperation[]): CarriedJournal | undefined {
+    const { lock, settings } = this.#options;
+    if (this.#lastBeginAt === undefined) return this.#earlier;
+    if (isComplete) return undefined;
+    if (this.#carrier === "none") return this.#earlier;
+    const heartbeat = lock && this.#heartbeat && { lockId: lock.id, time: Date.now(), leaseMs: settings.leaseMs };
+    const running = [...this.#running.values()];
+    const run = { id: this.#id, position: this.#position, batches, running, next, ...(heartbeat && { heartbeat }) };
+    return { run, unresolved: this.#earlier?.unresolved ?? [] };
+  }
+
+  #startHeartbeat(): void {
+    const { lock, snapshots, settings } = this.#options;
+    if (lock?.needsHeartbeat !== true || this.#isEnded || this.#heartbeat !== undefined) return;
+    const beatMs = settings.leaseMs / beatsPerLease.snapshot;
+    if (!this.#isRare() && snapshots.journalIntervalMs <= beatMs) this.#heartbeat = setInterval(() => snapshots.checkpoint(), beatMs).unref();
+  }
+
+  #onFileFailure(problem: string): void {
+    if (this.#carrier === "none") this.#useSnapshots(problem);
+    else this.#options.notify(journalFailed(problem, "The journal in the backend is not affected."));
+  }
+
+  /** `problem` is undefined if there is nothing to report. */
+  #useSnapshots(problem: string | undefined): void {
+    this.#carrier = "snapshots";
+    if (this.#isEnded) return;
+    if (problem !== undefined) this.#options.notify(journalFailed(problem, "From here on, each change starts only once the state itself records it."));
+    this.#options.snapshots.reschedule();
+  }
+
+  #onSnapshotFailure(diagnostics: readonly Diagnostic[]): void {
+    this.#announcements?.revoke();
+    if (diagnostics.some((each) => isStateConflict(each) || each.extra?.kind === "lockLost")) this.#stop(diagnostics);
+  }
+
+  #stop(cause: readonly Diagnostic[]): void {
+    if (this.halted.aborted) return;
+    this.#haltCause = cause;
+    this.#halt.abort();
+  }
+
+  #end(): void {
+    this.#isEnded = true;
+    clearInterval(this.#heartbeat);
+  }
+
+  /** Batches that cannot be deleted are harmless: the next run finds their results in the state. */
+  #discard(): void {
+    this.#file?.remove();
+    this.#cleanup = this.#cleanup.then(() => this.#batches?.deleteBefore(Number.POSITIVE_INFINITY));
+  }
+}
+
+function journalFailed(problem: string, consequence: string): Diagnostic {
+  const detail = `The journal, which protects changes if this run is killed, could not be written: ${problem}\n\n${consequence}`;
+  return { severity: "warning", summary: "Failed to write the journal", detail, extra: { kind: "journalFailure" } };
+}

@@ -1,0 +1,205 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import type { CarriedJournal, State, StateFile, StateManager, StateStore } from "@landform/state";
+import type { Notify, RecoverySettings } from "./recovery-settings.js";
+
+/** The journal's part in writing snapshots. */
+export interface SnapshotJournal {
+  /** True if results reach other machines only through snapshots. */
+  readonly reliesOnSnapshots: boolean;
+  /** Called at the moment when the state is copied for a snapshot. */
+  prepareSnapshot(isFinal: boolean): PreparedSnapshot;
+}
+
+export interface PreparedSnapshot {
+  readonly carried: CarriedJournal | undefined;
+  /** The write waits for this. */
+  readonly ready: Promise<unknown> | undefined;
+  readonly onWrite: (serial: number) => void;
+  readonly onEnd: (diagnostics: readonly Diagnostic[]) => void;
+}
+
+export interface SnapshotOptions {
+  readonly dialect: Dialect;
+  readonly settings: RecoverySettings;
+  readonly notify: Notify;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** Intermediate snapshots take at most a tenth of the time, or a third if they carry the journal. */
+const restPerWrite = { plain: 10, journal: 2 };
+const minimumRestMs = 200;
+/** Object stores allow about one write a second to one name. */
+const urgentRestMs = 1000;
+
+/** Decides when the snapshots of an apply are written, and with which serials. One is written at a time. */
+export class SnapshotWriter {
+  readonly #manager: StateManager;
+  readonly #store: StateStore;
+  readonly #options: SnapshotOptions;
+  #journal: SnapshotJournal | undefined;
+  /** Copies the current state of the apply. */
+  #snapshot: (() => State) | undefined;
+  #isDirty = false;
+  /** Operations that wait for the next snapshot. */
+  readonly #waiting: ((diagnostics: readonly Diagnostic[] | undefined) => void)[] = [];
+  #writing: Promise<unknown> | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+  #isFailing = false;
+  #lastWriteMs = 0;
+  #lastWriteEnd = Number.NEGATIVE_INFINITY;
+  readonly #openedAt = performance.now();
+  /** The serial before the apply, and the changes since. */
+  #firstSerial = 0;
+  #changes = 0;
+  /** The serial of the last write, even if it failed. */
+  #attemptedSerial = 0;
+
+  constructor(manager: StateManager, store: StateStore, options: SnapshotOptions) {
+    this.#manager = manager;
+    this.#store = store;
+    this.#options = options;
+    options.signal?.addEventListener("abort", () => this.#writeNow(), { once: true });
+  }
+
+  /** The time between snapshots that carry the journal. A server that wants no others still gets these. */
+  get journalIntervalMs(): number {
+    const asked = this.#store.snapshotIntervalMs ?? 0;
+    return Math.max(this.#options.settings.snapshotIntervalMs, Number.isFinite(asked) ? asked : 0);
+  }
+
+  get currentState(): State {
+    return this.#snapshot?.() ?? this.#manager.state;
+  }
+
+  start(priorState: State, journal: SnapshotJournal): void {
+    this.#journal = journal;
+    this.#snapshot = () => priorState;
+    this.#firstSerial = this.#manager.serial;
+    this.#changes = 0;
+    this.#isStopped = false;
+  }
+
+  countChange(): void {
+    this.#changes++;
+  }
+
+  /** Schedule an intermediate snapshot. `snapshot` is called when the write starts. */
+  checkpoint(snapshot = this.#snapshot): void {
+    // Abandoned work must not start a write beside the final one.
+    if (this.#isStopped) return;
+    this.#snapshot = snapshot;
+    this.#isDirty = true;
+    if (this.#writing !== undefined || this.#timer !== undefined) return;
+    const waitMs = this.#dueAt() - performance.now();
+    // A snapshot that carries a journal must not fall between the effects of one operation.
+    if (waitMs <= 0 && this.#store.writesUnchanged && this.#journal?.reliesOnSnapshots !== true) this.#writeNow();
+    else if (waitMs !== Number.POSITIVE_INFINITY) this.#timer = setTimeout(() => this.#writeNow(), Math.max(0, waitMs));
+  }
+
+  /** Write a snapshot as soon as the store's rate allows. Undefined if the apply ends first. */
+  writeSoon(): Promise<readonly Diagnostic[] | undefined> {
+    if (this.#isStopped) return Promise.resolve(undefined);
+    return new Promise((resolve) => {
+      this.#waiting.push(resolve);
+      this.reschedule();
+    });
+  }
+
+  /** Like `checkpoint`, after a change of the rules for timing. */
+  reschedule(): void {
+    this.#cancelTimer();
+    this.checkpoint();
+  }
+
+  /** Write the last snapshot of an operation, once `previous` has ended. */
+  async writeFinal(state: State, previous: Promise<unknown> | undefined): Promise<readonly Diagnostic[]> {
+    const stopped = this.stop();
+    const prepared = this.#journal?.prepareSnapshot(true);
+    this.#journal = undefined;
+    await stopped;
+    await previous;
+    return this.#write(state, prepared, this.#changes === 0 ? 0 : this.#changes + 1);
+  }
+
+  /** Write no more intermediate snapshots, and wait for one that is under way. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#isDirty = false;
+    this.#cancelTimer();
+    for (const resolve of this.#waiting.splice(0)) resolve(undefined);
+    await this.#writing;
+  }
+
+  /** The snapshot that could not be written, with a serial that `state push` accepts over the run's own. */
+  unsavedFile(): StateFile {
+    const file = this.#manager.file();
+    return { ...file, serial: Math.max(this.#attemptedSerial, file.serial, this.#manager.storedSerial + 1) };
+  }
+
+  #dueAt(): number {
+    const { dialect, settings, signal } = this.#options;
+    const end = this.#lastWriteEnd;
+    if (this.#waiting.length > 0) return end + (this.#store.writesUnchanged ? 0 : Math.min(urgentRestMs, this.journalIntervalMs));
+    const rested = end + Math.max(minimumRestMs, restPerWrite.plain * this.#lastWriteMs);
+    if (signal?.aborted === true) return rested;
+    if (this.#store.writesUnchanged) {
+      // OpenTofu raises the serial once in a short apply, which therefore gets no intermediate snapshot.
+      const isFirst = this.#manager.serial === this.#firstSerial && dialect.name === "tofu";
+      return isFirst ? Math.max(rested, performance.now() + minimumRestMs) : rested;
+    }
+    if (this.#journal?.reliesOnSnapshots === true)
+      return end + Math.max(this.journalIntervalMs, minimumRestMs, restPerWrite.journal * this.#lastWriteMs);
+    const intervalMs = Math.max(settings.persistIntervalMs, this.#store.snapshotIntervalMs ?? 0);
+    return Math.max(rested, Math.max(end, this.#openedAt) + intervalMs);
+  }
+
+  #writeNow(): void {
+    if (this.#writing !== undefined || !this.#isDirty) return;
+    this.#cancelTimer();
+    this.#isDirty = false;
+    const waiting = this.#waiting.splice(0);
+    const started = performance.now();
+    const writing = this.#write(this.currentState, this.#journal?.prepareSnapshot(false), this.#changes);
+    this.#writing = writing.then((diagnostics) => {
+      this.#lastWriteEnd = performance.now();
+      this.#lastWriteMs = this.#lastWriteEnd - started;
+      this.#writing = undefined;
+      for (const resolve of waiting) resolve(diagnostics);
+      const error = diagnostics.find(({ severity }) => severity === "error");
+      // Operations that waited report the error themselves.
+      const isUnsaved = error !== undefined && this.#manager.storedSerial < this.#attemptedSerial;
+      if (isUnsaved && !this.#isFailing && waiting.length === 0) this.#options.notify(notSaved(error));
+      this.#isFailing = isUnsaved;
+      if (this.#isDirty || (isUnsaved && !this.#store.writesUnchanged)) this.checkpoint();
+    });
+  }
+
+  /** Every changed snapshot gets a new serial. In a local file, Terraform also raises it for each of `steps`. */
+  async #write(state: State, prepared: PreparedSnapshot | undefined, steps: number): Promise<readonly Diagnostic[]> {
+    if (prepared?.ready !== undefined) await prepared.ready;
+    this.#manager.setState(state);
+    if (prepared !== undefined) this.#manager.setJournal(prepared.carried);
+    const countsSteps = this.#options.dialect.name === "terraform" && this.#store.writesUnchanged;
+    const diagnostics = await this.#manager.persist({
+      minimumSerial: countsSteps ? this.#firstSerial + steps : 0,
+      onWrite: (serial) => {
+        this.#attemptedSerial = serial;
+        prepared?.onWrite(serial);
+      },
+    });
+    prepared?.onEnd(diagnostics);
+    return diagnostics;
+  }
+
+  #cancelTimer(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+}
+
+function notSaved({ summary, detail }: Diagnostic): Diagnostic {
+  const cause = detail === "" ? summary : detail;
+  return { severity: "warning", summary: "Failed to save an intermediate state", detail: cause, extra: { kind: "journalFailure" } };
+}

@@ -1,0 +1,68 @@
+import { isRecord } from "@landform/diagnostics";
+import type { CarriedJournal, CarriedRun, Heartbeat, OpenOperation } from "./carried-journal.js";
+import { formatOperation } from "./journal-record.js";
+import { readOperation } from "./read-journal.js";
+
+const memberName = "landform_journal";
+const version = 1;
+
+/** Add the journal to the text of an indented state file. */
+export function withCarriedJournal(stateText: string, { run, recovered, unresolved }: CarriedJournal): string {
+  const member = JSON.stringify({
+    version,
+    run: run && { ...run, running: run.running.map(formatOperation), next: run.next.map(formatOperation) },
+    recovered,
+    unresolved: unresolved.map(formatOperation),
+  });
+  return `${stateText.slice(0, stateText.lastIndexOf("\n}"))},\n  "${memberName}": ${member}\n}\n`;
+}
+
+/** The journal in a valid state file, if it has one. `unreadable`: it is damaged or of a later version. */
+export function readCarriedJournal(snapshot: Uint8Array): CarriedJournal | "unreadable" | undefined {
+  const bytes = Buffer.from(snapshot.buffer, snapshot.byteOffset, snapshot.byteLength);
+  if (!bytes.includes(memberName)) return undefined;
+  const member = topLevelMember(bytes.toString());
+  if (member === undefined) return undefined;
+  if (!isRecord(member) || member.version !== version) return "unreadable";
+  const unresolved = readOperations(member.unresolved);
+  if (unresolved === undefined) return "unreadable";
+  if (member.run === undefined) return { unresolved, ...readRecovered(member.recovered) };
+  const run = readRun(member.run);
+  return run === undefined ? "unreadable" : { run, unresolved };
+}
+
+export function readHeartbeat(value: unknown): Heartbeat | undefined {
+  if (!isRecord(value)) return undefined;
+  const { lockId, time, leaseMs } = value;
+  if (typeof lockId !== "string" || typeof time !== "number" || typeof leaseMs !== "number") return undefined;
+  return leaseMs > 0 ? { lockId, time, leaseMs } : undefined;
+}
+
+function topLevelMember(text: string): unknown {
+  try {
+    const document: unknown = JSON.parse(text);
+    return isRecord(document) ? document[memberName] : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function readRecovered(value: unknown): Pick<CarriedJournal, "recovered"> {
+  if (!isRecord(value) || typeof value.run !== "string" || typeof value.serial !== "number") return {};
+  return { recovered: { run: value.run, serial: value.serial } };
+}
+
+function readRun(value: unknown): CarriedRun | undefined {
+  if (!isRecord(value)) return undefined;
+  const { id, position, batches } = value;
+  const [running, next] = [readOperations(value.running), readOperations(value.next)];
+  if (typeof id !== "string" || typeof position !== "number" || typeof batches !== "number") return undefined;
+  const heartbeat = readHeartbeat(value.heartbeat);
+  return running && next && { id, position, batches, running, next, ...(heartbeat && { heartbeat }) };
+}
+
+function readOperations(value: unknown): readonly OpenOperation[] | undefined {
+  if (!Array.isArray(value)) return undefined;
+  const operations = value.flatMap((item) => (isRecord(item) ? (readOperation(item) ?? []) : []));
+  return operations.length === value.length ? operations : undefined;
+}

@@ -1,0 +1,47 @@
+import type { AbsResourceInstance } from "@landform/addrs";
+
+/**
+ * What a snapshot says about operations that it may not reflect. It is a top-level member of the state file, which
+ * Terraform and OpenTofu ignore when reading and drop when writing.
+ */
+export interface CarriedJournal {
+  /** Set while an apply is under way. */
+  readonly run?: CarriedRun;
+  /** The snapshot with this serial was made from the journal of `run` alone. If that run is still alive, it may replace it. */
+  readonly recovered?: { readonly run: string; readonly serial: number };
+  /** Creates of earlier runs whose outcome is still unknown. */
+  readonly unresolved: readonly OpenOperation[];
+}
+
+export interface CarriedRun {
+  readonly id: string;
+  /** The `journalPosition` that the snapshot reflects. */
+  readonly position: number;
+  /** The number of the run's journal batches that the snapshot reflects. */
+  readonly batches: number;
+  readonly running: readonly OpenOperation[];
+  /** Operations that the run may start without writing another snapshot. */
+  readonly next: readonly OpenOperation[];
+  /** Set if the snapshots are also the heartbeat of the run's lock. */
+  readonly heartbeat?: Heartbeat;
+}
+
+/** A sign of life from the holder of a lock. */
+export interface Heartbeat {
+  readonly lockId: string;
+  /** Milliseconds since 1970, by the holder's clock. */
+  readonly time: number;
+  readonly leaseMs: number;
+}
+
+/** Which object a record is about. */
+export interface JournaledObject {
+  readonly address: AbsResourceInstance;
+  readonly deposedKey?: string | undefined;
+}
+
+/** A provider call whose end is not recorded. */
+export interface OpenOperation extends JournaledObject {
+  readonly kind: "begin";
+  readonly action: string;
+}
