@@ -211,7 +211,7 @@ describe("state versions", () => {
     here.write({ other: (await succeeds("state pull")).replace('"lineage": "', '"lineage": "other') });
     await fails("state push other");
     await succeeds("state push -force other");
-    expect(versions.map(({ attributes }) => attributes.force)).toEqual([false, true]);
+    expect(versions.map(({ attributes }) => attributes.force)).toEqual([false, false, true]);
   });
 
   it("are distinct from the files that -state and -state-out name", async () => {
@@ -256,6 +256,12 @@ describe("state versions", () => {
 });
 
 describe("faults", () => {
+  /** The first snapshot announces the changes, and none starts without it. */
+  function refuseUploadsAfterFirst(fault: ReturnType<typeof refusal>): void {
+    let uploads = 0;
+    server.intercept = (request, handle) => (/^PUT.*state$/.test(request) && uploads++ > 0 ? fault : handle());
+  }
+
   it("recovers a journal only into the backend that it was written for", async () => {
     const planIn = async (name: string) => {
       remote(`name = "${name}"`);
@@ -263,7 +269,7 @@ describe("faults", () => {
       return succeeds("plan -out=saved");
     };
     await planIn("dev");
-    server.intercept = (request, handle) => (request.startsWith("PUT") ? refusal(403, "no") : handle());
+    refuseUploadsAfterFirst(refusal(403, "no"));
     await fails("apply saved");
     server.intercept = (_, handle) => handle();
     await succeeds("force-unlock -force acme/dev");
@@ -298,7 +304,7 @@ describe("faults", () => {
       await initialized();
       env = { ...env, TF_LOG: "trace", TF_LOG_PATH: "log" };
       Object.assign(server.headers, { "Retry-After": "0", Location: "/api/v2/ping" });
-      server.intercept = (request, handle) => (request.startsWith("PUT") ? fault : handle());
+      refuseUploadsAfterFirst(fault);
       const output = await fails(apply);
       expect(output).toContain('Run "force-unlock acme/app"');
       expect(output + here.read("log")).not.toMatch(new RegExp(`${token}|${signature}`));

@@ -60,6 +60,7 @@ describe.skipIf(!haveTerraform)("requests to a server that keeps a state", { tim
 
   async function requestsOf(tool: Tool, lines: string) {
     server.states.clear();
+    const env = { LANDFORM_REMOTE_JOURNAL: "off" };
     const here = sandbox(inHttp(lines));
     for (const argv of [
       ["init"],
@@ -71,16 +72,23 @@ describe.skipIf(!haveTerraform)("requests to a server that keeps a state", { tim
       ["state", "pull"],
       ["state", "rm", "terraform_data.a"],
     ])
-      await mustRun(tool, here, argv);
+      await mustRun(tool, here, argv, { env });
     here.write({ "pushed.tfstate": server.states.get("/s")?.replace(/"serial": \d+/, '"serial": 9') ?? "" });
     await mustRun(tool, here, ["state", "push", "pushed.tfstate"]);
-    await mustRun(tool, here, ["destroy", "-auto-approve"]);
+    await mustRun(tool, here, ["destroy", "-auto-approve"], { env });
     here.write(inFiles);
     await mustRun(tool, here, ["init", "-force-copy"]);
-    return server.takeRequests().map(comparable);
+    return withoutChecks(server.takeRequests()).map(comparable);
   }
 
-  it.each(["", 'update_method = "PUT"'])("are those of the real tool, one by one %s", async (lines) => {
+  /** Before it writes, landform reads the state again and repeats its lock request. */
+  function withoutChecks(requests: readonly RecordedRequest[]) {
+    const isRepeated = ({ method, body }: RecordedRequest, index: number) =>
+      requests.slice(0, index).some((earlier) => earlier.method === method && earlier.body === body);
+    return requests.filter((request, index) => !["GET", "LOCK"].includes(request.method) || !isRepeated(request, index));
+  }
+
+  it.each(["", 'update_method = "PUT"'])("are those of the real tool, apart from checks and the remote journal %s", async (lines) => {
     const expected = await requestsOf(terraform, lines);
     expect(await requestsOf(run, lines)).toEqual(expected);
   });

@@ -47,6 +47,8 @@ export class SnapshotWriter {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   #isFailing = false;
+  /** The summaries of the warnings so far, which each snapshot may repeat. */
+  readonly #warned = new Set<string>();
   #lastWriteMs = 0;
   #lastWriteEnd = Number.NEGATIVE_INFINITY;
   readonly #openedAt = performance.now();
@@ -167,13 +169,22 @@ export class SnapshotWriter {
       this.#lastWriteMs = this.#lastWriteEnd - started;
       this.#writing = undefined;
       for (const resolve of waiting) resolve(diagnostics);
+      this.#report(diagnostics, waiting.length > 0);
+      if (this.#isDirty || (this.#isFailing && !this.#store.writesUnchanged)) this.checkpoint();
+    });
+  }
+
+  #report(diagnostics: readonly Diagnostic[], wasAwaited: boolean): void {
+      const warnings = diagnostics.filter(({ severity, summary }) => severity === "warning" && !this.#warned.has(summary));
+      for (const warning of warnings) {
+        this.#warned.add(warning.summary);
+        this.#options.notify(warning);
+      }
       const error = diagnostics.find(({ severity }) => severity === "error");
       // Operations that waited report the error themselves.
       const isUnsaved = error !== undefined && this.#manager.storedSerial < this.#attemptedSerial;
-      if (isUnsaved && !this.#isFailing && waiting.length === 0) this.#options.notify(notSaved(error));
+      if (isUnsaved && !this.#isFailing && !wasAwaited) this.#options.notify(notSaved(error));
       this.#isFailing = isUnsaved;
-      if (this.#isDirty || (isUnsaved && !this.#store.writesUnchanged)) this.checkpoint();
-    });
   }
 
   /** Every changed snapshot gets a new serial. In a local file, Terraform also raises it for each of `steps`. */

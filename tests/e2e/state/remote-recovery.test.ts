@@ -1,0 +1,67 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { type HttpStateServer, startHttpStateServer } from "../../support/http-state-server.js";
+import { backendBlock } from "../../support/loopback-service.js";
+import { haveTerraform, haveTofu, type Sandbox, sandbox } from "../../support/sandbox.js";
+
+let server: HttpStateServer;
+beforeEach(async () => {
+  server = await startHttpStateServer();
+});
+afterEach(() => server.close());
+
+const apply = ["apply", "-auto-approve", "-no-color"];
+const chain = (command: string) => `resource "terraform_data" "a" {
+  provisioner "local-exec" { command = "${command}" }
+}
+resource "terraform_data" "b" { input = terraform_data.a.id }
+`;
+
+async function checkout(resources: string): Promise<Sandbox> {
+  const address = `${server.url}/s`;
+  const backend = backendBlock("http", { address, lock_address: address, unlock_address: address, retry_max: 0 });
+  const box = sandbox({ "main.tf": backend + resources });
+  await box.run(["init"]);
+  return box;
+}
+
+it("takes over a killed run's lock in a fresh directory, and names what it may have created", async () => {
+  const env = { LANDFORM_LOCK_LEASE: "1.5", LANDFORM_SNAPSHOT_INTERVAL: "0.2" };
+  await (await checkout(chain("kill -9 $PPID"))).run(apply, { env });
+  const { code, stdout } = await (await checkout(chain("true"))).run(["plan", "-no-color", "-lock-timeout=60s"], { env });
+  expect(stdout).toContain("Took over an expired state lock");
+  expect(stdout).toMatch(/- terraform_data\.a \(create\)/);
+  expect([code, server.locks.size]).toEqual([0, 0]);
+});
+
+for (const [program, isInstalled] of [["terraform", haveTerraform], ["tofu", haveTofu]] as const) {
+  it.skipIf(!isInstalled)(`leaves a snapshot that ${program} can continue from (needs ${program})`, async () => {
+    await (await checkout(chain("kill -9 $PPID"))).run(apply);
+    expect(server.states.get("/s")).toContain("landform_journal");
+    server.locks.clear();
+    const box = await checkout(chain("true"));
+    await box.run(["init", "-reconfigure"], { program });
+    expect(await box.run(apply, { program })).toMatchObject({ code: 0, stderr: "" });
+  });
+}
+
+it("starts nothing new once another run has its lock, and leaves that lock alone", async () => {
+  const box = await checkout(chain("touch reached"));
+  const theirs = JSON.stringify({ ID: "theirs" });
+  server.before.set("LOCK", async () => existsSync(path.join(box.directory, "reached")) && server.locks.set("/s", theirs));
+  const { stdout, stderr } = await box.run(apply);
+  expect(stderr).toContain("State lock lost");
+  expect(stdout).not.toContain("terraform_data.b: Creating");
+  expect(box.read("errored.tfstate")).toContain('"name": "a"');
+  expect(server.locks.get("/s")).toBe(theirs);
+});
+
+it("says that the backend does not answer, gives up and starts no change", async () => {
+  const box = await checkout(chain("true"));
+  server.before.set("POST", () => new Promise(() => {}));
+  const { code, stdout, stderr } = await box.run(apply, { env: { LANDFORM_BACKEND_TIMEOUT: "4" } });
+  expect(stdout).toContain("Warning: The state backend is not answering");
+  expect(stderr).toContain("did not answer within 4s");
+  expect([code, stdout.includes("Creating...")]).toEqual([1, false]);
+});
