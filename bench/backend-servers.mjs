@@ -34,16 +34,30 @@ export const servers = {
     const ports = `ports { http=${http} server=${server} serf_lan=${gossip} serf_wan=-1 dns=-1 grpc=-1 }`;
     const url = `http://127.0.0.1:${http}`;
     const isReady = async () => (await (await fetch(`${url}/v1/health/state/passing`)).text()).includes("serfHealth");
-    const argv = [process.env.LANDFORM_CONSUL ?? "consul", "agent", "-dev", "-hcl", ports, "-hcl", "disable_update_check=true"];
+    const argv = [
+      process.env.LANDFORM_CONSUL ?? "consul",
+      "agent",
+      "-dev",
+      "-hcl",
+      ports,
+      "-hcl",
+      "disable_update_check=true",
+    ];
     const close = await startProgram(argv, () => isReady().catch(() => false));
-    const at = (address) => ({ block: (name) => backendBlock("consul", { path: name, address: new URL(address).host }) });
+    const at = (address) => ({
+      block: (name) => backendBlock("consul", { path: name, address: new URL(address).host }),
+    });
     return { url, at, ...at(url), env: {}, close };
   },
   async s3() {
     const { url, ask, close } = await (await support("moto-server")).startMoto();
     await ask("/states", { method: "PUT" });
     const settings = { bucket: "states", region: "us-east-1", use_path_style: true, use_lockfile: true };
-    const offline = { skip_credentials_validation: true, skip_requesting_account_id: true, skip_metadata_api_check: true };
+    const offline = {
+      skip_credentials_validation: true,
+      skip_requesting_account_id: true,
+      skip_metadata_api_check: true,
+    };
     const block = (key) => backendBlock("s3", { ...settings, ...offline, key, endpoints: { s3: url } });
     return { block, env: { AWS_ACCESS_KEY_ID: "test", AWS_SECRET_ACCESS_KEY: "test" }, close };
   },

@@ -20,9 +20,13 @@ const { values: options } = parseArgs({
 async function startProxy(target) {
   const proxy = createServer(async (incoming, outgoing) => {
     await setTimeout(Number(options["latency-ms"]));
-    const forwarded = request(target + incoming.url, { method: incoming.method, headers: incoming.headers }, (answer) => {
-      answer.pipe(outgoing.writeHead(answer.statusCode, answer.headers));
-    });
+    const forwarded = request(
+      target + incoming.url,
+      { method: incoming.method, headers: incoming.headers },
+      (answer) => {
+        answer.pipe(outgoing.writeHead(answer.statusCode, answer.headers));
+      },
+    );
     incoming.pipe(forwarded).on("error", () => outgoing.destroy());
   });
   await once(proxy.listen(0, "127.0.0.1"), "listening");
@@ -50,7 +54,9 @@ for (const name of options.backend) {
     const without = await applySeconds(backend, "off");
     const journaled = await applySeconds(backend, "auto");
     const percent = (100 * (journaled / without - 1)).toFixed(1);
-    console.log(`${name}: ${without.toFixed(2)} s without the remote journal, ${journaled.toFixed(2)} s with it (${percent} %)`);
+    console.log(
+      `${name}: ${without.toFixed(2)} s without the remote journal, ${journaled.toFixed(2)} s with it (${percent} %)`,
+    );
   } finally {
     proxy.close().closeAllConnections();
     server.close();

@@ -29,13 +29,18 @@ const resources = (world) => `resource "local_file" "o" {
 
 /** Kill at a random point of progress. Returns the objects that had finished five seconds earlier. */
 async function applyAndKill(directory, env) {
-  const { child, done } = startLandform(["apply", "-auto-approve", "-no-color", `-parallelism=${parallelism}`], directory, env);
+  const { child, done } = startLandform(
+    ["apply", "-auto-approve", "-no-color", `-parallelism=${parallelism}`],
+    directory,
+    env,
+  );
   const finishedAt = new Map();
   const target = 1 + Math.floor(Math.random() * objects);
   let started = 0;
   const reached = new Promise((resolve) => {
     child.stdout.on("data", (chunk) => {
-      for (const [, index] of String(chunk).matchAll(/o\[(\d+)\]: Creation complete/g)) finishedAt.set(index, Date.now());
+      for (const [, index] of String(chunk).matchAll(/o\[(\d+)\]: Creation complete/g))
+        finishedAt.set(index, Date.now());
       started += String(chunk).split(": Creating...").length - 1;
       if (started >= target) resolve();
     });
@@ -74,7 +79,9 @@ async function trial(server, name, root) {
   const pulled = await startLandform(["state", "pull"], second, env).done;
   const isCorrupt = code !== 0 || pulled.code !== 0;
   if (isCorrupt) console.error(output, pulled.output);
-  const instances = isCorrupt ? [] : JSON.parse(pulled.stdout || '{"resources":[]}').resources.flatMap((each) => each.instances);
+  const instances = isCorrupt
+    ? []
+    : JSON.parse(pulled.stdout || '{"resources":[]}').resources.flatMap((each) => each.instances);
   const statuses = new Map(instances.map(({ index_key, status = "ready" }) => [String(index_key), status]));
   const named = new Set(output.match(/(?<=- local_file\.o\[)\d+(?=\] \()/g));
   const existing = readdirSync(world);

@@ -74,7 +74,8 @@ export class StateManager {
 
   #newGuard(bytes?: Uint8Array): GuardedWriter | undefined {
     if (this.#store.writesUnchanged) return undefined;
-    const decode = async (stored: Uint8Array) => (await decodeSnapshot(stored, this.#dialect, this.#encryption)).value?.file;
+    const decode = async (stored: Uint8Array) =>
+      (await decodeSnapshot(stored, this.#dialect, this.#encryption)).value?.file;
     return new GuardedWriter(this.#store, decode, this.#stored && bytes && { file: this.#stored, bytes });
   }
 
@@ -150,13 +151,17 @@ export class StateManager {
   async persist(options: PersistOptions = {}): Promise<readonly Diagnostic[]> {
     const { isCopy = false, raisesSerial = false, minimumSerial = 0, onWrite } = options;
     const file = this.file();
-    const differs = this.#stored === undefined || file.journal !== this.#stored.journal || !statesEqual(file.state, this.#stored.state);
+    const differs =
+      this.#stored === undefined ||
+      file.journal !== this.#stored.journal ||
+      !statesEqual(file.state, this.#stored.state);
     // Where the store is not written without need, another encryption is a change like any other.
     const changed = differs || raisesSerial || (this.#isOldEncryption && !this.#store.writesUnchanged);
     if (!changed && !this.#store.writesUnchanged && isSamePlace(file, this.#stored)) return [];
     const backupDiagnostics = await this.#backUpBefore(file);
     if (hasErrors(backupDiagnostics)) return backupDiagnostics;
-    const hasChanged = changed || !this.#store.writesUnchanged || (this.#stored !== undefined && this.#unsaved === undefined);
+    const hasChanged =
+      changed || !this.#store.writesUnchanged || (this.#stored !== undefined && this.#unsaved === undefined);
     const serial = this.#isNextInHistory(file, changed, isCopy) ? file.serial + 1 : file.serial;
     const next = { ...file, serial: hasChanged ? Math.max(serial, minimumSerial) : serial };
     this.#log.trace?.(serialMessage(file, next));
@@ -164,7 +169,11 @@ export class StateManager {
     if (isEncryptionProblem(encrypted)) return encryptionErrors(encrypted);
     onWrite?.(next.serial);
     const isEncrypted = this.#encryption !== undefined && isEncryptedState(encrypted);
-    const diagnostics = await (this.#guard ?? this.#store).write(encrypted, { file: next, isForced: this.#isForced, isEncrypted });
+    const diagnostics = await (this.#guard ?? this.#store).write(encrypted, {
+      file: next,
+      isForced: this.#isForced,
+      isEncrypted,
+    });
     if (typeof diagnostics === "number") return this.persist({ ...options, minimumSerial: diagnostics + 1 });
     // After an error too: when it is kept elsewhere then, it must be newer than what is stored.
     if (!hasErrors(diagnostics) || !this.#store.writesUnchanged) this.#current = next;

@@ -85,13 +85,18 @@ describe.skipIf(!haveTerraform)("requests to a server that keeps a state", { tim
   function withoutChecks(requests: readonly RecordedRequest[]) {
     const isRepeated = ({ method, body }: RecordedRequest, index: number) =>
       requests.slice(0, index).some((earlier) => earlier.method === method && earlier.body === body);
-    return requests.filter((request, index) => !["GET", "LOCK"].includes(request.method) || !isRepeated(request, index));
+    return requests.filter(
+      (request, index) => !["GET", "LOCK"].includes(request.method) || !isRepeated(request, index),
+    );
   }
 
-  it.each(["", 'update_method = "PUT"'])("are those of the real tool, apart from checks and the remote journal %s", async (lines) => {
-    const expected = await requestsOf(terraform, lines);
-    expect(await requestsOf(run, lines)).toEqual(expected);
-  });
+  it.each(["", 'update_method = "PUT"'])(
+    "are those of the real tool, apart from checks and the remote journal %s",
+    async (lines) => {
+      const expected = await requestsOf(terraform, lines);
+      expect(await requestsOf(run, lines)).toEqual(expected);
+    },
+  );
 
   it("leave what the other tool can go on with", async () => {
     const here = sandbox(inHttp());
@@ -167,7 +172,9 @@ describe("a state that is kept by a server", { timeout: 60_000 }, () => {
 
   it("is kept in a file when the server does not take it", async () => {
     const here = await applied();
-    server.refusals.set("POST", 413);
+    // The first snapshot announces the change, which does not start without it.
+    let writes = 0;
+    server.before.set("POST", async () => writes++ === 1 && server.refusals.set("POST", 413));
     here.write({ "main.tf": `${here.read("main.tf").replace("input = 1", "input = 2")}output "new" { value = 1 }\n` });
     const { code, stderr } = await run(here, ["apply", "-auto-approve"]);
     expect(code).toBe(1);

@@ -29,13 +29,18 @@ async function checkout(resources: string): Promise<Sandbox> {
 it("takes over a killed run's lock in a fresh directory, and names what it may have created", async () => {
   const env = { LANDFORM_LOCK_LEASE: "1.5", LANDFORM_SNAPSHOT_INTERVAL: "0.2" };
   await (await checkout(chain("kill -9 $PPID"))).run(apply, { env });
-  const { code, stdout } = await (await checkout(chain("true"))).run(["plan", "-no-color", "-lock-timeout=60s"], { env });
+  const { code, stdout } = await (await checkout(chain("true"))).run(["plan", "-no-color", "-lock-timeout=60s"], {
+    env,
+  });
   expect(stdout).toContain("Took over an expired state lock");
   expect(stdout).toMatch(/- terraform_data\.a \(create\)/);
   expect([code, server.locks.size]).toEqual([0, 0]);
 });
 
-for (const [program, isInstalled] of [["terraform", haveTerraform], ["tofu", haveTofu]] as const) {
+for (const [program, isInstalled] of [
+  ["terraform", haveTerraform],
+  ["tofu", haveTofu],
+] as const) {
   it.skipIf(!isInstalled)(`leaves a snapshot that ${program} can continue from (needs ${program})`, async () => {
     await (await checkout(chain("kill -9 $PPID"))).run(apply);
     expect(server.states.get("/s")).toContain("landform_journal");
@@ -49,7 +54,10 @@ for (const [program, isInstalled] of [["terraform", haveTerraform], ["tofu", hav
 it("starts nothing new once another run has its lock, and leaves that lock alone", async () => {
   const box = await checkout(chain("touch reached"));
   const theirs = JSON.stringify({ ID: "theirs" });
-  server.before.set("LOCK", async () => existsSync(path.join(box.directory, "reached")) && server.locks.set("/s", theirs));
+  server.before.set(
+    "LOCK",
+    async () => existsSync(path.join(box.directory, "reached")) && server.locks.set("/s", theirs),
+  );
   const { stdout, stderr } = await box.run(apply);
   expect(stderr).toContain("State lock lost");
   expect(stdout).not.toContain("terraform_data.b: Creating");

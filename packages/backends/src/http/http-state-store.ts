@@ -63,7 +63,11 @@ export class HttpStateStore implements StateStore {
     this.#log = log;
     const { lock } = settings;
     if (lock !== undefined)
-      this.locking = { tryLock: (info) => this.#tryLock(lock, info), unlock: (id) => this.#unlock(id), confirm: () => this.#confirm(lock) };
+      this.locking = {
+        tryLock: (info) => this.#tryLock(lock, info),
+        unlock: (id) => this.#unlock(id),
+        confirm: () => this.#confirm(lock),
+      };
   }
 
   async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
@@ -79,7 +83,12 @@ export class HttpStateStore implements StateStore {
 
   async write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]> {
     const { updateMethod: method } = this.#settings;
-    const answer = await this.#ask("upload state", { ...addressOf(this.#settings, this.#held), method }, snapshot, details?.signal);
+    const answer = await this.#ask(
+      "upload state",
+      { ...addressOf(this.#settings, this.#held), method },
+      snapshot,
+      details?.signal,
+    );
     if (typeof answer === "string") return [savingProblem(answer)];
     discardBody(answer);
     return [200, 201, 204].includes(answer.status) ? [] : [savingProblem(`HTTP error: ${answer.status}`)];

@@ -30,7 +30,11 @@ export async function recoverSource(
   return diagnostics;
 }
 
-async function recoverWorkspace(migration: Migration, project: Project, encryption: JournalEncryption | undefined): Promise<readonly Diagnostic[]> {
+async function recoverWorkspace(
+  migration: Migration,
+  project: Project,
+  encryption: JournalEncryption | undefined,
+): Promise<readonly Diagnostic[]> {
   const { from, dialect, lock } = migration;
   const file = await journalPath(project, from.backend);
   const status = journalStatus(file, dialect);
@@ -44,14 +48,16 @@ async function recoverWorkspace(migration: Migration, project: Project, encrypti
   const { sideObjects } = store;
   if (!hasFile && !hasRemoteJournal(manager, await listBatches(sideObjects))) return [];
   const diagnostics: Diagnostic[] = [];
-  const held = lock && (await HeldLock.acquire(store, {
-    ...lock,
-    dialect,
-    operation: "migration source state",
-    leaseMs: recoverySettings(project.env).value.leaseMs,
-    encryption: migration.encryption,
-    notify: (warning) => diagnostics.push(warning),
-  }));
+  const held =
+    lock &&
+    (await HeldLock.acquire(store, {
+      ...lock,
+      dialect,
+      operation: "migration source state",
+      leaseMs: recoverySettings(project.env).value.leaseMs,
+      encryption: migration.encryption,
+      notify: (warning) => diagnostics.push(warning),
+    }));
   if (held !== undefined && hasErrors(held.diagnostics)) return held.diagnostics;
   diagnostics.push(...(await manager.refresh()));
   if (!hasErrors(diagnostics)) {

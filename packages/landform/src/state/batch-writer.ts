@@ -63,7 +63,10 @@ export class BatchWriter {
     const { start, cipher, progress } = this.#source;
     const { position, running } = progress();
     const index = this.#count++;
-    const parts = encodeBatch({ index, start: { ...start, position }, records: [...this.#running, ...this.#pending] }, cipher);
+    const parts = encodeBatch(
+      { index, start: { ...start, position }, records: [...this.#running, ...this.#pending] },
+      cipher,
+    );
     this.#names.set(index, [...parts.keys()]);
     this.#pending = [];
     this.#running = running;
@@ -74,7 +77,10 @@ export class BatchWriter {
   /** Delete the batches before `index`. Resolves to whether all are gone. */
   async deleteBefore(index: number): Promise<boolean> {
     const indexes = [...this.#names.keys()].filter((each) => each < index);
-    const isDeleted = await deleteBatches(this.#objects, indexes.flatMap((each) => this.#names.get(each) ?? []));
+    const isDeleted = await deleteBatches(
+      this.#objects,
+      indexes.flatMap((each) => this.#names.get(each) ?? []),
+    );
     if (isDeleted) for (const each of indexes) this.#names.delete(each);
     return isDeleted;
   }

@@ -23,4 +23,3 @@ export async function findLocking(project: Project): Promise<WithDiagnostics<Fou
 }
 
 const noLocking: Diagnostic = { severity: "error", summary: "Locking is disabled for this backend", detail: "" };
-

@@ -5,11 +5,20 @@ import { dialects } from "../dialects.js";
 import { HeldLock } from "./held-lock.js";
 import { encodeHeartbeat, heartbeatName, leaseInfo } from "./lock-lease.js";
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "Date", "performance"] }));
+beforeEach(
+  () => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "Date", "performance"] }),
+);
 afterEach(() => void vi.useRealTimers());
 
 const leaseMs = 60_000;
-const options = { dialect: dialects.tofu, operation: "test", leaseMs, timeoutMs: 0, encryption: undefined, notify: () => {} };
+const options = {
+  dialect: dialects.tofu,
+  operation: "test",
+  leaseMs,
+  timeoutMs: 0,
+  encryption: undefined,
+  notify: () => {},
+};
 
 async function contend(server: MemoryStateServer, timeoutMs = 0) {
   const started = Date.now();
@@ -23,7 +32,8 @@ async function contend(server: MemoryStateServer, timeoutMs = 0) {
 function lockedBy(server: MemoryStateServer, skewMs: number): () => void {
   const info = newLockInfo("apply", dialects.tofu);
   server.lock = { ...info, info: leaseInfo(info, leaseMs) };
-  const beat = () => server.objects.set(heartbeatName, encodeHeartbeat({ lockId: info.id, time: Date.now() + skewMs, leaseMs }));
+  const beat = () =>
+    server.objects.set(heartbeatName, encodeHeartbeat({ lockId: info.id, time: Date.now() + skewMs, leaseMs }));
   beat();
   return beat;
 }
@@ -38,7 +48,10 @@ it("takes over an expired lock after it has seen three beats go missing", async 
 it("says when the holder was last seen", async () => {
   const server = new MemoryStateServer();
   lockedBy(server, -20_000);
-  expect(await contend(server)).toMatchObject({ seconds: 0, diagnostics: [{ detail: expect.stringContaining("last seen 20s ago") }] });
+  expect(await contend(server)).toMatchObject({
+    seconds: 0,
+    diagnostics: [{ detail: expect.stringContaining("last seen 20s ago") }],
+  });
 });
 
 it("leaves the lock to a live holder whose clock is an hour behind", async () => {

@@ -37,7 +37,10 @@ export const incompleteJournal: Diagnostic = {
 };
 
 export function undecryptable(place: string, problem: string): Diagnostic {
-  return warning(`Its last changes may not be in the state. They are recorded in ${place}, which can't be read: ${problem}.`, []);
+  return warning(
+    `Its last changes may not be in the state. They are recorded in ${place}, which can't be read: ${problem}.`,
+    [],
+  );
 }
 
 export function ofOtherBackend(operations: readonly OpenOperation[]): Diagnostic {
@@ -47,8 +50,11 @@ export function ofOtherBackend(operations: readonly OpenOperation[]): Diagnostic
 
 /** `wasChanged`: new objects of that run have been added all the same. */
 export function doesNotFit(open: readonly OpenOperation[], wasChanged = false): Diagnostic {
-  const outcome = wasChanged ? "only its new objects at unused addresses have been added" : "what that run did last can't be added to it";
-  const operations = open.length === 0 ? "" : ` These operations may have happened without being in the state:\n${list(open)}`;
+  const outcome = wasChanged
+    ? "only its new objects at unused addresses have been added"
+    : "what that run did last can't be added to it";
+  const operations =
+    open.length === 0 ? "" : ` These operations may have happened without being in the state:\n${list(open)}`;
   return warning(`The state has been changed since by someone else, so ${outcome}.${operations}`, open);
 }
 
@@ -58,7 +64,12 @@ function warning(detail: string, open: readonly OpenOperation[]): Diagnostic {
     action,
     ...(deposedKey !== undefined && { deposedKey }),
   }));
-  return { severity: "warning", summary: "An earlier run was interrupted", detail, extra: { kind: "interruptedRun", unknown } };
+  return {
+    severity: "warning",
+    summary: "An earlier run was interrupted",
+    detail,
+    extra: { kind: "interruptedRun", unknown },
+  };
 }
 
 function list(operations: readonly OpenOperation[]): string {

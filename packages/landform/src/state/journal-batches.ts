@@ -35,7 +35,10 @@ export function isBatchName(name: string): boolean {
 }
 
 /** The side objects of a batch, by name. */
-export function encodeBatch({ index, start, records }: Batch, cipher: JournalCipher | undefined): ReadonlyMap<string, Uint8Array> {
+export function encodeBatch(
+  { index, start, records }: Batch,
+  cipher: JournalCipher | undefined,
+): ReadonlyMap<string, Uint8Array> {
   const writer = new JournalWriter(cipher);
   const lines = [{ ...start, records: records.length }, ...records].map((record) => writer.format(record));
   const bytes = Buffer.from(lines.join(""));
@@ -66,7 +69,11 @@ export async function readRuns(
   const runs: StoredRun[] = [];
   for (const id of new Set(names.map((name) => placeOf(name).run))) {
     const own = names.filter((name) => placeOf(name).run === id).sort(compareNames);
-    runs.push({ id, names: own, ...(await decodeBatches(own, contents, dialect, encryption && withKeyCache(encryption))) });
+    runs.push({
+      id,
+      names: own,
+      ...(await decodeBatches(own, contents, dialect, encryption && withKeyCache(encryption))),
+    });
   }
   return { value: runs, diagnostics: [] };
 }

@@ -39,7 +39,12 @@ export class JournalFile {
    * The file is created, starting with `header`, when the first record is written. It replaces an older journal.
    * Nothing is written after a failure.
    */
-  constructor(file: string, header: readonly JournalRecord[], cipher: JournalCipher | undefined, onFailure: (problem: string) => void) {
+  constructor(
+    file: string,
+    header: readonly JournalRecord[],
+    cipher: JournalCipher | undefined,
+    onFailure: (problem: string) => void,
+  ) {
     this.#file = file;
     this.#writer = new JournalWriter(cipher);
     this.#header = header;

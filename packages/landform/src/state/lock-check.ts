@@ -11,7 +11,10 @@ const minimumRestMs = 250;
  * Create the check before each change of a remote state's objects. It returns errors if the lock is lost or, where the
  * lock cannot be confirmed, if another run has written the state. Changes that start together share one check.
  */
-export function createLockCheck(lock: HeldLock | undefined, manager: StateManager): () => Promise<readonly Diagnostic[]> {
+export function createLockCheck(
+  lock: HeldLock | undefined,
+  manager: StateManager,
+): () => Promise<readonly Diagnostic[]> {
   let next: Promise<readonly Diagnostic[]> | undefined;
   let reading: Promise<readonly Diagnostic[]> = Promise.resolve([]);
   let readAgainAt = 0;

@@ -1,5 +1,12 @@
 import { isRecord, sleepUnlessEnded } from "@landform/diagnostics";
-import { type Heartbeat, type LockAttempt, type LockInfo, readHeartbeat, type SideObjects, type StateLocking } from "@landform/state";
+import {
+  type Heartbeat,
+  type LockAttempt,
+  type LockInfo,
+  readHeartbeat,
+  type SideObjects,
+  type StateLocking,
+} from "@landform/state";
 import { formatSeconds, type Notify } from "./recovery-settings.js";
 
 export const heartbeatName = "heartbeat";
@@ -49,7 +56,10 @@ export function withTakeover(locking: StateLocking, options: TakeoverOptions): S
     if (waitMs <= 0) return takeOver(locking, info, holder, options.notify);
     if (looksExpired && isNew) options.notify(watching(holder, last, waitMs));
     if (looksExpired && (await sleepUnlessEnded(Math.min(waitMs, last.beatMs), options.signal))) return tryLock(info);
-    return { ...attempt, message: `${attempt.message}\n${lastSeen(last)} If it has died, a run takes the lock over ${formatSeconds(last.leaseMs)} after that; -lock-timeout waits for this.` };
+    return {
+      ...attempt,
+      message: `${attempt.message}\n${lastSeen(last)} If it has died, a run takes the lock over ${formatSeconds(last.leaseMs)} after that; -lock-timeout waits for this.`,
+    };
   };
   const { holder } = locking;
   return { tryLock, unlock: (id) => locking.unlock(id), ...(holder && { holder: holder.bind(locking) }) };
@@ -65,11 +75,16 @@ async function takeOver(locking: StateLocking, info: LockInfo, dead: LockInfo, n
 }
 
 /** Undefined for the lock of another tool, or if the heartbeat cannot be read. Such a lock is never taken over. */
-async function lastSighting(holder: LockInfo, { sideObjects, snapshotHeartbeat }: TakeoverOptions): Promise<Sighting | undefined> {
+async function lastSighting(
+  holder: LockInfo,
+  { sideObjects, snapshotHeartbeat }: TakeoverOptions,
+): Promise<Sighting | undefined> {
   const leaseMs = 1000 * Number(/^landform run \S+, lease ([\d.]+)s/.exec(holder.info)?.[1]);
   if (!(leaseMs > 0)) {
     const heartbeat = await snapshotHeartbeat();
-    return heartbeat?.lockId === holder.id ? { ...heartbeat, beatMs: heartbeat.leaseMs / beatsPerLease.snapshot } : undefined;
+    return heartbeat?.lockId === holder.id
+      ? { ...heartbeat, beatMs: heartbeat.leaseMs / beatsPerLease.snapshot }
+      : undefined;
   }
   const stored = await sideObjects?.get(heartbeatName);
   if (stored?.kind !== "done") return undefined;
@@ -77,7 +92,9 @@ async function lastSighting(holder: LockInfo, { sideObjects, snapshotHeartbeat }
   if (stored.value !== undefined && heartbeat === undefined) return undefined;
   // The holder may have died before its first heartbeat.
   const time = heartbeat?.lockId === holder.id ? heartbeat.time : Date.parse(holder.created);
-  return Number.isNaN(time) ? undefined : { lockId: holder.id, time, leaseMs, beatMs: leaseMs / beatsPerLease.sideObject };
+  return Number.isNaN(time)
+    ? undefined
+    : { lockId: holder.id, time, leaseMs, beatMs: leaseMs / beatsPerLease.sideObject };
 }
 
 function decodeHeartbeat(bytes: Uint8Array): Heartbeat | undefined {

@@ -29,7 +29,11 @@ export interface LoadedJournal {
 }
 
 /** Undefined if there is no such file. */
-export async function loadJournal(file: string, dialect: Dialect, encryption: JournalEncryption | undefined): Promise<LoadedJournal | EncryptionProblem | undefined> {
+export async function loadJournal(
+  file: string,
+  dialect: Dialect,
+  encryption: JournalEncryption | undefined,
+): Promise<LoadedJournal | EncryptionProblem | undefined> {
   const stored = readJournalFile(file);
   if (stored === undefined) return undefined;
   const text = await decryptJournal(stored, encryption);
@@ -56,7 +60,12 @@ export async function recoverJournal(
   return journal.isCut ? [incompleteJournal, ...diagnostics] : diagnostics;
 }
 
-async function replayFile({ file, backend }: JournalTarget, records: readonly JournalRecord[], manager: StateManager, encryption: JournalEncryption | undefined): Promise<readonly Diagnostic[]> {
+async function replayFile(
+  { file, backend }: JournalTarget,
+  records: readonly JournalRecord[],
+  manager: StateManager,
+  encryption: JournalEncryption | undefined,
+): Promise<readonly Diagnostic[]> {
   const [start] = records;
   if (start?.kind !== "start") return removed(file);
   const before = manager.exists ? manager.file() : undefined;

@@ -22,7 +22,9 @@ export interface RunRemains {
   readonly id: string;
   readonly stored?: StoredRun | undefined;
   /** The run's journal file, if it is on this machine. */
-  readonly local?: { readonly start: StartRecord; readonly records: readonly JournalRecord[]; readonly isCut: boolean } | undefined;
+  readonly local?:
+    | { readonly start: StartRecord; readonly records: readonly JournalRecord[]; readonly isCut: boolean }
+    | undefined;
 }
 
 interface Recovered extends Replay {
@@ -82,23 +84,44 @@ function recover(run: RunRemains, manager: StateManager): Recovered {
   const later = batches.filter(({ index }) => index >= first);
   const replay = replayRecords([...(carried?.running ?? []), ...recordsOf(later)], state);
   const isIncomplete = isDamaged || later.some(({ index }, at) => index !== first + at);
-  return { state: replay.state, open: distinct([...replay.open, ...announced(carried, state)]), fits: true, isIncomplete };
+  return {
+    state: replay.state,
+    open: distinct([...replay.open, ...announced(carried, state)]),
+    fits: true,
+    isIncomplete,
+  };
 }
 
 /** Other tools store an empty state when they first open a workspace. */
-function startsFrom(start: StartRecord | undefined, { exists, lineage, serial, state, journal }: StateManager): boolean {
+function startsFrom(
+  start: StartRecord | undefined,
+  { exists, lineage, serial, state, journal }: StateManager,
+): boolean {
   if (start === undefined || journal?.run !== undefined) return false;
-  if (start.serial === 0 && (!exists || (serial <= 1 && isEmptyState(state) && journal === undefined && lineage !== start.lineage))) return true;
+  if (
+    start.serial === 0 &&
+    (!exists || (serial <= 1 && isEmptyState(state) && journal === undefined && lineage !== start.lineage))
+  )
+    return true;
   return exists && start.lineage === lineage && start.serial === serial;
 }
 
 /** If the state still has an object where a create was announced, its deletion was announced too. */
 function announced(run: CarriedRun | undefined, state: State): readonly OpenOperation[] {
-  const isReplacement = (operation: OpenOperation) => operation.action === "create" && !mayHaveCreated(operation, state);
-  return (run?.next ?? []).map((operation) => (isReplacement(operation) ? { ...operation, action: "replace" } : operation));
+  const isReplacement = (operation: OpenOperation) =>
+    operation.action === "create" && !mayHaveCreated(operation, state);
+  return (run?.next ?? []).map((operation) =>
+    isReplacement(operation) ? { ...operation, action: "replace" } : operation,
+  );
 }
 
-function save(run: RunRemains, state: State, unresolved: readonly OpenOperation[], fits: boolean, manager: StateManager): Promise<readonly Diagnostic[]> {
+function save(
+  run: RunRemains,
+  state: State,
+  unresolved: readonly OpenOperation[],
+  fits: boolean,
+  manager: StateManager,
+): Promise<readonly Diagnostic[]> {
   // A first snapshot gets the lineage that the run chose, which its errored.tfstate has too.
   const lineage = startOf(run)?.lineage;
   if (!manager.exists && lineage !== undefined) manager.replace({ ...manager.file(), lineage });
@@ -115,7 +138,12 @@ function startOf({ local, stored }: RunRemains): StartRecord | undefined {
 
 /** A run that was killed while it deleted its batches leaves gaps. */
 function lastUnbroken(batches: readonly Batch[]): readonly Batch[] {
-  return batches.slice(Math.max(0, batches.findLastIndex(({ index }, at) => batches[at - 1]?.index !== index - 1)));
+  return batches.slice(
+    Math.max(
+      0,
+      batches.findLastIndex(({ index }, at) => batches[at - 1]?.index !== index - 1),
+    ),
+  );
 }
 
 function recordsOf(batches: readonly Batch[]): readonly JournalRecord[] {

@@ -74,6 +74,7 @@ async function travellingJournal({ target, manager, dialect, encryption }: Recov
   const [start] = journal.records;
   if (start?.kind !== "start" || start.run === undefined) return undefined;
   // With the same lineage, only arguments such as credentials have changed.
-  const isContinued = manager.journal?.run?.id === start.run || (start.lineage === manager.lineage && start.serial === manager.serial);
+  const isContinued =
+    manager.journal?.run?.id === start.run || (start.lineage === manager.lineage && start.serial === manager.serial);
   return start.backend === target?.backend || isContinued ? { ...journal, start } : undefined;
 }

@@ -89,7 +89,11 @@ describe.each([
   it.each([
     { change: "creates", before: "", lifecycle: "" },
     { change: "replacements", before: counted(12), lifecycle: "" },
-    { change: "replacements that create first", before: counted(12), lifecycle: "lifecycle { create_before_destroy = true }" },
+    {
+      change: "replacements that create first",
+      before: counted(12),
+      lifecycle: "lifecycle { create_before_destroy = true }",
+    },
   ])("loses none of the $change, wherever the run is killed", async ({ before, lifecycle }) => {
     const server = newServer();
     if (before !== "") await apply(server, before);
@@ -129,7 +133,11 @@ describe.each([
     const { started, diagnostics } = await apply(server, counted(8), () => {
       server.lock = undefined;
     });
-    expect([started.length, kinds(diagnostics), existsSync("errored.tfstate")]).toEqual([parallelism, ["lockLost"], true]);
+    expect([started.length, kinds(diagnostics), existsSync("errored.tfstate")]).toEqual([
+      parallelism,
+      ["lockLost"],
+      true,
+    ]);
   });
 
   it("does not overwrite the state of a run that took no lock", async () => {
@@ -166,7 +174,9 @@ describe("side objects", () => {
     const server = new MemoryStateServer();
     await apply(server, 'output "o" { value = 1 }');
     const left = await killedHalfway(server);
-    left.state = Buffer.from(JSON.stringify({ ...JSON.parse(left.text), serial: 2, outputs: { theirs: { value: 1, type: "number" } } }));
+    left.state = Buffer.from(
+      JSON.stringify({ ...JSON.parse(left.text), serial: 2, outputs: { theirs: { value: 1, type: "number" } } }),
+    );
     const { objects, unknown } = await recover(left);
     expect([objects.size + unknown.length, objects.size > 0, left.text.includes("theirs")]).toEqual([4, true, true]);
   });
@@ -194,7 +204,10 @@ describe("side objects", () => {
     const { started, diagnostics } = await apply(server, counted(6), () => {
       server.sideFailure = "failed";
     });
-    expect([started.length, diagnostics]).toMatchObject([6, [{ severity: "warning", extra: { kind: "journalFailure" } }]]);
+    expect([started.length, diagnostics]).toMatchObject([
+      6,
+      [{ severity: "warning", extra: { kind: "journalFailure" } }],
+    ]);
     server.sideFailure = undefined;
     const { objects, unknown } = await recover(server);
     expect([objects.size, unknown]).toEqual([6, []]);

@@ -127,7 +127,13 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
       this.#record({ kind: "gone", address, deposedKey });
       return;
     }
-    const record = { kind: "object", address, deposedKey, object, provider: { config: provider, key: providerKey } } as const;
+    const record = {
+      kind: "object",
+      address,
+      deposedKey,
+      object,
+      provider: { config: provider, key: providerKey },
+    } as const;
     this.#record(record);
     if (this.#carrier === "none" || deposedKey !== undefined) return;
     // Once the new object is recorded, only the rest of an ordinary create is open.
@@ -231,7 +237,8 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     const { lock, snapshots, settings } = this.#options;
     if (lock?.needsHeartbeat !== true || this.#isEnded || this.#heartbeat !== undefined) return;
     const beatMs = settings.leaseMs / beatsPerLease.snapshot;
-    if (!this.#isRare() && snapshots.journalIntervalMs <= beatMs) this.#heartbeat = setInterval(() => snapshots.checkpoint(), beatMs).unref();
+    if (!this.#isRare() && snapshots.journalIntervalMs <= beatMs)
+      this.#heartbeat = setInterval(() => snapshots.checkpoint(), beatMs).unref();
   }
 
   #onFileFailure(problem: string): void {
@@ -243,7 +250,10 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   #useSnapshots(problem: string | undefined): void {
     this.#carrier = "snapshots";
     if (this.#isEnded) return;
-    if (problem !== undefined) this.#options.notify(journalFailed(problem, "From here on, each change starts only once the state itself records it."));
+    if (problem !== undefined)
+      this.#options.notify(
+        journalFailed(problem, "From here on, each change starts only once the state itself records it."),
+      );
     this.#options.snapshots.reschedule();
   }
 

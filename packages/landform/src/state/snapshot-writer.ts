@@ -143,7 +143,8 @@ export class SnapshotWriter {
   #dueAt(): number {
     const { dialect, settings, signal } = this.#options;
     const end = this.#lastWriteEnd;
-    if (this.#waiting.length > 0) return end + (this.#store.writesUnchanged ? 0 : Math.min(urgentRestMs, this.journalIntervalMs));
+    if (this.#waiting.length > 0)
+      return end + (this.#store.writesUnchanged ? 0 : Math.min(urgentRestMs, this.journalIntervalMs));
     const rested = end + Math.max(minimumRestMs, restPerWrite.plain * this.#lastWriteMs);
     if (signal?.aborted === true) return rested;
     if (this.#store.writesUnchanged) {
@@ -175,16 +176,18 @@ export class SnapshotWriter {
   }
 
   #report(diagnostics: readonly Diagnostic[], wasAwaited: boolean): void {
-      const warnings = diagnostics.filter(({ severity, summary }) => severity === "warning" && !this.#warned.has(summary));
-      for (const warning of warnings) {
-        this.#warned.add(warning.summary);
-        this.#options.notify(warning);
-      }
-      const error = diagnostics.find(({ severity }) => severity === "error");
-      // Operations that waited report the error themselves.
-      const isUnsaved = error !== undefined && this.#manager.storedSerial < this.#attemptedSerial;
-      if (isUnsaved && !this.#isFailing && !wasAwaited) this.#options.notify(notSaved(error));
-      this.#isFailing = isUnsaved;
+    const warnings = diagnostics.filter(
+      ({ severity, summary }) => severity === "warning" && !this.#warned.has(summary),
+    );
+    for (const warning of warnings) {
+      this.#warned.add(warning.summary);
+      this.#options.notify(warning);
+    }
+    const error = diagnostics.find(({ severity }) => severity === "error");
+    // Operations that waited report the error themselves.
+    const isUnsaved = error !== undefined && this.#manager.storedSerial < this.#attemptedSerial;
+    if (isUnsaved && !this.#isFailing && !wasAwaited) this.#options.notify(notSaved(error));
+    this.#isFailing = isUnsaved;
   }
 
   /** Every changed snapshot gets a new serial. In a local file, Terraform also raises it for each of `steps`. */
@@ -212,5 +215,10 @@ export class SnapshotWriter {
 
 function notSaved({ summary, detail }: Diagnostic): Diagnostic {
   const cause = detail === "" ? summary : detail;
-  return { severity: "warning", summary: "Failed to save an intermediate state", detail: cause, extra: { kind: "journalFailure" } };
+  return {
+    severity: "warning",
+    summary: "Failed to save an intermediate state",
+    detail: cause,
+    extra: { kind: "journalFailure" },
+  };
 }

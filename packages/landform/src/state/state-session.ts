@@ -1,7 +1,15 @@
 import { defaultWorkspace, type LocalBackendOptions, saveErroredState } from "@landform/backends";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { Encryption, JournalCipher } from "@landform/encryption";
-import { type ApplyJournal, isStateConflict, type State, type StateFile, StateManager, type StateStore, type StateUse } from "@landform/state";
+import {
+  type ApplyJournal,
+  isStateConflict,
+  type State,
+  type StateFile,
+  StateManager,
+  type StateStore,
+  type StateUse,
+} from "@landform/state";
 import { backendBlock } from "../backend/backend-block.js";
 import { backendDigest } from "../backend/backend-digest.js";
 import { createBackend, defaultSettings, settingsInUse } from "../backend/open-backend.js";
@@ -96,7 +104,12 @@ export class StateSession {
     const checkLock = async () => ((await this.#lock?.confirm()) === "lost" ? [lockLost] : []);
     this.#store = store.writesUnchanged ? store : watchStore(store, watchdog, checkLock);
     this.manager = new StateManager(this.#store, dialect, log, encryption.state);
-    this.#snapshots = new SnapshotWriter(this.manager, this.#store, { dialect, settings, notify: this.#notify, signal: options.signal });
+    this.#snapshots = new SnapshotWriter(this.manager, this.#store, {
+      dialect,
+      settings,
+      notify: this.#notify,
+      signal: options.signal,
+    });
   }
 
   static async open(project: Project, options: StateOptions): Promise<WithDiagnostics<StateSession | undefined>> {
@@ -115,8 +128,12 @@ export class StateSession {
     const lockProblems = await session.#acquireLock();
     if (hasErrors(lockProblems)) return { value: undefined, diagnostics: lockProblems };
     const readProblems = await session.#read();
-    if (hasErrors(readProblems)) return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
-    return { value: session, diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems] };
+    if (hasErrors(readProblems))
+      return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
+    return {
+      value: session,
+      diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
+    };
   }
 
   /** An error if the workspace forbids this use, as one with remote execution does for local runs. */
@@ -151,7 +168,10 @@ export class StateSession {
   async prepareToSave(): Promise<readonly Diagnostic[]> {
     if (this.#isClosed) return [sessionClosed];
     if (this.#unreadJournal === "abandoned") return [unreadJournal("error")];
-    const problems = [...((await this.#parts.store.checkWritable?.()) ?? []), ...(await this.#parts.encryption.prepare())];
+    const problems = [
+      ...((await this.#parts.store.checkWritable?.()) ?? []),
+      ...(await this.#parts.encryption.prepare()),
+    ];
     if (hasErrors(problems)) return problems;
     const cipher = await this.#parts.encryption.journal?.newCipher();
     if (cipher !== undefined && "kind" in cipher)
@@ -252,7 +272,8 @@ export class StateSession {
       this.#hasRecovered = manager.serial !== before;
       return [...problems, ...recovered];
     }
-    if (status !== "active" && (status === "abandoned" || hasRemoteJournal(manager, batches))) this.#unreadJournal = "abandoned";
+    if (status !== "active" && (status === "abandoned" || hasRemoteJournal(manager, batches)))
+      this.#unreadJournal = "abandoned";
     const reminder = target && status === "reminder" ? await readReminder(target, manager, dialect, encryption) : [];
     const unread = this.#unreadJournal === "none" ? [] : [unreadJournal("warning")];
     this.#journalWarnings = [...unread, ...reminder, ...carriedReminder(manager)];
@@ -265,7 +286,12 @@ export class StateSession {
     const isNew = (cause: Diagnostic) => !written.some(({ summary }) => summary === cause.summary);
     const diagnostics = [...this.#notices.splice(0), ...(this.#journal?.haltCause.filter(isNew) ?? []), ...written];
     if (!hasErrors(written)) return { diagnostics };
-    const errored = await saveErroredState(this.#erroredFile(written), project.directory, project.dialect, encryption.state);
+    const errored = await saveErroredState(
+      this.#erroredFile(written),
+      project.directory,
+      project.dialect,
+      encryption.state,
+    );
     return { ...errored, diagnostics: [...diagnostics, ...errored.diagnostics] };
   }
 
@@ -275,7 +301,8 @@ export class StateSession {
    */
   #erroredFile(errors: readonly Diagnostic[]): StateFile {
     const file = this.#snapshots.unsavedFile();
-    if (errors.some((error) => isStateConflict(error) || error === lockLost)) return { ...file, serial: this.manager.storedSerial + 1 };
+    if (errors.some((error) => isStateConflict(error) || error === lockLost))
+      return { ...file, serial: this.manager.storedSerial + 1 };
     return this.#journal?.isPartial === true ? { ...file, serial: file.serial + 1 } : file;
   }
 }
@@ -284,7 +311,11 @@ function notifier({ onNotice }: StateOptions, notices: Diagnostic[]): Notify {
   return onNotice ?? ((warning) => notices.push(warning));
 }
 
-async function openStore(project: Project, options: StateOptions, watchdog: Watchdog): Promise<WithDiagnostics<Pick<SessionParts, "store" | "target"> | undefined>> {
+async function openStore(
+  project: Project,
+  options: StateOptions,
+  watchdog: Watchdog,
+): Promise<WithDiagnostics<Pick<SessionParts, "store" | "target"> | undefined>> {
   const isDetached = options.bypassesBackend === true && (backendBlock(project)?.type ?? "local") !== "local";
   const settings = isDetached ? { value: defaultSettings(), diagnostics: [] } : await settingsInUse(project);
   if (settings.value === undefined) return { value: undefined, diagnostics: settings.diagnostics };
@@ -297,7 +328,9 @@ async function openStore(project: Project, options: StateOptions, watchdog: Watc
   if (store.value === undefined) return { value: undefined, diagnostics: [...diagnostics, ...store.diagnostics] };
   // The backend's journal must not be replayed into another file.
   const hasFile = options.journal !== false && !isDetached;
-  const target = hasFile ? { file: await journalPath(project, backend), backend: await backendDigest(settings.value) } : undefined;
+  const target = hasFile
+    ? { file: await journalPath(project, backend), backend: await backendDigest(settings.value) }
+    : undefined;
   return { value: { store: store.value, target }, diagnostics: store.diagnostics };
 }
 

@@ -46,12 +46,21 @@ export class Watchdog {
     if (this.#hasWarned) return;
     this.#hasWarned = true;
     const detail = `A request to the state backend has had no answer for ${formatSeconds(silenceMs)}. The run gives up on it after ${formatSeconds(this.#timeoutMs)}.`;
-    this.#notify({ severity: "warning", summary: "The state backend is not answering", detail, extra: { kind: "backendTimeout" } });
+    this.#notify({
+      severity: "warning",
+      summary: "The state backend is not answering",
+      detail,
+      extra: { kind: "backendTimeout" },
+    });
   }
 }
 
 /** A remote store whose calls all end in time. `beforeWrite` returns the errors that forbid a write. */
-export function watchStore(store: StateStore, watchdog: Watchdog, beforeWrite: () => Promise<readonly Diagnostic[]>): StateStore {
+export function watchStore(
+  store: StateStore,
+  watchdog: Watchdog,
+  beforeWrite: () => Promise<readonly Diagnostic[]>,
+): StateStore {
   const { locking, sideObjects, writeBackup } = store;
   /** Set while a write that timed out could still arrive, and replace a later one. */
   let abandoned: readonly Diagnostic[] | undefined;
@@ -62,7 +71,11 @@ export function watchStore(store: StateStore, watchdog: Watchdog, beforeWrite: (
       return store.snapshotIntervalMs ?? 0;
     },
     checkUse: (use) => store.checkUse?.(use) ?? [],
-    read: () => watchdog.watch(() => store.read(), (error) => ({ value: undefined, diagnostics: [error] })),
+    read: () =>
+      watchdog.watch(
+        () => store.read(),
+        (error) => ({ value: undefined, diagnostics: [error] }),
+      ),
     async write(snapshot, details) {
       const problems = abandoned ?? (await beforeWrite());
       if (problems.length > 0) return problems;
@@ -108,5 +121,10 @@ function failed({ detail }: Diagnostic): { readonly kind: "failed"; readonly mes
 
 function backendTimeout(timeoutMs: number): Diagnostic {
   const detail = `The state backend did not answer within ${formatSeconds(timeoutMs)}. Check the service and the network, or set LANDFORM_BACKEND_TIMEOUT to a higher number of seconds.`;
-  return { severity: "error", summary: "The state backend is not answering", detail, extra: { kind: "backendTimeout" } };
+  return {
+    severity: "error",
+    summary: "The state backend is not answering",
+    detail,
+    extra: { kind: "backendTimeout" },
+  };
 }

@@ -22,7 +22,8 @@ export function reconcileJournal(records: readonly JournalRecord[], state: State
     const current = state.resources.get(formatAbsResource(address))?.instances.get(address.key)?.current;
     const identity = identityOf(address.resource.type, object);
     if (current !== undefined && identityOf(address.resource.type, current) === identity) continue;
-    if (adopts && !maybeSaved && current === undefined && !known.has(identity)) working.setObject(address, object, provider);
+    if (adopts && !maybeSaved && current === undefined && !known.has(identity))
+      working.setObject(address, object, provider);
     else open.set(journaledName(record), { kind: "begin", address, action: "create" });
   }
   return { state: working.snapshot(), open: [...open.values()] };
@@ -59,7 +60,8 @@ function identitiesIn({ resources }: State): ReadonlySet<string> {
   for (const { resource, instances } of resources.values()) {
     if (resource.mode !== "managed") continue;
     for (const { current, deposed } of instances.values())
-      for (const object of [current, ...deposed.values()]) if (object) identities.add(identityOf(resource.type, object));
+      for (const object of [current, ...deposed.values()])
+        if (object) identities.add(identityOf(resource.type, object));
   }
   return identities;
 }
