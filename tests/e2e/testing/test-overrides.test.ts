@@ -80,6 +80,15 @@ const cases = [
     want: ["2 passed, 0 failed"],
   },
   {
+    name: "an overridden resource can be updated with an unknown argument",
+    dialects: newer,
+    files: {
+      "main.tf": `variable "v" {};${resource("u", "triggers_replace = var.v")}${resource("a", "input = terraform_data.u.id")}`,
+      "a.tftest.hcl": overrideResource + run("r", "variables { v = 1 }") + run("s", "variables { v = 2 }"),
+    },
+    want: ["2 passed, 0 failed"],
+  },
+  {
     name: "a mock provider imports nothing",
     dialects: ["terraform"],
     files: {

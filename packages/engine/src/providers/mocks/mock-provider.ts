@@ -1,5 +1,5 @@
 import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
-import { nullValue, transformValue, unknownValue, type Value } from "@landform/cty";
+import { nullValue, type Path, transformValue, unknownValue, type Value } from "@landform/cty";
 import { noBytes, quoted } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Provider, ProviderDiagnostic } from "@landform/provider-protocol";
@@ -67,7 +67,7 @@ export function createMockProvider(
       const result = { requiresReplace: [], plannedPrivate: noBytes, diagnostics: made.diagnostics };
       if (hasFeature(dialect, "mocksKnownWhenPlanned")) return { plannedState: made.object, ...result };
       return {
-        plannedState: fillUnknown(keepComputed(make(config, false).object, priorState), made.object),
+        plannedState: fillUnknown(keepComputed(make(config, false).object, priorState, config), made.object),
         ...result,
       };
     },
@@ -127,20 +127,24 @@ function notMovable(typeName: string): ProviderDiagnostic {
   return { severity: "error", summary: "Moving is not supported in tests", detail };
 }
 
-/** What is known of an object that is there already stays as it is. */
-function keepComputed(planned: Value, prior: Value): Value {
-  return prior.kind === "known" ? fillUnknown(planned, prior) : planned;
+/** An existing object keeps its computed values. An argument that is unknown stays unknown. */
+function keepComputed(planned: Value, prior: Value, config: Value): Value {
+  if (prior.kind !== "known") return planned;
+  return transformValue(planned, (path, part) =>
+    part.kind !== "unknown" || memberAt(config, path)?.kind === "unknown" ? part : (memberAt(prior, path) ?? part),
+  );
 }
 
 /** `value` with the members of `known` where it is unknown. */
 function fillUnknown(value: Value, known: Value): Value {
-  return transformValue(value, (path, part) => {
-    if (part.kind !== "unknown") return part;
-    let at: Value | undefined = known;
-    for (const step of path) {
-      const name: string | undefined = step.kind === "attribute" ? step.name : undefined;
-      at = at?.kind === "known" && at.raw instanceof Map && name !== undefined ? at.raw.get(name) : undefined;
-    }
-    return at ?? part;
-  });
+  return transformValue(value, (path, part) => (part.kind === "unknown" ? (memberAt(known, path) ?? part) : part));
+}
+
+/** Follows attributes only. */
+function memberAt(object: Value, path: Path): Value | undefined {
+  let at: Value | undefined = object;
+  for (const step of path) {
+    at = at?.kind === "known" && at.raw instanceof Map && step.kind === "attribute" ? at.raw.get(step.name) : undefined;
+  }
+  return at;
 }
