@@ -123,9 +123,11 @@ function invokeProblems({ invoke }: Flags, dialect: Dialect): readonly Diagnosti
 
 type ParseAddress = (text: string, diags: DiagnosticSink) => unknown;
 
-function addressProblems(flags: Flags, dialect: Pick<Dialect, "name">): readonly Diagnostic[] {
+function addressProblems(flags: Flags, dialect: Dialect): readonly Diagnostic[] {
   const checked = (parse: ParseAddress): ParseAddress =>
-    dialect.name === "tofu" ? parse : (text, diags) => reportReservedKeyword(text, diags) || parse(text, diags);
+    hasFeature(dialect, "reservedAddressKeywords")
+      ? (text, diags) => reportReservedKeyword(text, diags) || parse(text, diags)
+      : parse;
   return [
     ...invalidAddresses("target", flags.target, checked(parseTarget)),
     ...invalidAddresses("exclude", flags.exclude, checked(parseTarget)),

@@ -4,8 +4,22 @@ import { onlyTerraform, onlyTofu } from "../feature-releases.js";
 export const serviceDifferences = {
   /** The `cloud` and `remote` backends default to `app.terraform.io`. */
   defaultCloudHost: onlyTerraform,
+  /** The lock file gets the hashes that the registry reports for every platform. */
+  locksAllPlatforms: onlyTofu,
+  /** Installation methods in the CLI configuration take options such as `trust_all_hashes`. */
+  mirrorOptions: onlyTofu,
+  /** Failed requests to a network mirror are repeated. */
+  mirrorRetries: onlyTerraform,
+  /** Providers that HashiCorp signed need no note about their signature. */
+  officialSigners: onlyTerraform,
   /** The default registry may serve a provider without signing keys, and `OPENTOFU_ENFORCE_GPG_*` apply. */
   optionalSignatures: onlyTofu,
   /** The `pg` backend takes `table_name` and `index_name`, and locks the creation of workspaces for each table. */
   pgTableOptions: onlyTofu,
+  /** A module registry may give the download location in the response body. */
+  registryLocationInBody: onlyTofu,
+  /** The CLI configuration may have a `registry_protocols` block. */
+  registryProtocolsBlock: onlyTofu,
+  /** `init` says when it installs a provider into the plugin cache. */
+  sharedCacheEvents: onlyTofu,
 } as const;

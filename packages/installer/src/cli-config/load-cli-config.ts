@@ -77,7 +77,7 @@ async function decode(files: readonly ConfigFile[], dialect: Dialect, diags: Dia
     ...Object.assign({}, ...settings),
     ...hosts,
     ...(helper && { credentialsHelper: helper }),
-    ...(dialect.name === "tofu" && { registryProtocols: decodeRegistryProtocols(files, diags) }),
+    ...(hasFeature(dialect, "registryProtocolsBlock") && { registryProtocols: decodeRegistryProtocols(files, diags) }),
     ...(hasFeature(dialect, "ociRegistries") && (await decodeOci(files, diags))),
     ...(files.some(({ hidesInstallation }) => hidesInstallation) && { methods: [] }),
     ...(installation !== undefined && {

@@ -22,7 +22,7 @@ export async function decodeProviderInstallation(
   dialect: Dialect,
   diags: DiagnosticSink,
 ): Promise<ProviderInstallation> {
-  const { name, registryHost } = dialect;
+  const { registryHost } = dialect;
   const methods: InstallationMethod[] = [];
   const devOverrides = new Map<string, DevOverride>();
   const problems = new DiagnosticList();
@@ -38,7 +38,8 @@ export async function decodeProviderInstallation(
       continue;
     }
     const place = decodeSource(item, block, diags);
-    const source = name === "tofu" && place !== undefined ? withTofuOptions(place, item, block, diags) : place;
+    const source =
+      hasFeature(dialect, "mirrorOptions") && place !== undefined ? withTofuOptions(place, item, block, diags) : place;
     if (source === undefined) continue;
     const include = decodePatterns(item, "include", registryHost, block, diags, problems);
     const exclude = decodePatterns(item, "exclude", registryHost, block, diags, problems);

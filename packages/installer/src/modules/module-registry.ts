@@ -1,5 +1,6 @@
 import { parseModuleSource, type RegistryModuleSource, type RemoteModuleSource } from "@landform/addrs";
 import { messageOf } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
 import { discardBody, type HttpAnswer, isHttpProblem, readBytes } from "@landform/http";
 import { serviceUrl } from "../services/discover-services.js";
 import { registryProblem, type ServiceHosts } from "../services/service-hosts.js";
@@ -75,13 +76,13 @@ export class ModuleRegistry {
     if (answer.status !== 200 && answer.status !== 204) {
       return fetchProblem(`error getting download location for ${name}: ${answer.statusLine} resp:${body.toString()}`);
     }
-    const isTofu = this.#hosts.dialect.name === "tofu";
+    const readsBody = hasFeature(this.#hosts.dialect, "registryLocationInBody");
     const header = answer.headers.get("x-terraform-get") ?? "";
-    const told = isTofu && answer.status === 200 ? decodeLocation(body.toString()) : undefined;
+    const told = readsBody && answer.status === 200 ? decodeLocation(body.toString()) : undefined;
     const location = told?.location || header;
     if (location === "") {
       return fetchProblem(
-        isTofu
+        readsBody
           ? "registry did not return a location for this package"
           : `failed to get download URL for ${name}: ${answer.statusLine} resp:${body.toString()}`,
       );

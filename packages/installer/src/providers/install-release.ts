@@ -1,7 +1,7 @@
 import path from "node:path";
 import { formatProvider, formatVersion } from "@landform/addrs";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import type { Authentication } from "./authenticity/authenticate-archive.js";
 import { fetchPackage } from "./fetch-package.js";
@@ -58,7 +58,7 @@ export async function installRelease(
       diags.add(releaseProblem(release, source, request.dialect));
       return undefined;
     }
-    const namesCache = shared !== undefined && request.dialect.name === "tofu";
+    const namesCache = shared !== undefined && hasFeature(request.dialect, "sharedCacheEvents");
     request.onEvent?.({ kind: namesCache ? "installShared" : "install", provider, version });
     const authentication = await fetchInto(shared ?? target, source, release, request);
     if (shared !== undefined) await placePackage({ kind: "directory", path: shared }, target);
@@ -125,7 +125,7 @@ async function installed(
   hasher.forget(target);
   const hash = await hasher.hashOf({ kind: "directory", path: target });
   const before = lock?.hashes ?? [];
-  const verified = dialect.name === "tofu" ? (authentication?.verified ?? []) : [];
+  const verified = hasFeature(dialect, "locksAllPlatforms") ? (authentication?.verified ?? []) : [];
   const believed = authentication?.believed ?? [];
   const authenticity = authentication?.authenticity;
   return {
@@ -137,6 +137,7 @@ async function installed(
     },
     isIncomplete: before.length === 0 && believed.length === 0,
     isSignedByOthers:
-      authenticity?.kind === "signed" && (dialect.name === "tofu" || authenticity.signer.level !== "official"),
+      authenticity?.kind === "signed" &&
+      (!hasFeature(dialect, "officialSigners") || authenticity.signer.level !== "official"),
   };
 }

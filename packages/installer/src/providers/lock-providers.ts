@@ -1,7 +1,7 @@
 import path from "node:path";
 import { formatProvider, formatVersion, type Provider, type Version } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import { mapConcurrently } from "../map-concurrently.js";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import { withTemporaryDirectory } from "../temporary-directory.js";
@@ -160,7 +160,7 @@ function missingText(
 
 async function hashesOf(source: ProviderPackage, directory: string, { hosts, dialect, hasher, env }: Selection) {
   const fetched = await fetchPackage(source, { http: hosts.http, dialect, hasher, env, directory });
-  const verified = dialect.name === "tofu" ? fetched.verified : [];
+  const verified = hasFeature(dialect, "locksAllPlatforms") ? fetched.verified : [];
   const hashes = new Set([await hasher.hashOf(fetched.location), ...verified, ...fetched.believed]);
   return { hashes: [...hashes].sort(), authenticity: fetched.authenticity, location: fetched.location };
 }

@@ -1,6 +1,6 @@
 import { formatProvider } from "@landform/addrs";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { type Dialect, hasFeature } from "@landform/dialect";
 import type { LockFile } from "./lock-file.js";
 
 const predecessorHost = "registry.terraform.io";
@@ -9,8 +9,9 @@ const predecessorHost = "registry.terraform.io";
  * For OpenTofu, what Terraform locked of HashiCorp's providers counts for those of the same names in OpenTofu's registry
  * that are not locked yet: their versions, as their packages are others. A warning says so.
  */
-export function withPredecessorLocks(locks: LockFile, { name, registryHost }: Dialect): WithDiagnostics<LockFile> {
-  if (name !== "tofu") return { value: locks, diagnostics: [] };
+export function withPredecessorLocks(locks: LockFile, dialect: Dialect): WithDiagnostics<LockFile> {
+  if (!hasFeature(dialect, "translatesProviderAddresses")) return { value: locks, diagnostics: [] };
+  const { registryHost } = dialect;
   const all = new Map(locks);
   const lines: string[] = [];
   for (const [address, lock] of [...locks].sort(([a], [b]) => (a < b ? -1 : 1))) {

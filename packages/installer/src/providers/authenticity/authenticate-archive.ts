@@ -95,7 +95,7 @@ async function checkReport(
   { packages, sha256 }: SignedSums,
   { archive, platform, dialect }: AuthenticationRequest,
 ): Promise<readonly string[]> {
-  if (packages.size === 0 || dialect.name === "terraform") return [];
+  if (packages.size === 0 || !hasFeature(dialect, "locksAllPlatforms")) return [];
   const own = packages.get(platform);
   if (own === undefined) throw new WrongPackage(`registry response missing package with platform "${platform}"`);
   if (own.sizeBytes <= 0) throw new WrongPackage(`registry response has invalid package size ${own.sizeBytes}`);

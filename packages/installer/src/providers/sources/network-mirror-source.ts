@@ -1,4 +1,5 @@
 import { formatProvider, formatVersion, type Provider, parseVersion, type Version } from "@landform/addrs";
+import { hasFeature } from "@landform/dialect";
 import { discardBody, isHttpProblem, readBytes, resolveLiteralUrl } from "@landform/http";
 import { registryProblem, type ServiceHosts } from "../../services/service-hosts.js";
 import type { Platform } from "../platform.js";
@@ -33,7 +34,7 @@ export function networkMirrorSource({ url, hosts, retries, trustsAllHashes }: Ne
       },
       redirects: maxRedirects,
       timeoutMs: hosts.limits.timeoutMs,
-      retries: hosts.dialect.name === "tofu" ? 0 : hosts.limits.retries,
+      retries: hasFeature(hosts.dialect, "mirrorRetries") ? hosts.limits.retries : 0,
     });
     if (isHttpProblem(answer)) return queryFailed(provider, registryProblem(answer, hosts.dialect));
     if (answer.status === 200) {
