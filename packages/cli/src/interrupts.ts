@@ -1,6 +1,5 @@
 import { setMaxListeners } from "node:events";
 import process from "node:process";
-import type { Diagnostic } from "@landform/diagnostics";
 import { startDetached } from "@landform/system";
 import type { CommandContext } from "./command.js";
 import { showsText } from "./views/output-mode.js";
@@ -18,9 +17,6 @@ export interface Interrupts {
   /** After a second interrupt this process ends soon then, whatever still runs. */
   dispose(): void;
 }
-
-/** What is said when work was abandoned. */
-export const operationCanceled: Diagnostic = { severity: "error", summary: "operation canceled", detail: "" };
 
 const twoInterrupts = "Two interrupts received. Exiting immediately. Note that data loss may have occurred.";
 

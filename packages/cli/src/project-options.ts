@@ -1,7 +1,6 @@
 import process from "node:process";
-import type { ProjectOptions } from "landform";
+import { currentWorkspace, type ProjectOptions } from "landform";
 import type { CommandContext } from "./command.js";
-import { currentWorkspace } from "./current-workspace.js";
 import type { Terminal } from "./terminal.js";
 
 /** How a command opens the project in the working directory. */
@@ -9,6 +8,7 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
   const { dialect, env, providers, terminal, cliConfig, variables, askVariable, log, pluginLog } = context;
   return {
     dialect,
+    directory: ".",
     env,
     providers,
     workspace: await currentWorkspace(env),

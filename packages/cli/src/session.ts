@@ -1,14 +1,15 @@
 import { type InputValue, parseInputs, type RawInput, type VariableConfig, withoutRequired } from "@landform/config";
 import { unknownValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
-import type { StateUse } from "@landform/state";
 import {
   checkLocalRun,
   collectInputs,
   openProject,
   type Project,
   type ProjectOptions,
+  type StateOperation,
   type StateOptions,
+  stateOptionsFor,
   StateSession,
   sourceLookup,
   type VariableOption,
@@ -115,8 +116,6 @@ export interface StateFlagValues {
   readonly state: string | undefined;
   readonly "state-out": string | undefined;
   readonly backup: string | undefined;
-  /** As in `LocalBackendOptions`. */
-  readonly backupSuffix?: string;
   /** Only in commands that edit the state. */
   readonly "ignore-remote-version"?: boolean;
 }
@@ -126,7 +125,7 @@ export async function openState(
   context: CommandContext,
   project: Project,
   flags: StateFlagValues,
-  operation: string,
+  operation: StateOperation,
   signal?: AbortSignal,
 ): Promise<StateSession | undefined> {
   const name = operation.replace("OperationType", "");
@@ -137,37 +136,22 @@ export async function openState(
     : value;
 }
 
-/** People run these with -lock=false beside a running apply. Terraform names the lock of a console "Invalid". */
-const readOnlyOperations: ReadonlySet<string> = new Set(["OperationTypePlan", "OperationTypeInvalid"]);
-
-/** These edit the file that -state names, whatever the backend. Other commands ignore it with a remote backend. */
-const fileOperations: ReadonlySet<string> = new Set(["state-mv", "state-rm", "state-replace-provider"]);
-
 function stateOptions(
   context: CommandContext,
   flags: StateFlagValues,
-  operation: string,
+  operation: StateOperation,
   signal?: AbortSignal,
 ): StateOptions {
-  return {
-    local: {
-      ...(flags.state !== undefined && { statePath: flags.state }),
-      ...(flags["state-out"] !== undefined && { stateOutPath: flags["state-out"] }),
-      ...(flags.backup !== undefined && { backupPath: flags.backup }),
-      ...(flags.backupSuffix !== undefined && { backupSuffix: flags.backupSuffix }),
-    },
-    ...(flags.lock && { lock: { operation, timeoutMs: flags["lock-timeout"] } }),
-    bypassesBackend: flags.state !== undefined && fileOperations.has(operation),
-    uses: stateUses(flags, operation),
-    writesUnlocked: !flags.lock && !readOnlyOperations.has(operation),
-    ...(signal && { signal }),
+  return stateOptionsFor(operation, {
+    lock: flags.lock,
+    lockTimeoutMs: flags["lock-timeout"],
+    statePath: flags.state,
+    stateOutPath: flags["state-out"],
+    backupPath: flags.backup,
+    ignoreRemoteVersion: flags["ignore-remote-version"],
+    signal,
     onSlowLock: () => showLockWait(context, context.printsDocument === true || operation === "OperationTypeInvalid"),
-  };
-}
-
-function stateUses({ "ignore-remote-version": ignoreRemoteVersion }: StateFlagValues, operation: string): StateUse[] {
-  const runs: StateUse[] = operation === "import" || operation.startsWith("OperationType") ? [{ kind: "run" }] : [];
-  return ignoreRemoteVersion === undefined ? runs : [...runs, { kind: "edit", ignoreRemoteVersion }];
+  });
 }
 
 /** Where programs read the standard output, the message goes to standard error. */

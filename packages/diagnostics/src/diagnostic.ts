@@ -74,6 +74,8 @@ export type DiagnosticExtra =
   | { readonly kind: "suspiciousInput" }
   /** A test run expected a failure that did not occur. */
   | { readonly kind: "missingFailure" }
+  /** A module's `required_version` excludes this release. `isIncompatible`: OpenTofu found that while reading the module. */
+  | { readonly kind: "requiredVersion"; readonly isIncompatible: boolean }
   /** The note names an object that may exist without being in the state. */
   | { readonly kind: "lostObject" }
   /** A write was refused because the stored state is newer than the one that the run read. */

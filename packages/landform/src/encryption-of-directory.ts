@@ -1,5 +1,5 @@
 import path from "node:path";
-import { loadConfig, nodeConfigFiles } from "@landform/config";
+import { type ConfigFiles, loadConfig, nodeConfigFiles } from "@landform/config";
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import { hasFeature, languageOf } from "@landform/dialect";
@@ -14,13 +14,13 @@ import type { ProjectOptions } from "./project-options.js";
  * is needed: a saved plan brings its own. Called modules are not looked at.
  */
 export async function encryptionOfDirectory(options: ProjectOptions): Promise<WithDiagnostics<Encryption | undefined>> {
-  const { dialect, directory = ".", env = {}, workspace = "default" } = options;
-  const isDeclared = hasFeature(dialect, "encryption") && (await mentionsEncryption(directory));
+  const { dialect, directory = ".", env = {}, workspace = "default", files = nodeConfigFiles } = options;
+  const isDeclared = hasFeature(dialect, "encryption") && (await mentionsEncryption(directory, files));
   if (!isDeclared && (env[environmentVariable] ?? "").trim() === "") return { value: noEncryption, diagnostics: [] };
   const { rootInputs, askForInputs } = await earlyInputs(options);
   const { value } = await loadConfig(directory, {
     dialect,
-    files: nodeConfigFiles,
+    files,
     resolveModule: async () => undefined,
     rootInputs,
     workspace,
@@ -33,10 +33,10 @@ export async function encryptionOfDirectory(options: ProjectOptions): Promise<Wi
 }
 
 /** Reading files as text is much cheaper than reading what they say, and few have anything to say about this. */
-async function mentionsEncryption(directory: string): Promise<boolean> {
-  for (const name of (await nodeConfigFiles.list(directory)) ?? []) {
+async function mentionsEncryption(directory: string, files: ConfigFiles): Promise<boolean> {
+  for (const name of (await files.list(directory)) ?? []) {
     if (!/\.(tf|tofu)(\.json)?$/.test(name)) continue;
-    const content = await nodeConfigFiles.read(path.posix.join(directory, name));
+    const content = await files.read(path.posix.join(directory, name));
     if (content !== undefined && Buffer.from(content).includes("encryption")) return true;
   }
   return false;

@@ -1,19 +1,26 @@
 import { type DiagnosticSink, messageOf } from "@landform/diagnostics";
-import type { EngineEvent } from "@landform/engine";
 
-type Listener = (event: EngineEvent) => void;
-
-/** Report the first exception of `listener` as an error. Thrown into an apply, it would discard a provider's result. */
-export function guardListener(listener: Listener, diags: DiagnosticSink): Listener {
+/**
+ * Report the first exception of `listener`, or its first rejection, as an error. Thrown into an apply, it would discard
+ * a provider's result.
+ */
+export function guardListener<Event extends { readonly kind: string }>(
+  listener: (event: Event) => unknown,
+  diags: DiagnosticSink,
+): (event: Event) => void {
   let hasFailed = false;
+  const fail = ({ kind }: Event, error: unknown): void => {
+    if (hasFailed) return;
+    hasFailed = true;
+    const detail = `The onEvent function threw an exception for "${kind}", and the operation continued: ${messageOf(error)}`;
+    diags.add({ severity: "error", summary: "Event listener failed", detail });
+  };
   return (event) => {
     try {
-      listener(event);
+      const result = listener(event);
+      if (result instanceof Promise) result.catch((error: unknown) => fail(event, error));
     } catch (error) {
-      if (hasFailed) return;
-      hasFailed = true;
-      const detail = `The onEvent function threw an exception for "${event.kind}", and the apply continued: ${messageOf(error)}`;
-      diags.add({ severity: "error", summary: "Event listener failed", detail });
+      fail(event, error);
     }
   };
 }

@@ -1,9 +1,46 @@
-export { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+// The public API, described in docs/library.md. Start with `open`.
+
+export type { Backend } from "@landform/backends";
+export type { Diagnostic, Log } from "@landform/diagnostics";
+export type { PlanDocument } from "@landform/json-output";
+export type { LockInfo, StateStore } from "@landform/state";
+export { LandformError } from "./api/error.js";
+export type { ProjectEvent } from "./api/events.js";
+export { memoryBackend } from "./api/memory-backend.js";
+export { open } from "./api/open.js";
+export type { ApplySettings, CallOptions, EvaluateOptions, InitSettings, InProcessProvider, OpenOptions, PlanSettings, Reviewer } from "./api/options.js";
+export type { LandformPlan, PlannedChange, PlanSummary, TextOptions } from "./api/plan.js";
+export type { ApplyOutcome } from "./api/plan-and-apply.js";
+export type { LandformProject, PlanSource, TargetedSettings } from "./api/project.js";
+export type { TestRunOutcome, TestSettings } from "./api/run-tests.js";
+export type { ProjectState, StateResource } from "./api/state.js";
+export type { PlainObject, PlainValue, Variables } from "./api/values.js";
+export type { ProjectWorkspaces } from "./api/workspaces.js";
+export type { Verdict } from "./operations/review-plan.js";
+
+// The steps behind that API, for the command line and our other packages. They return diagnostics instead of throwing.
+
+export type { State } from "@landform/state";
+export { applyApproved } from "./operations/apply-approved.js";
+export type { AppliedCounts } from "./operations/apply-counts.js";
+export { instancesIn, removeInstances, replaceProvider, type StateEdit, setStatus, taintProblems } from "./operations/edit-state.js";
+export { importTargetProblem } from "./operations/import-target.js";
+export { type Move, moveObjects } from "./operations/move-objects.js";
+export { pullState, pushState, readPushedState } from "./operations/push-state.js";
+export { type ApprovedPlan, type PlanReviewer, reviewPlan } from "./operations/review-plan.js";
+export { readSavedPlanInputs } from "./operations/saved-plan-inputs.js";
+export { editProblems, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
+export { currentWorkspace, isWorkspaceName } from "./current-workspace.js";
+export { operationCanceled } from "./operations/cancellation.js";
+export { deleteWorkspace } from "./operations/workspaces.js";
+export { planText } from "./views/plan-text.js";
+export { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 export type { Encryption } from "@landform/encryption";
 export {
   type AskProviderArgument,
   type DrawnVertex,
   type DrawRequest,
+  type EngineEvent,
   type ResourceLimit,
   resourceGraph,
 } from "@landform/engine";
@@ -70,7 +107,7 @@ export {
   validateProject,
 } from "./run-operation.js";
 export type { AppliedPlan } from "./state/change-state.js";
-export { type FoundLocking, findLocking, type StateOptions, StateSession } from "./state/state-session.js";
+export { type FoundLocking, findLocking, type SavedState, type StateOptions, StateSession } from "./state/state-session.js";
 export { leftoverStateFile } from "./test-runner/save-leftovers.js";
 export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";
 export {

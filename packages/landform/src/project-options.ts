@@ -1,3 +1,4 @@
+import type { Backend } from "@landform/backends";
 import type { ConfigFiles, ResolveModule } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Log } from "@landform/diagnostics";
@@ -5,6 +6,7 @@ import type { Dialect } from "@landform/dialect";
 import type { FindEncryption } from "@landform/encryption";
 import type { AskProviderArgument } from "@landform/engine";
 import type { CliConfig, EmbeddedProvider, ModuleInstaller } from "@landform/installer";
+import type { FileAccess } from "@landform/lang";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { VariableOption } from "./inputs/collect-inputs.js";
 import type { AskVariable } from "./inputs/variable-questions.js";
@@ -30,8 +32,12 @@ export interface ProjectOptions {
   readonly queryFiles?: boolean;
   /** Installs modules during loading, instead of using those that `init` installed. */
   readonly installer?: ModuleInstaller;
-  /** The file system to read the configuration from. Defaults to the local disk. */
+  /** The file system to read the configuration from. Defaults to the local disk. Its local modules need no `init`. */
   readonly files?: ConfigFiles;
+  /** The file system of functions such as `file`. Defaults to the local disk. */
+  readonly fileAccess?: FileAccess;
+  /** Stores the states instead of the backend that the configuration names. */
+  readonly backend?: Backend;
   /** Root variable values for static evaluation, such as of module sources. */
   readonly variables?: readonly VariableOption[];
   /** Called for a required variable without a value that a module source, the backend or the encryption needs. */

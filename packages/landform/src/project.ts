@@ -1,11 +1,13 @@
 import path from "node:path";
 import process from "node:process";
-import type { FindService } from "@landform/backends";
+import type { Backend, FindService } from "@landform/backends";
 import {
   type AskForInputs,
+  type ConfigFiles,
   type LoadedConfig,
   loadConfig,
   nodeConfigFiles,
+  type ResolveModule,
   resolveInstalledModules,
 } from "@landform/config";
 import { type Diagnostic, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
@@ -63,6 +65,11 @@ export interface Project extends LoadedConfig {
   readonly packages: SelectedPackages;
   readonly cliConfig: CliConfig;
   readonly findService: FindService;
+  /** The file system that the configuration was read from. */
+  readonly files: ConfigFiles;
+  readonly functionAccess: typeof functionAccess;
+  /** The caller's backend, which replaces the one that the configuration names. */
+  readonly ownBackend: Backend | undefined;
   /** The backend of a saved plan that this project was opened for. */
   readonly plannedBackend?: PlanBackend;
   /** The environment variables of the run. */
@@ -90,15 +97,18 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     readLockFile(`${directory}/${lockFileName}`),
   ]);
   const { installer } = options;
-  const resolveModule =
-    installer?.resolveModule ?? options.resolveModule ?? resolveInstalledModules(manifest.value.values(), { dialect });
+  const resolveInstalled = installer?.resolveModule ?? resolveInstalledModules(manifest.value.values(), { dialect });
+  const resolveOwn = installer === undefined ? options.resolveModule : undefined;
+  const resolveModule = resolveOwn ?? (options.files ? withLocalModules(resolveInstalled) : resolveInstalled);
+  const { files = nodeConfigFiles } = options;
+  const access = { ...functionAccess, ...(options.fileAccess && { files: options.fileAccess }) };
   const inputs = await earlyInputs(options);
   const { rootInputs, askForInputs } = inputs;
   const pureOnly = hasFeature(dialect, "constModuleSources");
   const loaded = await loadConfig(options.configDirectory ?? directory, {
     dialect,
     stateStores: hasExperiment(env, "state-stores"),
-    files: options.files ?? nodeConfigFiles,
+    files,
     resolveModule,
     forInstalling: (installer ?? options.resolveModule) !== undefined,
     ...(options.forOperation && { forOperation: true }),
@@ -108,7 +118,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     askForInputs,
     workspace,
     workingDirectory: path.resolve(workingDirectory(), directory),
-    functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, pureOnly, ...functionAccess }),
+    functions: functionTable({ dialect: languageOf(dialect), baseDirectory: directory, pureOnly, ...access }),
   });
   const { evaluator } = loaded.value;
   const config = loaded.value.root.module.encryption;
@@ -140,6 +150,9 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     workspace,
     dataDirectory,
     lockFile: lockFile.value,
+    files,
+    functionAccess: access,
+    ownBackend: options.backend,
     ...providers,
     answers,
     providerInputs: options.askProviderArgument && new ProviderInputs(options.askProviderArgument),
@@ -160,6 +173,16 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     lookup: sourceLookup(new Map([...loaded.value.sources, ...inputs.sources])),
   };
   return { value, diagnostics };
+}
+
+/** The installer looks for local modules on disk, so those of another file system are found by their paths alone. */
+function withLocalModules(resolveRemote: ResolveModule): ResolveModule {
+  return (request, diags) => {
+    const source = request.call.sourceAddress;
+    return source?.kind === "local"
+      ? { directory: path.posix.join(request.parentDirectory, source.path) }
+      : resolveRemote(request, diags);
+  };
 }
 
 function once<T>(find: () => Promise<T>): () => Promise<T> {

@@ -27,8 +27,9 @@ import { checkBackendType } from "./backend/check-backend-type.js";
 import { backendInPlan } from "./backend/open-backend.js";
 import { guardListener } from "./guard-listener.js";
 import { withEventLog } from "./log-events.js";
+import { checkPlanInputs } from "./operations/saved-plan-inputs.js";
 import { type ProjectPlan, projectMismatches, stateMismatches, storedVersion } from "./plan/plan-origin.js";
-import { functionAccess, type Project } from "./project.js";
+import type { Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
 import { translateProviders } from "./providers/translate-providers.js";
 import { provisionersOf } from "./provisioners/index.js";
@@ -90,8 +91,8 @@ export async function planProject(
   if (problems.length > 0) return { value: undefined, diagnostics: problems };
   project.log.info?.("backend/local: plan calling Plan");
   const context = operationContext(project, options);
-  const access = { ...functionAccess, isConsole: options.inspect !== undefined };
-  const origin = { ...storedVersion(session), sources: project.sources };
+  const access = { ...project.functionAccess, isConsole: options.inspect !== undefined };
+  const origin = { ...storedVersion(session), sources: project.sources, inputs: options.variables };
   const { value, diagnostics } = await plan(
     { ...context, functionAccess: access },
     {
@@ -122,22 +123,24 @@ function noConfigurationFiles({ productName }: Dialect): Diagnostic {
   };
 }
 
-type ApplyOptions = RunOptions & { readonly variables: InputValues };
+export type ApplyPlanOptions = RunOptions & { readonly variables: InputValues };
 
-/** Apply a plan, saving the state periodically and at the end. A plan of another state or project is rejected. */
+/** Apply a plan, saving the state periodically and at the end. A plan of another state or project is rejected, and so are variables that differ from the plan's. */
 export function applyPlan(
   project: Project,
   session: StateSession,
   planned: ProjectPlan,
-  options: ApplyOptions,
+  options: ApplyPlanOptions,
 ): Promise<AppliedPlan> {
   return changeState(session, async () => {
     const problems = [...projectMismatches(planned, project), ...stateMismatches(planned, session)];
     if (problems.length > 0) return unchanged(session, problems);
+    const { value: variables, diagnostics } = checkPlanInputs(project, planned, options.variables);
+    if (hasErrors(diagnostics)) return unchanged(session, diagnostics);
     const thrown = new DiagnosticList();
     const onEvent = options.onEvent && guardListener(options.onEvent, thrown);
-    const result = await applyAndSave(project, session, planned, { ...options, ...(onEvent && { onEvent }) });
-    return { ...result, diagnostics: [...result.diagnostics, ...thrown.items] };
+    const result = await applyAndSave(project, session, planned, { ...options, variables, ...(onEvent && { onEvent }) });
+    return { ...result, diagnostics: [...diagnostics, ...result.diagnostics, ...thrown.items] };
   });
 }
 
@@ -145,7 +148,7 @@ async function applyAndSave(
   project: Project,
   session: StateSession,
   planned: ProjectPlan,
-  options: ApplyOptions,
+  options: ApplyPlanOptions,
 ): Promise<AppliedPlan> {
   project.log.info?.("backend/local: apply calling Apply");
   let hasStarted = false;
@@ -190,7 +193,7 @@ export function importIntoState(
   session: StateSession,
   address: AbsResourceInstance,
   id: string,
-  options: ApplyOptions,
+  options: ApplyPlanOptions,
 ): Promise<AppliedPlan> {
   return changeState(session, async () => {
     const problems = [...project.loadErrors, ...(await selectionProblems(project))];
@@ -225,7 +228,7 @@ export function openConsole<T>(
   use: Parameters<typeof evaluationScope<T>>[3],
 ): Promise<T> {
   const context = operationContext(project, options);
-  const access = { ...functionAccess, isConsole: true };
+  const access = { ...project.functionAccess, isConsole: true };
   return evaluationScope(
     { ...context, functionAccess: access },
     translateProviders(project, state),
@@ -257,7 +260,7 @@ export function operationContext(project: Project, options: RunOptions): Operati
       cwd: options.originalDirectory ?? path.resolve(workingDirectory(), project.directory),
       root: project.directory,
     },
-    functionAccess,
+    functionAccess: project.functionAccess,
     log: project.log,
     provisioners: provisionersOf(project),
     parallelism: parallelism > 0 ? parallelism : 10,

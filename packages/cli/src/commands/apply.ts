@@ -1,23 +1,19 @@
 import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
-import type { EngineEvent } from "@landform/engine";
 import { changeSummaryLine, outputsLine, savedPlanLines } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
-import { type AppliedPlan, applyPlan, openPlanFile, type Project, type StateSession, saveRefreshed } from "landform";
+import { type AppliedCounts, applyApproved, currentWorkspace, type PlanReviewer, readSavedPlanInputs, reviewPlan, sourceLookup, openPlanFile, type Project, type StateSession, saveRefreshed } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { applyLimits, changeLimitFlags, changeLimitOptions } from "../arguments/limit-flags.js";
 import { jsonLogOption, planFlags, planOptions } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext, Usage } from "../command.js";
-import { currentWorkspace } from "../current-workspace.js";
-import { type Interrupts, operationCanceled, watchInterrupts } from "../interrupts.js";
-import { askForApproval } from "../operations/approval.js";
-import { forgottenInstances } from "../operations/forgotten-instances.js";
+import { type Interrupts, watchInterrupts } from "../interrupts.js";
+import { approvalPrompt } from "../operations/approval.js";
 import { type PlannedProject, withPlan } from "../operations/run-plan.js";
 import { projectOptions } from "../project-options.js";
-import { savedPlanInputs } from "../saved-plan-inputs.js";
 import { closingSession, openState } from "../session.js";
-import { type AppliedCounts, appliedSummary, countApplied, resultLine } from "../views/apply-result.js";
+import { appliedSummary, resultLine } from "../views/apply-result.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { showsText } from "../views/output-mode.js";
 import { outputLines } from "../views/outputs.js";
@@ -175,14 +171,13 @@ function planAndApply(job: ApplyJob): Promise<number> {
     if (command === "refresh") return refreshAndShow(job, project, session, planned);
     const { warnings } = planned;
     const asks = isApplyable(planned.plan) && !values["auto-approve"];
-    if (!asks) return applyAndShow(job, project, session, planned, warnings.filter(isNotOfCheckBlock));
+    if (!asks) return reviewAndApply(job, project, session, planned, [], warnings.filter(isNotOfCheckBlock));
     report(context, warnings, { sources: project.lookup });
-    const approved = await askForApproval(context, project, planned.plan, interrupts.graceful);
-    return approved ? applyAndShow(job, project, session, planned) : 1;
+    return reviewAndApply(job, project, session, planned, [approvalPrompt(context, interrupts.graceful)]);
   });
 }
 
-/** The plan has served to look at everything; the exit code. */
+/** Save the refreshed state and print the outputs. Returns the exit code. */
 async function refreshAndShow(
   job: ApplyJob,
   project: Project,
@@ -208,7 +203,7 @@ const nothingToRefresh: Diagnostic = {
   detail: "There are currently no remote objects tracked in the state, so there is nothing to refresh.",
 };
 
-/** Applying tells again what check blocks find. */
+/** The apply reports the results of check blocks again. */
 function isNotOfCheckBlock({ extra }: Diagnostic): boolean {
   return extra?.kind !== "check" || extra.objectKind !== "check";
 }
@@ -224,18 +219,18 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   }
   warnOfDevOverrides(context);
   if (report(context, await workspaceProblems(context, value.plan))) return 1;
-  const variables = await savedPlanInputs(context, value, args.variables);
-  if (variables === undefined) return 1;
+  const inputs = await readSavedPlanInputs(value.project, value.plan, args.variables);
+  if (report(context, inputs.diagnostics, { sources: sourceLookup(inputs.sources) })) return 1;
   const session = await openState(context, value.project, values, "OperationTypeApply", interrupts.graceful);
   if (session === undefined) return 1;
   return closingSession(context, session, async () => {
     if (report(context, value.mismatches(session))) return 1;
     if (context.jsonLog !== undefined) savedPlanLines(value.plan, context.dialect).forEach(context.jsonLog.line);
-    return applyAndShow(job, value.project, session, { plan: value.plan, variables }, diagnostics);
+    return reviewAndApply(job, value.project, session, { plan: value.plan, variables: inputs.value }, [], diagnostics);
   });
 }
 
-/** A plan is for the workspace that it was made in, and nobody may take it for one of another. */
+/** An error unless the plan was made in the selected workspace. */
 async function workspaceProblems(
   { env, dialect, program }: CommandContext,
   { backend: { workspace } }: Plan,
@@ -247,51 +242,37 @@ async function workspaceProblems(
   return [{ severity: "error", summary: "Plan file is for another workspace", detail }];
 }
 
-/** Apply a plan that was agreed on, and show `warnings` with what is found then; the exit code. */
-async function applyAndShow(
+/** Apply a plan if `reviewers` approve it, and show `warnings` with the apply's diagnostics. Returns the exit code. */
+async function reviewAndApply(
   job: ApplyJob,
   project: Project,
   session: StateSession,
   { plan, variables }: Pick<PlannedProject, "plan" | "variables">,
+  reviewers: readonly PlanReviewer[],
   warnings: readonly Diagnostic[] = [],
 ): Promise<number> {
   const { context, flags: values, interrupts } = job;
-  const counted = countApplied();
-  const progress = showProgress(context);
+  const sources = { sources: project.lookup };
+  const { value: approved, diagnostics: findings } = await reviewPlan({ project, plan }, reviewers);
+  if (approved === undefined) {
+    report(context, [...warnings, ...findings], sources);
+    return 1;
+  }
   const options = {
     variables,
     parallelism: values.parallelism,
     limits: applyLimits(values),
     originalDirectory: context.originalDirectory,
     signal: interrupts.graceful,
-    onEvent: (event: EngineEvent) => {
-      counted.add(event);
-      progress(event);
-    },
+    abandon: interrupts.forced,
+    allowForgotten: values["suppress-forget-errors"],
+    onEvent: showProgress(context),
   };
-  const result = await interrupts.during(() =>
-    untilForced(applyPlan(project, session, plan, options), session, interrupts),
-  );
+  const result = await interrupts.during(() => applyApproved(approved, session, options));
   if (result.stateJson !== undefined) context.terminal.err(result.stateJson);
-  const forgotten =
-    hasErrors(result.diagnostics) || values["suppress-forget-errors"] ? [] : forgottenInstances(plan, context.dialect);
-  const failed = report(context, [...warnings, ...result.diagnostics, ...forgotten], {
-    sources: project.lookup,
-  });
-  if (!failed && !interrupts.forced.aborted) showResult(job, counted.counts, result.state.outputs);
+  const failed = report(context, [...warnings, ...findings, ...result.diagnostics], sources);
+  if (!failed && !interrupts.forced.aborted) showResult(job, result.counts, result.state.outputs);
   return failed || interrupts.graceful.aborted ? 1 : 0;
-}
-
-/** What applying came to; at a second interrupt, what is known by then, saved without waiting for running calls. */
-async function untilForced(
-  applying: Promise<AppliedPlan>,
-  session: StateSession,
-  interrupts: Interrupts,
-): Promise<AppliedPlan> {
-  const result = await interrupts.unlessForced(applying);
-  if (result !== "abandoned") return result;
-  const saved = await session.saveLatest();
-  return { state: session.manager.state, ...saved, diagnostics: [...saved.diagnostics, operationCanceled] };
 }
 
 function showResult({ context, command }: ApplyJob, counts: AppliedCounts, outputs: StateOutputs): void {

@@ -9,7 +9,7 @@ import {
 import { DiagnosticList, hasErrors, quoted, SourceText } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { parseTraversal } from "@landform/hcl";
-import { importIntoState, type Project } from "landform";
+import { importIntoState, importTargetProblem, type Project , operationCanceled } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import {
   parallelismFlag,
@@ -21,7 +21,7 @@ import {
 import { variableOptions } from "../arguments/variable-options.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext } from "../command.js";
-import { operationCanceled, watchInterrupts } from "../interrupts.js";
+import { watchInterrupts } from "../interrupts.js";
 import { closingSession, loadProject, openState, readInputs } from "../session.js";
 import { showImport } from "../views/import-progress.js";
 import { showsText } from "../views/output-mode.js";
@@ -134,17 +134,13 @@ function readAddress(context: CommandContext, text: string): AbsResourceInstance
   return undefined;
 }
 
-/** Only what is declared can be imported: the state must not have more than the configuration. Says so where it is not. */
-function isDeclared(context: CommandContext, { root }: Project, { module, resource }: AbsResourceInstance): boolean {
-  const path = moduleOf(module);
-  let node: Project["root"] | undefined = root;
-  for (const name of path) node = node?.children.get(name);
-  if (node === undefined) {
-    const detail = `${formatModule(path)} is not defined in the configuration. Please add configuration for this module before importing into it.`;
-    report(context, [{ severity: "error", summary: "Import to non-existent module", detail }]);
-    return false;
-  }
-  if (node.module.managedResources.has(`${resource.type}.${resource.name}`)) return true;
+/** Whether the configuration declares the resource. If not, that is shown. */
+function isDeclared(context: CommandContext, { root }: Project, address: AbsResourceInstance): boolean {
+  const problem = importTargetProblem(root, address);
+  if (problem === undefined) return true;
+  if (problem.missing === "module") return !report(context, [problem.diagnostic]);
+  const { resource } = address;
+  const path = moduleOf(address.module);
   const { style } = context.terminal;
   const name = formatConfigResource({ module: path, resource });
   const where = path.length === 0 ? "the root module" : formatModule(path);

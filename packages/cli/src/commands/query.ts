@@ -1,11 +1,11 @@
 import { isQueryFile } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { State } from "@landform/state";
-import { generationProblem, type Project, type QueryOptions, queryProject, writeQueryConfig } from "landform";
+import { generationProblem, type Project, type QueryOptions, queryProject, writeQueryConfig , operationCanceled } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
-import { type Interrupts, operationCanceled, watchInterrupts } from "../interrupts.js";
+import { type Interrupts, watchInterrupts } from "../interrupts.js";
 import { closingSession, loadProject, openState, type ReadInputs, readInputs } from "../session.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { missingCommand } from "../views/missing-command.js";

@@ -1,15 +1,13 @@
-import { parseTarget, type Target } from "@landform/addrs";
+import { parseTarget } from "@landform/addrs";
 import { DiagnosticList, quoted } from "@landform/diagnostics";
-import { isMoveRefusal, type MovedInState, moveInState } from "@landform/state";
-import type { StateSession } from "landform";
+import type { MovedInState } from "@landform/state";
+import { type Move, moveObjects, type StateSession } from "landform";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
 import {
-  changeState,
   projectOfThisVersion,
-  type StateToChange,
-  saveChanged,
+  reportSaved,
   withStateToChange,
 } from "../operations/change-state.js";
 import { report } from "../views/report.js";
@@ -53,7 +51,7 @@ export const stateMv: Command = withJsonOption({
     if (!(await canBackUp(context, parsed.flags))) return 1;
     const { "state-out": stateOut, "backup-out": backupOut, "dry-run": dryRun, ...common } = parsed.flags;
     const move = { source, destination, dryRun };
-    if (stateOut === undefined) return moveWithin(context, common, move);
+    if (stateOut === undefined) return withStateToChange(context, common, "state-mv", (session) => moveBetween(context, session, session, move));
     const other = { ...common, state: stateOut, backup: backupOut };
     return withStateToChange(context, common, "state-mv", (session) =>
       withStateToChange(context, other, "state-mv", (target) => moveBetween(context, session, target, move), {
@@ -76,43 +74,14 @@ async function canBackUp(context: CommandContext, values: FlagValues<typeof flag
   return !report(context, [{ severity: "error", summary, detail }]);
 }
 
-interface Move {
-  readonly source: Target;
-  readonly destination: Target;
-  readonly dryRun: boolean;
-}
-
-function moveWithin(
-  context: CommandContext,
-  common: StateToChange,
-  { source, destination, dryRun }: Move,
-): Promise<number> {
-  return changeState(context, common, "state-mv", (state) => {
-    const result = moveInState({ from: state, to: state }, source, destination);
-    if (isMoveRefusal(result)) return { diagnostics: result.diagnostics };
-    const messages = describe(result, dryRun);
-    return dryRun ? { messages, diagnostics: [] } : { state: result.to, messages, diagnostics: [] };
-  });
-}
-
-/** The objects are where they go before they are gone from where they were. */
-async function moveBetween(
-  context: CommandContext,
-  from: StateSession,
-  to: StateSession,
-  { source, destination, dryRun }: Move,
-): Promise<number> {
-  const states = { from: from.manager.state, to: to.manager.state };
-  const result = moveInState(states, source, destination);
-  if (isMoveRefusal(result)) return report(context, result.diagnostics) ? 1 : 0;
-  if (!dryRun) {
-    if (!(await saveChanged(context, to, result.to)) || !(await saveChanged(context, from, result.from))) return 1;
-  }
-  for (const message of describe(result, dryRun)) tell(context, message);
+async function moveBetween(context: CommandContext, from: StateSession, to: StateSession, move: Move): Promise<number> {
+  const result = await moveObjects(from, to, move);
+  if (!reportSaved(context, result)) return 1;
+  for (const message of describe(result, move.dryRun)) tell(context, message);
   return 0;
 }
 
-function describe({ moves }: MovedInState, dryRun: boolean): readonly Message[] {
+function describe({ moves }: Pick<MovedInState, "moves">, dryRun: boolean): readonly Message[] {
   const verb = dryRun ? "Would move" : "Move";
   const each = moves.map(({ from, to }) => sentence(`${verb} ${quoted(from)} to ${quoted(to)}`));
   const line = `Successfully moved ${moves.length} object(s)`;

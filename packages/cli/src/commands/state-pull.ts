@@ -1,6 +1,4 @@
-import { hasFeature } from "@landform/dialect";
-import { formatStateFile } from "@landform/state";
-import { StateSession } from "landform";
+import { pullState, StateSession } from "landform";
 import { parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
 import { openForState } from "../read-state.js";
@@ -22,9 +20,8 @@ export const statePull: Command = {
     const { value: session, diagnostics } = await StateSession.open(project, {});
     if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
     report({ ...context, printsDocument: true }, session.journalWarnings);
-    const layout = hasFeature(context.dialect, "compactStateJson") ? "compact" : "indented";
-    if (session.manager.exists)
-      context.terminal.out(`${formatStateFile(session.manager.file(), layout, context.dialect)}\n`);
+    const text = pullState(project, session);
+    if (text !== undefined) context.terminal.out(`${text}\n`);
     return 0;
   },
 };

@@ -1,7 +1,6 @@
 import { readFile } from "node:fs/promises";
-import { fileProblem, hasErrors, joinDiagnostics } from "@landform/diagnostics";
-import { type EncryptionProblem, isEncryptedState, isEncryptionProblem, readStateFile } from "@landform/state";
-import type { Project } from "landform";
+import { fileProblem } from "@landform/diagnostics";
+import { pushState, readPushedState } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command } from "../command.js";
@@ -36,29 +35,17 @@ export const statePush: Command = withJsonOption({
     if (typeof bytes === "string") return refuse(context, { text: bytes, line: bytes });
     const project = await projectOfThisVersion(context);
     if (project === undefined) return 1;
-    const decrypted = await decryptedState(bytes, project);
-    if (isEncryptionProblem(decrypted))
-      return reportError(context, `Error reading source state "${path}"`, decrypted.message);
-    const { value: file, diagnostics } = readStateFile(decrypted, context.dialect);
-    if (file === undefined || hasErrors(diagnostics)) {
-      const text = `Error reading source state "${path}": ${hasErrors(diagnostics) ? joinDiagnostics(diagnostics) : "no state"}`;
-      return refuse(context, { text, line: text });
+    const read = await readPushedState(project, bytes);
+    if (read.kind !== "read") {
+      const summary = `Error reading source state "${path}"`;
+      const text = `${summary}: ${read.message}`;
+      return read.kind === "undecryptable" ? reportError(context, summary, read.message) : refuse(context, { text, line: text });
     }
-    report(context, diagnostics);
+    report(context, read.diagnostics);
     const session = await openState(context, project, parsed.flags, "state-push");
     if (session === undefined) return 1;
-    return closingSession(context, session, async () => {
-      const refusal = session.manager.replace(file, { force: parsed.flags.force || session.completesRecovery(file) });
-      if (refusal !== undefined) return reportError(context, "Failed to write state", `${refusal}.`);
-      return report(context, await session.manager.persist()) ? 1 : 0;
-    });
+    return closingSession(context, session, async () =>
+      report(context, await pushState(session, read.file, parsed.flags.force)) ? 1 : 0,
+    );
   },
 });
-
-/** A state may be pushed as `state pull` prints it, or as it is stored, which `errored.tfstate` is too. */
-async function decryptedState(bytes: Uint8Array, { encryption }: Project): Promise<Uint8Array | EncryptionProblem> {
-  const { state } = (await encryption()).value ?? {};
-  if (state === undefined || !isEncryptedState(bytes)) return bytes;
-  const decrypted = await state.decrypt(bytes);
-  return isEncryptionProblem(decrypted) ? decrypted : decrypted.plain;
-}

@@ -3,15 +3,15 @@ import {
   isProviderSourceError,
   type Provider,
   parseProviderSource,
-  providersEqual,
 } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { LogLine } from "@landform/json-output";
-import type { ResourceState, State } from "@landform/state";
+import type { State } from "@landform/state";
+import { replaceProvider } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
-import { changeState, type StateChange } from "../operations/change-state.js";
+import { editState, type StateChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
 import { tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
@@ -48,8 +48,8 @@ export const stateReplaceProvider: Command = withJsonOption({
     const from = readProvider(context, "from", fromText);
     const to = readProvider(context, "to", toText);
     if (from === undefined || to === undefined) return 1;
-    return changeState(context, parsed.flags, "state-replace-provider", (state) =>
-      replaceProvider(context, state, { from, to, isApproved: parsed.flags["auto-approve"] }),
+    return editState(context, parsed.flags, "state-replace-provider", (state) =>
+      confirmReplacement(context, state, { from, to, isApproved: parsed.flags["auto-approve"] }),
     );
   },
 });
@@ -68,19 +68,19 @@ interface Replacement {
   readonly isApproved: boolean;
 }
 
-async function replaceProvider(
+async function confirmReplacement(
   context: CommandContext,
   state: State,
   { from, to, isApproved }: Replacement,
 ): Promise<StateChange> {
-  const affected = [...state.resources].filter(([, { provider }]) => providersEqual(provider.provider, from));
+  const { affected, ...edit } = replaceProvider(state, from, to);
   if (affected.length === 0)
     return {
       messages: [{ text: "No matching resources found.\n", line: "No matching resources found" }],
       diagnostics: [],
     };
   const count = `${affected.length} resources`;
-  const addresses = affected.map(([address]) => `  ${address}\n`).sort();
+  const addresses = affected.map((address) => `  ${address}\n`);
   const { out, style } = context.terminal;
   const text = `${context.dialect.productName} will perform the following actions:\n\n  ${style.yellow("~")} Updating provider:\n    ${style.red("-")} ${formatProvider(from)}\n    ${style.green("+")} ${formatProvider(to)}\n\n${style.bold("Changing")} ${count}:\n\n${addresses.join("")}`;
   tell(context, { text, line: overview(context, affected, { from, to }) });
@@ -97,23 +97,16 @@ async function replaceProvider(
         diagnostics: [],
       };
   }
-  const resources = new Map(state.resources);
-  for (const [address, resource] of affected) resources.set(address, managedBy(resource, to));
   const line = `Successfully replaced provider for ${count}`;
-  return { state: { ...state, resources }, messages: [{ text: `\n${line}.\n`, line }], diagnostics: [] };
+  return { ...edit, messages: [{ text: `\n${line}.\n`, line }] };
 }
 
 function overview(
   { dialect }: CommandContext,
-  affected: readonly (readonly [address: string, resource: ResourceState])[],
+  affected: readonly string[],
   { from, to }: Pick<Replacement, "from" | "to">,
 ): LogLine {
   const names = { from: formatProvider(from), to: formatProvider(to) };
   const message = `${dialect.productName} will replace provider from ${names.from} to ${names.to} for ${affected.length} resources`;
-  const resources = affected.map(([address]) => address).sort();
-  return { level: "info", message, fields: { type: "replace_provider", resources, ...names } };
-}
-
-function managedBy(resource: ResourceState, provider: Provider): ResourceState {
-  return { ...resource, provider: { ...resource.provider, provider } };
+  return { level: "info", message, fields: { type: "replace_provider", resources: affected, ...names } };
 }

@@ -1,17 +1,10 @@
-import {
-  type AbsResourceInstance,
-  compareAbsResourceInstances,
-  formatAbsResourceInstance,
-  namesInState,
-  parseTarget,
-  type Target,
-} from "@landform/addrs";
-import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
-import { type State, WorkingState } from "@landform/state";
+import { parseTarget } from "@landform/addrs";
+import { DiagnosticList } from "@landform/diagnostics";
+import { removeInstances } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command } from "../command.js";
-import { changeState, type StateChange } from "../operations/change-state.js";
+import { editState, type StateChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
 import { type Message, sentence } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
@@ -45,42 +38,21 @@ export const stateRm: Command = withJsonOption({
     const diags = new DiagnosticList();
     const targets = parsed.args.map((text) => parseTarget(text, diags)).filter((target) => target !== undefined);
     if (report(context, diags.items)) return 1;
-    const dryRun = parsed.flags["dry-run"];
-    return changeState(context, parsed.flags, "state-rm", (state) =>
-      removeAll(state, targets, dryRun, context.dialect.name),
-    );
+    return editState(context, parsed.flags, "state-rm", (state) => {
+      const { removed, ...edit } = removeInstances(state, targets, context.dialect);
+      return parsed.flags["dry-run"] ? dryRun(removed) : { ...edit, messages: removedMessages(removed) };
+    });
   },
 });
 
-function removeAll(state: State, targets: readonly Target[], dryRun: boolean, program: string): StateChange {
-  const instances = instancesIn(state);
-  const found = targets.flatMap((target) => instances.filter((address) => namesInState(target, address)));
-  if (dryRun) {
-    const each = found.map((address) => sentence(`Would remove ${formatAbsResourceInstance(address)}`));
-    return { messages: each.length === 0 ? [nothing] : each, diagnostics: [] };
-  }
-  if (found.length === 0) {
-    const detail = `No matching objects found. To view the available instances, use "${program} state list". Please modify the address to reference a specific instance.`;
-    const problem: Diagnostic = { severity: "error", summary: "Invalid target address", detail };
-    return { diagnostics: [problem] };
-  }
-  const working = new WorkingState(state);
-  for (const address of found) removeInstance(working, address);
-  const each = found.map((address) => sentence(`Removed ${formatAbsResourceInstance(address)}`));
-  const line = `Successfully removed ${found.length} resource instance(s)`;
-  return { state: working.snapshot(), messages: [...each, { text: `${line}.\n`, line }], diagnostics: [] };
+function dryRun(addresses: readonly string[]): StateChange {
+  const each = addresses.map((address) => sentence(`Would remove ${address}`));
+  return { messages: each.length === 0 ? [nothing] : each, diagnostics: [] };
+}
+
+function removedMessages(addresses: readonly string[]): readonly Message[] {
+  const line = `Successfully removed ${addresses.length} resource instance(s)`;
+  return [...addresses.map((address) => sentence(`Removed ${address}`)), { text: `${line}.\n`, line }];
 }
 
 const nothing: Message = { text: "Would have removed nothing.\n", line: "Would have removed nothing" };
-
-function instancesIn(state: State): readonly AbsResourceInstance[] {
-  const addresses = [...state.resources.values()].flatMap(({ module, resource, instances }) =>
-    [...instances.keys()].map((key) => ({ module, resource, key })),
-  );
-  return addresses.sort(compareAbsResourceInstances);
-}
-
-function removeInstance(state: WorkingState, address: AbsResourceInstance): void {
-  for (const key of state.getInstance(address)?.deposed.keys() ?? []) state.removeObject(address, key);
-  state.removeObject(address);
-}

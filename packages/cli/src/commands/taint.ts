@@ -1,17 +1,16 @@
 import {
-  type AbsResourceInstance,
-  absResourceOf,
   formatAbsResourceInstance,
   parseAbsResourceInstance,
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
-import { type State, type StoredObject, WorkingState } from "@landform/state";
+import type { State, StoredObject } from "@landform/state";
+import { setStatus, taintProblems } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext, Usage } from "../command.js";
-import { changeState, type StateChange } from "../operations/change-state.js";
+import { editState, type StateChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
 import { sentence } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
@@ -71,59 +70,12 @@ async function run(
     report(context, diags.items);
     return 1;
   }
-  if (address.resource.mode !== "managed") {
-    const detail = `Resource instance ${text} cannot be ${word}ed: give the address of one instance of a managed resource.`;
-    report(context, [{ severity: "error", summary: "Invalid resource instance address", detail }]);
-    return 1;
-  }
-  return changeState(
-    context,
-    parsed.flags,
-    word,
-    (state) => setStatus(state, address, status, parsed.flags["allow-missing"], context),
-    { mayBeAbsent: true, backup: "latest" },
-  );
-}
-
-const nothingThere =
-  "The state currently contains no resource instances whatsoever. This may occur if the configuration has never been applied or if it has recently been destroyed.";
-
-function setStatus(
-  stored: State,
-  address: AbsResourceInstance,
-  status: StoredObject["status"],
-  allowMissing: boolean,
-  { dialect }: CommandContext,
-): StateChange {
-  const state = new WorkingState(stored);
-  const name = formatAbsResourceInstance(address);
-  const resource = state.getResource(absResourceOf(address));
-  const object = state.getObject(address);
-  const word = status === "tainted" ? "tainted" : "untainted";
-  if (resource === undefined || object === undefined) {
-    const summary = "No such resource instance";
-    if (state.getInstance(address) !== undefined) {
-      const detail = `Resource instance ${name} is currently part-way through a create_before_destroy replacement action. Run "${dialect.name} apply" to complete its replacement before tainting it.`;
-      return { diagnostics: [{ severity: "error", summary, detail }] };
-    }
-    if (allowMissing) {
-      const detail = `Resource instance ${name} was not found, but this is not an error because -allow-missing was set.`;
-      return { diagnostics: [{ severity: "warning", summary, detail }] };
-    }
-    if (stored.resources.size === 0) return { diagnostics: [{ severity: "error", summary, detail: nothingThere }] };
-    const detail = `There is no resource instance in the state with the address ${name}. If the resource configuration has just been added, you must run "${dialect.name} apply" once to create the corresponding instance(s) before they can be ${word}.`;
-    return { diagnostics: [{ severity: "error", summary, detail }] };
-  }
-  if (status === "ready" && object.status === "ready") {
-    const detail = `Resource instance ${name} is not currently tainted, and so it cannot be untainted.`;
-    return { diagnostics: [{ severity: "error", summary: "Resource instance is not tainted", detail }] };
-  }
-  const { providerKey } = state.getInstance(address) ?? {};
-  state.setObject(
-    address,
-    { ...object, status },
-    { config: resource.provider, ...(providerKey !== undefined && { key: providerKey }) },
-  );
-  const what = status === "tainted" ? "has been marked as tainted" : "has been successfully untainted";
-  return { state: state.snapshot(), messages: [sentence(`Resource instance ${name} ${what}.`)], diagnostics: [] };
+  if (report(context, taintProblems(address, text, status))) return 1;
+  const change = (state: State): StateChange => {
+    const edit = setStatus(state, address, status, parsed.flags["allow-missing"], context.dialect);
+    const what = status === "tainted" ? "has been marked as tainted" : "has been successfully untainted";
+    const message = sentence(`Resource instance ${formatAbsResourceInstance(address)} ${what}.`);
+    return { ...edit, messages: edit.state === undefined ? [] : [message] };
+  };
+  return editState(context, parsed.flags, word, change, { mayBeAbsent: true });
 }

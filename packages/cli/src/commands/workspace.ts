@@ -1,13 +1,11 @@
 import { readFile } from "node:fs/promises";
-import { formatAbsResourceInstance } from "@landform/addrs";
-import { type Backend, defaultWorkspace } from "@landform/backends";
+import type { Backend } from "@landform/backends";
 import { fileProblem, hasErrors } from "@landform/diagnostics";
-import { readStateFile, type State } from "@landform/state";
-import { openBackend, openProject, type Project, StateSession, selectWorkspace } from "landform";
+import { readStateFile } from "@landform/state";
+import { currentWorkspace, deleteWorkspace, isWorkspaceName, stateOptionsFor, openBackend, openProject, type Project, StateSession, selectWorkspace } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext, OptionHelp } from "../command.js";
-import { currentWorkspace, isWorkspaceName } from "../current-workspace.js";
 import { projectOptions } from "../project-options.js";
 import { openForState } from "../read-state.js";
 import { closingSession } from "../session.js";
@@ -24,7 +22,6 @@ import {
   missing,
   newWorkspace,
   noDefault,
-  notEmpty,
   overridden,
 } from "../views/workspace-messages.js";
 
@@ -120,29 +117,17 @@ export const workspaceDelete = command(
   [{ flag: "-force", text: "Delete the workspace even if it still manages resources." }, ...stateOptions],
   true,
   async (job, name) => {
-    const { context, backend, project, current } = job;
-    if (!job.names.includes(name)) return refuse(context, missing(name));
-    if (name === current) return refuse(context, activeWorkspace(name));
-    const session = await StateSession.open(
-      { ...project, workspace: name },
-      job.flags.lock
-        ? { lock: { operation: "state-delete", timeoutMs: job.flags["lock-timeout"] } }
-        : { writesUnlocked: true },
-    );
-    if (report(context, session.diagnostics) || session.value === undefined) return 1;
-    const instances = managedInstances(session.value.manager.state);
-    if (instances.length > 0 && !job.flags.force) {
-      report(context, [notEmpty(name, instances, context.dialect.productName), ...(await session.value.close())]);
-      return 1;
-    }
-    if (report(context, await session.value.close())) return 1;
-    if (name === defaultWorkspace) return refuse(context, { text: noDefault, line: noDefault });
-    if (report(context, await backend.deleteWorkspace(name, { force: job.flags.force }))) return 1;
-    session.value.discardJournal();
+    const { context, backend, project, names } = job;
+    const { force, lock, "lock-timeout": lockTimeoutMs } = job.flags;
+    const { outcome, diagnostics } = await deleteWorkspace(project, name, { backend, names, force, lock, lockTimeoutMs });
+    if (report(context, diagnostics) || outcome === "failed") return 1;
+    if (outcome === "missing") return refuse(context, missing(name));
+    if (outcome === "active") return refuse(context, activeWorkspace(name));
+    if (outcome === "default") return refuse(context, { text: noDefault, line: noDefault });
     const { style } = context.terminal;
     const line = `Deleted workspace "${name}"`;
     tell(context, { text: style.green(`${line}!\n`), line });
-    if (instances.length > 0) tell(context, forgotten(name, context));
+    if (outcome === "deletedWithObjects") tell(context, forgotten(name, context));
     return 0;
   },
 );
@@ -222,7 +207,7 @@ async function copyState({ context, project, flags }: WorkspaceJob, name: string
   if (report(context, diagnostics)) return 1;
   const session = await StateSession.open(
     { ...project, workspace: name },
-    flags.lock ? { lock: { operation: "workspace-new", timeoutMs: flags["lock-timeout"] } } : { writesUnlocked: true },
+    stateOptionsFor("workspace-new", { lock: flags.lock, lockTimeoutMs: flags["lock-timeout"] }),
   );
   const { value: opened } = session;
   if (report(context, session.diagnostics) || opened === undefined) return 1;
@@ -230,19 +215,6 @@ async function copyState({ context, project, flags }: WorkspaceJob, name: string
     if (file === undefined) return 0;
     return report(context, (await opened.save(file.state)).diagnostics) ? 1 : 0;
   });
-}
-
-/** Addresses of the objects that someone has to destroy, leftover ones too. */
-function managedInstances(state: State): readonly string[] {
-  return [...state.resources.values()]
-    .filter(({ resource }) => resource.mode === "managed")
-    .flatMap(({ module, resource, instances }) =>
-      [...instances].flatMap(([key, { current, deposed }]) => {
-        const address = formatAbsResourceInstance({ module, resource, key });
-        const leftOver = [...deposed.keys()].map((deposedKey) => `${address} (deposed object ${deposedKey})`);
-        return current === undefined ? leftOver : [address, ...leftOver];
-      }),
-    );
 }
 
 function isOverridden({ env }: CommandContext): boolean {

@@ -76,7 +76,7 @@ async function openWithAllModules({ options, flags }: PartlyOpenedProject, view:
 
 /** Then the configuration may be fine for another version. */
 function isAboutVersion(diagnostics: readonly Diagnostic[]): boolean {
-  return diagnostics.some(({ summary }) => /^Unsupported \w+ Core version$/.test(summary));
+  return diagnostics.some(({ extra }) => extra?.kind === "requiredVersion" && !extra.isIncompatible);
 }
 
 function initProblems({ dialect: { name, productName } }: CommandContext): Diagnostic {

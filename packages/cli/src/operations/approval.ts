@@ -1,25 +1,19 @@
 import type { Plan } from "@landform/plan";
-import type { Project } from "landform";
+import type { PlanReviewer, Project } from "landform";
 import type { CommandContext } from "../command.js";
 import { ask } from "../views/prompt.js";
-import { report } from "../views/report.js";
 
-/** Show what approving means and take nothing but `yes`. */
-export async function askForApproval(
-  context: CommandContext,
-  project: Project,
-  plan: Plan,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const answer = await ask(approvalQuestion(context, project, plan), context, signal);
-  if (answer === undefined) {
-    const reason = signal.aborted ? "interrupted" : "EOF";
-    report(context, [{ severity: "error", summary: `error asking for approval: ${reason}`, detail: "" }]);
-    return false;
-  }
-  if (answer === "yes") return true;
-  context.terminal.out(`${plan.mode === "destroy" ? "Destroy" : "Apply"} cancelled.\n`);
-  return false;
+/** The reviewer that asks the user, and approves only for the answer `yes`. */
+export function approvalPrompt(context: CommandContext, signal: AbortSignal): PlanReviewer {
+  return async ({ project, plan }) => {
+    const answer = await ask(approvalQuestion(context, project, plan), context, signal);
+    if (answer === undefined) {
+      const reason = signal.aborted ? "interrupted" : "EOF";
+      return [{ severity: "error", summary: `error asking for approval: ${reason}`, detail: "" }];
+    }
+    if (answer !== "yes") context.terminal.out(`${plan.mode === "destroy" ? "Destroy" : "Apply"} cancelled.\n`);
+    return answer === "yes";
+  };
 }
 
 function approvalQuestion({ dialect }: CommandContext, { workspace }: Project, plan: Plan) {

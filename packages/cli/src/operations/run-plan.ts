@@ -11,13 +11,13 @@ import {
   SchemaCatalog,
   type StateSession,
   writeGeneratedConfig,
-} from "landform";
+ operationCanceled } from "landform";
 import type { FlagValues } from "../arguments/flags.js";
 import type { planFlags } from "../arguments/operation-flags.js";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
 import { withProviderPrompts, withVariablePrompts } from "../ask-variable.js";
 import type { CommandContext } from "../command.js";
-import { type Interrupts, operationCanceled } from "../interrupts.js";
+import { type Interrupts } from "../interrupts.js";
 import {
   closingSession,
   isEmptyConfiguration,

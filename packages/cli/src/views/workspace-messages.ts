@@ -1,4 +1,3 @@
-import type { Diagnostic } from "@landform/diagnostics";
 import type { CommandContext } from "../command.js";
 import type { Message } from "./tell.js";
 
@@ -57,15 +56,6 @@ export const overridden = {
     line: "The selected workspace is currently overridden using the TF_WORKSPACE environment variable. To select a new workspace, either update this environment variable or unset it and then run this command again",
   },
 } as const satisfies Readonly<Record<string, Message>>;
-
-export function notEmpty(name: string, instances: readonly string[], productName: string): Diagnostic {
-  const list = instances.map((instance) => `\n  - ${instance}`).join("");
-  return {
-    severity: "error",
-    summary: "Workspace is not empty",
-    detail: `Workspace "${name}" is currently tracking the following resource instances:${list}\n\nDeleting this workspace would cause ${productName} to lose track of any associated remote objects, which would then require you to delete them manually outside of ${productName}. You should destroy these objects with ${productName} before deleting the workspace.\n\nIf you want to delete this workspace anyway, and have ${productName} forget about these managed objects, use the -force option to disable this safety check.`,
-  };
-}
 
 export function forgotten(name: string, { dialect, terminal: { style } }: CommandContext): Message {
   const empty = `"${name}" was non-empty.`;

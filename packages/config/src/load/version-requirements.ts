@@ -70,6 +70,7 @@ export function incompatibilities(
       summary: "Incompatible module",
       detail: `This module is not compatible with OpenTofu v${context.dialect.version}.\n\nTo proceed, either choose another supported OpenTofu version or update this version constraint. ${normalReasons}`,
       subject: requirement.range,
+      extra: { kind: "requiredVersion", isIncompatible: true },
     });
   }
   return problems.items;
@@ -92,6 +93,7 @@ export function checkRequiredVersions(node: ModuleNode, context: DecodeContext, 
       summary: `Unsupported ${productName} Core version`,
       detail: `${what} does not support ${productName} version ${version}. To proceed, either choose another supported ${productName} version or update this version constraint. ${normalReasons}`,
       subject: requirement.range,
+      extra: { kind: "requiredVersion", isIncompatible: false },
       ...(note !== undefined && { note }),
     });
   }

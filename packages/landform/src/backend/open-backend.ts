@@ -127,6 +127,7 @@ export function defaultSettings(): BackendSettings {
 
 /** The settings of the backend that `openBackend` opens. */
 export async function settingsInUse(project: Project): Promise<WithDiagnostics<BackendSettings | undefined>> {
+  if (project.ownBackend !== undefined) return { value: ownSettings(project.ownBackend), diagnostics: [] };
   if (project.plannedBackend !== undefined) return settingsInPlan(project.plannedBackend, project);
   const { value: setup, diagnostics } = await backendSetup(project);
   switch (setup?.kind) {
@@ -141,6 +142,13 @@ export async function settingsInUse(project: Project): Promise<WithDiagnostics<B
     case "unset":
       return failed(initNeeded(setup, project.dialect));
   }
+}
+
+/** Saved plans name a type that no configuration has, so that nothing applies them to a local state by mistake. */
+function ownSettings(backend: Backend): BackendSettings {
+  const { schema } = localBackendType;
+  const type: BackendType = { name: "custom", schema, create: async () => ({ value: backend, diagnostics: [] }) };
+  return { type, config: emptyValue(schema) };
 }
 
 async function settingsInPlan(

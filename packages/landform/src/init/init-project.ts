@@ -1,6 +1,6 @@
-import process from "node:process";
+import path from "node:path";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
-import { type ModuleEvent, type ModuleInstaller, writeModuleManifest } from "@landform/installer";
+import { loadCliConfig, type ModuleEvent, type ModuleInstaller, writeModuleManifest } from "@landform/installer";
 import { stateStoreProvider } from "../backend/backend-block.js";
 import { initBackend } from "../backend/init-backend.js";
 import type { MigrationAnswer } from "../backend/migrate-states.js";
@@ -39,6 +39,14 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
  * ready to plan, or a partial one after errors.
  */
 export async function initProject(options: InitOptions): Promise<WithDiagnostics<Project>> {
+  // Without `env`, the user's home directory is not consulted either.
+  if (options.cliConfig !== undefined || options.env === undefined) return initialize(options);
+  const { value: cliConfig, problems } = await loadCliConfig(options.env, options.dialect);
+  const { value, diagnostics } = await initialize({ ...options, cliConfig });
+  return { value, diagnostics: [...problems.file, ...problems.installation, ...diagnostics] };
+}
+
+async function initialize(options: InitOptions): Promise<WithDiagnostics<Project>> {
   const { onModule, ...projectOptions } = options;
   const installer = await openModuleInstaller({
     ...projectOptions,
@@ -91,6 +99,7 @@ const prepareEncryption: Step = async ({ encryption }) => {
 };
 
 const setUpBackend: Step = async (project, { backendConfig = [], changedBackend, lockTimeoutMs = 0 }) => {
+  if (project.ownBackend !== undefined) return [];
   const answer: MigrationAnswer = changedBackend === "copyStates" ? "yes" : { undecided: "nobody can be asked" };
   const { diagnostics } = await initBackend(project, {
     configOptions: backendConfig,
@@ -121,7 +130,7 @@ async function install(
   const { locks, diagnostics } = await initProviders(project, {
     ...scope,
     upgrade,
-    launchDirectory: process.cwd(),
+    launchDirectory: path.resolve(project.directory),
     env: project.env,
     ...(pluginDirectories && { pluginDirectories }),
     ...(onProvider && { onEvent: onProvider }),

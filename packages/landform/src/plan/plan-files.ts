@@ -1,8 +1,8 @@
 import { readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { formatModuleSource } from "@landform/addrs";
-import { type ConfigFiles, type ModuleNode, resolveInstalledModules } from "@landform/config";
+import { resolveInstalledModules } from "@landform/config";
 import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import type { Encryption } from "@landform/encryption";
 import type { InputValues } from "@landform/engine";
 import { lockFileName, parseLockFile, providerRequirements, readFileIfExists, replaceFile } from "@landform/installer";
 import {
@@ -11,7 +11,6 @@ import {
   decodePlan,
   formatPlanFile,
   isPlanFileError,
-  type ModuleSnapshot,
   type Plan,
   type PlanFile,
   type PlanFileError,
@@ -26,30 +25,45 @@ import type { ProjectOptions } from "../project-options.js";
 import { savedSelectionProblems, validationProblems } from "../providers/check-providers.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
 import type { StateSession } from "../state/state-session.js";
+import { directoryOfSnapshot, installedIn, relocateSnapshot, snapshotFiles, snapshotOf } from "./config-snapshot.js";
 import { type ProjectPlan, stateMismatches } from "./plan-origin.js";
 
-/** Save a plan with all that applying it will need: configuration, state and lock file. */
+/** Save a plan with everything that applying it needs: the configuration, the state and the lock file. */
 export async function writeProjectPlan(
   project: Project,
   plan: ProjectPlan,
   file: string,
 ): Promise<readonly Diagnostic[]> {
+  const { value, diagnostics } = await encodeProjectPlan(project, plan, project.directory);
+  return value === undefined ? diagnostics : writePlanBytes(value, file);
+}
+
+/** The content of a saved plan, encrypted if the project says so. `root` is the name that it gives the root module's directory. */
+export async function encodeProjectPlan(
+  project: Project,
+  plan: ProjectPlan,
+  root: string,
+): Promise<WithDiagnostics<Uint8Array | undefined>> {
   const { value: encryption, diagnostics } = await project.encryption();
-  if (encryption === undefined) return diagnostics;
+  if (encryption === undefined) return failed(...diagnostics);
   const schemas = await SchemaCatalog.load(project, providersIn(plan));
   const content = {
     plan,
     lineage: plan.origin.lineage,
     serial: plan.origin.serial,
-    config: snapshotOf(project),
+    config: relocateSnapshot(snapshotOf(project), root),
     lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",
   };
   const bytes = await formatPlanFile(content, schemaLookup(schemas), project.dialect);
-  if (isPlanFileError(bytes)) return [problem("Failed to write plan file", bytes.message)];
+  if (isPlanFileError(bytes)) return failed(problem("Failed to write plan file", bytes.message));
   const stored = await (encryption.plan?.encrypt(bytes) ?? bytes);
-  if (isEncryptionProblem(stored)) return [problem("Failed to write plan file", stored.message)];
+  if (isEncryptionProblem(stored)) return failed(problem("Failed to write plan file", stored.message));
+  return { value: stored, diagnostics: [] };
+}
+
+export async function writePlanBytes(bytes: Uint8Array, file: string): Promise<readonly Diagnostic[]> {
   try {
-    await replaceFile(file, stored);
+    await replaceFile(file, bytes);
     return [];
   } catch (error) {
     return [problem("Failed to write plan file", `The plan file could not be written: ${fileProblem(error, file)}.`)];
@@ -66,29 +80,64 @@ export interface OpenedPlan {
   mismatches(session: StateSession): readonly Diagnostic[];
 }
 
-export interface PlanFileOptions
-  extends Pick<
-    ProjectOptions,
-    "dialect" | "env" | "workspace" | "variables" | "askVariable" | "providers" | "cliConfig"
-  > {
+export interface PlanFileOptions extends Omit<ProjectOptions, "installer" | "resolveModule" | "encryption"> {
+  /**
+   * The project's directory, which has the state, the providers and the encryption settings. Defaults to the directory
+   * that has the plan's configuration, among the one recorded in the plan, the plan file's and the working directory.
+   */
+  readonly directory?: string;
   /** Also check that the installed providers are those that the plan was made with. */
   readonly toApply?: boolean;
 }
 
+/** Open a saved plan, given as a path or as its content. */
 export async function openPlanFile(
-  file: string,
+  file: string | Uint8Array,
   options: PlanFileOptions,
 ): Promise<WithDiagnostics<OpenedPlan | undefined>> {
-  const failed = (...diagnostics: readonly Diagnostic[]) => ({ value: undefined, diagnostics });
-  // Who may read the plan, and how the state is stored, is for the configuration here to say, not for that of the plan.
-  const found = await encryptionOfDirectory(options);
-  const encryption = found.value;
-  if (encryption === undefined) return failed(...found.diagnostics);
+  const directory = options.directory ?? (await findDirectory(file, options));
+  const located = { ...options, directory: directory ?? "." };
+  const { value, diagnostics } = await readSavedPlan(file, located);
+  if (value === undefined) return failed(...diagnostics);
+  const config = relocateSnapshot(value.config, located.directory);
+  const encryption = async () => ({ value: value.encryption, diagnostics });
+  const opened = await decodeOpened(value.read, config, { ...located, encryption }, directory !== undefined);
+  return { ...opened, diagnostics: [...diagnostics, ...opened.diagnostics] };
+}
+
+async function findDirectory(file: string | Uint8Array, options: PlanFileOptions): Promise<string | undefined> {
+  const nearby = typeof file === "string" ? [".", path.dirname(file)] : ["."];
+  for (const directory of nearby) {
+    const { value } = await readSavedPlan(file, { ...options, directory });
+    if (value !== undefined) return directoryOfSnapshot(value.config, nearby);
+  }
+  return undefined;
+}
+
+const unknownDirectory = problem(
+  "Directory of the saved plan is unknown",
+  'The plan does not say which directory has its state, and its configuration files do not identify one. Pass the option "directory" to openPlanFile.',
+);
+
+interface SavedPlan {
+  readonly read: PlanFile;
+  readonly config: ConfigSnapshot;
+  readonly encryption: Encryption;
+}
+
+async function readSavedPlan(
+  source: string | Uint8Array,
+  options: PlanFileOptions,
+): Promise<WithDiagnostics<SavedPlan | undefined>> {
+  // The configuration in the directory decides who may read the plan and how the state is stored, not the plan's own.
+  const { value: encryption, diagnostics } = await encryptionOfDirectory(options);
+  if (encryption === undefined) return failed(...diagnostics);
+  const file = typeof source === "string" ? source : "<bytes>";
   let bytes: Uint8Array;
   try {
     // In this order, so that the problem is named as the reference tools name it.
-    if ((await stat(file)).isDirectory()) return failed(notLoaded(file, directoryGiven));
-    bytes = await readFile(file);
+    if (typeof source === "string" && (await stat(file)).isDirectory()) return failed(notLoaded(file, directoryGiven));
+    bytes = typeof source === "string" ? await readFile(file) : source;
   } catch (error) {
     return failed(notLoaded(file, `Error: ${fileProblem(error, file)}`));
   }
@@ -98,19 +147,22 @@ export async function openPlanFile(
   if (isPlanFileError(read)) return failed(unreadable(file, read, bytes));
   if (typeof read.config === "string")
     return failed(problem("Failed to read configuration from plan file", read.config));
-  const opened = await decodeOpened(read, read.config, { ...options, encryption: async () => found });
-  return { ...opened, diagnostics: [...found.diagnostics, ...opened.diagnostics] };
+  return { value: { read, config: read.config, encryption }, diagnostics };
+}
+
+function failed(...diagnostics: readonly Diagnostic[]): WithDiagnostics<undefined> {
+  return { value: undefined, diagnostics };
 }
 
 async function decodeOpened(
   read: PlanFile,
   config: ConfigSnapshot,
   options: PlanFileOptions & Pick<ProjectOptions, "encryption">,
+  isDirectoryKnown: boolean,
 ): Promise<WithDiagnostics<OpenedPlan | undefined>> {
   const opened = await openProject({
     ...options,
     workspace: read.plan.backend.workspace,
-    directory: config.get("")?.directory ?? ".",
     plannedVariables: read.plan.variables,
     files: snapshotFiles(config),
     resolveModule: resolveInstalledModules(installedIn(config), options),
@@ -132,7 +184,8 @@ async function decodeOpened(
     [...read.plan.variables].map(([name, value]) => [name, { value, source: "plan" }]),
   );
   const { lineage, serial } = read.priorState;
-  const plan = { ...decoded.value, origin: { lineage, serial, sources: opened.value.sources } };
+  const origin = { lineage, serial, sources: opened.value.sources };
+  const plan = { ...decoded.value, origin: isDirectoryKnown ? origin : { ...origin, problem: unknownDirectory } };
   const value: OpenedPlan = {
     plan,
     project: { ...opened.value, plannedBackend: decoded.value.backend },
@@ -191,39 +244,3 @@ function changedIn<T>(
   return [...plan.changes, ...plan.drift, ...plan.deferred.map(({ change }) => change)];
 }
 
-/** The files of every module as they were read. */
-function snapshotOf({ root, sources }: Project): ConfigSnapshot {
-  const filesByDirectory = new Map<string, Map<string, Uint8Array>>();
-  for (const [file, bytes] of sources) {
-    const directory = path.posix.dirname(file);
-    const files = filesByDirectory.get(directory) ?? new Map<string, Uint8Array>();
-    filesByDirectory.set(directory, files.set(path.posix.basename(file), bytes));
-  }
-  const modules = new Map<string, ModuleSnapshot>();
-  const add = (node: ModuleNode): void => {
-    const { directory } = node.module;
-    modules.set(node.path.join("."), {
-      directory,
-      ...(node.call?.sourceAddress && { source: formatModuleSource(node.call.sourceAddress) }),
-      ...(node.version !== undefined && { version: node.version }),
-      files: filesByDirectory.get(directory) ?? new Map(),
-    });
-    for (const child of node.children.values()) add(child);
-  };
-  add(root);
-  return modules;
-}
-
-function snapshotFiles(config: ConfigSnapshot): ConfigFiles {
-  const byDirectory = new Map([...config.values()].map(({ directory, files }) => [directory, files]));
-  return {
-    list: async (directory) => [...(byDirectory.get(directory)?.keys() ?? [])],
-    read: async (file) => byDirectory.get(path.posix.dirname(file))?.get(path.posix.basename(file)),
-  };
-}
-
-function installedIn(config: ConfigSnapshot) {
-  return [...config].flatMap(([key, { directory, source = "", version }]) =>
-    key === "" ? [] : [{ key, directory, source, ...(version !== undefined && { version }) }],
-  );
-}

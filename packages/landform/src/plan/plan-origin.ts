@@ -1,4 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import type { InputValues } from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import type { Project } from "../project.js";
 import type { StateSession } from "../state/state-session.js";
@@ -13,6 +14,10 @@ export interface PlanOrigin {
   readonly lineage: string;
   readonly serial: number;
   readonly sources: Project["sources"];
+  /** The variables that the plan was created with, ephemeral ones included. A saved plan has none. */
+  readonly inputs?: InputValues;
+  /** Why a saved plan can be shown but not applied. */
+  readonly problem?: Diagnostic;
 }
 
 export function storedVersion({ manager }: StateSession): Pick<PlanOrigin, "lineage" | "serial"> {
@@ -29,6 +34,7 @@ export function stateMismatches({ origin }: ProjectPlan, session: StateSession):
 
 /** An error if the plan was created for another workspace or from other configuration files. */
 export function projectMismatches({ origin, backend }: ProjectPlan, project: Project): readonly Diagnostic[] {
+  if (origin.problem !== undefined) return [origin.problem];
   if (backend.workspace !== project.workspace) {
     const detail = `The plan describes changes to the "${backend.workspace}" workspace, not to "${project.workspace}". Open the project with that workspace, or create a new plan.`;
     return [{ severity: "error", summary: "Plan is for another workspace", detail }];

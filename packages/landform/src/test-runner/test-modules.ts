@@ -6,7 +6,6 @@ import {
   loadConfig,
   type ModuleCall,
   type ModuleNode,
-  nodeConfigFiles,
   type ResolveModule,
   resolveInstalledModules,
   type TestFile,
@@ -19,7 +18,7 @@ import { languageOf } from "@landform/dialect";
 import { type ModuleInstaller, readModuleManifest } from "@landform/installer";
 import { functionTable } from "@landform/lang";
 import { hasExperiment } from "../experiments.js";
-import { functionAccess, type Project } from "../project.js";
+import type { Project } from "../project.js";
 import { readTestFiles } from "./read-test-files.js";
 
 /** Install the modules that runs of a project's tests are about, with those that they call. Returns the files read. */
@@ -117,13 +116,13 @@ function callOf({ name }: TestRun, { source, range, sourceRange, versionConstrai
 
 function loadFrom(
   directory: string,
-  { dialect, directory: baseDirectory, workspace, env }: Project,
+  { dialect, directory: baseDirectory, workspace, env, files, functionAccess }: Project,
   options: Pick<LoadOptions, "resolveModule" | "onLoaded">,
 ): Promise<WithDiagnostics<LoadedConfig>> {
   return loadConfig(directory, {
     dialect,
     stateStores: hasExperiment(env, "state-stores"),
-    files: nodeConfigFiles,
+    files,
     workspace,
     workingDirectory: path.resolve(workingDirectory(), baseDirectory),
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory, ...functionAccess }),

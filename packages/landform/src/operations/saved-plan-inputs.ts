@@ -1,51 +1,61 @@
 import { type InputValue, parseInputs, type VariableConfig, withoutRequired } from "@landform/config";
 import { convert, friendlyName, isConversionError, rawEquals, type Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { InputValues } from "@landform/engine";
 import { describeValue } from "@landform/hcl";
-import { collectInputs, type OpenedPlan, sourceLookup, type VariableOption } from "landform";
-import type { CommandContext } from "./command.js";
-import { report } from "./views/report.js";
+import { collectInputs, type VariableOption } from "../inputs/collect-inputs.js";
+import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { Project } from "../project.js";
 
 /**
- * The variables for applying a saved plan: its own values, and for ephemeral variables, which no plan keeps, what is
- * given now. Refused is what would change the plan; `undefined` after errors, which were shown.
+ * Read the variables for applying a saved plan: its own values, and the current values of ephemeral variables, which no
+ * plan stores. `sources` has the variables files, for snippets.
  */
-export async function savedPlanInputs(
-  context: CommandContext,
-  { plan, project, variables: saved }: OpenedPlan,
+export async function readSavedPlanInputs(
+  project: Project,
+  plan: ProjectPlan,
   options: readonly VariableOption[],
-): Promise<InputValues | undefined> {
+): Promise<WithDiagnostics<InputValues> & { readonly sources: Project["sources"] }> {
   const sources = new Map(project.sources);
   const diags = new DiagnosticList();
-  const { value: given, diagnostics } = await collectInputs({
-    directory: project.directory,
-    env: context.env,
-    options,
-    sources,
-  });
+  const collected = await collectInputs({ directory: project.directory, env: project.env, options, sources });
   const { value: explicit } = await collectInputs({ directory: "", env: {}, options, sources: new Map() });
-  diags.addAll(diagnostics);
+  diags.addAll(collected.diagnostics);
   const declared = project.root.module.variables;
-  // What the plan has need not be given again.
-  const now = parseInputs(given, withoutRequired(declared), diags);
-  const all = new Map(saved);
-  for (const variable of declared.values()) {
-    const input = now.get(variable.name);
+  // The plan's values override those in automatically loaded files without comment.
+  const given = [...parseInputs(collected.value, withoutRequired(declared), diags)].filter(
+    ([name, { source }]) => declared.get(name)?.ephemeral === true || explicit.has(name) || source === "environment",
+  );
+  const { value, diagnostics } = checkPlanInputs(project, plan, new Map(given));
+  return { value, diagnostics: [...diags.items, ...diagnostics], sources };
+}
+
+/** The variables to apply a plan with. Reports `given` values that would change the plan, and missing ephemeral ones. */
+export function checkPlanInputs(
+  { root, dialect }: Project,
+  plan: ProjectPlan,
+  given: InputValues,
+): WithDiagnostics<InputValues> {
+  const { inputs } = plan.origin;
+  if (given === inputs) return { value: given, diagnostics: [] };
+  const diags = new DiagnosticList();
+  const all = new Map<string, InputValue>([...plan.variables].map(([name, value]) => [name, { value, source: "plan" }]));
+  for (const variable of root.module.variables.values()) {
+    const { name } = variable;
+    const input = given.get(name) ?? inputs?.get(name);
+    const planned = plan.variables.get(name);
     if (variable.ephemeral) {
-      const isPlanned = plan.ephemeralVariables.includes(variable.name);
-      if (hasFeature(context.dialect, "independentEphemeralInputs")) checkRequired(variable, input, diags);
-      else checkEphemeral(variable, isPlanned, input, diags);
-      if (input !== undefined) all.set(variable.name, input);
-    } else if (input !== undefined && (explicit.has(variable.name) || input.source === "environment")) {
-      const planned = saved.get(variable.name)?.value;
-      if (planned !== undefined && hasFeature(context.dialect, "savedInputsMustMatch"))
+      if (hasFeature(dialect, "independentEphemeralInputs")) checkRequired(variable, input, diags);
+      else checkEphemeral(variable, plan.ephemeralVariables.includes(name), input, diags);
+      if (input !== undefined) all.set(name, input);
+    } else if (input !== undefined && input.value !== planned) {
+      if (planned !== undefined && hasFeature(dialect, "savedInputsMustMatch"))
         checkMatches(variable, planned, input, diags);
       else checkUnchanged(variable, planned, input, diags);
     }
   }
-  return report(context, diags.items, { sources: sourceLookup(sources) }) ? undefined : all;
+  return { value: all, diagnostics: diags.items };
 }
 
 function checkRequired(variable: VariableConfig, input: InputValue | undefined, diags: DiagnosticSink): void {
@@ -77,7 +87,7 @@ function checkMatches(variable: VariableConfig, planned: Value, { value }: Input
   diags.add({ severity: "error", summary: "Mismatch between input and plan variable value", detail });
 }
 
-/** What the environment says holds for many commands, and only warns; options mean this one. */
+/** A different value in the environment, which many commands share, is only a warning. */
 function checkUnchanged(
   variable: VariableConfig,
   planned: Value | undefined,

@@ -1,0 +1,146 @@
+import path from "node:path";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  type FunctionCallContext,
+  hasErrors,
+  messageOf,
+  type SourceLookup,
+  type SourceRange,
+  shownDetail,
+  type WithDiagnostics,
+  withoutRepeats,
+} from "@landform/diagnostics";
+import { guardListener } from "../guard-listener.js";
+import { operationCanceled } from "../operations/cancellation.js";
+import type { SavedState } from "../state/state-session.js";
+import { errorDiagnostic, LandformError } from "./error.js";
+import type { ProjectEvent } from "./events.js";
+import type { CallOptions } from "./options.js";
+import { variablesFile } from "./values.js";
+
+/** Unwinds a call whose errors have been recorded. */
+class CallFailed extends Error {}
+
+/** One call of the public API. It collects diagnostics, sends events, and ends with a value or a `LandformError`. */
+export class Call {
+  /** The texts of the files that diagnostics point into. */
+  sources: SourceLookup | undefined;
+  readonly #directory: string;
+  readonly #listeners: readonly ((event: ProjectEvent) => void)[];
+  readonly #controller = new AbortController();
+  readonly #diagnostics: Diagnostic[] = [];
+  readonly #listenerErrors = new DiagnosticList();
+  #unsavedState: string | undefined;
+
+  private constructor(directory: string, listeners: readonly CallOptions["onEvent"][]) {
+    this.#directory = directory;
+    this.#listeners = listeners.flatMap((each) => (each ? [guardListener(each, this.#listenerErrors)] : []));
+  }
+
+  static async run<T>(
+    directory: string,
+    { signal, listeners }: Pick<CallOptions, "signal"> & { readonly listeners: readonly CallOptions["onEvent"][] },
+    work: (call: Call) => Promise<T>,
+  ): Promise<T> {
+    const call = new Call(directory, listeners);
+    // The operation listens to a signal of its own, so that a long-lived one does not retain it.
+    const abort = (): void => call.#controller.abort();
+    signal?.addEventListener("abort", abort);
+    if (signal?.aborted === true) abort();
+    try {
+      const result = await work(call);
+      call.check(call.#listenerErrors.items);
+      return result;
+    } catch (error) {
+      throw call.#failure(error);
+    } finally {
+      signal?.removeEventListener("abort", abort);
+    }
+  }
+
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
+  get warnings(): readonly Diagnostic[] {
+    return withoutRepeats(this.#diagnostics.filter(({ severity }) => severity === "warning"));
+  }
+
+  readonly emit = (event: ProjectEvent): void => {
+    for (const listener of this.#listeners) listener(event);
+  };
+
+  /** Record diagnostics and continue. After an error, the next `check` or the end of the call throws. */
+  record(diagnostics: readonly Diagnostic[]): void {
+    for (const diagnostic of diagnostics.map((each) => publicDiagnostic(each, this.#directory, this.sources))) {
+      this.#diagnostics.push(diagnostic);
+      if (diagnostic.severity === "warning") this.emit({ kind: "warning", diagnostic });
+    }
+  }
+
+  /** Record diagnostics, and end the call if there has been an error. */
+  check(diagnostics: readonly Diagnostic[]): void {
+    this.record(diagnostics);
+    if (hasErrors(this.#diagnostics)) throw new CallFailed();
+  }
+
+  checkSaved({ diagnostics, stateJson }: SavedState): void {
+    this.#unsavedState ??= stateJson;
+    this.check(diagnostics);
+  }
+
+  checkSignal(): void {
+    if (this.signal.aborted) this.check([operationCanceled]);
+  }
+
+  /** The value of a step that has succeeded. */
+  take<T>({ value, diagnostics }: WithDiagnostics<T | undefined>): T {
+    this.check(diagnostics);
+    return value ?? this.fail("Operation failed", "A step returned neither a result nor an error.");
+  }
+
+  fail(summary: string, detail: string): never {
+    this.record([errorDiagnostic(summary, detail)]);
+    throw new CallFailed();
+  }
+
+  #failure(error: unknown): LandformError {
+    const isExpected = error instanceof CallFailed;
+    if (!isExpected) this.record([errorDiagnostic("Unexpected error", messageOf(error))]);
+    return new LandformError(withoutRepeats(this.#diagnostics), {
+      sources: this.sources && fromDirectory(this.sources, this.#directory),
+      unsavedState: this.#unsavedState,
+      cause: isExpected ? undefined : error,
+    });
+  }
+}
+
+/** Name files as the command line does, and drop internal values, which may be sensitive. */
+function publicDiagnostic(diagnostic: Diagnostic, directory: string, sources: SourceLookup | undefined): Diagnostic {
+  const { subject, context, compared: _, functionCall, ...rest } = diagnostic;
+  const relative = ({ filename, start, end }: SourceRange): SourceRange => ({
+    filename: path.isAbsolute(filename) ? path.relative(directory, filename) : filename,
+    start,
+    end,
+  });
+  const hasPlace = subject !== undefined && subject.filename !== variablesFile;
+  return {
+    ...rest,
+    detail: (sources === undefined ? rest.detail : shownDetail(diagnostic, sources)) ?? "",
+    ...(hasPlace && { subject: relative(subject), ...(context && { context: relative(context) }) }),
+    ...(functionCall && { functionCall: withoutCallee(functionCall) }),
+  };
+}
+
+function withoutCallee({ callee: _, ...call }: FunctionCallContext): FunctionCallContext {
+  return call;
+}
+
+function fromDirectory(sources: SourceLookup, directory: string): SourceLookup {
+  return {
+    source: (file) => sources.source(path.resolve(directory, file)),
+    hasSecret: (file, first, last) => sources.hasSecret?.(path.resolve(directory, file), first, last) === true,
+    blockContext: (file, byte) => sources.blockContext?.(path.resolve(directory, file), byte),
+  };
+}

@@ -1,0 +1,43 @@
+import { type Diagnostic, plain, renderDiagnostic, type SourceLookup } from "@landform/diagnostics";
+
+/** Diagnostics beyond this many are counted in the message. `diagnostics` has them all. */
+const mostInMessage = 20;
+
+export interface ErrorDetails {
+  /** The texts of the files that the diagnostics point into. */
+  readonly sources?: SourceLookup | undefined;
+  readonly unsavedState?: string | undefined;
+  readonly cause?: unknown;
+}
+
+/** The error that `open` and every method of a project throw. Its message has the errors as the command line prints them. */
+export class LandformError extends Error {
+  override readonly name = "LandformError";
+  /** The errors and the warnings of the operation. */
+  readonly diagnostics: readonly Diagnostic[];
+  readonly #unsavedState: string | undefined;
+
+  constructor(diagnostics: readonly Diagnostic[], { sources, unsavedState, cause }: ErrorDetails = {}) {
+    super(formatErrors(diagnostics, sources), cause === undefined ? {} : { cause });
+    this.diagnostics = diagnostics;
+    this.#unsavedState = unsavedState;
+  }
+
+  /** The state as JSON, if it could be saved neither to the backend nor to `errored.tfstate`. Keep it: no other copy exists. */
+  get unsavedState(): string | undefined {
+    return this.#unsavedState;
+  }
+}
+
+export function errorDiagnostic(summary: string, detail: string): Diagnostic {
+  return { severity: "error", summary, detail };
+}
+
+function formatErrors(diagnostics: readonly Diagnostic[], sources: SourceLookup = { source: () => undefined }): string {
+  const errors = diagnostics.filter(({ severity }) => severity === "error");
+  const texts = errors
+    .slice(0, mostInMessage)
+    .map((diagnostic) => renderDiagnostic(diagnostic, { sources, style: plain, width: 0 }).trim());
+  if (errors.length > mostInMessage) texts.push(`And ${errors.length - mostInMessage} more errors.`);
+  return texts.join("\n\n").replace(/^Error: /, "");
+}

@@ -1,0 +1,43 @@
+import { formatAbsActionInstance, formatAbsResourceInstance, formatModule, formatProvider } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { EngineEvent, ResourceEvent, TestStatus } from "@landform/engine";
+import type { ModuleEvent } from "@landform/installer";
+import type { InvocationEvent } from "@landform/plan";
+import type { ProviderEvent } from "../providers/init-providers.js";
+
+/** Progress of an operation, told apart by `kind`. Events are plain data, and addresses are strings. */
+export type ProjectEvent =
+  | WithAddress<ResourceEvent | InvocationEvent>
+  | { readonly kind: "moduleInstalled" | "providerInstalled"; readonly address: string }
+  /** Taking or releasing the state lock is slow. */
+  | { readonly kind: "lockWait" }
+  | { readonly kind: "testRunDone"; readonly file: string; readonly run: string; readonly status: TestStatus }
+  | { readonly kind: "warning"; readonly diagnostic: Diagnostic };
+
+type WithAddress<Event> = Event extends unknown
+  ? Omit<Event, "address" | "invocation" | "identity"> & { readonly address: string }
+  : never;
+
+export function fromEngineEvent(event: EngineEvent): ProjectEvent {
+  if ("invocation" in event) {
+    const { invocation, ...rest } = event;
+    return { ...rest, address: formatAbsActionInstance(invocation.address) };
+  }
+  const address = formatAbsResourceInstance(event.address);
+  if (!("identity" in event)) return { ...event, address };
+  const { identity: _, ...rest } = event;
+  return { ...rest, address };
+}
+
+/** The listeners for `initProject`. */
+export function installListeners(emit: (event: ProjectEvent) => void) {
+  return {
+    onModule: ({ kind, path }: ModuleEvent): void => {
+      if (kind === "installed") emit({ kind: "moduleInstalled", address: formatModule(path) });
+    },
+    onProvider: ({ kind, provider }: ProviderEvent): void => {
+      if (kind === "installed" || kind === "useShared")
+        emit({ kind: "providerInstalled", address: formatProvider(provider) });
+    },
+  };
+}

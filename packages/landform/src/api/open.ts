@@ -1,0 +1,110 @@
+import { randomUUID } from "node:crypto";
+import { realpath } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import process from "node:process";
+import { isProviderSourceError, parseProviderSource } from "@landform/addrs";
+import { type Backend, defaultWorkspace } from "@landform/backends";
+import { type Dialect, dialects } from "@landform/dialect";
+import { type EmbeddedProvider, loadCliConfig } from "@landform/installer";
+import { currentWorkspace } from "../current-workspace.js";
+import { detectDialect } from "../dialects.js";
+import { Call } from "./call.js";
+import { guardBackend } from "./guard-backend.js";
+import { memoryBackend } from "./memory-backend.js";
+import { memoryFiles } from "./memory-files.js";
+import { callKeys, type OpenOptions, optionProblems } from "./options.js";
+import { LandformProject } from "./project.js";
+import { Runner, type RunnerSettings } from "./runner.js";
+import { checkWorkspaceName } from "./workspaces.js";
+
+const openKeys: readonly (keyof OpenOptions)[] = [
+  ...callKeys,
+  "directory",
+  "files",
+  "dialect",
+  "workspace",
+  "variables",
+  "variableFiles",
+  "env",
+  "providers",
+  "backend",
+  "review",
+  "init",
+  "lockTimeoutMs",
+  "log",
+];
+
+/**
+ * Open a configuration on disk or in memory, and initialize it if it needs that. Projects share nothing, so any number
+ * can be open at once. Throws a `LandformError` if the configuration cannot be loaded or initialized.
+ *
+ * @example
+ * const project = await open({ directory: "infra" });
+ * const plan = await project.plan({ variables: { names: ["x", "y"] } });
+ * const { outputs } = await project.apply(plan);
+ * await project.close();
+ */
+export async function open(options: OpenOptions = {}): Promise<LandformProject> {
+  const { signal, onEvent } = options;
+  const runner = new Runner(await Call.run(".", { signal, listeners: [onEvent] }, (call) => resolve(call, options)));
+  try {
+    await runner.queue({ signal }, callKeys, async (call) => {
+      const variables = runner.variables(call, {});
+      if (options.init) await runner.init(call, variables, true);
+      else if (runner.mayInit) await runner.load(call, variables);
+    });
+  } catch (error) {
+    await runner.close();
+    throw error;
+  }
+  return new LandformProject(runner);
+}
+
+async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings> {
+  call.check(optionProblems(options, openKeys));
+  const { files, log } = options;
+  const isTemporary = files !== undefined && options.directory === undefined;
+  const given = path.resolve(options.directory ?? ".");
+  // Installed modules are recorded by their real paths, and `path.module` is relative to the root's.
+  const directory = isTemporary
+    ? path.join(await realpath(tmpdir()), `landform-${randomUUID()}`)
+    : await realpath(given).catch(() => given);
+  const env = { ...process.env, ...(isTemporary && { TF_DATA_DIR: undefined }), ...options.env };
+  const detected = await detectDialect({ ...(options.dialect && { asked: options.dialect }), directory, env });
+  const dialect = "unknownName" in detected ? unknownDialect(call, detected.unknownName) : detected;
+  const workspace = options.workspace ?? (files ? defaultWorkspace : await currentWorkspace(env, directory));
+  checkWorkspaceName(call, workspace);
+  const { value: cliConfig, problems } = await loadCliConfig(env, dialect);
+  // The command line also continues after these.
+  call.record([...problems.file, ...problems.installation].map((problem) => ({ ...problem, severity: "warning" })));
+  const memory = files && memoryFiles(directory, files);
+  const backend: Backend | undefined = options.backend ? guardBackend(options.backend) : memory && memoryBackend();
+  const project = {
+    dialect,
+    directory,
+    workspace,
+    env,
+    cliConfig,
+    providers: providersOf(call, options, dialect),
+    ...(memory && { files: memory.files, fileAccess: memory.fileAccess }),
+    ...(backend && { backend }),
+    ...(log && { log }),
+  };
+  return { options, project, memory, isTemporary };
+}
+
+function unknownDialect(call: Call, name: string): never {
+  return call.fail("Unknown dialect", `"${name}" is not one of ${Object.keys(dialects).join(", ")}.`);
+}
+
+function providersOf(call: Call, { providers = {} }: OpenOptions, dialect: Dialect): readonly EmbeddedProvider[] {
+  return Object.entries(providers).map(([source, definition]) => {
+    const address = parseProviderSource(source, dialect.registryHost);
+    if (isProviderSourceError(address)) return call.fail(address.summary, address.detail);
+    if (typeof definition?.open !== "function")
+      call.fail("Invalid option", `providers["${source}"] must be the result of defineProvider.`);
+    const { hostname, namespace, type } = address;
+    return { hostname, namespace, type, version: definition.version, create: async (log) => definition.open(log) };
+  });
+}

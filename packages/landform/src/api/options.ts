@@ -1,0 +1,127 @@
+import type { Backend } from "@landform/backends";
+import type { Diagnostic, Log } from "@landform/diagnostics";
+import type { dialects } from "@landform/dialect";
+import type { ResourceLimit } from "@landform/engine";
+import type { EmbeddedProvider } from "@landform/installer";
+import type { PlanMode } from "@landform/plan";
+import type { InitOptions } from "../init/init-project.js";
+import type { Verdict } from "../operations/review-plan.js";
+import { errorDiagnostic } from "./error.js";
+import type { ProjectEvent } from "./events.js";
+import type { LandformPlan } from "./plan.js";
+import { isPlainObject, type Variables } from "./values.js";
+
+/** The options of `open`. */
+export interface OpenOptions extends CallOptions {
+  /** The root module's directory, relative to the working directory. Defaults to the working directory. */
+  readonly directory?: string | undefined;
+  /**
+   * The files of a project in memory, by relative path. The state is then in memory too, unless `backend` is given.
+   * `directory` only holds what has to be installed, and defaults to a temporary one.
+   */
+  readonly files?: Readonly<Record<string, string | Uint8Array>> | undefined;
+  /** The tool and release to behave like. Detected as the command line does by default. */
+  readonly dialect?: keyof typeof dialects | undefined;
+  /** Defaults to the workspace that the command line has selected. */
+  readonly workspace?: string | undefined;
+  /** Values for root variables in every operation. An operation's own values override them. */
+  readonly variables?: Variables | undefined;
+  /** Variables files for every operation, relative to `directory`. */
+  readonly variableFiles?: readonly string[] | undefined;
+  /** Added to the environment of this process. `undefined` removes a variable. */
+  readonly env?: Readonly<Record<string, string | undefined>> | undefined;
+  /** In-process providers by source address, such as `{ "acme/notes": notes }`. */
+  readonly providers?: Readonly<Record<string, InProcessProvider>> | undefined;
+  /** Stores the states instead of the backend that the configuration names. */
+  readonly backend?: Backend | undefined;
+  /** Reviewers of every plan that this project applies. */
+  readonly review?: Reviewer | readonly Reviewer[] | undefined;
+  /** By default the project is initialized when it needs it. `false` never does; settings always do, in `open`. */
+  readonly init?: false | InitSettings | undefined;
+  /** How long to wait for a state lock that another run holds. Defaults to 0. */
+  readonly lockTimeoutMs?: number | undefined;
+  /** Receives the debug log. */
+  readonly log?: Log | undefined;
+}
+
+/** The options of `landform init`. Paths are relative to the project's directory. */
+export type InitSettings = Pick<
+  InitOptions,
+  "upgrade" | "backendConfig" | "changedBackend" | "readOnlyLockFile" | "pluginDirectories"
+>;
+
+/** What `defineProvider` of the provider SDK returns. */
+export interface InProcessProvider {
+  readonly version: string;
+  readonly open: (...log: Parameters<EmbeddedProvider["create"]>) => Awaited<ReturnType<EmbeddedProvider["create"]>>;
+}
+
+/** Decides whether a plan may be applied. One that throws denies it. */
+export type Reviewer = (plan: LandformPlan) => Verdict | Promise<Verdict>;
+
+/** The options of every operation. */
+export interface CallOptions {
+  /** Stops the operation. Running provider calls finish and their results are saved; then the operation throws. */
+  readonly signal?: AbortSignal | undefined;
+  /** Receives progress and warnings. The listener given to `open` receives those of every operation. */
+  readonly onEvent?: ((event: ProjectEvent) => void) | undefined;
+}
+
+/** The options of operations that evaluate the configuration. */
+export interface EvaluateOptions extends CallOptions {
+  readonly variables?: Variables | undefined;
+  /** Relative to the project's directory. `variables` override them. */
+  readonly variableFiles?: readonly string[] | undefined;
+  /** The maximum number of concurrent provider calls. Defaults to 10. */
+  readonly parallelism?: number | undefined;
+  /** Lower parallelism, retries and timeouts for some resources. */
+  readonly limits?: readonly ResourceLimit[] | undefined;
+}
+
+/** The options of `project.plan`. */
+export interface PlanSettings extends EvaluateOptions {
+  readonly mode?: PlanMode | undefined;
+  /** `false` plans from the stored state without reading remote objects. */
+  readonly refresh?: boolean | undefined;
+  /** Plan only these addresses and what they depend on. */
+  readonly targets?: readonly string[] | undefined;
+  /** Plan everything but these addresses and what depends on them. */
+  readonly excludes?: readonly string[] | undefined;
+  /** Replace these resource instances. */
+  readonly replace?: readonly string[] | undefined;
+  /** Invoke this action and change nothing else. */
+  readonly invoke?: string | undefined;
+  /** Defer blocks with an unknown `count` or `for_each` to a later plan instead of failing. */
+  readonly allowDeferral?: boolean | undefined;
+}
+
+/** The options of `project.apply`. With a plan, `variables` may only supply ephemeral values. */
+export interface ApplySettings extends EvaluateOptions {
+  /** Reviewers of this plan, which run after those given to `open`. */
+  readonly review?: Reviewer | readonly Reviewer[] | undefined;
+  /** Succeed even if a destroy only forgets some objects. */
+  readonly allowForgotten?: boolean | undefined;
+}
+
+export const callKeys = ["signal", "onEvent"] as const;
+export const evaluateKeys = [...callKeys, "variables", "variableFiles", "parallelism", "limits"] as const;
+export const planKeys = ["mode", "refresh", "targets", "excludes", "replace", "invoke", "allowDeferral"] as const;
+export const applyKeys = [...evaluateKeys, "review", "allowForgotten"] as const;
+
+const listKeys: ReadonlySet<string> = new Set(["targets", "excludes", "replace", "variableFiles", "limits", "filter"]);
+
+/** Reject unknown options: ignoring a misspelled `targets` would destroy everything. */
+export function optionProblems(options: object, known: readonly string[]): readonly Diagnostic[] {
+  const invalid = (detail: string) => [errorDiagnostic("Invalid option", detail)];
+  if (!isPlainObject(options)) return invalid("The options must be a plain object. Is an await missing?");
+  return Object.entries(options).flatMap(([name, value]) => {
+    if (value === undefined) return [];
+    if (!known.includes(name)) return invalid(`There is no option "${name}" here. The options are: ${known.join(", ")}.`);
+    if (listKeys.has(name) && !Array.isArray(value)) return invalid(`The option "${name}" must be an array.`);
+    if (name === "targets" && value.length === 0)
+      return invalid('The option "targets" is empty. Leave it out to include every resource.');
+    if (name === "mode" && !["normal", "destroy", "refresh-only"].includes(value))
+      return invalid('The option "mode" must be "normal", "destroy" or "refresh-only".');
+    return [];
+  });
+}

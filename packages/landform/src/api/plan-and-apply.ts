@@ -1,0 +1,174 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import type { InputValues } from "@landform/engine";
+import { lacksProviders } from "../init/needs-init.js";
+import { readVariables } from "../inputs/read-variables.js";
+import { applyApproved } from "../operations/apply-approved.js";
+import { unlessAborted } from "../operations/cancellation.js";
+import { type ApprovedPlan, type PlanReviewer, reviewPlan } from "../operations/review-plan.js";
+import { readSavedPlanInputs } from "../operations/saved-plan-inputs.js";
+import type { StateOperation } from "../operations/state-access.js";
+import { openPlanFile } from "../plan/plan-files.js";
+import { projectMismatches, stateMismatches } from "../plan/plan-origin.js";
+import { planSchemas } from "../plan/plan-schemas.js";
+import type { Project } from "../project.js";
+import { planProject, type RunOptions } from "../run-operation.js";
+import type { StateSession } from "../state/state-session.js";
+import type { Call } from "./call.js";
+import { errorDiagnostic } from "./error.js";
+import { fromEngineEvent } from "./events.js";
+import type { ApplySettings, EvaluateOptions, PlanSettings } from "./options.js";
+import { LandformPlan, type PlanContent, type PlanSummary } from "./plan.js";
+import type { Runner } from "./runner.js";
+import { outputsOf, type PlainObject } from "./values.js";
+
+/** The result of a successful apply. */
+export interface ApplyOutcome {
+  /** The root module's outputs. */
+  readonly outputs: PlainObject;
+  /** What was done. */
+  readonly summary: PlanSummary;
+  readonly warnings: readonly Diagnostic[];
+}
+
+/** A project with its variables and its locked state. */
+export interface Run {
+  readonly project: Project;
+  readonly variables: InputValues;
+  readonly session: StateSession;
+}
+
+/** Load the project, read its variables, lock its state and call `use`. */
+export async function withRun<T>(
+  runner: Runner,
+  call: Call,
+  options: EvaluateOptions,
+  operation: StateOperation,
+  use: (run: Run) => Promise<T>,
+): Promise<T> {
+  const given = runner.variables(call, options);
+  const project = await runner.load(call, given);
+  call.check(undeclaredVariables(project, runner.settings.options, options));
+  const variables = call.take(await readVariables(project, given));
+  const first = await runner.withState(call, project, operation, async (session) =>
+    runner.mayInit && lacksProviders(project, session.manager.state)
+      ? undefined
+      : { result: await use({ project, variables, session }) },
+  );
+  if (first !== undefined) return first.result;
+  const initialized = await runner.init(call, given);
+  return runner.withState(call, initialized, operation, (session) => use({ project: initialized, variables, session }));
+}
+
+/** A value for an undeclared variable is an error, as with `-var`. */
+function undeclaredVariables({ root }: Project, ...options: readonly EvaluateOptions[]): readonly Diagnostic[] {
+  return options
+    .flatMap(({ variables = {} }) => Object.keys(variables).filter((name) => variables[name] !== undefined))
+    .filter((name) => !root.module.variables.has(name))
+    .map((name) =>
+      errorDiagnostic(
+        "Value for undeclared variable",
+        `The option "variables" sets "${name}", but the root module declares no such variable. Correct the name or add a "variable" block.`,
+      ),
+    );
+}
+
+export function runOptions(call: Call, { parallelism, limits }: EvaluateOptions): RunOptions {
+  return {
+    signal: call.signal,
+    onEvent: (event) => call.emit(fromEngineEvent(event)),
+    ...(parallelism !== undefined && { parallelism }),
+    ...(limits && { limits }),
+  };
+}
+
+export async function createPlan(call: Call, run: Run, options: PlanSettings): Promise<PlanContent> {
+  const { project, session, variables } = run;
+  const { mode, invoke, refresh = true, targets = [], excludes = [], replace = [], allowDeferral = false } = options;
+  const planned = await planProject(project, session, {
+    ...runOptions(call, options),
+    ...(mode !== undefined && { mode }),
+    ...(invoke !== undefined && { invoke }),
+    variables,
+    refresh,
+    targets,
+    excludes,
+    forceReplace: replace,
+    allowDeferral,
+  });
+  const plan = call.take(planned);
+  call.checkSignal();
+  return { project, plan, schemas: await planSchemas(project, plan) };
+}
+
+export async function loadPlan(runner: Runner, call: Call, file: string | Uint8Array, options: EvaluateOptions) {
+  const projectOptions = runner.projectOptions(runner.variables(call, options));
+  const opened = await openPlanFile(file, { ...projectOptions, toApply: true });
+  call.sources = opened.value?.project.lookup;
+  const { project, plan, schemas }: PlanContent = call.take(opened);
+  return { project, plan, schemas };
+}
+
+/** Apply a plan that was made earlier, unless it is for another project or the state has changed since. */
+export async function applyEarlierPlan(
+  runner: Runner,
+  call: Call,
+  content: PlanContent,
+  options: ApplySettings,
+): Promise<ApplyOutcome> {
+  const { project, plan } = content;
+  const { directory, backend } = runner.settings.project;
+  if (project.directory !== directory || project.ownBackend !== backend)
+    call.fail("Plan is for another project", "Apply the plan with the project that created or loaded it.");
+  call.sources = project.lookup;
+  call.check(projectMismatches(plan, { ...project, workspace: runner.workspace }));
+  call.check(undeclaredVariables(project, options));
+  const variables = await inputsFor(runner, call, content, options);
+  return runner.withState(call, project, "OperationTypeApply", (session) => {
+    call.check(stateMismatches(plan, session));
+    return reviewAndApply(runner, call, content, { project, variables, session }, options);
+  });
+}
+
+async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanContent, options: EvaluateOptions) {
+  const given = runner.givenVariables(call, options);
+  if (plan.origin.inputs !== undefined && given.length === 0) return plan.origin.inputs;
+  // The plan overrides the project's defaults and `TF_VAR_` variables, which therefore supply only ephemeral values.
+  const isEphemeral = (name: string): boolean => project.root.module.variables.get(name)?.ephemeral === true;
+  const defaults = Object.entries(runner.settings.options.variables ?? {}).filter(([name]) => isEphemeral(name));
+  const env = Object.entries(project.env).filter(([name]) => isEphemeral(name.replace(/^TF_VAR_/, "")));
+  const all = [...runner.givenVariables(call, { variables: Object.fromEntries(defaults) }), ...given];
+  return call.take(await readSavedPlanInputs({ ...project, env: Object.fromEntries(env) }, plan, all));
+}
+
+export async function reviewAndApply(
+  runner: Runner,
+  call: Call,
+  content: PlanContent,
+  { session, variables }: Run,
+  options: ApplySettings,
+): Promise<ApplyOutcome> {
+  const approved = await review(runner, call, content, options);
+  const { allowForgotten = false } = options;
+  const result = await applyApproved(approved, session, { ...runOptions(call, options), variables, allowForgotten });
+  call.checkSaved(result);
+  const { added, changed, destroyed, imported, forgotten } = result.counts;
+  const summary = { add: added, change: changed, destroy: destroyed, import: imported, forget: forgotten };
+  return { outputs: outputsOf(result.state), summary, warnings: call.warnings };
+}
+
+async function review(runner: Runner, call: Call, content: PlanContent, options: ApplySettings): Promise<ApprovedPlan> {
+  let plan: LandformPlan | undefined;
+  const reviewers = [runner.settings.options.review ?? [], options.review ?? []].flat().map(
+    (reviewer): PlanReviewer =>
+      () => {
+        plan ??= new LandformPlan(content, call.warnings);
+        return reviewer(plan);
+      },
+  );
+  runner.isReviewing = reviewers.length > 0;
+  const reviewed = await unlessAborted(reviewPlan(content, reviewers), call.signal);
+  runner.isReviewing = false;
+  call.checkSignal();
+  call.check(reviewed?.diagnostics ?? []);
+  return reviewed?.value ?? call.fail("Plan not approved", "A reviewer declined the plan, so nothing was changed.");
+}

@@ -1,0 +1,167 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { colored, type Diagnostic, hasErrors, plain, type WithDiagnostics } from "@landform/diagnostics";
+import { createExplainer } from "@landform/engine";
+import {
+  ExactNumber,
+  type ExplanationsDocument,
+  explanationsDocument,
+  formatJson,
+  type PlanDocument,
+  planDocument,
+} from "@landform/json-output";
+import { type Action, type ActionReason, hasEffect, isApplyable, isMove, type PlanMode } from "@landform/plan";
+import type { PlanToReview } from "../operations/review-plan.js";
+import { encodeProjectPlan, writePlanBytes } from "../plan/plan-files.js";
+import type { SchemaCatalog } from "../providers/schema-catalog.js";
+import { planText } from "../views/plan-text.js";
+import { LandformError } from "./error.js";
+
+/** The numbers of a plan's last line. A replacement counts in both `add` and `destroy`. */
+export interface PlanSummary {
+  readonly add: number;
+  readonly change: number;
+  readonly destroy: number;
+  readonly import: number;
+  readonly forget: number;
+}
+
+/** A planned change of one object. Its values are in `plan.json()`. */
+export interface PlannedChange {
+  readonly address: string;
+  readonly type: string;
+  readonly action: Action;
+  readonly reason?: ActionReason;
+  /** Set if the object has moved. */
+  readonly previousAddress?: string;
+  /** Set for an old object that a replacement has left behind. */
+  readonly deposedKey?: string;
+  readonly isImport: boolean;
+}
+
+export interface TextOptions {
+  /** Use ANSI colours. */
+  readonly color?: boolean;
+  /** The column at which prose wraps. Defaults to 78. */
+  readonly width?: number;
+}
+
+/** What a `LandformPlan` is made from. */
+export interface PlanContent extends PlanToReview {
+  readonly schemas: SchemaCatalog;
+}
+
+const contents = new WeakMap<object, PlanContent>();
+
+/** The content of `plan`, if it is a plan. */
+export function contentOf(plan: object): PlanContent | undefined {
+  return contents.get(plan);
+}
+
+/** A plan with the configuration that it was made from. It holds no lock, and logging it shows no values. */
+export class LandformPlan {
+  readonly mode: PlanMode;
+  /** Whether applying the plan would change objects, outputs or the state. */
+  readonly hasChanges: boolean;
+  readonly summary: PlanSummary;
+  /** The objects that change, move or are imported, in address order. */
+  readonly changes: readonly PlannedChange[];
+  readonly warnings: readonly Diagnostic[];
+  readonly #content: PlanContent;
+
+  /** Plans come from `project.plan` and `project.loadPlan`. */
+  constructor(content: PlanContent, warnings: readonly Diagnostic[]) {
+    this.#content = content;
+    contents.set(this, content);
+    this.mode = content.plan.mode;
+    this.hasChanges = isApplyable(content.plan);
+    this.changes = changesOf(content);
+    this.summary = summaryOf(this.changes);
+    this.warnings = warnings;
+  }
+
+  /** The plan as `landform plan` prints it, without sensitive values. */
+  text({ color = false, width = 78 }: TextOptions = {}): string {
+    const { plan, schemas, project } = this.#content;
+    const style = color ? colored : plain;
+    return planText(plan, schemas, { dialect: project.dialect, style, width, showSensitive: false });
+  }
+
+  /**
+   * The document of `landform show -json`, which includes sensitive values. A number that JavaScript cannot hold is a
+   * string of its digits.
+   */
+  json(): PlanDocument {
+    return JSON.parse(JSON.stringify(this.#document(), exactNumbersAsText));
+  }
+
+  /** The same document as text, in which every number is an exact JSON number. */
+  jsonText(): string {
+    return formatJson(this.#document());
+  }
+
+  #document(): PlanDocument {
+    const { plan, schemas, project } = this.#content;
+    return succeeded(planDocument(plan, project.root, schemas, project.dialect));
+  }
+
+  /** The causes of the changes, as in `landform why -json`: of all of them, or of those at or inside `address`. */
+  explain(address?: string): ExplanationsDocument["explanations"] {
+    const { plan, schemas, project } = this.#content;
+    const explainer = createExplainer({ plan, config: project.root, schemas, dialect: project.dialect });
+    const isAsked = (name: string): boolean =>
+      address === undefined || name === address || name.startsWith(`${address}.`) || name.startsWith(`${address}[`);
+    const changes = plan.changes.filter((each) => hasEffect(each) && isAsked(formatAbsResourceInstance(each.address)));
+    const outputs = plan.outputChanges.filter(({ name, action }) => action !== "no-op" && isAsked(`output.${name}`));
+    return explanationsDocument([
+      ...changes.map((change) => explainer.resource(change)),
+      ...outputs.map((change) => explainer.output(change)),
+    ]).explanations;
+  }
+
+  /** The content of a saved plan, encrypted if the configuration says so. */
+  async bytes(): Promise<Uint8Array> {
+    const { project, plan } = this.#content;
+    return succeeded(await encodeProjectPlan(project, plan, "."));
+  }
+
+  /** Save the plan for `project.apply` or the command line. `file` is relative to the working directory. */
+  async save(file: string): Promise<void> {
+    const diagnostics = await writePlanBytes(await this.bytes(), file);
+    if (hasErrors(diagnostics)) throw new LandformError(diagnostics);
+  }
+}
+
+function succeeded<T>({ value, diagnostics }: WithDiagnostics<T | undefined>): T {
+  if (value === undefined || hasErrors(diagnostics)) throw new LandformError(diagnostics);
+  return value;
+}
+
+function exactNumbersAsText(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
+  const original = this[key];
+  return original instanceof ExactNumber ? original.text : value;
+}
+
+function changesOf({ plan }: PlanContent): readonly PlannedChange[] {
+  return plan.changes
+    .filter((each) => hasEffect(each) && (each.address.resource.mode !== "data" || each.change.action !== "delete"))
+    .map((each) => ({
+      address: formatAbsResourceInstance(each.address),
+      type: each.address.resource.type,
+      action: each.change.action,
+      ...(each.reason !== undefined && { reason: each.reason }),
+      ...(isMove(each) && { previousAddress: formatAbsResourceInstance(each.previousAddress) }),
+      ...(each.deposedKey !== undefined && { deposedKey: each.deposedKey }),
+      isImport: each.change.importing !== undefined,
+    }));
+}
+
+function summaryOf(changes: readonly PlannedChange[]): PlanSummary {
+  const count = (step: string): number => changes.filter(({ action }) => action.split("-then-").includes(step)).length;
+  return {
+    add: count("create"),
+    change: count("update"),
+    destroy: count("delete"),
+    import: changes.filter(({ isImport }) => isImport).length,
+    forget: count("forget"),
+  };
+}

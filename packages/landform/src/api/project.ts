@@ -1,0 +1,157 @@
+import { parseAbsResourceInstance } from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import { importTargetProblem } from "../operations/import-target.js";
+import { importIntoState, validateProject } from "../run-operation.js";
+import {
+  type ApplySettings,
+  applyKeys,
+  type CallOptions,
+  callKeys,
+  type EvaluateOptions,
+  evaluateKeys,
+  type PlanSettings,
+  planKeys,
+} from "./options.js";
+import { contentOf, LandformPlan } from "./plan.js";
+import {
+  type ApplyOutcome,
+  applyEarlierPlan,
+  createPlan,
+  loadPlan,
+  reviewAndApply,
+  runOptions,
+  withRun,
+} from "./plan-and-apply.js";
+import { runTests, type TestRunOutcome, type TestSettings } from "./run-tests.js";
+import type { Runner } from "./runner.js";
+import { ProjectState, parsed, readState } from "./state.js";
+import { outputsOf, type PlainObject } from "./values.js";
+import { ProjectWorkspaces } from "./workspaces.js";
+
+/** A plan, the path of a saved plan relative to the working directory, or the content of a saved plan. */
+export type PlanSource = LandformPlan | string | Uint8Array;
+
+/** The options of `project.destroy` and `project.refresh`. */
+export type TargetedSettings = ApplySettings & Pick<PlanSettings, "targets" | "excludes">;
+
+/**
+ * An open project. Each operation reads the configuration as it is then, and holds the state lock only while it runs.
+ * Operations that lock run in the order of their calls. Every failure is a `LandformError`.
+ */
+export class LandformProject {
+  /** An absolute path. */
+  readonly directory: string;
+  readonly state: ProjectState;
+  readonly workspaces: ProjectWorkspaces;
+  readonly #runner: Runner;
+
+  /** Use `open`. */
+  constructor(runner: Runner) {
+    this.#runner = runner;
+    this.directory = runner.settings.project.directory;
+    this.state = new ProjectState(runner);
+    this.workspaces = new ProjectWorkspaces(runner);
+  }
+
+  /** Check the configuration without reading the state or remote objects. Throws for errors, and returns the warnings. */
+  validate(options: CallOptions = {}): Promise<readonly Diagnostic[]> {
+    return this.#runner.queue(options, callKeys, async (call) => {
+      const project = await this.#runner.load(call, this.#runner.variables(call, {}));
+      call.check((await validateProject(project, runOptions(call, options))).diagnostics);
+      return call.warnings;
+    });
+  }
+
+  /** Plan the changes that would make the infrastructure match the configuration. Changes nothing. */
+  plan(options: PlanSettings = {}): Promise<LandformPlan> {
+    return this.#runner.queue(options, [...evaluateKeys, ...planKeys], (call) =>
+      withRun(this.#runner, call, options, "OperationTypePlan", async (run) => {
+        const content = await createPlan(call, run, options);
+        return new LandformPlan(content, call.warnings);
+      }),
+    );
+  }
+
+  /** Read a plan that the library or the command line has saved for this project. */
+  loadPlan(source: string | Uint8Array, options: CallOptions = {}): Promise<LandformPlan> {
+    return this.#runner.call(options, callKeys, async (call) => {
+      const content = await loadPlan(this.#runner, call, source, {});
+      return new LandformPlan(content, call.warnings);
+    });
+  }
+
+  /** Plan, review and apply under one lock. */
+  apply(options?: PlanSettings & ApplySettings): Promise<ApplyOutcome>;
+  /** Review a plan and apply exactly that. It is refused if the state has changed since it was made. */
+  apply(plan: PlanSource, options?: ApplySettings): Promise<ApplyOutcome>;
+  apply(...args: [(PlanSource | (PlanSettings & ApplySettings) | undefined)?, (ApplySettings | undefined)?]): Promise<ApplyOutcome> {
+    const [first, options = {}] = args;
+    // An argument that is undefined by mistake must not apply a plan that nobody has seen.
+    if (args.length === 0 || (args.length === 1 && isSettings(first))) {
+      const settings = isSettings(first) ? first : {};
+      return this.#planAndApply(settings, planKeys, settings.mode);
+    }
+    return this.#runner.queue(options, applyKeys, async (call) => {
+      const isSaved = typeof first === "string" || first instanceof Uint8Array;
+      const content = isSaved ? await loadPlan(this.#runner, call, first, options) : first && contentOf(first);
+      if (!content) return call.fail("Invalid plan", "Pass a plan, or the path or the bytes of a saved plan.");
+      return applyEarlierPlan(this.#runner, call, content, options);
+    });
+  }
+
+  /** Plan to destroy every managed object, then review and apply that plan. */
+  destroy(options: TargetedSettings = {}): Promise<ApplyOutcome> {
+    return this.#planAndApply(options, ["targets", "excludes"], "destroy");
+  }
+
+  /** Update the state and the outputs from the remote objects, through a refresh-only plan. */
+  refresh(options: TargetedSettings = {}): Promise<ApplyOutcome> {
+    return this.#planAndApply(options, ["targets", "excludes"], "refresh-only");
+  }
+
+  #planAndApply(options: PlanSettings & ApplySettings, keys: readonly string[], mode: PlanSettings["mode"]) {
+    return this.#runner.queue(options, [...applyKeys, ...keys], (call) =>
+      withRun(this.#runner, call, options, "OperationTypeApply", async (run) => {
+        const content = await createPlan(call, run, { ...options, mode });
+        return reviewAndApply(this.#runner, call, content, run, options);
+      }),
+    );
+  }
+
+  /** Add the existing object with the ID `id` to the state. The configuration must declare the resource at `address`. */
+  import(address: string, id: string, options: EvaluateOptions = {}): Promise<void> {
+    return this.#runner.queue(options, evaluateKeys, (call) => {
+      const target = parsed(call, parseAbsResourceInstance, address);
+      return withRun(this.#runner, call, options, "import", async ({ project, session, variables }) => {
+        const problem = importTargetProblem(project.root, target);
+        if (problem !== undefined) call.check([problem.diagnostic]);
+        const settings = { ...runOptions(call, options), variables };
+        call.checkSaved(await importIntoState(project, session, target, id, settings));
+      });
+    });
+  }
+
+  /** The root module's outputs in the stored state. */
+  outputs(options: CallOptions = {}): Promise<PlainObject> {
+    return readState(this.#runner, options, async ({ manager }) => outputsOf(manager.state));
+  }
+
+  /** Run the project's `.tftest.hcl` files with their mocks and overrides. Throws if a run fails. */
+  test(options: TestSettings = {}): Promise<readonly TestRunOutcome[]> {
+    const keys = [...evaluateKeys, "filter", "testDirectory"];
+    return this.#runner.queue(options, keys, (call) => runTests(this.#runner, call, options));
+  }
+
+  /** Wait for the operations that have been called, and refuse further ones. */
+  close(): Promise<void> {
+    return this.#runner.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}
+
+function isSettings(value: PlanSource | PlanSettings | undefined): value is PlanSettings & ApplySettings {
+  return typeof value === "object" && value !== null && !(value instanceof Uint8Array || value instanceof LandformPlan);
+}

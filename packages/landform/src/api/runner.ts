@@ -1,0 +1,201 @@
+import { existsSync } from "node:fs";
+import { mkdir, rm } from "node:fs/promises";
+import path from "node:path";
+import { isAutoVariablesFile, type ModuleNode } from "@landform/config";
+import { DiagnosticList } from "@landform/diagnostics";
+import { initProject } from "../init/init-project.js";
+import { needsInit } from "../init/needs-init.js";
+import type { VariableOption } from "../inputs/collect-inputs.js";
+import { editProblems, type StateOperation, stateOptionsFor } from "../operations/state-access.js";
+import { openProject, type Project } from "../project.js";
+import type { ProjectOptions } from "../project-options.js";
+import { type StateOptions, StateSession } from "../state/state-session.js";
+import { Call } from "./call.js";
+import { installListeners } from "./events.js";
+import type { MemoryFiles } from "./memory-files.js";
+import { type CallOptions, type EvaluateOptions, type OpenOptions, optionProblems } from "./options.js";
+import { variablesOption } from "./values.js";
+
+/** What `open` has resolved. */
+export interface RunnerSettings {
+  readonly options: OpenOptions;
+  /** `directory` is absolute. */
+  readonly project: ProjectOptions & { readonly directory: string; readonly workspace: string };
+  readonly memory: MemoryFiles | undefined;
+  /** The directory is created on first use and removed on close. */
+  readonly isTemporary: boolean;
+}
+
+/** Runs the operations of one open project: their order, loading, initialization and state locks. */
+export class Runner {
+  readonly settings: RunnerSettings;
+  workspace: string;
+  /** A reviewer is running. An operation that it queued would wait for itself. */
+  isReviewing = false;
+  #queue: Promise<unknown> = Promise.resolve();
+  readonly #running = new Set<Promise<unknown>>();
+  #isClosed = false;
+
+  constructor(settings: RunnerSettings) {
+    this.settings = settings;
+    this.workspace = settings.project.workspace;
+  }
+
+  /** Run `work` now. `keys` are the options that it takes. */
+  call<T>(options: CallOptions, keys: readonly string[], work: (call: Call) => Promise<T>): Promise<T> {
+    const listeners = [this.settings.options.onEvent, options.onEvent];
+    const result = Call.run(this.settings.project.directory, { signal: options.signal, listeners }, (call) => {
+      if (this.#isClosed) call.fail("Project is closed", "Open the project again to use it.");
+      call.check(optionProblems(options, keys));
+      call.checkSignal();
+      return work(call);
+    });
+    const forget = () => this.#running.delete(settled);
+    const settled: Promise<unknown> = result.then(forget, forget);
+    this.#running.add(settled);
+    // A new promise, so that a rejection that the caller ignores is still reported as unhandled.
+    return result.then((value) => value);
+  }
+
+  /** Run `work` after the operations queued before it. Everything that locks or initializes is queued. */
+  queue<T>(options: CallOptions, keys: readonly string[], work: (call: Call) => Promise<T>): Promise<T> {
+    return this.call(options, keys, (call) => {
+      this.#checkNotReviewing(call);
+      const result = this.#queue.then(() => {
+        call.checkSignal();
+        return work(call);
+      });
+      const ignore = (): void => undefined;
+      this.#queue = result.then(ignore, ignore);
+      return result;
+    });
+  }
+
+  #checkNotReviewing(call: Call): void {
+    if (!this.isReviewing) return;
+    call.fail("Project is in use", "A plan is being reviewed. Until that ends, only outputs and the state can be read.");
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    // A reviewer that closes the project would wait for its own operation.
+    const closing = Promise.all(this.#running).then(() => this.#removeTemporary());
+    if (!this.isReviewing) await closing;
+  }
+
+  async #removeTemporary(): Promise<void> {
+    const { directory } = this.settings.project;
+    // A state that the backend has refused must outlive the project.
+    if (!this.settings.isTemporary || existsSync(path.join(directory, "errored.tfstate"))) return;
+    await rm(directory, { recursive: true, force: true });
+  }
+
+  /** The project's variables and then the operation's, in rising precedence. */
+  variables(call: Call, options: EvaluateOptions): readonly VariableOption[] {
+    const { memory, project, options: defaults } = this.settings;
+    const names = [...(memory?.contents.keys() ?? [])].map((file) => path.relative(project.directory, file)).sort();
+    const automatic = [
+      ...names.filter((name) => /^terraform\.tfvars(\.json)?$/.test(name)),
+      ...names.filter((name) => !name.includes(path.sep) && isAutoVariablesFile(name)),
+    ];
+    return [{ variableFiles: automatic }, defaults, options].flatMap((each) => this.givenVariables(call, each));
+  }
+
+  givenVariables(call: Call, { variables, variableFiles = [] }: EvaluateOptions): readonly VariableOption[] {
+    const files = variableFiles.map((name): VariableOption => {
+      const file = path.resolve(this.settings.project.directory, name);
+      const content = this.settings.memory?.contents.get(file);
+      return { kind: "file", path: file, ...(content && { content }) };
+    });
+    const diags = new DiagnosticList();
+    const values = variables === undefined ? [] : [variablesOption(variables, diags)];
+    call.check(diags.items);
+    return [...files, ...values];
+  }
+
+  projectOptions(variables: readonly VariableOption[]): ProjectOptions {
+    return { ...this.settings.project, workspace: this.workspace, variables };
+  }
+
+  /** Load the configuration as it is now, and initialize the project if it needs that. */
+  async load(call: Call, variables: readonly VariableOption[]): Promise<Project> {
+    const opened = await openProject(this.projectOptions(variables));
+    if (this.mayInit && (await needsInit(opened.value))) return this.init(call, variables);
+    call.sources = opened.value.lookup;
+    if (needsDirectory(opened.value, opened.value.root)) await this.#createDirectory();
+    return call.take(opened);
+  }
+
+  get mayInit(): boolean {
+    return this.settings.options.init !== false;
+  }
+
+  /** `upgrade` and `changedBackend` apply only with `isFirst`: they are requests for one initialization. */
+  async init(call: Call, variables: readonly VariableOption[], isFirst = false): Promise<Project> {
+    const { options, project } = this.settings;
+    const { upgrade, changedBackend, backendConfig = [], pluginDirectories, ...rest } = options.init || {};
+    const resolve = (file: string): string => path.resolve(project.directory, file);
+    await this.#createDirectory();
+    const initialized = await initProject({
+      ...this.projectOptions(variables),
+      ...rest,
+      ...(isFirst && { ...(upgrade && { upgrade }), ...(changedBackend && { changedBackend }) }),
+      ...(pluginDirectories && { pluginDirectories: pluginDirectories.map(resolve) }),
+      backendConfig: backendConfig.map((item) => (item.includes("=") ? item : resolve(item))),
+      lockTimeoutMs: options.lockTimeoutMs ?? 0,
+      ...installListeners(call.emit),
+    });
+    call.sources = initialized.value.lookup;
+    call.check(initialized.diagnostics);
+    call.checkSignal();
+    return initialized.value;
+  }
+
+  async #createDirectory(): Promise<void> {
+    if (this.settings.memory) await mkdir(this.settings.project.directory, { recursive: true, mode: 0o700 });
+  }
+
+  /** Load the configuration only to find the state. Errors in child modules and providers do not matter. */
+  async loadForState(call: Call, use: "read" | "edit"): Promise<Project> {
+    const opened = await openProject(this.projectOptions(this.variables(call, {})));
+    call.sources = opened.value.lookup;
+    call.check(use === "read" ? opened.value.rootErrors : editProblems(opened));
+    return opened.value;
+  }
+
+  /** Call `use` with the state, locked for `operation`. `read` takes no lock. */
+  async withState<T>(
+    call: Call,
+    project: Project,
+    operation: StateOperation | "read",
+    use: (session: StateSession) => Promise<T>,
+  ): Promise<T> {
+    const opened = await StateSession.open(project, operation === "read" ? {} : this.#stateOptions(call, operation));
+    const session = call.take(opened);
+    try {
+      call.check(session.journalWarnings);
+      return await use(session);
+    } finally {
+      call.record(await session.close());
+    }
+  }
+
+  #stateOptions(call: Call, operation: StateOperation): StateOptions {
+    return stateOptionsFor(operation, {
+      lock: true,
+      lockTimeoutMs: this.settings.options.lockTimeoutMs ?? 0,
+      ignoreRemoteVersion: operation.startsWith("OperationType") ? undefined : false,
+      signal: call.signal,
+      onSlowLock: () => call.emit({ kind: "lockWait" }),
+    });
+  }
+}
+
+/** Provisioners and provider plugins run in the project's directory, so it must exist. */
+function needsDirectory(project: Project, { module, children }: ModuleNode): boolean {
+  const resources = [...module.managedResources.values(), ...module.dataResources.values()];
+  return (
+    resources.some(({ provisioners, provider }) => provisioners.length > 0 || project.answers(provider)?.kind !== "embedded") ||
+    [...children.values()].some((child) => needsDirectory(project, child))
+  );
+}

@@ -1,0 +1,196 @@
+import {
+  formatAbsResourceInstance,
+  isProviderSourceError,
+  type Provider,
+  parseAbsResourceInstance,
+  parseProviderSource,
+  parseTarget,
+} from "@landform/addrs";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import {
+  isJsonArray,
+  isJsonObject,
+  type Json,
+  type ModuleValues,
+  type ResourceValues,
+  stateDocument,
+} from "@landform/json-output";
+import type { State, StoredObject } from "@landform/state";
+import {
+  instancesIn,
+  removeInstances,
+  replaceProvider,
+  type StateEdit,
+  setStatus,
+  taintProblems,
+} from "../operations/edit-state.js";
+import { moveObjects } from "../operations/move-objects.js";
+import { pullState, pushState, readPushedState } from "../operations/push-state.js";
+import type { StateOperation } from "../operations/state-access.js";
+import type { Project } from "../project.js";
+import { SchemaCatalog } from "../providers/schema-catalog.js";
+import type { StateSession } from "../state/state-session.js";
+import type { Call } from "./call.js";
+import { type CallOptions, callKeys } from "./options.js";
+import type { Runner } from "./runner.js";
+import { type PlainObject, withSecrets } from "./values.js";
+
+/** The current object of a resource instance. */
+export interface StateResource {
+  readonly address: string;
+  readonly mode: "managed" | "data";
+  readonly type: string;
+  readonly provider: string;
+  readonly isTainted: boolean;
+  /** An attribute with a sensitive part is hidden as a whole, like a sensitive output. */
+  readonly values: PlainObject;
+}
+
+/** Reads and edits the state of the project's workspace. Edits lock it and keep a backup, as the command line does. */
+export class ProjectState {
+  readonly #runner: Runner;
+
+  /** Use `project.state`. */
+  constructor(runner: Runner) {
+    this.#runner = runner;
+  }
+
+  /** The addresses of all resource instances, in order. */
+  list(options: CallOptions = {}): Promise<readonly string[]> {
+    return readState(this.#runner, options, async ({ manager }) =>
+      instancesIn(manager.state).map((address) => formatAbsResourceInstance(address)),
+    );
+  }
+
+  /** All resource instances with their attributes. Needs their providers, whose schemas say what is sensitive. */
+  resources(options: CallOptions = {}): Promise<readonly StateResource[]> {
+    return readState(this.#runner, options, async ({ manager: { state } }, project, call) => {
+      const providers = [...state.resources.values()].map(({ provider }) => provider.provider);
+      const schemas = await SchemaCatalog.load(project, providers);
+      call.check(schemas.problems);
+      const { values } = call.take(stateDocument(state, schemas, project.dialect));
+      return values === undefined ? [] : currentObjects(values.root_module).map(stateResource);
+    });
+  }
+
+  /** The state file as decrypted text, with sensitive values; undefined if there is none. */
+  pull(options: CallOptions = {}): Promise<string | undefined> {
+    return readState(this.#runner, options, async (session, project) => pullState(project, session));
+  }
+
+  /** Replace the state. Without `force`, one with another lineage or an older serial is refused. */
+  push(state: string | Uint8Array, options: CallOptions & { readonly force?: boolean } = {}): Promise<void> {
+    return this.#runner.queue(options, [...callKeys, "force"], async (call) => {
+      const project = await this.#runner.loadForState(call, "edit");
+      const read = await readPushedState(project, Buffer.from(state));
+      if (read.kind !== "read") return call.fail("Error reading source state", read.message);
+      call.check(read.diagnostics);
+      return this.#runner.withState(call, project, "state-push", async (session) =>
+        call.check(await pushState(session, read.file, options.force === true)),
+      );
+    });
+  }
+
+  /** Give a module, resource or instance another address. */
+  move(from: string, to: string, options: CallOptions = {}): Promise<void> {
+    return this.#locked("state-mv", options, async (session, _, call) => {
+      const move = { source: parsed(call, parseTarget, from), destination: parsed(call, parseTarget, to) };
+      call.checkSaved(await moveObjects(session, session, { ...move, dryRun: false }));
+    });
+  }
+
+  /** Forget modules, resources or instances without destroying them. Returns the addresses of the instances. */
+  async remove(addresses: string | readonly string[], options: CallOptions = {}): Promise<readonly string[]> {
+    const edit = await this.#edit("state-rm", options, (state, { dialect }, call) => {
+      const targets = [addresses].flat().map((text) => parsed(call, parseTarget, text));
+      return removeInstances(state, targets, dialect);
+    });
+    return edit.removed;
+  }
+
+  /** Make the next plan replace a resource instance. */
+  taint(address: string, options: CallOptions = {}): Promise<void> {
+    return this.#setStatus(address, "tainted", options);
+  }
+
+  untaint(address: string, options: CallOptions = {}): Promise<void> {
+    return this.#setStatus(address, "ready", options);
+  }
+
+  /** Assign the resources of one provider to another, both by source address. Returns the addresses of the resources. */
+  async replaceProvider(from: string, to: string, options: CallOptions = {}): Promise<readonly string[]> {
+    const edit = await this.#edit("state-replace-provider", options, (state, project, call) =>
+      replaceProvider(state, providerAt(from, project, call), providerAt(to, project, call)),
+    );
+    return edit.affected;
+  }
+
+  async #setStatus(text: string, status: StoredObject["status"], options: CallOptions): Promise<void> {
+    await this.#edit(status === "tainted" ? "taint" : "untaint", options, (state, { dialect }, call) => {
+      const address = parsed(call, parseAbsResourceInstance, text);
+      call.check(taintProblems(address, text, status));
+      return setStatus(state, address, status, false, dialect);
+    });
+  }
+
+  #edit<Edit extends StateEdit>(
+    operation: StateOperation,
+    options: CallOptions,
+    change: (state: State, project: Project, call: Call) => Edit,
+  ): Promise<Edit> {
+    return this.#locked(operation, options, async (session, project, call) => {
+      const edit = change(session.manager.state, project, call);
+      call.check(edit.diagnostics);
+      if (edit.state !== undefined) call.checkSaved(await session.save(edit.state));
+      return edit;
+    });
+  }
+
+  #locked<T>(operation: StateOperation, options: CallOptions, use: UseState<T>): Promise<T> {
+    return this.#runner.queue(options, callKeys, async (call) => {
+      const project = await this.#runner.loadForState(call, "edit");
+      return this.#runner.withState(call, project, operation, (session) => use(session, project, call));
+    });
+  }
+}
+
+type UseState<T> = (session: StateSession, project: Project, call: Call) => Promise<T>;
+
+/** Call `use` with the stored state, without a lock and without waiting for other operations. */
+export function readState<T>(runner: Runner, options: CallOptions, use: UseState<T>): Promise<T> {
+  return runner.call(options, callKeys, async (call) => {
+    const project = await runner.loadForState(call, "read");
+    return runner.withState(call, project, "read", (session) => use(session, project, call));
+  });
+}
+
+/** Parse an address that the caller gave. */
+export function parsed<T>(call: Call, parse: (text: string, diags: DiagnosticSink) => T | undefined, text: string): T {
+  const diags = new DiagnosticList();
+  const value = parse(text, diags);
+  return value ?? call.fail(`Invalid address "${text}"`, diags.items.map(({ detail }) => detail).join("\n\n"));
+}
+
+function providerAt(source: string, { dialect }: Project, call: Call): Provider {
+  const provider = parseProviderSource(source, dialect.registryHost);
+  return isProviderSourceError(provider) ? call.fail(provider.summary, provider.detail) : provider;
+}
+
+function currentObjects({ resources = [], child_modules = [] }: ModuleValues): readonly ResourceValues[] {
+  return [...resources.filter(({ deposed_key }) => deposed_key === undefined), ...child_modules.flatMap(currentObjects)];
+}
+
+function stateResource(object: ResourceValues): StateResource {
+  const { address, mode, type, provider_name, tainted = false, values = {}, sensitive_values: marks } = object;
+  const members = Object.entries(values).map(([name, json]) => ({
+    name,
+    json,
+    isSensitive: hasTrue(isJsonObject(marks) ? marks[name] : marks),
+  }));
+  return { address, mode, type, provider: provider_name, isTainted: tainted, values: withSecrets(members) };
+}
+
+function hasTrue(json: Json | undefined): boolean {
+  if (isJsonArray(json)) return json.some(hasTrue);
+  return isJsonObject(json) ? Object.values(json).some(hasTrue) : json === true;
+}

@@ -1,0 +1,21 @@
+import { isBuiltInProvider } from "@landform/addrs";
+import { hasErrors } from "@landform/diagnostics";
+import { providerRequirements } from "@landform/installer";
+import type { State } from "@landform/state";
+import { settingsInUse } from "../backend/open-backend.js";
+import type { Project } from "../project.js";
+import { selectionProblems } from "../providers/check-providers.js";
+import { translateProviders } from "../providers/translate-providers.js";
+
+/** Whether a module, a provider or the backend is not set up as the configuration says. Other load errors count too. */
+export async function needsInit(project: Project): Promise<boolean> {
+  if (project.loadErrors.length > 0 || (await selectionProblems(project)).length > 0) return true;
+  return hasErrors((await settingsInUse(project)).diagnostics);
+}
+
+/** Whether the state has objects of a provider that is not available, as when their blocks have been removed. */
+export function lacksProviders(project: Project, state: State): boolean {
+  return [...providerRequirements(project.root, translateProviders(project, state)).values()].some(
+    ({ provider }) => !isBuiltInProvider(provider) && project.providers.get(provider) === undefined,
+  );
+}

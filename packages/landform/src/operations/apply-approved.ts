@@ -1,0 +1,48 @@
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import { type Dialect, hasFeature } from "@landform/dialect";
+import type { Plan } from "@landform/plan";
+import { type ApplyPlanOptions, applyPlan } from "../run-operation.js";
+import type { AppliedPlan } from "../state/change-state.js";
+import type { StateSession } from "../state/state-session.js";
+import { type AppliedCounts, countApplied } from "./apply-counts.js";
+import { operationCanceled, unlessAborted } from "./cancellation.js";
+import type { ApprovedPlan } from "./review-plan.js";
+
+export interface ApplyApprovedOptions extends ApplyPlanOptions {
+  /** When aborted, the latest state is saved and the result returned without waiting for running provider calls. */
+  readonly abandon?: AbortSignal;
+  /** Succeed even if a destroy only forgets some objects. */
+  readonly allowForgotten?: boolean;
+}
+
+/** Apply a plan that has passed `reviewPlan`, and count its changes. */
+export async function applyApproved(
+  { project, plan }: ApprovedPlan,
+  session: StateSession,
+  { abandon, allowForgotten = false, onEvent, ...options }: ApplyApprovedOptions,
+): Promise<AppliedPlan & { readonly counts: AppliedCounts }> {
+  const counter = countApplied();
+  const applying = applyPlan(project, session, plan, {
+    ...options,
+    onEvent: (event) => {
+      counter.add(event);
+      onEvent?.(event);
+    },
+  });
+  const result = (await unlessAborted(applying, abandon)) ?? (await saveAbandoned(session));
+  const forgotten = hasErrors(result.diagnostics) || allowForgotten ? [] : forgottenInstances(plan, project.dialect);
+  return { ...result, counts: counter.counts, diagnostics: [...result.diagnostics, ...forgotten] };
+}
+
+async function saveAbandoned(session: StateSession): Promise<AppliedPlan> {
+  const saved = await session.saveLatest();
+  return { state: session.manager.state, ...saved, diagnostics: [...saved.diagnostics, operationCanceled] };
+}
+
+/** The error after a successful destroy that only forgot some objects, so that scripts do not take them for gone. */
+function forgottenInstances({ mode, changes }: Plan, dialect: Dialect): readonly Diagnostic[] {
+  if (mode !== "destroy" || !hasFeature(dialect, "forgetErrors")) return [];
+  if (!changes.some(({ change }) => change.action === "forget")) return [];
+  const detail = `As requested, ${dialect.productName} has not deleted some remote objects that are no longer managed by this configuration. Those objects continue to exist in their remote system and so may continue to incur charges. Refer to the original plan for more information.\nTo suppress this error for the future 'destroy' runs, you can add the CLI flag "-suppress-forget-errors".`;
+  return [{ severity: "error", summary: "Destroy was successful but left behind forgotten instances", detail }];
+}

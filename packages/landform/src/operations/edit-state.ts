@@ -1,0 +1,115 @@
+import {
+  type AbsResourceInstance,
+  absResourceOf,
+  compareAbsResourceInstances,
+  formatAbsResourceInstance,
+  namesInState,
+  type Provider,
+  providersEqual,
+  type Target,
+} from "@landform/addrs";
+import type { Diagnostic } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import { type State, type StoredObject, WorkingState } from "@landform/state";
+
+/** The result of editing a state. Without a `state` there is nothing to save. */
+export interface StateEdit {
+  readonly state?: State;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The addresses of all resource instances, in order. */
+export function instancesIn(state: State): readonly AbsResourceInstance[] {
+  const addresses = [...state.resources.values()].flatMap(({ module, resource, instances }) =>
+    [...instances.keys()].map((key) => ({ module, resource, key })),
+  );
+  return addresses.sort(compareAbsResourceInstances);
+}
+
+/** Forget the instances that `targets` name, with their deposed objects. It is an error if there are none. */
+export function removeInstances(
+  state: State,
+  targets: readonly Target[],
+  dialect: Dialect,
+): StateEdit & { readonly removed: readonly string[] } {
+  const instances = instancesIn(state);
+  const found = targets.flatMap((target) => instances.filter((address) => namesInState(target, address)));
+  if (found.length === 0) {
+    const detail = `No matching objects found. To view the available instances, use "${dialect.name} state list". Please modify the address to reference a specific instance.`;
+    return { removed: [], diagnostics: [{ severity: "error", summary: "Invalid target address", detail }] };
+  }
+  const working = new WorkingState(state);
+  for (const address of found) {
+    for (const key of working.getInstance(address)?.deposed.keys() ?? []) working.removeObject(address, key);
+    working.removeObject(address);
+  }
+  return { state: working.snapshot(), removed: found.map((address) => formatAbsResourceInstance(address)), diagnostics: [] };
+}
+
+/** Assign the resources of the provider `from` to `to`. `affected` has their addresses, sorted. */
+export function replaceProvider(
+  state: State,
+  from: Provider,
+  to: Provider,
+): StateEdit & { readonly affected: readonly string[] } {
+  const found = [...state.resources].filter(([, { provider }]) => providersEqual(provider.provider, from));
+  if (found.length === 0) return { affected: [], diagnostics: [] };
+  const resources = new Map(state.resources);
+  for (const [address, resource] of found)
+    resources.set(address, { ...resource, provider: { ...resource.provider, provider: to } });
+  return { state: { ...state, resources }, affected: found.map(([address]) => address).sort(), diagnostics: [] };
+}
+
+/** Only instances of managed resources can be tainted. `text` is the address as it was given. */
+export function taintProblems(
+  { resource }: AbsResourceInstance,
+  text: string,
+  status: StoredObject["status"],
+): readonly Diagnostic[] {
+  if (resource.mode === "managed") return [];
+  const detail = `Resource instance ${text} cannot be ${status === "tainted" ? "tainted" : "untainted"}: give the address of one instance of a managed resource.`;
+  return [{ severity: "error", summary: "Invalid resource instance address", detail }];
+}
+
+const emptyStateDetail =
+  "The state currently contains no resource instances whatsoever. This may occur if the configuration has never been applied or if it has recently been destroyed.";
+
+/** Taint or untaint the current object of an instance. */
+export function setStatus(
+  stored: State,
+  address: AbsResourceInstance,
+  status: StoredObject["status"],
+  allowMissing: boolean,
+  dialect: Dialect,
+): StateEdit {
+  const state = new WorkingState(stored);
+  const name = formatAbsResourceInstance(address);
+  const resource = state.getResource(absResourceOf(address));
+  const object = state.getObject(address);
+  const word = status === "tainted" ? "tainted" : "untainted";
+  if (resource === undefined || object === undefined) {
+    const summary = "No such resource instance";
+    if (state.getInstance(address) !== undefined) {
+      const detail = `Resource instance ${name} is currently part-way through a create_before_destroy replacement action. Run "${dialect.name} apply" to complete its replacement before tainting it.`;
+      return { diagnostics: [{ severity: "error", summary, detail }] };
+    }
+    if (allowMissing) {
+      const detail = `Resource instance ${name} was not found, but this is not an error because -allow-missing was set.`;
+      return { diagnostics: [{ severity: "warning", summary, detail }] };
+    }
+    if (stored.resources.size === 0) return { diagnostics: [{ severity: "error", summary, detail: emptyStateDetail }] };
+    const detail = `There is no resource instance in the state with the address ${name}. If the resource configuration has just been added, you must run "${dialect.name} apply" once to create the corresponding instance(s) before they can be ${word}.`;
+    return { diagnostics: [{ severity: "error", summary, detail }] };
+  }
+  if (status === "ready" && object.status === "ready") {
+    const detail = `Resource instance ${name} is not currently tainted, and so it cannot be untainted.`;
+    return { diagnostics: [{ severity: "error", summary: "Resource instance is not tainted", detail }] };
+  }
+  const { providerKey } = state.getInstance(address) ?? {};
+  state.setObject(
+    address,
+    { ...object, status },
+    { config: resource.provider, ...(providerKey !== undefined && { key: providerKey }) },
+  );
+  return { state: state.snapshot(), diagnostics: [] };
+}

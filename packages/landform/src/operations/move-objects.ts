@@ -1,0 +1,28 @@
+import type { Target } from "@landform/addrs";
+import { hasErrors } from "@landform/diagnostics";
+import { isMoveRefusal, type MovedInState, moveInState } from "@landform/state";
+import type { SavedState, StateSession } from "../state/state-session.js";
+
+export interface Move {
+  readonly source: Target;
+  readonly destination: Target;
+  /** Only report what would move. */
+  readonly dryRun: boolean;
+}
+
+/** Move objects within a state, or to another if `to` is a second session, and save the result. */
+export async function moveObjects(
+  from: StateSession,
+  to: StateSession,
+  { source, destination, dryRun }: Move,
+): Promise<SavedState & Pick<MovedInState, "moves">> {
+  const result = moveInState({ from: from.manager.state, to: to.manager.state }, source, destination);
+  if (isMoveRefusal(result)) return { moves: [], diagnostics: result.diagnostics };
+  const { moves } = result;
+  if (dryRun) return { moves, diagnostics: [] };
+  // The destination is saved first, so that a failure leaves the objects in both states rather than in neither.
+  const added = await to.save(result.to);
+  if (from === to || hasErrors(added.diagnostics)) return { ...added, moves };
+  const removed = await from.save(result.from);
+  return { ...removed, moves, diagnostics: [...added.diagnostics, ...removed.diagnostics] };
+}

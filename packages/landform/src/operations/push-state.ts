@@ -1,0 +1,32 @@
+import { type Diagnostic, hasErrors, joinDiagnostics } from "@landform/diagnostics";
+import { hasFeature } from "@landform/dialect";
+import { formatStateFile, isEncryptedState, isEncryptionProblem, readStateFile, type StateFile } from "@landform/state";
+import type { Project } from "../project.js";
+import type { StateSession } from "../state/state-session.js";
+
+export type PushedState =
+  | { readonly kind: "read"; readonly file: StateFile; readonly diagnostics: readonly Diagnostic[] }
+  | { readonly kind: "undecryptable" | "unreadable"; readonly message: string };
+
+/** The stored state as decrypted text; undefined if there is none. */
+export function pullState({ dialect }: Project, { manager }: StateSession): string | undefined {
+  const layout = hasFeature(dialect, "compactStateJson") ? "compact" : "indented";
+  return manager.exists ? formatStateFile(manager.file(), layout, dialect) : undefined;
+}
+
+/** Read a state as `pullState` returns it, or encrypted as it is stored, which `errored.tfstate` is too. */
+export async function readPushedState({ encryption, dialect }: Project, bytes: Uint8Array): Promise<PushedState> {
+  const { state } = (await encryption()).value ?? {};
+  const decrypted = state !== undefined && isEncryptedState(bytes) ? await state.decrypt(bytes) : { plain: bytes };
+  if (isEncryptionProblem(decrypted)) return { kind: "undecryptable", message: decrypted.message };
+  const { value: file, diagnostics } = readStateFile(decrypted.plain, dialect);
+  if (hasErrors(diagnostics)) return { kind: "unreadable", message: joinDiagnostics(diagnostics) };
+  return file === undefined ? { kind: "unreadable", message: "no state" } : { kind: "read", file, diagnostics };
+}
+
+/** Replace the stored state. Without `force`, a file with another lineage or an older serial is refused. */
+export async function pushState(session: StateSession, file: StateFile, force: boolean): Promise<readonly Diagnostic[]> {
+  const refusal = session.manager.replace(file, { force: force || session.completesRecovery(file) });
+  if (refusal !== undefined) return [{ severity: "error", summary: "Failed to write state", detail: `${refusal}.` }];
+  return session.manager.persist();
+}

@@ -1,0 +1,77 @@
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import type { StateUse } from "@landform/state";
+import type { Project } from "../project.js";
+import type { StateOptions } from "../state/state-session.js";
+
+/** What a state is opened for, by the name that other users of its lock see. Terraform names a console "Invalid". */
+export type StateOperation =
+  | "OperationTypePlan"
+  | "OperationTypeApply"
+  | "OperationTypeInvalid"
+  | "import"
+  | "taint"
+  | "untaint"
+  | "state-mv"
+  | "state-rm"
+  | "state-replace-provider"
+  | "state-push"
+  | "state-delete"
+  | "workspace-new";
+
+/** The caller's choices for opening a state. */
+export interface StateAccess {
+  readonly lock: boolean;
+  readonly lockTimeoutMs: number;
+  /** `-state`, `-state-out` and `-backup`. */
+  readonly statePath?: string | undefined;
+  readonly stateOutPath?: string | undefined;
+  readonly backupPath?: string | undefined;
+  /** Set only by operations that edit the state. */
+  readonly ignoreRemoteVersion?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly onSlowLock?: (() => void) | undefined;
+}
+
+/** People run these without a lock beside a running apply. */
+const readOnlyOperations: ReadonlySet<StateOperation> = new Set(["OperationTypePlan", "OperationTypeInvalid"]);
+
+/**
+ * These always keep a backup with the time in its name. They edit the file at `statePath` whatever the backend, while
+ * other operations ignore it with a remote backend.
+ */
+const fileOperations: ReadonlySet<StateOperation> = new Set(["state-mv", "state-rm", "state-replace-provider"]);
+
+/** The rules for the lock, the backup and the journal of each operation. */
+export function stateOptionsFor(operation: StateOperation, access: StateAccess): StateOptions {
+  const { lock, statePath, stateOutPath, signal, onSlowLock } = access;
+  const editsFile = fileOperations.has(operation);
+  const backupPath = editsFile && access.backupPath === "-" ? undefined : access.backupPath;
+  return {
+    local: {
+      ...(statePath !== undefined && { statePath }),
+      ...(stateOutPath !== undefined && { stateOutPath }),
+      ...(backupPath !== undefined && { backupPath }),
+      ...(editsFile && { backupSuffix: `.${Math.floor(Date.now() / 1000)}.backup` }),
+    },
+    ...(lock && { lock: { operation, timeoutMs: access.lockTimeoutMs } }),
+    bypassesBackend: statePath !== undefined && editsFile,
+    uses: stateUses(operation, access),
+    writesUnlocked: !lock && !readOnlyOperations.has(operation),
+    ...(signal && { signal }),
+    ...(onSlowLock && { onSlowLock }),
+  };
+}
+
+function stateUses(operation: StateOperation, { ignoreRemoteVersion }: StateAccess): StateUse[] {
+  const runs: StateUse[] = operation === "import" || operation.startsWith("OperationType") ? [{ kind: "run" }] : [];
+  return ignoreRemoteVersion === undefined ? runs : [...runs, { kind: "edit", ignoreRemoteVersion }];
+}
+
+/**
+ * The errors of an opened project that forbid editing its state: those of the root module, which names the backend, and
+ * unmet version requirements of any module.
+ */
+export function editProblems({ value, diagnostics }: WithDiagnostics<Project>): readonly Diagnostic[] {
+  if (value.rootErrors.length > 0) return value.rootErrors;
+  return diagnostics.filter(({ extra }) => extra?.kind === "requiredVersion");
+}

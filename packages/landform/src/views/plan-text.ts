@@ -1,0 +1,66 @@
+import type { TextStyle } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import {
+  deferredChangeDocument,
+  invocationDocument,
+  outputChangeDocument,
+  type PlanDocument,
+  pathSteps,
+  resourceChangeDocument,
+} from "@landform/json-output";
+import { hasEffect, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { renderPlan } from "@landform/plan-view";
+import type { SchemaCatalog } from "../providers/schema-catalog.js";
+
+/** The parts of the plan document that views for people are made from. */
+export function shownDocument(plan: Plan, schemas: SchemaCatalog): PlanDocument {
+  const documents = (changes: readonly ResourceInstanceChange[]) =>
+    changes.map((change) =>
+      resourceChangeDocument(change, schemas.blockOf(change.provider.provider, change.address.resource)),
+    );
+  // A move without a change is shown as drift only in a refresh-only plan.
+  const drift = plan.drift.filter(({ change }) => plan.mode === "refresh-only" || change.action !== "no-op");
+  return {
+    format_version: "1.2",
+    terraform_version: plan.terraformVersion,
+    planned_values: { root_module: {} },
+    resource_changes: documents(plan.changes.filter(hasEffect)),
+    deferred_changes: plan.deferred.map((each) =>
+      deferredChangeDocument(each, schemas.blockOf(each.change.provider.provider, each.change.address.resource)),
+    ),
+    action_invocations: plan.invocations.map((each) => invocationDocument(each, schemas)),
+    resource_drift: documents(drift),
+    output_changes: Object.fromEntries(plan.outputChanges.map((change) => [change.name, outputChangeDocument(change)])),
+    // The text uses them only to select the drift that it shows.
+    relevant_attributes: (drift.length === 0 ? [] : plan.relevantAttributes).map(({ resource, path }) => ({
+      resource,
+      attribute: pathSteps(path),
+    })),
+    timestamp: plan.timestamp.toISOString(),
+    errored: plan.errored,
+  };
+}
+
+export interface PlanTextOptions {
+  readonly dialect: Dialect;
+  readonly style: TextStyle;
+  readonly width: number;
+  readonly showSensitive: boolean;
+}
+
+/** The plan as `landform plan` prints it. */
+export function planText(
+  plan: Plan,
+  schemas: SchemaCatalog,
+  { style, width, dialect, showSensitive }: PlanTextOptions,
+): string {
+  return renderPlan(shownDocument(plan, schemas), {
+    style,
+    width,
+    dialect: dialect.name,
+    mode: plan.mode,
+    showSensitive,
+    actionSchemaOf: ({ type, provider_name }) => schemas.blockNamed(provider_name, "action", type),
+    schemaOf: ({ type, mode, provider_name }) => schemas.blockNamed(provider_name, mode, type),
+  });
+}
