@@ -1,8 +1,8 @@
 import { hasFeature } from "@landform/dialect";
+import { isWorkspaceName } from "landform";
 import type { GlobalOptions } from "./arguments/global-options.js";
 import type { CommandContext } from "./command.js";
 import { type CommandEntry, type CommandFamily, commandNamed, commands, isFamily } from "./commands/index.js";
-import { isWorkspaceName } from "landform";
 import { withSharedOptions } from "./shared-options.js";
 import { renderCommandList, renderFamily } from "./views/command-list.js";
 import { renderUsage } from "./views/usage.js";

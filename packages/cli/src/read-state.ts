@@ -2,7 +2,7 @@ import type { State } from "@landform/state";
 import { openProject, type Project, StateSession } from "landform";
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
-import { report } from "./views/report.js";
+import { report, showNotice } from "./views/report.js";
 
 /** A state as it was found. */
 export interface FoundState {
@@ -18,15 +18,18 @@ export interface FoundState {
 export async function readStateOnly(context: CommandContext, statePath?: string): Promise<FoundState | undefined> {
   const project = await openForState(context);
   if (project === undefined) return undefined;
-  const { value, diagnostics } = await StateSession.open(
-    project,
-    statePath === undefined ? {} : { local: { statePath } },
-  );
+  const { value, diagnostics } = await openToRead(context, project, statePath);
   const failed = report({ ...context, printsDocument: true }, [...diagnostics, ...(value?.journalWarnings ?? [])], {
     sources: project.lookup,
   });
   if (failed || value === undefined) return undefined;
   return value.manager;
+}
+
+/** Open the state without a lock. Notices go to standard error, because programs read the output of such commands. */
+export function openToRead(context: CommandContext, project: Project, statePath?: string) {
+  const onNotice = showNotice({ ...context, printsDocument: true });
+  return StateSession.open(project, { onNotice, ...(statePath !== undefined && { local: { statePath } }) });
 }
 
 /**

@@ -9,15 +9,15 @@ import {
   type ProjectOptions,
   type StateOperation,
   type StateOptions,
-  stateOptionsFor,
   StateSession,
   sourceLookup,
+  stateOptionsFor,
   type VariableOption,
 } from "landform";
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
 import { showsText } from "./views/output-mode.js";
-import { report } from "./views/report.js";
+import { report, showNotice } from "./views/report.js";
 
 /** Load the configuration, here by default, and say what is wrong with it; `undefined` when it cannot be used. */
 export async function loadProject(
@@ -151,6 +151,7 @@ function stateOptions(
     ignoreRemoteVersion: flags["ignore-remote-version"],
     signal,
     onSlowLock: () => showLockWait(context, context.printsDocument === true || operation === "OperationTypeInvalid"),
+    onNotice: showNotice(operation === "OperationTypeInvalid" ? { ...context, printsDocument: true } : context),
   });
 }
 

@@ -3,7 +3,10 @@ import path from "node:path";
 import { decodeText } from "@landform/system";
 
 /** The selected workspace: `TF_WORKSPACE`, else what `.terraform/environment` says, else `default`. */
-export async function currentWorkspace(env: Readonly<Record<string, string | undefined>>, directory = "."): Promise<string> {
+export async function currentWorkspace(
+  env: Readonly<Record<string, string | undefined>>,
+  directory = ".",
+): Promise<string> {
   const named = env.TF_WORKSPACE ?? "";
   if (named !== "") return named;
   const file = path.resolve(directory, env.TF_DATA_DIR || ".terraform", "environment");

@@ -8,7 +8,16 @@ export { LandformError } from "./api/error.js";
 export type { ProjectEvent } from "./api/events.js";
 export { memoryBackend } from "./api/memory-backend.js";
 export { open } from "./api/open.js";
-export type { ApplySettings, CallOptions, EvaluateOptions, InitSettings, InProcessProvider, OpenOptions, PlanSettings, Reviewer } from "./api/options.js";
+export type {
+  ApplySettings,
+  CallOptions,
+  EvaluateOptions,
+  InitSettings,
+  InProcessProvider,
+  OpenOptions,
+  PlanSettings,
+  Reviewer,
+} from "./api/options.js";
 export type { LandformPlan, PlannedChange, PlanSummary, TextOptions } from "./api/plan.js";
 export type { ApplyOutcome } from "./api/plan-and-apply.js";
 export type { LandformProject, PlanSource, TargetedSettings } from "./api/project.js";
@@ -20,20 +29,6 @@ export type { Verdict } from "./operations/review-plan.js";
 
 // The steps behind that API, for the command line and our other packages. They return diagnostics instead of throwing.
 
-export type { State } from "@landform/state";
-export { applyApproved } from "./operations/apply-approved.js";
-export type { AppliedCounts } from "./operations/apply-counts.js";
-export { instancesIn, removeInstances, replaceProvider, type StateEdit, setStatus, taintProblems } from "./operations/edit-state.js";
-export { importTargetProblem } from "./operations/import-target.js";
-export { type Move, moveObjects } from "./operations/move-objects.js";
-export { pullState, pushState, readPushedState } from "./operations/push-state.js";
-export { type ApprovedPlan, type PlanReviewer, reviewPlan } from "./operations/review-plan.js";
-export { readSavedPlanInputs } from "./operations/saved-plan-inputs.js";
-export { editProblems, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
-export { currentWorkspace, isWorkspaceName } from "./current-workspace.js";
-export { operationCanceled } from "./operations/cancellation.js";
-export { deleteWorkspace } from "./operations/workspaces.js";
-export { planText } from "./views/plan-text.js";
 export { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 export type { Encryption } from "@landform/encryption";
 export {
@@ -47,6 +42,7 @@ export {
 export { sourceLookup } from "@landform/hcl";
 export type { EmbeddedProvider } from "@landform/installer";
 export type { ActionInvocation, FoundResource, InvocationEvent, ListResults, ListSearch } from "@landform/plan";
+export type { State } from "@landform/state";
 export { hasRemoteWorkspaces, stateStoreProvider } from "./backend/backend-block.js";
 export { checkLocalRun } from "./backend/check-local-run.js";
 export { cloudNames } from "./backend/cloud-messages.js";
@@ -58,6 +54,7 @@ export {
 export type { MigrationAnswer, MigrationQuestion, NameQuestion } from "./backend/migrate-states.js";
 export { openBackend } from "./backend/open-backend.js";
 export { selectWorkspace } from "./backend/select-workspace.js";
+export { currentWorkspace, isWorkspaceName } from "./current-workspace.js";
 export { dialects } from "./dialects.js";
 export { encryptionOfDirectory } from "./encryption-of-directory.js";
 export { hasExperiment } from "./experiments.js";
@@ -68,6 +65,24 @@ export { type ModuleInstallOptions, openModuleInstaller } from "./init/open-modu
 export { type CollectOptions, collectInputs, type VariableOption } from "./inputs/collect-inputs.js";
 export { givenValueProblems, readVariables } from "./inputs/read-variables.js";
 export type { AskVariable } from "./inputs/variable-questions.js";
+export { applyApproved } from "./operations/apply-approved.js";
+export type { AppliedCounts } from "./operations/apply-counts.js";
+export { operationCanceled } from "./operations/cancellation.js";
+export {
+  instancesIn,
+  removeInstances,
+  replaceProvider,
+  type StateEdit,
+  setStatus,
+  taintProblems,
+} from "./operations/edit-state.js";
+export { importTargetProblem } from "./operations/import-target.js";
+export { type Move, moveObjects } from "./operations/move-objects.js";
+export { pullState, pushState, readPushedState } from "./operations/push-state.js";
+export { type ApprovedPlan, type PlanReviewer, reviewPlan } from "./operations/review-plan.js";
+export { readSavedPlanInputs } from "./operations/saved-plan-inputs.js";
+export { editProblems, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
+export { deleteWorkspace } from "./operations/workspaces.js";
 export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { type OpenedPlan, openPlanFile, writeProjectPlan } from "./plan/plan-files.js";
@@ -107,7 +122,13 @@ export {
   validateProject,
 } from "./run-operation.js";
 export type { AppliedPlan } from "./state/change-state.js";
-export { type FoundLocking, findLocking, type SavedState, type StateOptions, StateSession } from "./state/state-session.js";
+export {
+  type FoundLocking,
+  findLocking,
+  type SavedState,
+  type StateOptions,
+  StateSession,
+} from "./state/state-session.js";
 export { leftoverStateFile } from "./test-runner/save-leftovers.js";
 export { testFileKey, testModuleRoots } from "./test-runner/test-modules.js";
 export {
@@ -117,3 +138,4 @@ export {
   type TestOptions,
   testProject,
 } from "./test-runner/test-project.js";
+export { planText } from "./views/plan-text.js";

@@ -139,7 +139,11 @@ export function applyPlan(
     if (hasErrors(diagnostics)) return unchanged(session, diagnostics);
     const thrown = new DiagnosticList();
     const onEvent = options.onEvent && guardListener(options.onEvent, thrown);
-    const result = await applyAndSave(project, session, planned, { ...options, variables, ...(onEvent && { onEvent }) });
+    const result = await applyAndSave(project, session, planned, {
+      ...options,
+      variables,
+      ...(onEvent && { onEvent }),
+    });
     return { ...result, diagnostics: [...diagnostics, ...result.diagnostics, ...thrown.items] };
   });
 }

@@ -90,7 +90,10 @@ describe("the lower level", () => {
       const value = { kind: "null", type: { kind: "dynamic" }, marks: new Set() };
       await applySaved("infra/second.plan", [["names", { value, source: "caller" }]]);
       await applySaved("infra/second.plan");`;
-    expect(await runProgram(box, steps + applying)).toEqual(["Mismatch between input and plan variable value", "applied"]);
+    expect(await runProgram(box, steps + applying)).toEqual([
+      "Mismatch between input and plan variable value",
+      "applied",
+    ]);
     expect(statesIn(box)).toEqual(["infra/terraform.tfstate"]);
   });
 

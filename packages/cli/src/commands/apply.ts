@@ -1,7 +1,19 @@
 import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
 import { changeSummaryLine, outputsLine, savedPlanLines } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
-import { type AppliedCounts, applyApproved, currentWorkspace, type PlanReviewer, readSavedPlanInputs, reviewPlan, sourceLookup, openPlanFile, type Project, type StateSession, saveRefreshed } from "landform";
+import {
+  type AppliedCounts,
+  applyApproved,
+  currentWorkspace,
+  openPlanFile,
+  type PlanReviewer,
+  type Project,
+  readSavedPlanInputs,
+  reviewPlan,
+  type StateSession,
+  saveRefreshed,
+  sourceLookup,
+} from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { applyLimits, changeLimitFlags, changeLimitOptions } from "../arguments/limit-flags.js";
 import { jsonLogOption, planFlags, planOptions } from "../arguments/operation-flags.js";

@@ -9,7 +9,7 @@ import {
 import { DiagnosticList, hasErrors, quoted, SourceText } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { parseTraversal } from "@landform/hcl";
-import { importIntoState, importTargetProblem, type Project , operationCanceled } from "landform";
+import { importIntoState, importTargetProblem, operationCanceled, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import {
   parallelismFlag,

@@ -1,7 +1,14 @@
 import { isQueryFile } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { State } from "@landform/state";
-import { generationProblem, type Project, type QueryOptions, queryProject, writeQueryConfig , operationCanceled } from "landform";
+import {
+  generationProblem,
+  operationCanceled,
+  type Project,
+  type QueryOptions,
+  queryProject,
+  writeQueryConfig,
+} from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";

@@ -17,13 +17,12 @@ import {
   openProject,
   type Project,
   SchemaCatalog,
-  StateSession,
   selectionProblems,
 } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
-import { openForState } from "../read-state.js";
+import { openForState, openToRead } from "../read-state.js";
 import { loadProject } from "../session.js";
 import { report } from "../views/report.js";
 import { planText } from "../views/show-plan.js";
@@ -163,7 +162,7 @@ async function readIfFile(file: string) {
 async function showCurrentState(context: CommandContext, json: boolean): Promise<number> {
   const project = await openForState(context);
   if (project === undefined) return 1;
-  const { value: session, diagnostics } = await StateSession.open(project, {});
+  const { value: session, diagnostics } = await openToRead(context, project);
   if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
   report({ ...context, printsDocument: true }, session.journalWarnings);
   return showState(context, project, session.manager.exists ? session.manager.state : undefined, json);

@@ -5,11 +5,7 @@ import { type Move, moveObjects, type StateSession } from "landform";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import { remoteVersionOption, stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext } from "../command.js";
-import {
-  projectOfThisVersion,
-  reportSaved,
-  withStateToChange,
-} from "../operations/change-state.js";
+import { projectOfThisVersion, reportSaved, withStateToChange } from "../operations/change-state.js";
 import { report } from "../views/report.js";
 import { type Message, sentence, tell } from "../views/tell.js";
 import { usageError, wrongArguments } from "../views/usage-error.js";
@@ -51,7 +47,8 @@ export const stateMv: Command = withJsonOption({
     if (!(await canBackUp(context, parsed.flags))) return 1;
     const { "state-out": stateOut, "backup-out": backupOut, "dry-run": dryRun, ...common } = parsed.flags;
     const move = { source, destination, dryRun };
-    if (stateOut === undefined) return withStateToChange(context, common, "state-mv", (session) => moveBetween(context, session, session, move));
+    if (stateOut === undefined)
+      return withStateToChange(context, common, "state-mv", (session) => moveBetween(context, session, session, move));
     const other = { ...common, state: stateOut, backup: backupOut };
     return withStateToChange(context, common, "state-mv", (session) =>
       withStateToChange(context, other, "state-mv", (target) => moveBetween(context, session, target, move), {

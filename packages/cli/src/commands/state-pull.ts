@@ -1,7 +1,7 @@
-import { pullState, StateSession } from "landform";
+import { pullState } from "landform";
 import { parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
-import { openForState } from "../read-state.js";
+import { openForState, openToRead } from "../read-state.js";
 import { report } from "../views/report.js";
 import { usageError } from "../views/usage-error.js";
 
@@ -17,7 +17,7 @@ export const statePull: Command = {
     if (parsed.error !== undefined) return usageError(context, statePull.usage, parsed.error);
     const project = await openForState(context);
     if (project === undefined) return 1;
-    const { value: session, diagnostics } = await StateSession.open(project, {});
+    const { value: session, diagnostics } = await openToRead(context, project);
     if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
     report({ ...context, printsDocument: true }, session.journalWarnings);
     const text = pullState(project, session);

@@ -39,7 +39,9 @@ export const statePush: Command = withJsonOption({
     if (read.kind !== "read") {
       const summary = `Error reading source state "${path}"`;
       const text = `${summary}: ${read.message}`;
-      return read.kind === "undecryptable" ? reportError(context, summary, read.message) : refuse(context, { text, line: text });
+      return read.kind === "undecryptable"
+        ? reportError(context, summary, read.message)
+        : refuse(context, { text, line: text });
     }
     report(context, read.diagnostics);
     const session = await openState(context, project, parsed.flags, "state-push");

@@ -1,9 +1,4 @@
-import {
-  formatProvider,
-  isProviderSourceError,
-  type Provider,
-  parseProviderSource,
-} from "@landform/addrs";
+import { formatProvider, isProviderSourceError, type Provider, parseProviderSource } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { LogLine } from "@landform/json-output";
 import type { State } from "@landform/state";

@@ -1,8 +1,4 @@
-import {
-  formatAbsResourceInstance,
-  parseAbsResourceInstance,
-  reportReservedKeyword,
-} from "@landform/addrs";
+import { formatAbsResourceInstance, parseAbsResourceInstance, reportReservedKeyword } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { State, StoredObject } from "@landform/state";

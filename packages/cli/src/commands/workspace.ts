@@ -2,14 +2,24 @@ import { readFile } from "node:fs/promises";
 import type { Backend } from "@landform/backends";
 import { fileProblem, hasErrors } from "@landform/diagnostics";
 import { readStateFile } from "@landform/state";
-import { currentWorkspace, deleteWorkspace, isWorkspaceName, stateOptionsFor, openBackend, openProject, type Project, StateSession, selectWorkspace } from "landform";
+import {
+  currentWorkspace,
+  deleteWorkspace,
+  isWorkspaceName,
+  openBackend,
+  openProject,
+  type Project,
+  StateSession,
+  selectWorkspace,
+  stateOptionsFor,
+} from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import { stateFlags, stateOptions } from "../arguments/operation-flags.js";
 import type { Command, CommandContext, OptionHelp } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { openForState } from "../read-state.js";
 import { closingSession } from "../session.js";
-import { report } from "../views/report.js";
+import { report, showNotice } from "../views/report.js";
 import { refuse, tell } from "../views/tell.js";
 import { tooManyArguments, usageError, wrongArguments } from "../views/usage-error.js";
 import { withJsonDocument } from "../views/with-json-document.js";
@@ -119,7 +129,14 @@ export const workspaceDelete = command(
   async (job, name) => {
     const { context, backend, project, names } = job;
     const { force, lock, "lock-timeout": lockTimeoutMs } = job.flags;
-    const { outcome, diagnostics } = await deleteWorkspace(project, name, { backend, names, force, lock, lockTimeoutMs });
+    const { outcome, diagnostics } = await deleteWorkspace(project, name, {
+      backend,
+      names,
+      force,
+      lock,
+      lockTimeoutMs,
+      onNotice: showNotice(context),
+    });
     if (report(context, diagnostics) || outcome === "failed") return 1;
     if (outcome === "missing") return refuse(context, missing(name));
     if (outcome === "active") return refuse(context, activeWorkspace(name));
@@ -207,7 +224,11 @@ async function copyState({ context, project, flags }: WorkspaceJob, name: string
   if (report(context, diagnostics)) return 1;
   const session = await StateSession.open(
     { ...project, workspace: name },
-    stateOptionsFor("workspace-new", { lock: flags.lock, lockTimeoutMs: flags["lock-timeout"] }),
+    stateOptionsFor("workspace-new", {
+      lock: flags.lock,
+      lockTimeoutMs: flags["lock-timeout"],
+      onNotice: showNotice(context),
+    }),
   );
   const { value: opened } = session;
   if (report(context, session.diagnostics) || opened === undefined) return 1;

@@ -1,8 +1,7 @@
 import { formatTags, type WorkspaceMapping } from "@landform/backends";
 import type { Diagnostic } from "@landform/diagnostics";
-import { openBackend, type Project, selectWorkspace } from "landform";
+import { currentWorkspace, isWorkspaceName, openBackend, type Project, selectWorkspace } from "landform";
 import type { CommandContext } from "../command.js";
-import { currentWorkspace, isWorkspaceName } from "landform";
 import { ask } from "../views/prompt.js";
 import { report } from "../views/report.js";
 

@@ -1,5 +1,13 @@
 import type { State } from "@landform/state";
-import { editProblems, openProject, type Project, type SavedState, type StateEdit, type StateOperation, type StateSession } from "landform";
+import {
+  editProblems,
+  openProject,
+  type Project,
+  type SavedState,
+  type StateEdit,
+  type StateOperation,
+  type StateSession,
+} from "landform";
 import type { CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { reportNoState } from "../read-state.js";

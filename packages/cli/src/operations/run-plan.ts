@@ -5,19 +5,20 @@ import { planLines } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
 import {
   generationProblem,
+  operationCanceled,
   type Project,
   type ProjectPlan,
   planProject,
   SchemaCatalog,
   type StateSession,
   writeGeneratedConfig,
- operationCanceled } from "landform";
+} from "landform";
 import type { FlagValues } from "../arguments/flags.js";
 import type { planFlags } from "../arguments/operation-flags.js";
 import type { PlanArguments } from "../arguments/plan-arguments.js";
 import { withProviderPrompts, withVariablePrompts } from "../ask-variable.js";
 import type { CommandContext } from "../command.js";
-import { type Interrupts } from "../interrupts.js";
+import type { Interrupts } from "../interrupts.js";
 import {
   closingSession,
   isEmptyConfiguration,

@@ -55,6 +55,11 @@ export function report(
   return failed;
 }
 
+/** A listener that shows a warning at once, such as that the backend is not answering. */
+export function showNotice(context: CommandContext): (warning: Diagnostic) => void {
+  return (warning) => void report(context, [warning]);
+}
+
 /** Show one error that has no source range, and return the exit code. */
 export function reportError(context: CommandContext, summary: string, detail = ""): number {
   report(context, [{ severity: "error", summary, detail }]);

@@ -6,7 +6,10 @@ export function memoryBackend(): Backend {
   const stores = new Map<string, StateStore>();
   return {
     hasWorkspaces: true,
-    workspaces: async () => ({ value: [...new Set([defaultWorkspace, ...[...stores.keys()].sort()])], diagnostics: [] }),
+    workspaces: async () => ({
+      value: [...new Set([defaultWorkspace, ...[...stores.keys()].sort()])],
+      diagnostics: [],
+    }),
     async open(workspace) {
       const store = stores.get(workspace) ?? memoryStore();
       stores.set(workspace, store);

@@ -60,7 +60,8 @@ describe("a project in memory", () => {
 
   it("has child modules, data files, variables files, tests and saved plans", async () => {
     const project = await inMemory({
-      "main.tf": 'variable "who" {}\nmodule "m" {\n source = "./m"\n who = var.who\n}\noutput "o" { value = module.m.o }',
+      "main.tf":
+        'variable "who" {}\nmodule "m" {\n source = "./m"\n who = var.who\n}\noutput "o" { value = module.m.o }',
       "m/main.tf": `variable "who" {}
         resource "random_id" "r" { byte_length = 1 }
         output "o" { value = templatefile("\${path.module}/t.txt", { who = var.who }) }
@@ -147,7 +148,9 @@ describe("a project in memory", () => {
       resource "notes_note" "a" { name = "a" }
       resource "notes_note" "b" { name = "b" }
       resource "notes_note" "c" { name = notes_note.b.name }`,
-      { providers: { "acme/notes": defineProvider({ name: "notes", version: "1.0.0", schema: {}, resources: [note] }) } },
+      {
+        providers: { "acme/notes": defineProvider({ name: "notes", version: "1.0.0", schema: {}, resources: [note] }) },
+      },
     );
     await project.import("notes_note.a", "a");
     expect(await summaries(project.import("notes_note.z", "z"))).toEqual(["Import to undeclared resource"]);
@@ -158,7 +161,11 @@ describe("a project in memory", () => {
   it("runs simultaneous operations in order", async () => {
     const project = await inMemory(names);
     const results = await Promise.all([project.apply(), project.apply(), project.destroy(), project.close()]);
-    expect(results.slice(0, 3).map(({ summary }) => [summary.add, summary.destroy])).toEqual([[1, 0], [0, 0], [0, 1]]);
+    expect(results.slice(0, 3).map(({ summary }) => [summary.add, summary.destroy])).toEqual([
+      [1, 0],
+      [0, 0],
+      [0, 1],
+    ]);
     expect(await summaries(project.plan())).toEqual(["Project is closed"]);
   });
 
@@ -204,7 +211,11 @@ describe("nothing is applied", () => {
     ["a variable is a Set", (p) => p.apply({ variables: { names: new Set() } }), "Invalid value for input variable"],
     ["a variable has a wrong type", (p) => p.apply({ variables: { names: 1 } }), "Invalid value for input variable"],
     ["the signal is aborted", (p) => p.apply({ signal: AbortSignal.abort() }), "operation canceled"],
-    ["the plan is another project's", async (p) => p.apply(await (await inMemory(names)).plan()), "Plan is for another project"],
+    [
+      "the plan is another project's",
+      async (p) => p.apply(await (await inMemory(names)).plan()),
+      "Plan is for another project",
+    ],
     [
       "a variable differs from the plan's",
       async (p) => p.apply(await p.plan({ variables: { names: ["x"] } }), { variables: { names: ["y"] } }),

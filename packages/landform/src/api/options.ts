@@ -116,7 +116,8 @@ export function optionProblems(options: object, known: readonly string[]): reado
   if (!isPlainObject(options)) return invalid("The options must be a plain object. Is an await missing?");
   return Object.entries(options).flatMap(([name, value]) => {
     if (value === undefined) return [];
-    if (!known.includes(name)) return invalid(`There is no option "${name}" here. The options are: ${known.join(", ")}.`);
+    if (!known.includes(name))
+      return invalid(`There is no option "${name}" here. The options are: ${known.join(", ")}.`);
     if (listKeys.has(name) && !Array.isArray(value)) return invalid(`The option "${name}" must be an array.`);
     if (name === "targets" && value.length === 0)
       return invalid('The option "targets" is empty. Leave it out to include every resource.');

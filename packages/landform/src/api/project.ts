@@ -84,7 +84,9 @@ export class LandformProject {
   apply(options?: PlanSettings & ApplySettings): Promise<ApplyOutcome>;
   /** Review a plan and apply exactly that. It is refused if the state has changed since it was made. */
   apply(plan: PlanSource, options?: ApplySettings): Promise<ApplyOutcome>;
-  apply(...args: [(PlanSource | (PlanSettings & ApplySettings) | undefined)?, (ApplySettings | undefined)?]): Promise<ApplyOutcome> {
+  apply(
+    ...args: [(PlanSource | (PlanSettings & ApplySettings) | undefined)?, (ApplySettings | undefined)?]
+  ): Promise<ApplyOutcome> {
     const [first, options = {}] = args;
     // An argument that is undefined by mistake must not apply a plan that nobody has seen.
     if (args.length === 0 || (args.length === 1 && isSettings(first))) {

@@ -73,7 +73,10 @@ export class Runner {
 
   #checkNotReviewing(call: Call): void {
     if (!this.isReviewing) return;
-    call.fail("Project is in use", "A plan is being reviewed. Until that ends, only outputs and the state can be read.");
+    call.fail(
+      "Project is in use",
+      "A plan is being reviewed. Until that ends, only outputs and the state can be read.",
+    );
   }
 
   async close(): Promise<void> {
@@ -170,7 +173,12 @@ export class Runner {
     operation: StateOperation | "read",
     use: (session: StateSession) => Promise<T>,
   ): Promise<T> {
-    const opened = await StateSession.open(project, operation === "read" ? {} : this.#stateOptions(call, operation));
+    const { memory, options } = this.settings;
+    const opened = await StateSession.open(project, {
+      ...(operation !== "read" && this.#stateOptions(call, operation)),
+      ...(memory && !options.backend && { journal: false }),
+      onNotice: (warning) => call.record([warning]),
+    });
     const session = call.take(opened);
     try {
       call.check(session.journalWarnings);
@@ -195,7 +203,8 @@ export class Runner {
 function needsDirectory(project: Project, { module, children }: ModuleNode): boolean {
   const resources = [...module.managedResources.values(), ...module.dataResources.values()];
   return (
-    resources.some(({ provisioners, provider }) => provisioners.length > 0 || project.answers(provider)?.kind !== "embedded") ||
-    [...children.values()].some((child) => needsDirectory(project, child))
+    resources.some(
+      ({ provisioners, provider }) => provisioners.length > 0 || project.answers(provider)?.kind !== "embedded",
+    ) || [...children.values()].some((child) => needsDirectory(project, child))
   );
 }

@@ -177,7 +177,10 @@ function providerAt(source: string, { dialect }: Project, call: Call): Provider 
 }
 
 function currentObjects({ resources = [], child_modules = [] }: ModuleValues): readonly ResourceValues[] {
-  return [...resources.filter(({ deposed_key }) => deposed_key === undefined), ...child_modules.flatMap(currentObjects)];
+  return [
+    ...resources.filter(({ deposed_key }) => deposed_key === undefined),
+    ...child_modules.flatMap(currentObjects),
+  ];
 }
 
 function stateResource(object: ResourceValues): StateResource {

@@ -43,7 +43,11 @@ export function removeInstances(
     for (const key of working.getInstance(address)?.deposed.keys() ?? []) working.removeObject(address, key);
     working.removeObject(address);
   }
-  return { state: working.snapshot(), removed: found.map((address) => formatAbsResourceInstance(address)), diagnostics: [] };
+  return {
+    state: working.snapshot(),
+    removed: found.map((address) => formatAbsResourceInstance(address)),
+    diagnostics: [],
+  };
 }
 
 /** Assign the resources of the provider `from` to `to`. `affected` has their addresses, sorted. */

@@ -25,7 +25,11 @@ export async function readPushedState({ encryption, dialect }: Project, bytes: U
 }
 
 /** Replace the stored state. Without `force`, a file with another lineage or an older serial is refused. */
-export async function pushState(session: StateSession, file: StateFile, force: boolean): Promise<readonly Diagnostic[]> {
+export async function pushState(
+  session: StateSession,
+  file: StateFile,
+  force: boolean,
+): Promise<readonly Diagnostic[]> {
   const refusal = session.manager.replace(file, { force: force || session.completesRecovery(file) });
   if (refusal !== undefined) return [{ severity: "error", summary: "Failed to write state", detail: `${refusal}.` }];
   return session.manager.persist();

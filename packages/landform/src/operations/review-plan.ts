@@ -40,7 +40,9 @@ async function verdictOf(reviewer: PlanReviewer, subject: PlanToReview): Promise
   try {
     const verdict = await reviewer(subject);
     if (typeof verdict === "boolean" || (Array.isArray(verdict) && verdict.every(isFinding))) return verdict;
-    return [reviewFailed("A reviewer must return true, false, or a list of diagnostics with a severity and a summary.")];
+    return [
+      reviewFailed("A reviewer must return true, false, or a list of diagnostics with a severity and a summary."),
+    ];
   } catch (error) {
     return [reviewFailed(`A reviewer threw an exception: ${messageOf(error)}`)];
   }

@@ -40,7 +40,9 @@ export function checkPlanInputs(
   const { inputs } = plan.origin;
   if (given === inputs) return { value: given, diagnostics: [] };
   const diags = new DiagnosticList();
-  const all = new Map<string, InputValue>([...plan.variables].map(([name, value]) => [name, { value, source: "plan" }]));
+  const all = new Map<string, InputValue>(
+    [...plan.variables].map(([name, value]) => [name, { value, source: "plan" }]),
+  );
   for (const variable of root.module.variables.values()) {
     const { name } = variable;
     const input = given.get(name) ?? inputs?.get(name);

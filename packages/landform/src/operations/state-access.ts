@@ -30,6 +30,7 @@ export interface StateAccess {
   readonly ignoreRemoteVersion?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onSlowLock?: (() => void) | undefined;
+  readonly onNotice?: StateOptions["onNotice"];
 }
 
 /** People run these without a lock beside a running apply. */
@@ -43,7 +44,7 @@ const fileOperations: ReadonlySet<StateOperation> = new Set(["state-mv", "state-
 
 /** The rules for the lock, the backup and the journal of each operation. */
 export function stateOptionsFor(operation: StateOperation, access: StateAccess): StateOptions {
-  const { lock, statePath, stateOutPath, signal, onSlowLock } = access;
+  const { lock, statePath, stateOutPath, signal, onSlowLock, onNotice } = access;
   const editsFile = fileOperations.has(operation);
   const backupPath = editsFile && access.backupPath === "-" ? undefined : access.backupPath;
   return {
@@ -59,6 +60,7 @@ export function stateOptionsFor(operation: StateOperation, access: StateAccess):
     writesUnlocked: !lock && !readOnlyOperations.has(operation),
     ...(signal && { signal }),
     ...(onSlowLock && { onSlowLock }),
+    ...(onNotice && { onNotice }),
   };
 }
 

@@ -12,7 +12,7 @@ export interface WorkspaceDeletion {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export interface DeleteWorkspaceOptions extends Pick<StateAccess, "lock" | "lockTimeoutMs" | "signal"> {
+export interface DeleteWorkspaceOptions extends Pick<StateAccess, "lock" | "lockTimeoutMs" | "signal" | "onNotice"> {
   readonly backend: Backend;
   /** The backend's workspaces. */
   readonly names: readonly string[];
@@ -63,4 +63,3 @@ function notEmpty(name: string, instances: readonly string[], productName: strin
     detail: `Workspace "${name}" is currently tracking the following resource instances:${list}\n\nDeleting this workspace would cause ${productName} to lose track of any associated remote objects, which would then require you to delete them manually outside of ${productName}. You should destroy these objects with ${productName} before deleting the workspace.\n\nIf you want to delete this workspace anyway, and have ${productName} forget about these managed objects, use the -force option to disable this safety check.`,
   };
 }
-

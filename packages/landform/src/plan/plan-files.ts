@@ -243,4 +243,3 @@ function changedIn<T>(
 ) {
   return [...plan.changes, ...plan.drift, ...plan.deferred.map(({ change }) => change)];
 }
-
