@@ -14,7 +14,8 @@ const interop = {
 };
 
 /** Packages are tested as they are written; what their `exports` offer besides is made for programs elsewhere. */
-const conditions = ["landform-source", ...defaultServerConditions];
+// Node does not use the condition "module", and cannot load what the AWS SDK offers for it.
+const conditions = ["landform-source", ...defaultServerConditions.filter((name) => name !== "module")];
 const base = { ssr: { resolve: { conditions } } };
 
 export default defineConfig({

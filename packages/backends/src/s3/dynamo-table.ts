@@ -1,115 +1,84 @@
-import {
-  formatLockInfoJson,
-  type LockAttempt,
-  type LockInfo,
-  parseLockInfoJson,
-  type UnlockResult,
-} from "@landform/state";
-import { type AwsProblem, type AwsService, askAws } from "./aws-service.js";
+import { DeleteItemCommand, DynamoDBClient, GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
+import type { Diagnostic } from "@landform/diagnostics";
+import { type AwsProblem, type AwsSession, callAws, isAwsProblem } from "@landform/http";
+import type { LockRecord, StoredLock } from "./s3-locking.js";
 
-/** A table of DynamoDB with an item for the lock of a state, and one for the checksum of what was stored last. */
-export class DynamoTable {
-  readonly #service: AwsService;
-  readonly #url: URL;
+/** Two items of a DynamoDB table: a state's lock, and the MD5 of its latest snapshot. */
+export class DynamoTable implements LockRecord {
+  readonly #client: DynamoDBClient;
   readonly #table: string;
-  readonly #lockId: string;
+  readonly #lockKey: { readonly LockID: { readonly S: string } };
+  readonly #digestKey: { readonly LockID: { readonly S: string } };
 
-  /** `path`: bucket and key of the state. */
-  constructor(service: AwsService, url: URL, table: string, path: string) {
-    this.#service = service;
-    this.#url = url;
+  /** `path` is the state's bucket and key. */
+  constructor(session: AwsSession, table: string, path: string) {
+    this.#client = new DynamoDBClient({ ...session.clientConfig("dynamodb"), accountIdEndpointMode: "disabled" });
     this.#table = table;
-    this.#lockId = path;
+    this.#lockKey = { LockID: { S: path } };
+    this.#digestKey = { LockID: { S: `${path}-md5` } };
   }
 
-  async tryLock(info: LockInfo): Promise<LockAttempt> {
-    const answer = await this.#ask("PutItem", {
+  async create(text: string): Promise<readonly Diagnostic[] | AwsProblem> {
+    const command = new PutItemCommand({
+      TableName: this.#table,
+      Item: { ...this.#lockKey, Info: { S: text } },
       ConditionExpression: "attribute_not_exists(LockID)",
-      Item: { LockID: { S: this.#lockId }, Info: { S: formatLockInfoJson(info) } },
     });
-    if (!isProblem(answer)) return { kind: "locked", id: info.id, diagnostics: [] };
-    const holder = await this.#holder();
-    if (typeof holder !== "string") return { kind: "held", message: answer.message, holder };
-    return { kind: "failed", message: `${answer.message}\n${holder}` };
+    return problemIn(await callAws("DynamoDB: PutItem", this.#client.send(command))) ?? [];
   }
 
-  async unlock(id: string): Promise<UnlockResult> {
-    const holder = await this.#holder();
-    if (typeof holder === "string") return { kind: "failed", message: `failed to retrieve lock info: ${holder}` };
-    if (holder.id !== id) {
-      const message = `lock ID "${id}" does not match existing lock ("${holder.id}")`;
-      return { kind: "failed", message, holder };
-    }
-    const answer = await this.#ask("DeleteItem", { Key: { LockID: { S: this.#lockId } } });
-    return isProblem(answer) ? { kind: "failed", message: answer.message, holder } : { kind: "unlocked" };
+  isTaken({ code }: AwsProblem): boolean {
+    return code === "ConditionalCheckFailedException";
   }
 
-  /** Hex; undefined where none is stored, or none that can be read. */
+  async read(): Promise<StoredLock | AwsProblem | undefined> {
+    const text = await this.#attribute("Info");
+    return typeof text === "string" ? { text } : text;
+  }
+
+  async delete({ text }: StoredLock): Promise<AwsProblem | undefined> {
+    const command = new DeleteItemCommand({
+      TableName: this.#table,
+      Key: this.#lockKey,
+      ConditionExpression: "Info = :info",
+      ExpressionAttributeValues: { ":info": { S: text } },
+    });
+    const problem = problemIn(await callAws("DynamoDB: DeleteItem", this.#client.send(command)));
+    return problem && this.isTaken(problem) ? undefined : problem;
+  }
+
+  describeMismatch(id: string, existing: string): string {
+    return `lock ID "${id}" does not match existing lock ("${existing}")`;
+  }
+
+  /** In hex. Undefined if none is stored or it cannot be read. */
   async digest(): Promise<string | undefined> {
-    const item = await this.#item(this.#digestId, "LockID, Digest");
-    const digest = isProblem(item) ? undefined : item.get("Digest");
-    return digest !== undefined && /^[0-9a-f]{32}$/i.test(digest) ? digest.toLowerCase() : undefined;
+    const digest = await this.#attribute("Digest");
+    return typeof digest === "string" && /^[0-9a-f]{32}$/i.test(digest) ? digest.toLowerCase() : undefined;
   }
 
   async putDigest(digest: string): Promise<AwsProblem | undefined> {
-    const answer = await this.#ask("PutItem", { Item: { LockID: { S: this.#digestId }, Digest: { S: digest } } });
-    return isProblem(answer) ? answer : undefined;
+    const command = new PutItemCommand({ TableName: this.#table, Item: { ...this.#digestKey, Digest: { S: digest } } });
+    return problemIn(await callAws("DynamoDB: PutItem", this.#client.send(command)));
   }
 
   async deleteDigest(): Promise<AwsProblem | undefined> {
-    const answer = await this.#ask("DeleteItem", { Key: { LockID: { S: this.#digestId } } });
-    return isProblem(answer) ? answer : undefined;
+    const command = new DeleteItemCommand({ TableName: this.#table, Key: this.#digestKey });
+    return problemIn(await callAws("DynamoDB: DeleteItem", this.#client.send(command)));
   }
 
-  get #digestId(): string {
-    return `${this.#lockId}-md5`;
-  }
-
-  /** A text: why it can't be told. */
-  async #holder(): Promise<LockInfo | string> {
-    const item = await this.#item(this.#lockId, "LockID, Info");
-    if (isProblem(item)) return item.message;
-    const info = parseLockInfoJson(item.get("Info") ?? "");
-    return info ?? `no lock info found for: "${this.#lockId}" within the DynamoDB table: ${this.#table}`;
-  }
-
-  async #item(id: string, wanted: string): Promise<ReadonlyMap<string, string> | AwsProblem> {
-    const answer = await this.#ask("GetItem", {
+  async #attribute(name: "Info" | "Digest"): Promise<string | AwsProblem | undefined> {
+    const command = new GetItemCommand({
+      TableName: this.#table,
+      Key: name === "Info" ? this.#lockKey : this.#digestKey,
+      ProjectionExpression: `LockID, ${name}`,
       ConsistentRead: true,
-      Key: { LockID: { S: id } },
-      ProjectionExpression: wanted,
     });
-    return isProblem(answer) ? answer : textsIn(answer);
-  }
-
-  async #ask(operation: string, input: Readonly<Record<string, unknown>>): Promise<string | AwsProblem> {
-    const answer = await askAws(this.#service, {
-      operation,
-      url: this.#url,
-      method: "POST",
-      headers: { "content-type": "application/x-amz-json-1.0", "x-amz-target": `DynamoDB_20120810.${operation}` },
-      body: JSON.stringify({ ...input, TableName: this.#table }),
-    });
-    return answer.kind === "awsProblem" ? answer : answer.body.toString();
+    const answer = await callAws("DynamoDB: GetItem", this.#client.send(command));
+    return isAwsProblem(answer) ? answer : answer.Item?.[name]?.S;
   }
 }
 
-function isProblem(value: unknown): value is AwsProblem {
-  return typeof value === "object" && value !== null && "kind" in value && value.kind === "awsProblem";
-}
-
-/** The attributes of an item that are texts. */
-function textsIn(document: string): ReadonlyMap<string, string> {
-  const parsed: unknown = JSON.parse(document || "{}");
-  const item = membersOf(parsed).get("Item");
-  return new Map(
-    Array.from(membersOf(item)).flatMap(([name, value]) => {
-      const text = membersOf(value).get("S");
-      return typeof text === "string" ? [[name, text] as const] : [];
-    }),
-  );
-}
-
-function membersOf(value: unknown): ReadonlyMap<string, unknown> {
-  return new Map(typeof value === "object" && value !== null ? Object.entries(value) : []);
+function problemIn(answer: unknown): AwsProblem | undefined {
+  return isAwsProblem(answer) ? answer : undefined;
 }

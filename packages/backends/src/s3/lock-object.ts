@@ -1,48 +1,52 @@
-import {
-  formatLockInfoJson,
-  type LockAttempt,
-  type LockInfo,
-  parseLockInfoJson,
-  type UnlockResult,
-} from "@landform/state";
-import type { S3Bucket } from "./s3-bucket.js";
+import type { Diagnostic } from "@landform/diagnostics";
+import { type AwsProblem, isAwsProblem } from "@landform/http";
+import { isFailedCondition, type S3Bucket } from "./s3-bucket.js";
+import type { LockRecord, StoredLock } from "./s3-locking.js";
 
-/** A lock that is an object beside the state: who can make it has the lock. */
-export class LockObject {
+/** The object `KEY.tflock`. */
+export class LockObject implements LockRecord {
+  readonly isTaken = isFailedCondition;
   readonly #bucket: S3Bucket;
   readonly #key: string;
-  readonly #tags: Readonly<Record<string, string>>;
+  readonly #tags: ReadonlyMap<string, string>;
 
-  constructor(bucket: S3Bucket, stateKey: string, tags: Readonly<Record<string, string>>) {
+  constructor(bucket: S3Bucket, stateKey: string, tags: ReadonlyMap<string, string>) {
     this.#bucket = bucket;
     this.#key = `${stateKey}.tflock`;
     this.#tags = tags;
   }
 
-  async tryLock(info: LockInfo): Promise<LockAttempt> {
-    const body = Buffer.from(formatLockInfoJson(info));
-    const answer = await this.#bucket.put(this.#key, body, { mustBeNew: true, tags: this.#tags });
-    if (answer.kind === "awsAnswer") return { kind: "locked", id: info.id, diagnostics: [] };
-    const holder = await this.#holder();
-    if (typeof holder !== "string") return { kind: "held", message: answer.message, holder };
-    return { kind: "failed", message: `${answer.message}\n${holder}` };
+  /** On a custom endpoint the request is repeated, to see that the server refuses it. */
+  async create(text: string): Promise<readonly Diagnostic[] | AwsProblem> {
+    const put = () => this.#bucket.put(this.#key, Buffer.from(text), { tags: this.#tags, condition: { IfNoneMatch: "*" } });
+    const created = await put();
+    if (isAwsProblem(created)) return created;
+    if (this.#bucket.isAws || isAwsProblem(await put())) return [];
+    this.#bucket.supportsConditions = false;
+    return [ineffectiveLock];
   }
 
-  async unlock(id: string): Promise<UnlockResult> {
-    const holder = await this.#holder();
-    if (typeof holder === "string") return { kind: "failed", message: `failed to retrieve lock info: ${holder}` };
-    if (holder.id !== id) {
-      const message = `lock ID '${id}' does not match the existing lock ID '${holder.id}'`;
-      return { kind: "failed", message, holder };
-    }
-    const answer = await this.#bucket.delete(this.#key);
-    return answer.kind === "awsAnswer" ? { kind: "unlocked" } : { kind: "failed", message: answer.message, holder };
+  async read(): Promise<StoredLock | AwsProblem | undefined> {
+    const object = await this.#bucket.get(this.#key);
+    return object === undefined || isAwsProblem(object) ? object : { text: object.body.toString(), etag: object.etag };
   }
 
-  /** A text: why it can't be told. */
-  async #holder(): Promise<LockInfo | string> {
-    const answer = await this.#bucket.get(this.#key);
-    if (answer.kind === "awsProblem") return answer.message;
-    return parseLockInfoJson(answer.body.toString()) ?? `unable to json parse the lock info "${this.#key}"`;
+  /** A failure can mean a lost answer, a new holder, or a server without conditional deletes. */
+  async delete({ text, etag }: StoredLock): Promise<AwsProblem | undefined> {
+    if ((await this.#bucket.delete(this.#key, etag)) === undefined) return undefined;
+    const current = await this.read();
+    if (isAwsProblem(current)) return current;
+    return current?.text === text ? this.#bucket.delete(this.#key) : undefined;
+  }
+
+  describeMismatch(id: string, existing: string): string {
+    return `lock ID '${id}' does not match the existing lock ID '${existing}'`;
   }
 }
+
+const ineffectiveLock: Diagnostic = {
+  severity: "warning",
+  summary: "State lock is not enforced",
+  detail:
+    "The S3 server ignores If-None-Match, so use_lockfile does not keep out other runs. Make sure that only one run uses this state at a time, or use a server that supports conditional writes.",
+};

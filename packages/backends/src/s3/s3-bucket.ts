@@ -1,110 +1,131 @@
 import { createHash } from "node:crypto";
-import { escapePath, textsOf } from "@landform/http";
-import { type AwsAnswer, type AwsProblem, type AwsService, askAws } from "./aws-service.js";
+import {
+  DeleteObjectCommand,
+  GetObjectCommand,
+  HeadObjectCommand,
+  ListObjectsV2Command,
+  ObjectCannedACL,
+  PutObjectCommand,
+  type PutObjectCommandInput,
+  S3Client,
+} from "@aws-sdk/client-s3";
+import { type AwsProblem, type AwsSession, callAws, isAwsProblem } from "@landform/http";
 import type { S3Settings } from "./s3-settings.js";
-import { serviceUrl } from "./service-url.js";
+
+export interface S3Object {
+  readonly body: Buffer;
+  readonly etag: string | undefined;
+  readonly metadata: Readonly<Record<string, string>>;
+}
+
+export interface PutOptions {
+  readonly tags: ReadonlyMap<string, string>;
+  readonly condition?: Condition | undefined;
+  readonly metadata?: Readonly<Record<string, string>>;
+  /** JSON by default. */
+  readonly contentType?: string;
+}
+
+export type Condition = { readonly IfMatch: string } | { readonly IfNoneMatch: "*" };
 
 /** The objects of a bucket. */
 export class S3Bucket {
-  readonly #service: AwsService;
-  readonly #address: string;
-  readonly #settings: S3Settings;
+  readonly name: string;
+  /** False for a custom endpoint, whose server may reject or ignore conditions. */
+  readonly isAws: boolean;
+  /** Cleared once the server is seen to reject or ignore conditions. */
+  supportsConditions = true;
+  readonly #client: S3Client;
+  readonly #settings: S3Settings["object"];
 
-  constructor(service: AwsService, settings: S3Settings) {
-    this.#service = service;
-    this.#settings = settings;
-    this.#address = bucketAddress(settings);
+  constructor(session: AwsSession, { bucket, object, usesPathStyle }: S3Settings) {
+    const config = session.clientConfig("s3");
+    this.name = bucket;
+    this.isAws = config.endpoint === undefined || /\.amazonaws\.[a-z.]+$/.test(new URL(config.endpoint).hostname);
+    this.#settings = object;
+    this.#client = new S3Client({
+      ...config,
+      forcePathStyle: usesPathStyle,
+      expectContinueHeader: false,
+      requestChecksumCalculation: "WHEN_REQUIRED",
+      responseChecksumValidation: "WHEN_REQUIRED",
+    });
   }
 
-  get(key: string): Promise<AwsAnswer | AwsProblem> {
-    return this.#ask("GetObject", "GET", key, { headers: this.#customerKey() });
+  /** Undefined if there is no such object. */
+  async get(key: string): Promise<S3Object | AwsProblem | undefined> {
+    const command = new GetObjectCommand({ Bucket: this.name, Key: key, ...this.#customerKey() });
+    const answer = await callAws("S3: GetObject", this.#client.send(command));
+    if (isAwsProblem(answer)) return isMissingObject(answer) ? undefined : answer;
+    const body = Buffer.from((await answer.Body?.transformToByteArray()) ?? []);
+    return { body, etag: answer.ETag, metadata: answer.Metadata ?? {} };
   }
 
-  put(key: string, body: Uint8Array, options: PutOptions): Promise<AwsAnswer | AwsProblem> {
-    const { acl, skipsChecksum } = this.#settings.object;
-    const tags = new URLSearchParams(options.tags).toString();
-    const headers = {
-      "content-type": "application/json",
-      ...(skipsChecksum ? {} : { "x-amz-checksum-sha256": createHash("sha256").update(body).digest("base64") }),
+  /** Undefined if the object is missing or the request fails. */
+  async etagOf(key: string): Promise<string | undefined> {
+    const command = new HeadObjectCommand({ Bucket: this.name, Key: key, ...this.#customerKey() });
+    const answer = await callAws("S3: HeadObject", this.#client.send(command));
+    return isAwsProblem(answer) ? undefined : answer.ETag;
+  }
+
+  async put(key: string, body: Uint8Array, options: PutOptions): Promise<Pick<S3Object, "etag"> | AwsProblem> {
+    const { acl, skipsChecksum } = this.#settings;
+    const command = new PutObjectCommand({
+      Bucket: this.name,
+      Key: key,
+      Body: body,
+      ContentType: options.contentType ?? "application/json",
+      ChecksumSHA256: skipsChecksum ? undefined : createHash("sha256").update(body).digest("base64"),
+      ACL: Object.values(ObjectCannedACL).find((name) => name === acl),
+      Tagging: new URLSearchParams([...options.tags]).toString() || undefined,
+      Metadata: options.metadata,
       ...this.#encryption(),
-      ...(acl !== "" && { "x-amz-acl": acl }),
-      ...(tags !== "" && { "x-amz-tagging": tags }),
-      ...(options.mustBeNew && { "if-none-match": "*" }),
-    };
-    return this.#ask("PutObject", "PUT", key, { headers, body });
+      ...options.condition,
+    });
+    const answer = await callAws("S3: PutObject", this.#client.send(command));
+    return isAwsProblem(answer) ? answer : { etag: answer.ETag };
   }
 
-  delete(key: string): Promise<AwsAnswer | AwsProblem> {
-    return this.#ask("DeleteObject", "DELETE", key, {});
+  /** With `etag`, only that version of the object is deleted. */
+  async delete(key: string, etag?: string): Promise<AwsProblem | undefined> {
+    const command = new DeleteObjectCommand({ Bucket: this.name, Key: key, IfMatch: etag });
+    const answer = await callAws("S3: DeleteObject", this.#client.send(command));
+    return isAwsProblem(answer) && !isMissingObject(answer) ? answer : undefined;
   }
 
   /** All keys that begin with `prefix`. */
   async list(prefix: string): Promise<readonly string[] | AwsProblem> {
     const keys: string[] = [];
-    for (let next: string | undefined = ""; next !== undefined; ) {
-      const query = new URLSearchParams({ "list-type": "2", "max-keys": "1000", prefix });
-      if (next !== "") query.set("continuation-token", next);
-      const page = await this.#ask("ListObjectsV2", "GET", "", { query });
-      if (page.kind === "awsProblem") return page;
-      const document = page.body.toString();
-      keys.push(...textsOf("Key", document));
-      [next] = textsOf("NextContinuationToken", document);
-    }
+    let token: string | undefined;
+    do {
+      const command = new ListObjectsV2Command({ Bucket: this.name, Prefix: prefix, MaxKeys: 1000, ContinuationToken: token });
+      const page = await callAws("S3: ListObjectsV2", this.#client.send(command));
+      if (isAwsProblem(page)) return page;
+      keys.push(...(page.Contents ?? []).flatMap(({ Key }) => Key ?? []));
+      token = page.NextContinuationToken;
+    } while (token);
     return keys;
   }
 
-  #ask(
-    operation: string,
-    method: string,
-    key: string,
-    { headers = {}, body, query }: RequestParts,
-  ): Promise<AwsAnswer | AwsProblem> {
-    const url = new URL(`${this.#address}${key === "" ? "" : `/${escapePath(key)}`}`);
-    if (query !== undefined) url.search = query.toString();
-    return askAws(this.#service, { operation, url, method, headers, ...(body && { body }) });
+  /** Readers need it too. The SDK adds its MD5. */
+  #customerKey(): Pick<PutObjectCommandInput, "SSECustomerAlgorithm" | "SSECustomerKey"> {
+    const { encrypts, customerKey } = this.#settings;
+    return encrypts && customerKey !== "" ? { SSECustomerAlgorithm: "AES256", SSECustomerKey: customerKey } : {};
   }
 
-  /** What the one who reads an object must know too. */
-  #customerKey(): Readonly<Record<string, string>> {
-    const { encrypts, customerKey } = this.#settings.object;
-    if (!encrypts || customerKey === "") return {};
-    return {
-      "x-amz-server-side-encryption-customer-algorithm": "AES256",
-      "x-amz-server-side-encryption-customer-key": customerKey,
-      "x-amz-server-side-encryption-customer-key-md5": createHash("md5")
-        .update(Buffer.from(customerKey, "base64"))
-        .digest("base64"),
-    };
-  }
-
-  #encryption(): Readonly<Record<string, string>> {
-    const { encrypts, kmsKeyId, customerKey } = this.#settings.object;
+  #encryption(): Partial<PutObjectCommandInput> {
+    const { encrypts, kmsKeyId, customerKey } = this.#settings;
     if (!encrypts) return {};
-    if (kmsKeyId !== "")
-      return { "x-amz-server-side-encryption": "aws:kms", "x-amz-server-side-encryption-aws-kms-key-id": kmsKeyId };
-    return customerKey === "" ? { "x-amz-server-side-encryption": "AES256" } : this.#customerKey();
+    if (kmsKeyId !== "") return { ServerSideEncryption: "aws:kms", SSEKMSKeyId: kmsKeyId };
+    return customerKey === "" ? { ServerSideEncryption: "AES256" } : this.#customerKey();
   }
 }
 
-export interface PutOptions {
-  /** There must be no such object yet. */
-  readonly mustBeNew: boolean;
-  readonly tags: Readonly<Record<string, string>>;
+/** The condition did not hold, or another conditional request for the object was in progress. */
+export function isFailedCondition(problem: AwsProblem): boolean {
+  return problem.status === 412 || problem.status === 409 || isMissingObject(problem);
 }
 
-interface RequestParts {
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: Uint8Array;
-  readonly query?: URLSearchParams;
-}
-
-/** The bucket is a part of the host's name where it can be, else of the path. */
-function bucketAddress(settings: S3Settings): string {
-  const { bucket, usesPathStyle } = settings;
-  const endpoint = new URL(serviceUrl("s3", settings));
-  const base = endpoint.href.replace(/\/$/, "");
-  const isAddress = /^(?:\d+\.){3}\d+$|^\[/.test(endpoint.hostname);
-  const canBeInHost = /^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$/.test(bucket);
-  if (usesPathStyle || isAddress || !canBeInHost) return `${base}/${escapePath(bucket)}`;
-  return base.replace("://", `://${bucket}.`);
+function isMissingObject({ code, status }: AwsProblem): boolean {
+  return code === "NoSuchKey" || (status === 404 && (code === "" || code === "NotFound"));
 }

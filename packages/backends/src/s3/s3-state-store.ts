@@ -1,108 +1,112 @@
 import { createHash } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
-import type { LockAttempt, LockInfo, StateLocking, StateStore, UnlockResult } from "@landform/state";
+import { type AwsProblem, isAwsProblem } from "@landform/http";
+import { type SideObjects, type SnapshotDetails, type StateLocking, type StateStore, stateConflict } from "@landform/state";
 import { loadingProblem, savingProblem } from "../remote-problems.js";
-import type { AwsProblem } from "./aws-service.js";
 import type { DynamoTable } from "./dynamo-table.js";
 import type { LockObject } from "./lock-object.js";
 import type { S3Bucket } from "./s3-bucket.js";
+import { S3Locking } from "./s3-locking.js";
+import { s3SideObjects } from "./s3-side-objects.js";
+import { StateObject } from "./state-object.js";
 
 export interface S3StatePlace {
   readonly bucket: S3Bucket;
-  readonly bucketName: string;
   readonly key: string;
-  readonly tags: Readonly<Record<string, string>>;
-  /** One of them, both or none. */
-  readonly lockObject?: LockObject;
-  readonly table?: DynamoTable;
+  readonly tags: ReadonlyMap<string, string>;
+  readonly lockObject: LockObject | undefined;
+  readonly table: DynamoTable | undefined;
 }
 
-/** S3 may give an old object for a while. */
+/** How long to wait for the object and its digest to agree. */
 const waitMs = 2_000;
 const longestWaitMs = 10_000;
 
-/** A state that is an object in a bucket. */
+/**
+ * The object's metadata names the digest that the table held when the object was written. If the table still holds it,
+ * the writer stopped between its two requests, and the object is the newer of the two.
+ */
+const previousDigest = "landform-previous-digest";
+
+/** A state in an object of a bucket. */
 export class S3StateStore implements StateStore {
   readonly writesUnchanged = false;
   readonly locking?: StateLocking;
+  readonly sideObjects: SideObjects;
   readonly #place: S3StatePlace;
+  readonly #object: StateObject;
   readonly #log: Log;
+  #storedDigest: string | undefined;
 
   constructor(place: S3StatePlace, log: Log) {
+    const { bucket, key, tags, lockObject, table } = place;
     this.#place = place;
+    this.#object = new StateObject(bucket, key);
     this.#log = log;
-    if (place.lockObject !== undefined || place.table !== undefined)
-      this.locking = { tryLock: (info) => this.#tryLock(info), unlock: (id) => this.#unlock(id) };
+    this.sideObjects = s3SideObjects(bucket, key, tags);
+    const records = [lockObject, table].filter((record) => record !== undefined);
+    if (records.length > 0) this.locking = new S3Locking(records, `${bucket.name}/${key}`);
+  }
+
+  get writesConditionally(): boolean {
+    return this.#place.bucket.supportsConditions;
   }
 
   async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
-    const { bucket, bucketName, key, table } = this.#place;
+    const { bucket, table } = this.#place;
     for (const end = Date.now() + longestWaitMs; ; ) {
-      const answer = await bucket.get(key);
-      if (answer.kind === "awsProblem" && !isMissingObject(answer))
-        return unreadable(bucketProblem(answer, bucketName));
-      const content = answer.kind === "awsProblem" || answer.body.length === 0 ? undefined : answer.body;
+      const object = await this.#object.read();
+      if (isAwsProblem(object)) return unreadable(bucketProblem(object, bucket.name));
+      const content = object?.body.length ? object.body : undefined;
       const found = content === undefined ? "" : digestOf(content);
       const expected = await table?.digest();
-      if (expected === undefined || expected === found) return { value: content, diagnostics: [] };
+      this.#storedDigest = expected;
+      if (expected === undefined || expected === found || expected === object?.metadata[previousDigest])
+        return { value: content, diagnostics: [] };
       this.#log.warn?.(`state md5 mismatch: expected '${expected}', got '${found}'`);
       if (Date.now() >= end) return unreadable(wrongContent(this.#place, found, expected));
       await setTimeout(waitMs);
     }
   }
 
-  async write(snapshot: Uint8Array): Promise<readonly Diagnostic[]> {
+  async write(snapshot: Uint8Array, details?: SnapshotDetails): Promise<readonly Diagnostic[]> {
     const { bucket, key, tags, table } = this.#place;
-    const answer = await bucket.put(key, snapshot, { mustBeNew: false, tags });
-    if (answer.kind === "awsProblem") return [savingProblem(`failed to upload state: ${answer.message}`)];
-    const problem = await table?.putDigest(digestOf(snapshot));
-    return problem === undefined ? [] : [savingProblem(`failed to store state MD5: ${problem.message}`)];
+    const metadata = this.#storedDigest === undefined ? {} : { [previousDigest]: this.#storedDigest };
+    const failure = await this.#object.write(snapshot, { tags, metadata }, details?.isForced === true);
+    if (failure === "conflict") return [stateConflict(`s3://${bucket.name}/${key}`)];
+    if (failure !== undefined) return [savingProblem(`failed to upload state: ${failure.message}`)];
+    if (table === undefined) return [];
+    const digest = digestOf(snapshot);
+    const problem = await table.putDigest(digest);
+    if (problem !== undefined) return [savingProblem(`failed to store state MD5: ${problem.message}`)];
+    this.#storedDigest = digest;
+    return [];
   }
 
-  /** Undefined, or why it could not be deleted. */
+  /** Delete the state with its side objects. A string says what failed. */
   async delete(): Promise<string | undefined> {
     const { bucket, key, table } = this.#place;
-    const answer = await bucket.delete(key);
-    if (answer.kind === "awsProblem") return answer.message;
-    return (await table?.deleteDigest())?.message;
-  }
-
-  async #tryLock(given: LockInfo): Promise<LockAttempt> {
-    const { lockObject, table, bucketName, key } = this.#place;
-    const info = { ...given, path: `${bucketName}/${key}` };
-    const first = await lockObject?.tryLock(info);
-    if (first !== undefined && first.kind !== "locked") return first;
-    const second = await table?.tryLock(info);
-    if (second === undefined || second.kind === "locked") return { kind: "locked", id: info.id, diagnostics: [] };
-    await lockObject?.unlock(info.id);
-    return second;
-  }
-
-  async #unlock(id: string): Promise<UnlockResult> {
-    const { lockObject, table } = this.#place;
-    const ofObject = await lockObject?.unlock(id);
-    const ofTable = await table?.unlock(id);
-    const failed = [ofObject, ofTable].find((result) => result?.kind === "failed");
-    return failed ?? { kind: "unlocked" };
+    const names = await this.sideObjects.list();
+    if (names.kind === "failed") return names.message;
+    for (const name of names.kind === "done" ? names.value : []) {
+      const deleted = await this.sideObjects.delete(name);
+      if (deleted.kind === "failed") return deleted.message;
+    }
+    return ((await bucket.delete(key)) ?? (await table?.deleteDigest()))?.message;
   }
 }
 
-/** Why a bucket can't be used. */
+/** Explain why a bucket cannot be used. */
 export function bucketProblem({ code, message }: AwsProblem, bucket: string): string {
   if (code !== "NoSuchBucket") return message;
   return `S3 bucket "${bucket}" does not exist.
 
-The referenced S3 bucket must have been previously created. If the S3 bucket
-was created within the last minute, please wait for a minute or two and try
-again.
+Check its name and region, or create it first. A new bucket can take a minute
+to become available.
 
 Error: ${message}
 `;
-}
-
-function isMissingObject({ code, status }: AwsProblem): boolean {
-  return code === "NoSuchKey" || (status === 404 && code === "");
 }
 
 function digestOf(content: Uint8Array): string {
@@ -113,21 +117,17 @@ function unreadable(message: string): WithDiagnostics<undefined> {
   return { value: undefined, diagnostics: [loadingProblem(message)] };
 }
 
-function wrongContent({ bucketName, key }: S3StatePlace, found: string, expected: string): string {
+function wrongContent({ bucket, key }: S3StatePlace, found: string, expected: string): string {
   return `state data in S3 does not have the expected content.
 
-The checksum calculated for the state stored in S3 does not match the checksum
-stored in DynamoDB.
+The object's MD5 differs from the one that the last run recorded in DynamoDB.
 
-Bucket: ${bucketName}
+Bucket: ${bucket.name}
 Key:    ${key}
 Calculated checksum: ${found}
 Stored checksum:     ${expected}
 
-This may be caused by unusually long delays in S3 processing a previous state
-update. Please wait for a minute or two and try again.
-
-If this problem persists, and neither S3 nor DynamoDB are experiencing an
-outage, you may need to manually verify the remote state and update the Digest
-value stored in the DynamoDB table to the following value: ${found}`;
+Try again in a minute. If the object was restored or edited on purpose, check
+that it is the right state, then set the Digest of the item
+"${bucket.name}/${key}-md5" to ${found}`;
 }

@@ -1,45 +1,64 @@
-import { readFile } from "node:fs/promises";
-import { homedir } from "node:os";
 import path from "node:path";
+import { type Environment, homeDirectory, located } from "@landform/system";
+import type { AwsFiles } from "./aws-settings.js";
+import type { AwsCredentials } from "./aws-signature.js";
 
-/** Where profiles are looked for instead of the user's two files. */
-export interface AwsFiles {
-  readonly config?: readonly string[];
-  readonly credentials?: readonly string[];
+export type Profile = ReadonlyMap<string, string>;
+
+/** The user's shared configuration and credentials files, merged. */
+export interface SharedConfig {
+  /** Empty if there is no such section. */
+  section(kind: "profile" | "services" | "sso-session", name: string): Profile;
+  /** The last file that has this section, for SDK providers that read it themselves. */
+  fileOf(kind: "profile" | "sso-session", name: string): string;
 }
 
-/** The settings of a profile in the user's two AWS files; those in `credentials` win, and later files over earlier. */
-export async function readAwsProfile(
-  name: string,
-  env: Readonly<Record<string, string | undefined>>,
-  files: AwsFiles = {},
-): Promise<ReadonlyMap<string, string>> {
-  const home = env.HOME || homedir();
-  const folder = path.join(home, ".aws");
-  const expanded = (file: string) =>
-    file.replace(/^~(?=\/)|\$(\w+)/g, (_, variable?: string) =>
-      variable === undefined ? home : (env[variable] ?? ""),
-    );
-  const config = files.config?.map(expanded) ?? [env.AWS_CONFIG_FILE || path.join(folder, "config")];
-  const credentials = files.credentials?.map(expanded) ?? [
-    env.AWS_SHARED_CREDENTIALS_FILE || path.join(folder, "credentials"),
-  ];
-  const found = await Promise.all([
-    ...config.map((file) => settingsIn(file, name === "default" ? name : `profile ${name}`)),
-    ...credentials.map((file) => settingsIn(file, name)),
-  ]);
-  return new Map(found.flatMap((settings) => [...settings]));
-}
-
-async function settingsIn(file: string, section: string): Promise<ReadonlyMap<string, string>> {
-  const text = await readFile(file, "utf8").catch(() => "");
-  const settings = new Map<string, string>();
-  let current = "";
-  for (const line of text.split(/\r?\n/)) {
-    const heading = /^\s*\[\s*(.*?)\s*\]/.exec(line)?.[1];
-    if (heading !== undefined) current = heading.replaceAll(/\s+/g, " ");
-    const [, name, value] = /^([A-Za-z_]\w*)\s*=\s*(.*?)\s*$/.exec(line) ?? [];
-    if (current === section && name !== undefined && value !== undefined) settings.set(name.toLowerCase(), value);
+/** Later files override earlier ones, and credentials files override configuration files. */
+export async function loadSharedConfig(env: Environment, files: AwsFiles, directory?: string): Promise<SharedConfig> {
+  const { loadSharedConfigFiles } = await import("@smithy/core/config");
+  const home = homeDirectory(env);
+  const expand = (file: string) =>
+    file.replace(/^~(?=\/)|\$\{?(\w+)\}?/g, (_, variable?: string) => (variable === undefined ? home : env[variable]) ?? "");
+  const choose = (given: readonly string[] | undefined, named: string | undefined, name: string) =>
+    given ?? (named ? [named] : home === undefined ? [] : [path.join(home, ".aws", name)]);
+  const config = choose(files.config, env.AWS_CONFIG_FILE, "config");
+  const credentials = choose(files.credentials, env.AWS_SHARED_CREDENTIALS_FILE, "credentials");
+  const sources = [...config, ...credentials].map((file) => located(directory, expand(file)));
+  const sections = new Map<string, { readonly file: string; readonly settings: Profile }>();
+  for (const [index, file] of sources.entries()) {
+    // Parsed as a credentials file, a file keeps all its sections under their full names.
+    const parsed = await loadSharedConfigFiles({ filepath: file, configFilepath: "", ignoreCache: true });
+    for (const [heading, values] of Object.entries(parsed.credentialsFile)) {
+      const name = sectionName(heading, index < config.length);
+      sections.set(name, { file, settings: new Map([...(sections.get(name)?.settings ?? []), ...normalized(values)]) });
+    }
   }
-  return settings;
+  return {
+    section: (kind, name) => sections.get(`${kind}.${name}`)?.settings ?? new Map(),
+    fileOf: (kind, name) => sections.get(`${kind}.${name}`)?.file ?? "",
+  };
+}
+
+/** The settings of one profile. */
+export async function readAwsProfile(name: string, env: Environment, files: AwsFiles = {}): Promise<Profile> {
+  return (await loadSharedConfig(env, files)).section("profile", name);
+}
+
+/** The keys that are written in a profile. */
+export function awsProfileKeys(settings: Profile): AwsCredentials | undefined {
+  const accessKeyId = settings.get("aws_access_key_id");
+  const secretAccessKey = settings.get("aws_secret_access_key");
+  const sessionToken = settings.get("aws_session_token");
+  if (accessKeyId === undefined || secretAccessKey === undefined) return undefined;
+  return { accessKeyId, secretAccessKey, ...(sessionToken !== undefined && { sessionToken }) };
+}
+
+function sectionName(heading: string, isConfig: boolean): string {
+  const name = heading.trim();
+  return !isConfig || name === "default" ? `profile.${name}` : name.replace(/^(profile|services|sso-session)\s+/, "$1.");
+}
+
+/** Unlike this SDK, the one for Go ignores the case of names and removes quotes from values. */
+function normalized(values: Readonly<Record<string, string | undefined>>): readonly (readonly [string, string])[] {
+  return Object.entries(values).map(([name, value = ""]) => [name.toLowerCase(), value.replace(/^(["'])(.*)\1$/, "$2")]);
 }

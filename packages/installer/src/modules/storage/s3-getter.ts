@@ -1,111 +1,94 @@
+import type { S3Client } from "@aws-sdk/client-s3";
+import { fileProblem } from "@landform/diagnostics";
 import {
-  type AwsCredentials,
-  awsCredentials,
-  escapePath,
-  type HttpAnswer,
-  type HttpClient,
-  isHttpProblem,
-  readBytes,
-  saveBody,
-  signedHeaders,
-  textsOf,
+  type AwsProblem,
+  type AwsSessionOptions,
+  callAws,
+  defaultAwsSettings,
+  isAwsProblem,
+  openAwsSession,
 } from "@landform/http";
+import { writeInPlace } from "@landform/system";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "../fetch-problem.js";
 import type { PackageGetter } from "../package-getter.js";
 import { type PackageUrl, parameterOf } from "../package-url.js";
-import type { Environment } from "../run-program.js";
 import { parseS3Location, type S3Location } from "./s3-location.js";
 import { saveObjects } from "./save-objects.js";
 
-/** Objects of S3 and of servers that speak its protocol: an archive, or all below a key as a directory. */
-export function s3Getter(http: HttpClient, env: Environment): PackageGetter {
+/** Fetches from S3 and compatible servers: an archive, or all objects below a key as a directory. */
+export function s3Getter(options: AwsSessionOptions): PackageGetter {
   return {
     async directory(url, target) {
-      const bucket = await openBucket(url, http, env);
+      const bucket = await openBucket(url, options);
       if (isFetchProblem(bucket)) return bucket;
       const prefix = `${bucket.location.key.replace(/\/+$/, "")}/`;
-      const keys = await bucket.list(prefix);
+      const keys = await list(bucket, prefix);
       if (isFetchProblem(keys)) return keys;
-      return saveObjects(keys, prefix, target, (key, file) => bucket.save(key, "", file));
+      return saveObjects(keys, prefix, target, (key, file) => save(bucket, key, "", file));
     },
     async file(url, target) {
-      const bucket = await openBucket(url, http, env);
+      const bucket = await openBucket(url, options);
       if (isFetchProblem(bucket)) return bucket;
-      return bucket.save(bucket.location.key, bucket.location.version, target);
+      return save(bucket, bucket.location.key, bucket.location.version, target);
     },
   };
 }
 
-async function openBucket(url: PackageUrl, http: HttpClient, env: Environment): Promise<Bucket | FetchProblem> {
+interface Bucket {
+  readonly location: S3Location;
+  readonly client: S3Client;
+}
+
+const loadSdk = () => import("@aws-sdk/client-s3");
+
+async function openBucket(url: PackageUrl, options: AwsSessionOptions): Promise<Bucket | FetchProblem> {
   const location = parseS3Location(url);
   if (isFetchProblem(location)) return location;
-  const accessKeyId = parameterOf(url, "aws_access_key_id");
-  const secretAccessKey = parameterOf(url, "aws_access_key_secret");
-  const sessionToken = parameterOf(url, "aws_access_token");
-  const given = accessKeyId !== "" || secretAccessKey !== "" || sessionToken !== "";
-  const credentials = given
-    ? { accessKeyId, secretAccessKey, ...(sessionToken !== "" && { sessionToken }) }
-    : await awsCredentials(parameterOf(url, "aws_profile"), env, http);
-  return typeof credentials !== "object"
-    ? fetchProblem(credentials ?? "NoCredentialProviders: no valid providers in chain")
-    : new Bucket(location, credentials, http);
+  if (!URL.canParse(location.endpoint)) return fetchProblem("URL is not a valid S3 URL");
+  const keys = {
+    accessKeyId: parameterOf(url, "aws_access_key_id"),
+    secretAccessKey: parameterOf(url, "aws_access_key_secret"),
+    sessionToken: parameterOf(url, "aws_access_token"),
+  };
+  const { region, endpoint } = location;
+  const settings = { ...defaultAwsSettings, region, endpoints: { s3: endpoint }, keys, profile: parameterOf(url, "aws_profile") };
+  const session = await openAwsSession(settings, options);
+  if (session.kind !== "awsSession") {
+    const summary = session.kind === "noCredentials" ? "NoCredentialProviders: no valid providers in chain" : session.summary;
+    return fetchProblem(`${summary}\n${session.detail}`.trimEnd());
+  }
+  const config = { ...session.clientConfig("s3"), forcePathStyle: true, responseChecksumValidation: "WHEN_REQUIRED" } as const;
+  return { location, client: new (await loadSdk()).S3Client(config) };
 }
 
-class Bucket {
-  readonly location: S3Location;
-  readonly #credentials: AwsCredentials;
-  readonly #http: HttpClient;
+async function list({ client, location }: Bucket, prefix: string): Promise<readonly string[] | FetchProblem> {
+  const { ListObjectsV2Command } = await loadSdk();
+  const keys: string[] = [];
+  let token: string | undefined;
+  do {
+    const command = new ListObjectsV2Command({ Bucket: location.bucket, Prefix: prefix, ContinuationToken: token });
+    const page = await callAws("S3: ListObjectsV2", client.send(command));
+    if (isAwsProblem(page)) return refusal(page);
+    keys.push(...(page.Contents ?? []).flatMap(({ Key }) => Key ?? []));
+    token = page.NextContinuationToken;
+  } while (token);
+  return keys;
+}
 
-  constructor(location: S3Location, credentials: AwsCredentials, http: HttpClient) {
-    this.location = location;
-    this.#credentials = credentials;
-    this.#http = http;
-  }
-
-  /** All keys that begin with `prefix`. */
-  async list(prefix: string): Promise<readonly string[] | FetchProblem> {
-    const keys: string[] = [];
-    let next: string | undefined = "";
-    while (next !== undefined) {
-      const page = await this.#get("", {
-        "list-type": "2",
-        prefix,
-        ...(next !== "" && { "continuation-token": next }),
-      });
-      if (isFetchProblem(page)) return page;
-      const body = await readBytes(page);
-      if (isHttpProblem(body)) return fetchProblem(body.message);
-      keys.push(...textsOf("Key", body.toString()));
-      [next] = textsOf("NextContinuationToken", body.toString());
-    }
-    return keys;
-  }
-
-  async save(key: string, version: string, file: string): Promise<FetchProblem | undefined> {
-    const answer = await this.#get(`/${key}`, version === "" ? {} : { versionId: version });
-    if (isFetchProblem(answer)) return answer;
-    const problem = await saveBody(answer, file);
-    return problem && fetchProblem(problem.message);
-  }
-
-  async #get(path: string, query: Readonly<Record<string, string>>): Promise<HttpAnswer | FetchProblem> {
-    const { endpoint, region, bucket } = this.location;
-    const address = `${endpoint}/${escapePath(`${bucket}${path}`)}`;
-    if (!URL.canParse(address)) return fetchProblem("URL is not a valid S3 URL");
-    const url = new URL(address);
-    for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
-    const scope = { credentials: this.#credentials, region, service: "s3", now: new Date() };
-    const answer = await this.#http.send({ url, headers: signedHeaders({ url }, scope), redirects: 0, retries: 2 });
-    if (isHttpProblem(answer)) return fetchProblem(`RequestError: send request failed\ncaused by: ${answer.message}`);
-    return answer.status === 200 ? answer : refusal(answer);
+async function save({ client, location }: Bucket, key: string, version: string, file: string): Promise<FetchProblem | undefined> {
+  const { GetObjectCommand } = await loadSdk();
+  const command = new GetObjectCommand({ Bucket: location.bucket, Key: key, VersionId: version || undefined });
+  const object = await callAws("S3: GetObject", client.send(command));
+  if (isAwsProblem(object)) return refusal(object);
+  try {
+    await writeInPlace(file, (await object.Body?.transformToByteArray()) ?? "", { mustBeNew: true });
+    return undefined;
+  } catch (error) {
+    return fetchProblem(fileProblem(error));
   }
 }
 
-async function refusal(answer: HttpAnswer): Promise<FetchProblem> {
-  const body = await readBytes(answer, 1024 * 1024);
-  const text = isHttpProblem(body) ? "" : body.toString();
-  const [code = answer.statusLine] = textsOf("Code", text);
-  const [message = ""] = textsOf("Message", text);
-  const request = answer.headers.get("x-amz-request-id") ?? "";
-  return fetchProblem(`${code}: ${message}\n\tstatus code: ${answer.status}, request id: ${request}`);
+function refusal({ code, reason, status, requestId }: AwsProblem): FetchProblem {
+  if (status === 0) return fetchProblem(`RequestError: ${reason}`);
+  return fetchProblem(`${code || status}: ${reason}\n\tstatus code: ${status}, request id: ${requestId}`);
 }
