@@ -1,7 +1,18 @@
 export { readBytes, saveBody } from "./answer-body.js";
-export { awsCredentials, awsCredentialsFrom, awsProfileKeys } from "./aws/aws-credentials.js";
-export { type AwsFiles, readAwsProfile } from "./aws/aws-profile.js";
+export { awsCredentialsFrom } from "./aws/ambient-credentials.js";
+export { awsCredentials } from "./aws/aws-credentials.js";
+export { type AwsProblem, callAws, isAwsProblem } from "./aws/aws-problem.js";
+export { awsProfileKeys, readAwsProfile } from "./aws/aws-profile.js";
+export type { AwsSession, AwsSessionOptions } from "./aws/aws-session.js";
+export {
+  type AwsArguments,
+  type AwsFiles,
+  type AwsSettings,
+  decodeAwsSettings,
+  defaultAwsSettings,
+} from "./aws/aws-settings.js";
 export { type AwsCredentials, escapePath, signedHeaders } from "./aws/aws-signature.js";
+export { openAwsSession } from "./aws/open-aws-session.js";
 export { type GoogleTokenProblem, googleToken, tokenOfCredentials } from "./google/google-token.js";
 export {
   discardBody,

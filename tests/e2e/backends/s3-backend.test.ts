@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { haveMoto, type MotoServer, startMoto } from "../../support/moto-server.js";
 import { haveTerraform, type RunOptions, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { describeStoreContract } from "../../support/store-contract.js";
 
 const secret = "s3cr3tK3y";
 const resource = 'resource "terraform_data" "a" {\n  input = 1\n}\noutput "o" {\n  value = "x"\n}\n';
@@ -53,6 +54,8 @@ ${resource}`,
   const keys = `access_key = "AKIAEXAMPLE"\n    secret_key = "${secret}"\n    skip_requesting_account_id = true`;
   const holder = `{"ID":"abc","Operation":"op","Info":"","Who":"me","Version":"1","Created":"2026-12-01T04:48:20Z","Path":"p"}`;
 
+  describeStoreContract({ configure: (name) => ({ files: inS3(name, `${keys}\n    dynamodb_table = "locks"`) }) });
+
   const putItem = (item: Readonly<Record<string, string>>) =>
     moto.ask("/", {
       method: "POST",
@@ -93,6 +96,8 @@ ${resource}`,
     const { code, stderr } = await run(here, ["apply", "-auto-approve"]);
     expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringContaining("  ID:        abc\n") });
     expect(unwrapped(stderr)).toContain("api error PreconditionFailed:");
+    await moto.ask("/states/env:/new/locked/state.tflock", { method: "PUT", body: holder });
+    expect((await run(here, ["workspace", "new", "new"])).stderr).toMatch(/ID: +abc\n/);
     const wrong = await run(here, ["force-unlock", "-force", "other"]);
     expect(wrong.stderr).toContain(
       "Failed to unlock state: lock ID 'other' does not match the existing lock ID 'abc'\nLock Info:\n  ID:        abc\n",

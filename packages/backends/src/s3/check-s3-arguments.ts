@@ -14,6 +14,7 @@ export function checkS3Arguments(config: Value, { dialect, env }: BackendContext
     ...region(text("region"), env),
     ...duration(config),
     ...retryMode(text("retry_mode"), isTofu),
+    ...acl(text("acl")),
     ...kmsKey(text("kms_key_id")),
     ...customerKey(text("sse_customer_key")),
   ];
@@ -89,6 +90,21 @@ function retryMode(given: string, isTofu: boolean): readonly BackendProblem[] {
   return isTofu
     ? [wrong("Invalid retry mode", 'Valid values are "standard" and "adaptive".', "retry_mode")]
     : [wrong("Invalid Value", `unknown RetryMode, ${given}`, "retry_mode")];
+}
+
+const cannedAcls = [
+  "private",
+  "public-read",
+  "public-read-write",
+  "authenticated-read",
+  "aws-exec-read",
+  "bucket-owner-read",
+  "bucket-owner-full-control",
+];
+
+function acl(given: string): readonly BackendProblem[] {
+  if (given === "" || cannedAcls.includes(given)) return [];
+  return [wrong("Invalid Value", `The acl must be one of ${cannedAcls.join(", ")}.`, "acl")];
 }
 
 const keyId = "(?:[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}|mrk-[0-9a-f]{32})";

@@ -18,7 +18,8 @@ export class LockObject implements LockRecord {
 
   /** On a custom endpoint the request is repeated, to see that the server refuses it. */
   async create(text: string): Promise<readonly Diagnostic[] | AwsProblem> {
-    const put = () => this.#bucket.put(this.#key, Buffer.from(text), { tags: this.#tags, condition: { IfNoneMatch: "*" } });
+    const put = () =>
+      this.#bucket.put(this.#key, Buffer.from(text), { tags: this.#tags, condition: { IfNoneMatch: "*" } });
     const created = await put();
     if (isAwsProblem(created)) return created;
     if (this.#bucket.isAws || isAwsProblem(await put())) return [];

@@ -98,7 +98,12 @@ export class S3Bucket {
     const keys: string[] = [];
     let token: string | undefined;
     do {
-      const command = new ListObjectsV2Command({ Bucket: this.name, Prefix: prefix, MaxKeys: 1000, ContinuationToken: token });
+      const command = new ListObjectsV2Command({
+        Bucket: this.name,
+        Prefix: prefix,
+        MaxKeys: 1000,
+        ContinuationToken: token,
+      });
       const page = await callAws("S3: ListObjectsV2", this.#client.send(command));
       if (isAwsProblem(page)) return page;
       keys.push(...(page.Contents ?? []).flatMap(({ Key }) => Key ?? []));

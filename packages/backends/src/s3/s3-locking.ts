@@ -103,5 +103,7 @@ async function find(record: LockRecord): Promise<Found> {
   if (stored === undefined) return { kind: "done", value: undefined };
   if (isAwsProblem(stored)) return { kind: "failed", message: stored.message };
   const info = parseLockInfoJson(stored.text);
-  return info ? { kind: "done", value: { stored, info } } : { kind: "failed", message: "the stored lock is not valid JSON" };
+  return info
+    ? { kind: "done", value: { stored, info } }
+    : { kind: "failed", message: "the stored lock is not valid JSON" };
 }

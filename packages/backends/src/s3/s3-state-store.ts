@@ -2,7 +2,13 @@ import { createHash } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
 import { type AwsProblem, isAwsProblem } from "@landform/http";
-import { type SideObjects, type SnapshotDetails, type StateLocking, type StateStore, stateConflict } from "@landform/state";
+import {
+  type SideObjects,
+  type SnapshotDetails,
+  type StateLocking,
+  type StateStore,
+  stateConflict,
+} from "@landform/state";
 import { loadingProblem, savingProblem } from "../remote-problems.js";
 import type { DynamoTable } from "./dynamo-table.js";
 import type { LockObject } from "./lock-object.js";

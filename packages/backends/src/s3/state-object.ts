@@ -23,7 +23,11 @@ export class StateObject {
     return object;
   }
 
-  async write(snapshot: Uint8Array, options: PutOptions, isForced: boolean): Promise<AwsProblem | "conflict" | undefined> {
+  async write(
+    snapshot: Uint8Array,
+    options: PutOptions,
+    isForced: boolean,
+  ): Promise<AwsProblem | "conflict" | undefined> {
     const put = async (condition?: Condition) => {
       const answer = await this.#bucket.put(this.#key, snapshot, { ...options, condition });
       if (isAwsProblem(answer)) return answer;
@@ -37,7 +41,9 @@ export class StateObject {
     return changed ?? (this.#bucket.supportsConditions ? this.#putConditionally(put) : put());
   }
 
-  async #putConditionally(put: (condition?: Condition) => Promise<AwsProblem | undefined>): Promise<AwsProblem | "conflict" | undefined> {
+  async #putConditionally(
+    put: (condition?: Condition) => Promise<AwsProblem | undefined>,
+  ): Promise<AwsProblem | "conflict" | undefined> {
     let problem = await put(this.#condition);
     // The stored snapshot may be ours, from a request whose answer was lost.
     if (problem !== undefined && isFailedCondition(problem)) {

@@ -102,13 +102,20 @@ async function createProvider(opened: AwsSession, given: Arguments): Promise<Key
       if (isAwsProblem(answer)) return keyProblem(`failed to generate key: ${answer.message}`);
       const { Plaintext: key, CiphertextBlob: ciphertext } = answer;
       if (key === undefined || ciphertext === undefined) return keyProblem(`failed to generate key: ${noKey}`);
-      const metadata = { ciphertext_blob: Buffer.from(ciphertext).toString("base64"), ...(context && { encryption_context: context }) };
+      const metadata = {
+        ciphertext_blob: Buffer.from(ciphertext).toString("base64"),
+        ...(context && { encryption_context: context }),
+      };
       return { kind: "newKey", key: Buffer.from(key), metadata };
     },
     async storedKey(metadata) {
       const { ciphertext_blob: ciphertext, encryption_context: stored } = isRecord(metadata) ? metadata : {};
       if (typeof ciphertext !== "string" || ciphertext === "") return undefined;
-      const input = { KeyId, CiphertextBlob: Buffer.from(ciphertext, "base64"), EncryptionContext: encryptionContext(stored) };
+      const input = {
+        KeyId,
+        CiphertextBlob: Buffer.from(ciphertext, "base64"),
+        EncryptionContext: encryptionContext(stored),
+      };
       const answer = await callAws("KMS: Decrypt", client.send(new DecryptCommand(input)));
       if (isAwsProblem(answer)) return keyProblem(`: ${answer.message}`);
       return answer.Plaintext === undefined ? keyProblem(noKey) : Buffer.from(answer.Plaintext);

@@ -42,7 +42,8 @@ async function fromContainer(env: Environment, http: HttpClient): Promise<AwsCre
 /** The SDK's provider takes its address only from the process's environment, so it cannot honor our arguments. */
 async function fromInstance(env: Environment, http: HttpClient): Promise<AwsCredentials | undefined> {
   if (env.AWS_EC2_METADATA_DISABLED?.toLowerCase() === "true") return undefined;
-  const usual = env.AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE?.toLowerCase() === "ipv6" ? "[fd00:ec2::254]" : "169.254.169.254";
+  const usual =
+    env.AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE?.toLowerCase() === "ipv6" ? "[fd00:ec2::254]" : "169.254.169.254";
   const base = env.AWS_EC2_METADATA_SERVICE_ENDPOINT || env.AWS_METADATA_URL || `http://${usual}`;
   if (!URL.canParse("/latest", base)) return undefined;
   const lifetime = { "X-aws-ec2-metadata-token-ttl-seconds": "300" };
@@ -51,7 +52,9 @@ async function fromInstance(env: Environment, http: HttpClient): Promise<AwsCred
   // With a hop limit of 1, the token never reaches a container, which must then use IMDSv1.
   if (token === undefined && env.AWS_EC2_METADATA_V1_DISABLED?.toLowerCase() === "true") return undefined;
   const request =
-    token === undefined ? { timeoutMs: 2000 } : { headers: { "X-aws-ec2-metadata-token": token }, timeoutMs: 5000, retries: 2 };
+    token === undefined
+      ? { timeoutMs: 2000 }
+      : { headers: { "X-aws-ec2-metadata-token": token }, timeoutMs: 5000, retries: 2 };
   const list = "/latest/meta-data/iam/security-credentials/";
   const [role] = (await textFrom({ ...request, url: new URL(list, base) }, http))?.split("\n") ?? [];
   return role ? decodeCredentials(await textFrom({ ...request, url: new URL(list + role, base) }, http)) : undefined;

@@ -18,7 +18,10 @@ export async function loadSharedConfig(env: Environment, files: AwsFiles, direct
   const { loadSharedConfigFiles } = await import("@smithy/core/config");
   const home = homeDirectory(env);
   const expand = (file: string) =>
-    file.replace(/^~(?=\/)|\$\{?(\w+)\}?/g, (_, variable?: string) => (variable === undefined ? home : env[variable]) ?? "");
+    file.replace(
+      /^~(?=\/)|\$\{?(\w+)\}?/g,
+      (_, variable?: string) => (variable === undefined ? home : env[variable]) ?? "",
+    );
   const choose = (given: readonly string[] | undefined, named: string | undefined, name: string) =>
     given ?? (named ? [named] : home === undefined ? [] : [path.join(home, ".aws", name)]);
   const config = choose(files.config, env.AWS_CONFIG_FILE, "config");
@@ -55,10 +58,15 @@ export function awsProfileKeys(settings: Profile): AwsCredentials | undefined {
 
 function sectionName(heading: string, isConfig: boolean): string {
   const name = heading.trim();
-  return !isConfig || name === "default" ? `profile.${name}` : name.replace(/^(profile|services|sso-session)\s+/, "$1.");
+  return !isConfig || name === "default"
+    ? `profile.${name}`
+    : name.replace(/^(profile|services|sso-session)\s+/, "$1.");
 }
 
 /** Unlike this SDK, the one for Go ignores the case of names and removes quotes from values. */
 function normalized(values: Readonly<Record<string, string | undefined>>): readonly (readonly [string, string])[] {
-  return Object.entries(values).map(([name, value = ""]) => [name.toLowerCase(), value.replace(/^(["'])(.*)\1$/, "$2")]);
+  return Object.entries(values).map(([name, value = ""]) => [
+    name.toLowerCase(),
+    value.replace(/^(["'])(.*)\1$/, "$2"),
+  ]);
 }

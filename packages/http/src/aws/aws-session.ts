@@ -39,14 +39,18 @@ export interface AwsSessionOptions {
   readonly validates?: boolean;
 }
 
-export async function createAwsSession(settings: AwsSettings, options: AwsSessionOptions): Promise<AwsSession | AwsSessionProblem> {
+export async function createAwsSession(
+  settings: AwsSettings,
+  options: AwsSessionOptions,
+): Promise<AwsSession | AwsSessionProblem> {
   const context = await createContext(settings, options);
   if ("kind" in context) return context;
   const wrong = (["s3", "dynamodb", "kms", "sts"] as const).find((name) => {
     const { endpoint } = clientConfig(context, name);
     return endpoint !== undefined && !URL.canParse(endpoint);
   });
-  if (wrong !== undefined) return invalid(`invalid ${wrong} endpoint: check the "endpoints" argument and AWS_ENDPOINT_URL`);
+  if (wrong !== undefined)
+    return invalid(`invalid ${wrong} endpoint: check the "endpoints" argument and AWS_ENDPOINT_URL`);
   const found = await findCredentials(context).catch(messageOf);
   if (typeof found === "string" && (settings.role ?? settings.webIdentity) !== undefined)
     return invalid("Cannot assume IAM Role", found);
@@ -65,7 +69,10 @@ export async function createAwsSession(settings: AwsSettings, options: AwsSessio
 const nothingFound =
   "There are no AWS credentials in the arguments, the environment, the profile, the container or the instance. Sign in with `aws login` or `aws sso login`, or set AWS_PROFILE.";
 
-async function createContext(settings: AwsSettings, { dialect, directory, ...options }: AwsSessionOptions): Promise<AwsContext | AwsSessionProblem> {
+async function createContext(
+  settings: AwsSettings,
+  { dialect, directory, ...options }: AwsSessionOptions,
+): Promise<AwsContext | AwsSessionProblem> {
   const env = { ...options.env, ...settings.env };
   const shared = await loadSharedConfig(env, settings.files, directory);
   const bundle = settings.caBundle || env.AWS_CA_BUNDLE || selectedProfile({ settings, env, shared }).get("ca_bundle");
@@ -75,7 +82,11 @@ async function createContext(settings: AwsSettings, { dialect, directory, ...opt
   return { settings, env, http, shared, directory };
 }
 
-async function checkAccount(context: AwsContext, credentials: AwsCredentials, validates: boolean): Promise<AwsSessionProblem | undefined> {
+async function checkAccount(
+  context: AwsContext,
+  credentials: AwsCredentials,
+  validates: boolean,
+): Promise<AwsSessionProblem | undefined> {
   const { allowedAccounts: allowed, forbiddenAccounts: forbidden } = context.settings;
   if (!validates && allowed.length === 0 && forbidden.length === 0) return undefined;
   const account = await (await import("./sts.js")).accountOf(context, credentials);

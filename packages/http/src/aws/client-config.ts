@@ -68,7 +68,12 @@ export function toSdkCredentials({ expiration, ...keys }: AwsCredentials): SdkCr
   return { ...keys, ...(expiration !== undefined && { expiration: new Date(expiration) }) };
 }
 
-export function fromSdkCredentials({ accessKeyId, secretAccessKey, sessionToken, expiration }: SdkCredentials): AwsCredentials {
+export function fromSdkCredentials({
+  accessKeyId,
+  secretAccessKey,
+  sessionToken,
+  expiration,
+}: SdkCredentials): AwsCredentials {
   return {
     accessKeyId,
     secretAccessKey,

@@ -13,7 +13,9 @@ const loadSts = () => import("./sts.js");
  */
 export async function findCredentials(context: AwsContext): Promise<AwsCredentials | undefined> {
   const { role, webIdentity } = context.settings;
-  const base = webIdentity ? await (await loadSts()).assumeWebIdentity(context, webIdentity) : await baseCredentials(context);
+  const base = webIdentity
+    ? await (await loadSts()).assumeWebIdentity(context, webIdentity)
+    : await baseCredentials(context);
   return base && role ? (await loadSts()).assumeRole(context, role, base) : base;
 }
 
@@ -31,7 +33,11 @@ async function baseCredentials(context: AwsContext): Promise<AwsCredentials | un
 }
 
 /** `chain` has the profiles whose `source_profile` led here. */
-async function profileCredentials(context: AwsContext, name: string, chain: readonly string[]): Promise<AwsCredentials | undefined> {
+async function profileCredentials(
+  context: AwsContext,
+  name: string,
+  chain: readonly string[],
+): Promise<AwsCredentials | undefined> {
   const profile = context.shared.section("profile", name);
   if (profile.size === 0 && name !== "default") throw new Error(`failed to get shared config profile, ${name}`);
   const keys = awsProfileKeys(profile);
@@ -52,11 +58,16 @@ async function profileCredentials(context: AwsContext, name: string, chain: read
 }
 
 /** For a profile that has neither keys nor a role. */
-async function directCredentials(context: AwsContext, name: string, profile: Profile): Promise<AwsCredentials | undefined> {
+async function directCredentials(
+  context: AwsContext,
+  name: string,
+  profile: Profile,
+): Promise<AwsCredentials | undefined> {
   const { env, http } = context;
   const command = profile.get("credential_process");
   // Some tools write a `credential_process` beside a start URL that lacks an account.
-  const usesSso = command === undefined ? profile.has("sso_session") || profile.has("sso_start_url") : profile.has("sso_account_id");
+  const usesSso =
+    command === undefined ? profile.has("sso_session") || profile.has("sso_start_url") : profile.has("sso_account_id");
   if (usesSso) return singleSignOnCredentials(context, name);
   if (profile.has("login_session")) return consoleLoginCredentials(context, name);
   if (command !== undefined) {
@@ -66,7 +77,8 @@ async function directCredentials(context: AwsContext, name: string, profile: Pro
   }
   if (profile.has("aws_access_key_id") || profile.has("aws_secret_access_key"))
     throw new Error(`the profile "${name}" needs both aws_access_key_id and aws_secret_access_key`);
-  const source = profile.get("credential_source") ?? (hasContainerIdentity(env) ? "EcsContainer" : "Ec2InstanceMetadata");
+  const source =
+    profile.get("credential_source") ?? (hasContainerIdentity(env) ? "EcsContainer" : "Ec2InstanceMetadata");
   return awsCredentialsFrom(source, env, http);
 }
 

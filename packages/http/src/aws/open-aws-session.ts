@@ -2,6 +2,9 @@ import type { AwsSession, AwsSessionOptions, AwsSessionProblem } from "./aws-ses
 import type { AwsSettings } from "./aws-settings.js";
 
 /** Load the AWS SDK and find credentials. Call this before creating any client of the SDK. */
-export async function openAwsSession(settings: AwsSettings, options: AwsSessionOptions): Promise<AwsSession | AwsSessionProblem> {
+export async function openAwsSession(
+  settings: AwsSettings,
+  options: AwsSessionOptions,
+): Promise<AwsSession | AwsSessionProblem> {
   return (await import("./aws-session.js")).createAwsSession(settings, options);
 }

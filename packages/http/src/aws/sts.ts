@@ -13,7 +13,11 @@ import type { AwsCredentials } from "./aws-signature.js";
 import { type AwsContext, clientConfig, fromSdkCredentials, toSdkCredentials } from "./client-config.js";
 
 /** Throws if STS refuses. */
-export async function assumeRole(context: AwsContext, role: AssumedRole, caller: AwsCredentials): Promise<AwsCredentials> {
+export async function assumeRole(
+  context: AwsContext,
+  role: AssumedRole,
+  caller: AwsCredentials,
+): Promise<AwsCredentials> {
   const command = new AssumeRoleCommand({
     ...sessionInput(role),
     ExternalId: role.externalId || undefined,
@@ -35,7 +39,10 @@ export async function assumeWebIdentity(context: AwsContext, role: WebIdentity):
 }
 
 export async function accountOf(context: AwsContext, caller: AwsCredentials): Promise<string | AwsProblem> {
-  const answer = await callAws("STS: GetCallerIdentity", signedClient(context, caller).send(new GetCallerIdentityCommand()));
+  const answer = await callAws(
+    "STS: GetCallerIdentity",
+    signedClient(context, caller).send(new GetCallerIdentityCommand()),
+  );
   return isAwsProblem(answer) ? answer : (answer.Account ?? "");
 }
 
@@ -59,7 +66,12 @@ function nonEmpty<T>(items: readonly T[] = []): T[] | undefined {
 
 function credentialsIn(answer: { readonly Credentials?: Credentials | undefined } | AwsProblem): AwsCredentials {
   if (isAwsProblem(answer)) throw new Error(answer.message);
-  const { AccessKeyId: accessKeyId, SecretAccessKey: secretAccessKey, SessionToken, Expiration } = answer.Credentials ?? {};
+  const {
+    AccessKeyId: accessKeyId,
+    SecretAccessKey: secretAccessKey,
+    SessionToken,
+    Expiration,
+  } = answer.Credentials ?? {};
   if (!accessKeyId || !secretAccessKey) throw new Error("STS answered without credentials");
   const session = { sessionToken: SessionToken ?? "", ...(Expiration && { expiration: Expiration }) };
   return fromSdkCredentials({ accessKeyId, secretAccessKey, ...session });

@@ -37,7 +37,7 @@ export class ModuleSources {
       ["http", http],
       ["https", http],
       ...(hasFeature(hosts.dialect, "ociRegistries") ? [["oci", ociGetter(hosts)] as const] : []),
-      ["s3", s3Getter(hosts.http, env)],
+      ["s3", s3Getter({ dialect: hosts.dialect, env })],
     ]);
   }
 

@@ -51,13 +51,24 @@ async function openBucket(url: PackageUrl, options: AwsSessionOptions): Promise<
     sessionToken: parameterOf(url, "aws_access_token"),
   };
   const { region, endpoint } = location;
-  const settings = { ...defaultAwsSettings, region, endpoints: { s3: endpoint }, keys, profile: parameterOf(url, "aws_profile") };
+  const settings = {
+    ...defaultAwsSettings,
+    region,
+    endpoints: { s3: endpoint },
+    keys,
+    profile: parameterOf(url, "aws_profile"),
+  };
   const session = await openAwsSession(settings, options);
   if (session.kind !== "awsSession") {
-    const summary = session.kind === "noCredentials" ? "NoCredentialProviders: no valid providers in chain" : session.summary;
+    const summary =
+      session.kind === "noCredentials" ? "NoCredentialProviders: no valid providers in chain" : session.summary;
     return fetchProblem(`${summary}\n${session.detail}`.trimEnd());
   }
-  const config = { ...session.clientConfig("s3"), forcePathStyle: true, responseChecksumValidation: "WHEN_REQUIRED" } as const;
+  const config = {
+    ...session.clientConfig("s3"),
+    forcePathStyle: true,
+    responseChecksumValidation: "WHEN_REQUIRED",
+  } as const;
   return { location, client: new (await loadSdk()).S3Client(config) };
 }
 
@@ -75,7 +86,12 @@ async function list({ client, location }: Bucket, prefix: string): Promise<reado
   return keys;
 }
 
-async function save({ client, location }: Bucket, key: string, version: string, file: string): Promise<FetchProblem | undefined> {
+async function save(
+  { client, location }: Bucket,
+  key: string,
+  version: string,
+  file: string,
+): Promise<FetchProblem | undefined> {
   const { GetObjectCommand } = await loadSdk();
   const command = new GetObjectCommand({ Bucket: location.bucket, Key: key, VersionId: version || undefined });
   const object = await callAws("S3: GetObject", client.send(command));

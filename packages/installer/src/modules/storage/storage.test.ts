@@ -33,7 +33,7 @@ function fetch(address: string, target: string, env: Environment) {
     address,
     target,
     new Map([
-      ["s3", s3Getter(http, env)],
+      ["s3", s3Getter({ dialect, env })],
       ["gcs", gcsGetter(http, env)],
     ]),
   );

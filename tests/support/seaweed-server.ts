@@ -1,0 +1,46 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { CreateBucketCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
+import { vi } from "vitest";
+import { freePort } from "./ssh-server.js";
+
+export const haveSeaweed = spawnSync("weed", ["version"]).status === 0;
+
+/** SeaweedFS with the bucket `states`. Unlike moto, it verifies signatures. */
+export async function startSeaweed() {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-weed-"));
+  const services = ["master", "volume", "filer", "s3"].flatMap((name) => [`${name}.port`, `${name}.port.grpc`]);
+  const ports = await Promise.all(services.map(() => freePort()));
+  const options = [
+    ...services.map((name, index) => `-${name}=${ports[index]}`),
+    ...["-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.volumeSizeLimitMB=16"],
+    ...["-volume.max=100", "-master.raftHashicorp", "-s3", "-s3.port.iceberg=0", `-dir=${directory}`],
+  ];
+  const credentials = { accessKeyId: "key", secretAccessKey: "testsecret" };
+  const env = { AWS_ACCESS_KEY_ID: credentials.accessKeyId, AWS_SECRET_ACCESS_KEY: credentials.secretAccessKey };
+  const child = spawn("weed", ["server", ...options], {
+    cwd: directory,
+    env: { ...process.env, ...env },
+    stdio: "ignore",
+  });
+  const exited = once(child, "exit");
+  const close = async () => {
+    child.kill("SIGKILL");
+    await exited;
+    rmSync(directory, { recursive: true, force: true });
+  };
+  const url = `http://127.0.0.1:${ports[services.indexOf("s3.port")]}`;
+  const client = new S3Client({ endpoint: url, region: "us-east-1", credentials, maxAttempts: 1 });
+  const patiently = { timeout: 90_000, interval: 500 };
+  try {
+    await vi.waitFor(() => client.send(new CreateBucketCommand({ Bucket: "states" })), patiently);
+    await vi.waitFor(() => client.send(new PutObjectCommand({ Bucket: "states", Key: "ready", Body: "1" })), patiently);
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  return { url, env, close };
+}
