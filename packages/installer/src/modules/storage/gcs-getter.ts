@@ -1,4 +1,4 @@
-import { googleToken, type HttpAnswer, type HttpClient, isHttpProblem, readBytes, saveBody } from "@landform/http";
+import { type HttpAnswer, type HttpClient, isHttpProblem, isSignInProblem, readBytes, saveBody, signInToGoogle } from "@landform/http";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "../fetch-problem.js";
 import type { PackageGetter } from "../package-getter.js";
 import { hostOf, type PackageUrl, pathOf } from "../package-url.js";
@@ -42,13 +42,14 @@ async function openBucket(url: PackageUrl, http: HttpClient, env: Environment): 
   const isGoogle = /^[^.]+\.googleapis\.com$/.test(hostOf(url));
   if (!isGoogle || bucket === undefined || object.length === 0) return fetchProblem("URL is not a valid GCS URL");
   const emulator = env.STORAGE_EMULATOR_HOST;
-  const token = emulator ? undefined : await googleToken(scope, env, http);
-  if (typeof token === "object") return fetchProblem(`dialing: ${token.message}`);
+  const authorize = emulator ? undefined : await signInToGoogle({ scope }, { env, http });
+  const authorization = isSignInProblem(authorize) ? authorize : await authorize?.();
+  if (isSignInProblem(authorization)) return fetchProblem(`dialing: ${authorization.message}`);
   const base = emulator ? emulator.replace(/^(?!https?:)/, "http://") : "https://storage.googleapis.com";
   return {
     objects: `${base}/storage/v1/b/${encodeURIComponent(bucket)}/o`,
     object: object.join("/"),
-    headers: token === undefined ? {} : { Authorization: `Bearer ${token}` },
+    headers: authorization?.headers ?? {},
     http,
   };
 }
