@@ -9,6 +9,7 @@ import { libraryEntries } from "./workspace.mjs";
 const libraries = [
   "bcryptjs",
   "hash-wasm",
+  "node-forge",
   "pg",
   "re2js",
   "seek-bzip",

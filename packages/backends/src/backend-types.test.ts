@@ -48,7 +48,14 @@ describe("arguments of backends", () => {
       given: { bucket: "b", key: "/k", region: "r", kms_key_id: "x", retry_mode: "y" },
       want: ["Invalid Value", "Invalid Value", "Invalid KMS Key ID"],
     },
-    { name: "gcs", given: { bucket: "b" }, want: ["Backend not available"] },
+    { name: "oss", given: { bucket: "b" }, want: ["Backend not available"] },
+    { name: "gcs", given: {}, want: ['"bucket": required field is not set'] },
+    {
+      name: "azurerm",
+      given: { storage_account_name: "a.b/c", container_name: "a--b", key: "k" },
+      want: ["Invalid Value", "Invalid Value"],
+    },
+    { name: "kubernetes", given: { secret_suffix: "app-1" }, want: ["Invalid Value"] },
     { name: "consul", given: {}, want: ['"path": required field is not set'] },
     {
       name: "consul",

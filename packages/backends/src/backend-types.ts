@@ -1,4 +1,7 @@
 import type { Dialect } from "@landform/dialect";
+import { azurermBackendType } from "./azurerm/azurerm-backend-type.js";
+import { gcsBackendType } from "./gcs/gcs-backend-type.js";
+import { kubernetesBackendType } from "./kubernetes/kubernetes-backend-type.js";
 import type { BackendType } from "./backend.js";
 import { consulBackendType } from "./consul/consul-backend-type.js";
 import { httpBackendType } from "./http/http-backend-type.js";
@@ -9,7 +12,7 @@ import { s3BackendType } from "./s3/s3-backend-type.js";
 import { cloudBackendType, remoteBackendType } from "./tfe/tfe-backend-types.js";
 import { unavailableBackendTypes } from "./unavailable/unavailable-backend-types.js";
 
-/** The kind of backend that has this name. What it takes to speak to a place is loaded when one is created. */
+/** The backend type of this name. A type's client is loaded only when a backend is created. */
 export function backendTypeNamed(name: string, dialect: Dialect["name"]): BackendType | undefined {
   return types.get(name)?.(dialect);
 }
@@ -18,10 +21,13 @@ const same = (type: BackendType) => [type.name, () => type] as const;
 
 const types: ReadonlyMap<string, (dialect: Dialect["name"]) => BackendType> = new Map([
   same(localBackendType),
+  ["azurerm", azurermBackendType],
   ["cloud", cloudBackendType],
   same(consulBackendType),
+  ["gcs", gcsBackendType],
   ["http", httpBackendType],
   same(inmemBackendType),
+  ["kubernetes", kubernetesBackendType],
   ["pg", pgBackendType],
   ["remote", remoteBackendType],
   ["s3", s3BackendType],

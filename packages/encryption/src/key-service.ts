@@ -1,13 +1,13 @@
 import { isRecord } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { HttpClient, isHttpProblem, readBytes } from "@landform/http";
+import { HttpClient, isHttpProblem, readBytes, type TlsSettings } from "@landform/http";
 
-/** Whom and what key providers depend on besides their arguments. */
+/** What key providers depend on besides their arguments. */
 export interface KeyProviderContext {
   readonly dialect: Dialect;
   /** Environment variables, which stand in for some arguments. */
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** The working directory of external programs. */
+  /** Where relative paths start, and the working directory of external programs. */
   readonly directory?: string | undefined;
 }
 
@@ -16,6 +16,7 @@ export interface ServiceRequest {
   readonly method: "POST" | "PUT";
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  readonly tls?: TlsSettings;
 }
 
 export interface ServiceResponse {
@@ -26,12 +27,12 @@ export interface ServiceResponse {
   readonly document: Readonly<Record<string, unknown>>;
 }
 
-/** Ask a service that keeps keys; a text says why there is no answer. */
+/** Send a request to a key service. A string says why there is no answer. */
 export async function callKeyService(
-  request: ServiceRequest,
+  { tls = {}, ...request }: ServiceRequest,
   { dialect, env }: KeyProviderContext,
 ): Promise<ServiceResponse | string> {
-  const answer = await new HttpClient({ dialect, env }).send({ ...request, retries: 2, timeoutMs: 60_000 });
+  const answer = await new HttpClient({ dialect, env, tls }).send({ ...request, retries: 2, timeoutMs: 60_000 });
   if (isHttpProblem(answer)) return answer.message;
   const body = await readBytes(answer);
   if (isHttpProblem(body)) return body.message;
@@ -45,7 +46,11 @@ export async function callKeyService(
   return { status: answer.status, headers: answer.headers, text, document: isRecord(document) ? document : {} };
 }
 
-/** The first that has something in it. */
 export function firstNonEmpty(...texts: readonly (string | undefined)[]): string {
   return texts.find((text) => text !== undefined && text !== "") ?? "";
+}
+
+/** Whether `text` is standard base64 with padding. Node's decoder skips invalid characters silently. */
+export function isBase64(text: string): boolean {
+  return /^([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(text.replaceAll(/[\r\n]/g, ""));
 }

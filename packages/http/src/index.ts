@@ -27,3 +27,10 @@ export { type LiteralUrl, parseLiteralUrl, resolveLiteralUrl } from "./literal-u
 export { proxyFor } from "./proxy-for.js";
 export { trustedCertificates } from "./trusted-certificates.js";
 export { textsOf, withoutEntities } from "./xml-texts.js";
+export { type AzureCloud, findAzureCloud } from "./azure/azure-cloud.js";
+export { type AzureSettings, azureSettings } from "./azure/azure-settings.js";
+export { signInToAzure } from "./azure/azure-sign-in.js";
+export { signInToGoogle } from "./google/google-sign-in.js";
+export { contentOrFile, credentialPath, readCredentialFile } from "./sign-in/credential-files.js";
+export { type Authorizer, isSignInProblem, type SignInContext, type SignInProblem, signInProblem, untilExpiry } from "./sign-in/sign-in.js";
+export { fetchDocument, textAt } from "./sign-in/sign-in-request.js";

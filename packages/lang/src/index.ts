@@ -15,3 +15,4 @@ export { typeCapsule } from "./functions/lazy.js";
 export { type FunctionSignature, functionSignatures, type ParameterSignature } from "./functions/signatures.js";
 export { terraformProviderFunctions } from "./functions/tfvars.js";
 export { referencesIn, referencesInBody } from "./references.js";
+export { readYaml } from "./functions/encoding/yaml/read-yaml.js";

@@ -1,23 +1,12 @@
-import { bool, listOf, mapOf, number, string, type Type } from "@landform/cty";
+import { number, type Type } from "@landform/cty";
+import { flags, texts } from "../arguments/argument-types.js";
 import { checkRequired } from "../arguments/check-required.js";
 import { type ArgumentDefaults, readArguments } from "../arguments/read-arguments.js";
 import { optionalAttributes } from "../arguments/schema.js";
 import type { BackendType } from "../backend.js";
 
-/** Backends of the reference tools that there is no code for yet: their arguments are checked all the same. */
+/** Backends of Terraform and OpenTofu that are not implemented. Their arguments are still validated. */
 export const unavailableBackendTypes: readonly BackendType[] = [
-  unavailable("azurerm", {
-    types: {
-      ...texts("access_key", "ado_pipeline_service_connection_id", "client_certificate", "client_certificate_password"),
-      ...texts("client_certificate_path", "client_id", "client_id_file_path", "client_secret"),
-      ...texts("client_secret_file_path", "container_name", "endpoint", "environment", "key", "metadata_host"),
-      ...texts("msi_endpoint", "oidc_request_token", "oidc_request_url", "oidc_token", "oidc_token_file_path"),
-      ...texts("resource_group_name", "sas_token", "storage_account_name", "subscription_id", "tenant_id"),
-      ...flags("lookup_blob_endpoint", "snapshot", "use_aks_workload_identity", "use_azuread_auth", "use_cli"),
-      ...flags("use_msi", "use_oidc"),
-    },
-    required: ["storage_account_name", "container_name", "key"],
-  }),
   unavailable("cos", {
     types: {
       ...texts("acl", "bucket", "cam_role_name", "domain", "endpoint", "key", "prefix", "profile", "region"),
@@ -26,25 +15,6 @@ export const unavailableBackendTypes: readonly BackendType[] = [
     },
     required: ["bucket", "region"],
     defaults: { region: { env: ["TENCENTCLOUD_REGION"] } },
-  }),
-  unavailable("gcs", {
-    types: {
-      ...texts("access_token", "bucket", "credentials", "encryption_key", "impersonate_service_account"),
-      ...texts("kms_encryption_key", "prefix", "storage_custom_endpoint"),
-      impersonate_service_account_delegates: listOf(string),
-    },
-    required: ["bucket"],
-  }),
-  unavailable("kubernetes", {
-    types: {
-      ...texts("client_certificate", "client_key", "cluster_ca_certificate", "config_context"),
-      ...texts("config_context_auth_info", "config_context_cluster", "config_path", "host", "namespace", "password"),
-      ...texts("proxy_url", "secret_suffix", "token", "username"),
-      ...flags("in_cluster_config", "insecure", "load_config_file"),
-      config_paths: listOf(string),
-      labels: mapOf(string),
-    },
-    required: ["secret_suffix"],
   }),
   unavailable("oss", {
     types: {
@@ -80,12 +50,4 @@ function unavailable(name: string, { types, required, defaults = {} }: Unavailab
       ],
     }),
   };
-}
-
-function texts(...names: readonly string[]): Readonly<Record<string, Type>> {
-  return Object.fromEntries(names.map((name) => [name, string]));
-}
-
-function flags(...names: readonly string[]): Readonly<Record<string, Type>> {
-  return Object.fromEntries(names.map((name) => [name, bool]));
 }

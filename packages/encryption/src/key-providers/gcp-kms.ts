@@ -1,51 +1,56 @@
 import { randomBytes } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { isRecord } from "@landform/diagnostics";
-import { type GoogleTokenProblem, googleToken, HttpClient, tokenOfCredentials } from "@landform/http";
+import { type Authorizer, HttpClient, isSignInProblem, type SignInProblem, signInToGoogle } from "@landform/http";
 import { keyProblem } from "@landform/state/encryption";
 import type { Arguments } from "../arguments.js";
-import { callKeyService, firstNonEmpty, type KeyProviderContext } from "../key-service.js";
+import { callKeyService, firstNonEmpty, isBase64, type KeyProviderContext } from "../key-service.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const usualService = "https://cloudkms.googleapis.com";
 const scope = "https://www.googleapis.com/auth/cloudkms";
 const longestData = 64 * 1024;
 
-/** Keys that Google Cloud's Key Management Service locks and opens. */
+/** Random keys, encrypted with a key in Google Cloud KMS. */
 export const gcpKms: KeyProviderType = {
   arguments: {
     attributes: {
       credentials: "text",
       access_token: "text",
+      impersonate_service_account: "text",
+      impersonate_service_account_delegates: "texts",
       kms_encryption_key: "text",
       key_length: "number",
       additional_authenticated_data: "text",
     },
     required: ["kms_encryption_key", "key_length"],
   },
-  async create(given, surroundings) {
+  async create(given, context) {
     const keyName = given.text("kms_encryption_key");
     const keyLength = given.number("key_length");
     if (keyName === "") return keyProblem("kms_key_name must be provided");
     if (keyLength < 1) return keyProblem("key_length must be at least 1");
     if (keyLength > 1024) return keyProblem("key_length must be less than the GCP limit of 1024");
     const data = given.text("additional_authenticated_data");
+    if (!isBase64(data)) return keyProblem("additional_authenticated_data must be valid standard base64");
     if (Buffer.from(data, "base64").length > longestData)
       return keyProblem("additional_authenticated_data must be less than the GCP limit of 64 KiB");
-    const { env } = surroundings;
-    const token = await findToken(given, surroundings);
-    if (typeof token !== "string") return keyProblem(token.message);
+    const { env } = context;
+    const service = firstNonEmpty(env.GOOGLE_KMS_CUSTOM_ENDPOINT, usualService).replace(/(\/v1)?\/*$/, "");
+    if (!URL.canParse(service)) return keyProblem("GOOGLE_KMS_CUSTOM_ENDPOINT is not a URL");
+    const authorize = await signIn(given, context);
+    if (isSignInProblem(authorize)) return keyProblem(authorize.message);
     const authenticated = data === "" ? {} : { additionalAuthenticatedData: data };
     const call = async (
       verb: string,
       request: object,
       wanted: string,
     ): Promise<string | { readonly problem: string }> => {
-      const service = firstNonEmpty(env.GOOGLE_KMS_CUSTOM_ENDPOINT, usualService).replace(/\/+$/, "");
+      const authorization = await authorize();
+      if (isSignInProblem(authorization)) return { problem: authorization.message };
       const url = new URL(`${service}/v1/${keyName}:${verb}`);
-      const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+      const headers = { ...authorization.headers, "content-type": "application/json" };
       const body = JSON.stringify({ ...request, ...authenticated });
-      const answer = await callKeyService({ url, method: "POST", headers, body }, surroundings);
+      const answer = await callKeyService({ url, method: "POST", headers, body }, context);
       if (typeof answer === "string") return { problem: answer };
       const value = answer.document[wanted];
       if (answer.status < 400 && typeof value === "string") return value;
@@ -70,13 +75,18 @@ export const gcpKms: KeyProviderType = {
   },
 };
 
-/** What the arguments say counts before what the environment says. Credentials are JSON, or the name of a file of it. */
-async function findToken(given: Arguments, surroundings: KeyProviderContext): Promise<string | GoogleTokenProblem> {
-  const { env } = surroundings;
-  const token = firstNonEmpty(given.text("access_token"), env.GOOGLE_OAUTH_ACCESS_TOKEN);
-  if (token !== "") return token;
-  const http = new HttpClient(surroundings);
-  const credentials = firstNonEmpty(given.text("credentials"), env.GOOGLE_CREDENTIALS);
-  if (credentials === "") return googleToken(scope, env, http);
-  return tokenOfCredentials(await readFile(credentials, "utf8").catch(() => credentials), scope, http);
+function signIn(given: Arguments, context: KeyProviderContext): Promise<Authorizer | SignInProblem> {
+  const { env, directory } = context;
+  const settings = {
+    scope,
+    accessToken: given.text("access_token"),
+    credentials: firstNonEmpty(given.text("credentials"), env.GOOGLE_CREDENTIALS),
+    impersonate: firstNonEmpty(
+      given.text("impersonate_service_account"),
+      env.GOOGLE_BACKEND_IMPERSONATE_SERVICE_ACCOUNT,
+      env.GOOGLE_IMPERSONATE_SERVICE_ACCOUNT,
+    ),
+    delegates: given.texts("impersonate_service_account_delegates"),
+  };
+  return signInToGoogle(settings, { env, directory, http: new HttpClient(context) });
 }

@@ -1,6 +1,8 @@
 import { isRecord } from "@landform/diagnostics";
+import type { TlsSettings } from "@landform/http";
 import { type KeyProblem, keyProblem } from "@landform/state/encryption";
-import { callKeyService, firstNonEmpty, type KeyProviderContext } from "../key-service.js";
+import { callKeyService, firstNonEmpty, isBase64, type KeyProviderContext } from "../key-service.js";
+import { openbaoTls, openbaoVariable } from "./openbao-environment.js";
 import type { KeyProviderType } from "./key-provider-type.js";
 
 const keyLengths: ReadonlySet<number> = new Set([16, 32, 64]);
@@ -18,8 +20,8 @@ export const openbao: KeyProviderType = {
     },
     required: ["key_name"],
   },
-  create(given, surroundings) {
-    const { env } = surroundings;
+  async create(given, context) {
+    const { env } = context;
     const keyName = given.text("key_name");
     if (keyName === "") return keyProblem("no key name found");
     const keyLength = given.number("key_length") === 0 ? 32 : given.number("key_length");
@@ -27,14 +29,19 @@ export const openbao: KeyProviderType = {
       const problem = `data key length should one of 16, 32 or 64 bytes: got ${keyLength}`;
       return keyProblem(`invalid key provider configuration: ${problem}`);
     }
+    const tls = await openbaoTls(context);
+    if (typeof tls === "string") return keyProblem(tls);
+    const proxy = openbaoVariable(env, "PROXY_ADDR") || openbaoVariable(env, "HTTP_PROXY");
     const transit: Transit = {
-      address: firstNonEmpty(given.text("address"), env.BAO_ADDR, env.VAULT_ADDR, "https://127.0.0.1:8200"),
-      token: firstNonEmpty(given.text("token"), env.BAO_TOKEN, env.VAULT_TOKEN),
-      namespace: firstNonEmpty(env.BAO_NAMESPACE, env.VAULT_NAMESPACE),
+      tls,
+      address: firstNonEmpty(given.text("address"), openbaoVariable(env, "AGENT_ADDR"), openbaoVariable(env, "ADDR"), "https://127.0.0.1:8200"),
+      token: firstNonEmpty(given.text("token"), openbaoVariable(env, "TOKEN")),
+      namespace: openbaoVariable(env, "NAMESPACE"),
       path: firstNonEmpty(given.text("transit_engine_path"), "/transit"),
-      surroundings,
+      context: proxy === "" ? context : { ...context, env: { ...env, HTTP_PROXY: proxy, HTTPS_PROXY: proxy } },
     };
     const associatedData = given.text("associated_data");
+    if (!isBase64(associatedData)) return keyProblem("associated data is not valid base64");
     const associated = associatedData === "" ? {} : { associated_data: associatedData };
     const name = encodeURIComponent(keyName);
     return {
@@ -73,7 +80,7 @@ function undecipherable(reason: string): KeyProblem {
 }
 
 function missing(name: string): string {
-  return `failed to deserialize '${name}' (it's either OpenTofu bug or incompatible OpenBao version)`;
+  return `failed to deserialize '${name}' from the server's answer`;
 }
 
 interface Transit {
@@ -81,12 +88,13 @@ interface Transit {
   readonly token: string;
   readonly namespace: string;
   readonly path: string;
-  readonly surroundings: KeyProviderContext;
+  readonly tls: TlsSettings;
+  readonly context: KeyProviderContext;
 }
 
 /** `data` of the answer; a text says why there is none. */
 async function write(
-  { address, token, namespace, path, surroundings }: Transit,
+  { address, token, namespace, path, tls, context }: Transit,
   endpoint: string,
   request: Readonly<Record<string, unknown>>,
   purpose: string,
@@ -102,7 +110,7 @@ async function write(
     ...(token !== "" && { "x-vault-token": token }),
     ...(namespace !== "" && { "x-vault-namespace": namespace }),
   };
-  const answer = await callKeyService({ url, method: "PUT", headers, body: JSON.stringify(request) }, surroundings);
+  const answer = await callKeyService({ url, method: "PUT", headers, tls, body: JSON.stringify(request) }, context);
   if (typeof answer === "string") return `${failed}: ${answer}`;
   const { data, errors } = answer.document;
   if (answer.status < 400) return isRecord(data) ? data : {};

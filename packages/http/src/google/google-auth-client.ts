@@ -1,5 +1,5 @@
 import { isRecord, messageOf } from "@landform/diagnostics";
-import { type AuthClient, type AuthClientOptions, GoogleAuth, Impersonated, OAuth2Client } from "google-auth-library";
+import { type AuthClient, type OAuth2ClientOptions, GoogleAuth, Impersonated, OAuth2Client } from "google-auth-library";
 import {
   type Authorizer,
   isSignInProblem,
@@ -92,7 +92,7 @@ function impersonated(sourceClient: AuthClient, { endpoint, account, delegates, 
 }
 
 /** Send the library's requests through our client. The library ignores a key's `token_uri`, which Go's honours. */
-function transportOptions({ http }: SignInContext, tokenUrl = ""): AuthClientOptions {
+function transportOptions({ http }: SignInContext, tokenUrl = ""): OAuth2ClientOptions {
   const fetchImplementation: typeof fetch = async (input, init) => {
     const request = new Request(input, init);
     const answer = await sendSignInRequest(http, {

@@ -1,0 +1,130 @@
+import { createHash } from "node:crypto";
+import type { Log } from "@landform/diagnostics";
+import { textsOf } from "@landform/http";
+import type { StoreResult } from "@landform/state";
+import { type RestAnswer, RestClient, type Send } from "../object-storage/rest-client.js";
+import {
+  absent,
+  allPages,
+  type Failure,
+  mapResult,
+  type StoredSnapshot,
+  withoutValue,
+} from "../object-storage/storage.js";
+
+/** By lower-case name. */
+export type BlobHeaders = Readonly<Record<string, string>>;
+
+export interface ContainerAddress {
+  readonly url: string;
+  readonly send: Send;
+  /** The headers of a customer-provided key or an encryption scope. */
+  readonly encryption: BlobHeaders;
+  readonly timeoutMs?: number;
+}
+
+export interface BlobProperties {
+  /** `absent` if there is no blob. */
+  readonly etag: string;
+  readonly isLeased: boolean;
+  /** The `x-ms-meta-` headers. */
+  readonly metadata: BlobHeaders;
+}
+
+/** The statuses of a condition or a lease that is in the way. */
+export const conflictStatuses = [409, 412];
+
+/** The blobs of one container. A blob's version is its ETag. */
+export class BlobContainer {
+  readonly #url: string;
+  readonly #client: RestClient;
+  readonly #writeKey: BlobHeaders;
+  readonly #readKey: BlobHeaders;
+
+  constructor({ url, send, encryption, timeoutMs }: ContainerAddress, log: Log) {
+    const { "x-ms-encryption-scope": _, ...readKey } = encryption;
+    this.#url = url;
+    this.#writeKey = encryption;
+    this.#readKey = readKey;
+    const sendDated: Send = (request) => {
+      const common = { "x-ms-version": "2023-11-03", "x-ms-date": new Date().toUTCString() };
+      return send({ ...request, headers: { ...request.headers, ...common } });
+    };
+    const lacksContainer = ({ headers }: RestAnswer) => headers.get("x-ms-error-code") === "ContainerNotFound";
+    this.#client = new RestClient({ send: sendDated, explain, lacksContainer, ...(timeoutMs && { timeoutMs }) }, log);
+  }
+
+  location(name: string): string {
+    return `${this.#url}/${name}`;
+  }
+
+  async get(name: string): Promise<StoreResult<StoredSnapshot>> {
+    const result = await this.#client.call({ url: this.#blobUrl(name), headers: this.#readKey }, [404]);
+    return mapResult(result, (answer) => ({
+      data: answer.status === 404 ? undefined : answer.body,
+      version: etagOf(answer),
+    }));
+  }
+
+  async properties(name: string): Promise<StoreResult<BlobProperties>> {
+    const result = await this.#client.call({ url: this.#blobUrl(name), method: "HEAD", headers: this.#readKey }, [404]);
+    return mapResult(result, (answer) => ({
+      etag: etagOf(answer),
+      isLeased: answer.headers.get("x-ms-lease-status") === "locked",
+      metadata: Object.fromEntries([...answer.headers].filter(([header]) => header.startsWith("x-ms-meta-"))),
+    }));
+  }
+
+  put(name: string, body: Uint8Array, given: BlobHeaders, expected?: readonly number[]) {
+    const headers = {
+      "content-type": "application/octet-stream",
+      "content-md5": createHash("md5").update(body).digest("base64"),
+      "x-ms-blob-type": "BlockBlob",
+      ...this.#writeKey,
+      ...given,
+    };
+    return this.#client.call({ url: this.#blobUrl(name), method: "PUT", headers, body }, expected);
+  }
+
+  /** Change a blob other than by writing its content. A missing blob and `conflictStatuses` are answers. */
+  change(name: string, operation: "lease" | "metadata" | "snapshot", given: BlobHeaders) {
+    const headers = { ...(operation !== "lease" && this.#writeKey), ...given };
+    const url = this.#blobUrl(name, `?comp=${operation}`);
+    return this.#client.call({ url, method: "PUT", headers }, [404, ...conflictStatuses]);
+  }
+
+  async delete(name: string, headers: BlobHeaders): Promise<StoreResult<void>> {
+    return withoutValue(await this.#client.call({ url: this.#blobUrl(name), method: "DELETE", headers }, [404]));
+  }
+
+  /** What follows `prefix` in the names of blobs, where that has no slash. */
+  list(prefix: string): Promise<StoreResult<readonly string[]>> {
+    return allPages(async (marker) => {
+      const page = marker && `&marker=${encodeURIComponent(marker)}`;
+      const url = new URL(`${this.#url}?restype=container&comp=list&prefix=${encodeURIComponent(prefix)}${page}`);
+      return mapResult(await this.#client.call({ url }), ({ body }) => {
+        const names = textsOf("Name", body.toString()).map((name) => name.slice(prefix.length));
+        const [next = ""] = textsOf("NextMarker", body.toString());
+        return { items: names.filter((name) => /^[^/]+$/.test(name)), next };
+      });
+    });
+  }
+
+  failure(name: string, answer: RestAnswer): Failure {
+    return this.#client.failure(answer, this.location(name));
+  }
+
+  #blobUrl(name: string, query = ""): URL {
+    return new URL(`${this.#url}/${encodeURIComponent(name)}${query}`);
+  }
+}
+
+export function etagOf({ status, headers }: RestAnswer): string {
+  return status === 404 ? absent : (headers.get("etag") ?? absent);
+}
+
+/** The rest of the message is a request ID and a time. The details are left out because they quote signed headers. */
+function explain({ headers, body }: RestAnswer): string {
+  const [message = ""] = textsOf("Message", body.toString());
+  return [headers.get("x-ms-error-code"), message.split("\n")[0]].filter(Boolean).join(": ");
+}

@@ -1,0 +1,22 @@
+import { listOf, string } from "@landform/cty";
+import type { Dialect } from "@landform/dialect";
+import { texts } from "../arguments/argument-types.js";
+import { checkRequired } from "../arguments/check-required.js";
+import { readArguments } from "../arguments/read-arguments.js";
+import { optionalAttributes } from "../arguments/schema.js";
+import type { BackendType } from "../backend.js";
+
+/** `backend "gcs"`: states in a Google Cloud Storage bucket. */
+export function gcsBackendType(dialect: Dialect["name"]): BackendType {
+  return {
+    name: "gcs",
+    schema: optionalAttributes({
+      ...texts("access_token", "bucket", "credentials", "encryption_key", "impersonate_service_account"),
+      ...texts("kms_encryption_key", "prefix", "storage_custom_endpoint"),
+      ...(dialect === "tofu" && texts("universe_domain")),
+      impersonate_service_account_delegates: listOf(string),
+    }),
+    check: (config, { env }) => checkRequired(readArguments(config, {}, env), ["bucket"]),
+    create: async (config, context) => (await import("./gcs-backend.js")).createGcsBackend(config, context),
+  };
+}

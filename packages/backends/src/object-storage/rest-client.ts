@@ -1,0 +1,106 @@
+import { setTimeout } from "node:timers/promises";
+import type { Log } from "@landform/diagnostics";
+import {
+  type Authorizer,
+  type HttpAnswer,
+  type HttpClient,
+  type HttpProblem,
+  type HttpRequest,
+  isHttpProblem,
+  isSignInProblem,
+  readBytes,
+  type SignInProblem,
+} from "@landform/http";
+import type { StoreResult } from "@landform/state";
+import { done, type Failure, failed } from "./storage.js";
+
+/** Add credentials to a request and make one attempt. */
+export type Send = (request: HttpRequest) => Promise<HttpAnswer | HttpProblem | SignInProblem>;
+
+export interface RestService {
+  readonly send: Send;
+  /** The service's own words for an error status. */
+  explain(answer: RestAnswer): string;
+  /** Whether a 404 is about the whole bucket or container, which is never an expected answer. */
+  lacksContainer?(answer: RestAnswer): boolean;
+  /** For one attempt. */
+  readonly timeoutMs?: number;
+}
+
+export interface RestAnswer {
+  readonly status: number;
+  readonly headers: ReadonlyMap<string, string>;
+  readonly body: Buffer;
+  /** An earlier attempt of this request may have taken effect. */
+  readonly wasRepeated: boolean;
+}
+
+const usualTimeoutMs = 60_000;
+const retryDelaysMs = [250, 500, 1000, 2000, 4000];
+const largestAnswerBytes = 2 ** 31;
+
+/** Requests to a storage service, with a time limit and retries after network failures, throttling and server errors. */
+export class RestClient {
+  readonly #service: RestService;
+  readonly #log: Log;
+
+  constructor(service: RestService, log: Log) {
+    this.#service = service;
+    this.#log = log;
+  }
+
+  /** The answer if its status is 2xx or one of `expected`. No retry starts later than one timeout after the first attempt. */
+  async call(request: HttpRequest, expected: readonly number[] = []): Promise<StoreResult<RestAnswer>> {
+    const { timeoutMs = usualTimeoutMs } = this.#service;
+    const end = Date.now() + timeoutMs;
+    for (let retries = 0; ; retries++) {
+      const outcome = await this.#attempt({ ...request, timeoutMs, redirects: 0 }, retries > 0);
+      const delayMs = retryDelaysMs[retries];
+      if (delayMs === undefined || Date.now() > end || !isTemporary(outcome))
+        return "kind" in outcome ? unanswered(outcome, request) : this.#judge(outcome, request, expected);
+      this.#log.debug?.(`retrying ${describe(request)}`);
+      await setTimeout(delayMs * (0.75 + Math.random() / 2));
+    }
+  }
+
+  /** The failure that an error status stands for. */
+  failure(answer: RestAnswer, subject: string): Failure {
+    const message = `${subject}: ${answer.status} ${this.#service.explain(answer)}`.trimEnd();
+    return { kind: answer.status === 401 || answer.status === 403 ? "denied" : "failed", message };
+  }
+
+  async #attempt(request: HttpRequest, wasRepeated: boolean): Promise<RestAnswer | HttpProblem | SignInProblem> {
+    const answer = await this.#service.send(request);
+    if (answer.kind !== "answer") return answer;
+    const body = await readBytes(answer, largestAnswerBytes);
+    return isHttpProblem(body) ? body : { status: answer.status, headers: answer.headers, body, wasRepeated };
+  }
+
+  #judge(answer: RestAnswer, request: HttpRequest, expected: readonly number[]): StoreResult<RestAnswer> {
+    const isExpected = expected.includes(answer.status) && this.#service.lacksContainer?.(answer) !== true;
+    return answer.status < 300 || isExpected ? done(answer) : this.failure(answer, describe(request));
+  }
+}
+
+export function sendAuthorized(http: HttpClient, authorize: Authorizer): Send {
+  return async (request) => {
+    const authorization = await authorize();
+    if (isSignInProblem(authorization)) return authorization;
+    return http.send({ ...request, headers: { ...request.headers, ...authorization.headers } });
+  };
+}
+
+function isTemporary(outcome: RestAnswer | HttpProblem | SignInProblem): boolean {
+  if ("kind" in outcome) return isHttpProblem(outcome) && outcome.isTemporary;
+  return [408, 429, 500, 502, 503, 504].includes(outcome.status);
+}
+
+/** The quoted URL loses its query, which may hold a signature. */
+function unanswered({ message }: HttpProblem | SignInProblem, { url }: HttpRequest): Failure {
+  const start = message.indexOf(`${url.pathname}?`);
+  return failed(start < 0 ? message : message.slice(0, start) + message.slice(start).replace(/\?[^"\s]*/, ""));
+}
+
+function describe({ method = "GET", url }: HttpRequest): string {
+  return `${method} ${url.origin}${url.pathname}`;
+}

@@ -1,0 +1,100 @@
+import type { ChildProcess } from "node:child_process";
+import { expect, it, onTestFinished } from "vitest";
+import type { BackendServer } from "./loopback-service.js";
+import { haveTerraform, haveTofu, type Sandbox, sandbox } from "./sandbox.js";
+import { openBackendIn } from "./store-contract.js";
+
+const resources = `variable "v" { default = "none" }
+resource "terraform_data" "a" { input = var.v }
+output "v" { value = terraform_data.a.output }
+`;
+
+/** Runs landform, or `program`, in one directory. */
+export function toolIn(here: Sandbox, env: Readonly<Record<string, string>>, program?: string) {
+  const options = { env: { ...env, TF_CLI_ARGS: "" }, ...(program && { program }) };
+  const run = async (...argv: string[]) => {
+    const { code, stdout, stderr } = await here.run(argv, options);
+    return { code, stdout, text: `${stdout}${stderr}`.replaceAll(/\u001b\[\d+m|│/g, "").replaceAll(/\s+/g, " ") };
+  };
+  return {
+    run,
+    /** The output of a command that must succeed. */
+    async ok(...argv: string[]) {
+      const { code, stdout, text } = await run(...argv);
+      expect(code, text).toBe(0);
+      return stdout;
+    },
+    /** Start an apply, and kill it while it holds the lock and waits for approval. */
+    async dieWithLock() {
+      const onStart = (child: ChildProcess) => {
+        onTestFinished(() => void child.kill("SIGKILL"));
+        child.stdout?.on("data", (chunk) => String(chunk).includes("Enter a value") && child.kill("SIGKILL"));
+      };
+      const { stdout, stderr } = await here.run(["apply", "-var=v=never"], { ...options, endInput: false, onStart });
+      expect(stdout, stderr).toContain("Enter a value");
+    },
+  };
+}
+
+/** Test that landform shares the states of the backend `type` with Terraform and OpenTofu. */
+export function testSharedState(type: string, server: () => BackendServer): void {
+  for (const [program, isInstalled] of [
+    ["terraform", haveTerraform],
+    ["tofu", haveTofu],
+  ] as const) {
+    it.skipIf(!isInstalled)(`takes turns with ${program}, and each excludes the other (needs ${program})`, async () => {
+      const { env } = server();
+      const files = { "main.tf": server().block(`with-${program}`) + resources };
+      const here = sandbox(files);
+      // Terraform shares the directory, so the record of the backend's arguments must suit it too.
+      const [ours, theirs] = [toolIn(here, env), toolIn(program === "tofu" ? sandbox(files) : here, env, program)];
+      await ours.ok("init");
+      if (program === "tofu") await theirs.ok("init");
+      await ours.ok("apply", "-auto-approve", "-var=v=one");
+      expect(await theirs.ok("apply", "-auto-approve", "-var=v=two", "-no-color")).toMatch(/"one" -> "two"/);
+      expect(await ours.ok("output", "-raw", "v")).toBe("two");
+
+      for (const [holder, other] of [
+        [ours, theirs],
+        [theirs, ours],
+      ] as const) {
+        await holder.dieWithLock();
+        const { text } = await other.run("plan");
+        expect(text).toMatch(/Error acquiring the state lock.*Operation: OperationTypeApply/);
+        const [, id = ""] = / ID: (\S+) Path/.exec(text) ?? [];
+        expect((await other.run("force-unlock", "-force", "1")).code).toBe(1);
+        await other.ok("force-unlock", "-force", id);
+      }
+
+      await theirs.ok("workspace", "new", "first");
+      await ours.ok("workspace", "new", "second");
+      await ours.ok("apply", "-auto-approve");
+      const { value: store } = await (await openBackendIn(here, env)).open("second");
+      expect(await store?.sideObjects?.put("a", Buffer.from("{}"))).toEqual({ kind: "done" });
+      await theirs.ok("workspace", "select", "second");
+      expect(await theirs.ok("output", "-raw", "v")).toBe("none");
+      await ours.ok("workspace", "delete", "first");
+      expect(await theirs.ok("workspace", "list")).toBe("  default\n* second\n\n");
+    });
+  }
+
+  it("migrates local states, and serves them to terraform_remote_state", async () => {
+    const { env } = server();
+    const here = sandbox({ "main.tf": resources });
+    const ours = toolIn(here, env);
+    await ours.ok("workspace", "new", "prod");
+    await ours.ok("apply", "-auto-approve", "-var=v=local");
+    here.write({ "backend.tf": server().block("migrated") });
+    await ours.ok("init", "-force-copy");
+    const reader = sandbox({
+      "main.tf": `data "terraform_remote_state" "r" {
+  backend   = "${type}"
+  workspace = "prod"
+  config    = ${JSON.stringify(server().settings("migrated"))}
+}
+output "v" { value = data.terraform_remote_state.r.outputs.v }
+`,
+    });
+    expect(await toolIn(reader, env).ok("apply", "-auto-approve", "-no-color")).toContain('v = "local"');
+  });
+}
