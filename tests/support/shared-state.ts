@@ -1,5 +1,9 @@
 import type { ChildProcess } from "node:child_process";
-import { expect, it, onTestFinished } from "vitest";
+import { stripVTControlCharacters } from "node:util";
+import { newLockInfo } from "@landform/backends";
+import { discardBody, HttpClient } from "@landform/http";
+import { dialects } from "landform";
+import { assert, expect, it, onTestFinished, vi } from "vitest";
 import type { BackendServer } from "./loopback-service.js";
 import { haveTerraform, haveTofu, type Sandbox, sandbox } from "./sandbox.js";
 import { openBackendIn } from "./store-contract.js";
@@ -9,12 +13,25 @@ resource "terraform_data" "a" { input = var.v }
 output "v" { value = terraform_data.a.output }
 `;
 
-/** Runs landform, or `program`, in one directory. */
-export function toolIn(here: Sandbox, env: Readonly<Record<string, string>>, program?: string) {
-  const options = { env: { ...env, TF_CLI_ARGS: "" }, ...(program && { program }) };
+type Dialect = "terraform" | "tofu";
+
+/** Runs landform in `dialect`, or `program`, in one directory. */
+export function toolIn(
+  here: Sandbox,
+  env: Readonly<Record<string, string>>,
+  program?: string,
+  dialect: Dialect = "terraform",
+) {
+  const options = { env, ...(program ? { program } : { dialect }) };
   const run = async (...argv: string[]) => {
     const { code, stdout, stderr } = await here.run(argv, options);
-    return { code, stdout, text: `${stdout}${stderr}`.replaceAll(/\u001b\[\d+m|│/g, "").replaceAll(/\s+/g, " ") };
+    return {
+      code,
+      stdout,
+      text: stripVTControlCharacters(stdout + stderr)
+        .replaceAll("│", "")
+        .replaceAll(/\s+/g, " "),
+    };
   };
   return {
     run,
@@ -47,7 +64,10 @@ export function testSharedState(type: string, server: () => BackendServer): void
       const files = { "main.tf": server().block(`with-${program}`) + resources };
       const here = sandbox(files);
       // Terraform shares the directory, so the record of the backend's arguments must suit it too.
-      const [ours, theirs] = [toolIn(here, env), toolIn(program === "tofu" ? sandbox(files) : here, env, program)];
+      const [ours, theirs] = [
+        toolIn(here, env, undefined, program),
+        toolIn(program === "tofu" ? sandbox(files) : here, env, program),
+      ];
       await ours.ok("init");
       if (program === "tofu") await theirs.ok("init");
       await ours.ok("apply", "-auto-approve", "-var=v=one");
@@ -62,14 +82,14 @@ export function testSharedState(type: string, server: () => BackendServer): void
         const { text } = await other.run("plan");
         expect(text).toMatch(/Error acquiring the state lock.*Operation: OperationTypeApply/);
         const [, id = ""] = / ID: (\S+) Path/.exec(text) ?? [];
-        expect((await other.run("force-unlock", "-force", "1")).code).toBe(1);
+        expect((await ours.run("force-unlock", "-force", "1")).code).toBe(1);
         await other.ok("force-unlock", "-force", id);
       }
 
       await theirs.ok("workspace", "new", "first");
       await ours.ok("workspace", "new", "second");
       await ours.ok("apply", "-auto-approve");
-      const { value: store } = await (await openBackendIn(here, env)).open("second");
+      const { value: store } = await (await openBackendIn(sandbox(files), env)).open("second");
       expect(await store?.sideObjects?.put("a", Buffer.from("{}"))).toEqual({ kind: "done" });
       await theirs.ok("workspace", "select", "second");
       expect(await theirs.ok("output", "-raw", "v")).toBe("none");
@@ -77,6 +97,24 @@ export function testSharedState(type: string, server: () => BackendServer): void
       expect(await theirs.ok("workspace", "list")).toBe("  default\n* second\n\n");
     });
   }
+
+  it("recognises its own lock, write and unlock when the answers are lost", async () => {
+    const { env } = server();
+    const { value: store } = await (await openBackendIn(sandbox({ "main.tf": server().block("lost") }), env)).open(
+      "default",
+    );
+    assert(store?.locking);
+    const lost = loseFirstAnswers();
+    const attempt = await store.locking.tryLock(newLockInfo("test", dialects.terraform));
+    assert(attempt.kind === "locked", JSON.stringify(attempt));
+    await store.read();
+    expect([await store.write(Buffer.from("one")), await store.write(Buffer.from("two"))]).toEqual([[], []]);
+    expect(await store.locking.holder?.()).toMatchObject({ value: { id: attempt.id } });
+    expect(await store.locking.unlock(attempt.id)).toEqual({ kind: "unlocked" });
+    expect(await store.locking.holder?.()).toEqual({ kind: "done" });
+    expect(String((await store.read()).value)).toBe("two");
+    expect(lost.size).toBeGreaterThanOrEqual(4);
+  });
 
   it("migrates local states, and serves them to terraform_remote_state", async () => {
     const { env } = server();
@@ -97,4 +135,21 @@ output "v" { value = data.terraform_remote_state.r.outputs.v }
     });
     expect(await toolIn(reader, env).ok("apply", "-auto-approve", "-no-color")).toContain('v = "local"');
   });
+}
+
+/** Until the test ends, the server carries out each change, but its first successful answer does not arrive. */
+export function loseFirstAnswers(): ReadonlySet<string> {
+  const lost = new Set<string>();
+  const send: HttpClient["send"] = Reflect.get(HttpClient.prototype, "send");
+  const spy = vi.spyOn(HttpClient.prototype, "send").mockImplementation(async function (this: HttpClient, request) {
+    const answer = await send.call(this, request);
+    const { method = "GET", url, body = "", headers } = request;
+    const key = [method, url.href, headers?.["x-ms-lease-action"], Buffer.from(body).toString("base64")].join(" ");
+    if (answer.kind !== "answer" || answer.status >= 300 || /GET|HEAD/.test(method) || lost.has(key)) return answer;
+    lost.add(key);
+    discardBody(answer);
+    return { kind: "httpProblem", message: "EOF", attempts: 1, isTemporary: true };
+  });
+  onTestFinished(() => spy.mockRestore());
+  return lost;
 }

@@ -1,11 +1,11 @@
 import type { Dialect } from "@landform/dialect";
 import { azurermBackendType } from "./azurerm/azurerm-backend-type.js";
-import { gcsBackendType } from "./gcs/gcs-backend-type.js";
-import { kubernetesBackendType } from "./kubernetes/kubernetes-backend-type.js";
 import type { BackendType } from "./backend.js";
 import { consulBackendType } from "./consul/consul-backend-type.js";
+import { gcsBackendType } from "./gcs/gcs-backend-type.js";
 import { httpBackendType } from "./http/http-backend-type.js";
 import { inmemBackendType } from "./inmem/inmem-backend-type.js";
+import { kubernetesBackendType } from "./kubernetes/kubernetes-backend-type.js";
 import { localBackendType } from "./local/local-backend.js";
 import { pgBackendType } from "./pg/pg-backend-type.js";
 import { s3BackendType } from "./s3/s3-backend-type.js";

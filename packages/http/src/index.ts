@@ -13,6 +13,10 @@ export {
 } from "./aws/aws-settings.js";
 export { type AwsCredentials, escapePath, signedHeaders } from "./aws/aws-signature.js";
 export { openAwsSession } from "./aws/open-aws-session.js";
+export { type AzureCloud, findAzureCloud } from "./azure/azure-cloud.js";
+export { type AzureSettings, azureSettings } from "./azure/azure-settings.js";
+export { signInToAzure } from "./azure/azure-sign-in.js";
+export { signInToGoogle } from "./google/google-sign-in.js";
 export { type GoogleTokenProblem, googleToken, tokenOfCredentials } from "./google/google-token.js";
 export {
   discardBody,
@@ -25,12 +29,15 @@ export {
 export { type HttpProblem, isHttpProblem, withoutPassword } from "./http-problem.js";
 export { type LiteralUrl, parseLiteralUrl, resolveLiteralUrl } from "./literal-url.js";
 export { proxyFor } from "./proxy-for.js";
+export { contentOrFile, credentialPath, readCredentialFile } from "./sign-in/credential-files.js";
+export {
+  type Authorizer,
+  isSignInProblem,
+  type SignInContext,
+  type SignInProblem,
+  signInProblem,
+  untilExpiry,
+} from "./sign-in/sign-in.js";
+export { fetchDocument, textAt } from "./sign-in/sign-in-request.js";
 export { trustedCertificates } from "./trusted-certificates.js";
 export { textsOf, withoutEntities } from "./xml-texts.js";
-export { type AzureCloud, findAzureCloud } from "./azure/azure-cloud.js";
-export { type AzureSettings, azureSettings } from "./azure/azure-settings.js";
-export { signInToAzure } from "./azure/azure-sign-in.js";
-export { signInToGoogle } from "./google/google-sign-in.js";
-export { contentOrFile, credentialPath, readCredentialFile } from "./sign-in/credential-files.js";
-export { type Authorizer, isSignInProblem, type SignInContext, type SignInProblem, signInProblem, untilExpiry } from "./sign-in/sign-in.js";
-export { fetchDocument, textAt } from "./sign-in/sign-in-request.js";

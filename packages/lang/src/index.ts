@@ -8,6 +8,7 @@ export { expressionsInBody, type NestedExpression } from "./expressions-in-body.
 export type { CryptoAccess, HashAlgorithm, RsaProblem } from "./functions/crypto-access.js";
 export { parseDuration } from "./functions/duration.js";
 export type { CharsetAccess } from "./functions/encoding/charsets/charset-access.js";
+export { readYaml } from "./functions/encoding/yaml/read-yaml.js";
 export type { DirectoryEntry, FileAccess, FileKind, FileProblem } from "./functions/file-access.js";
 export type { FunctionOptions } from "./functions/function-context.js";
 export { functionTable } from "./functions/function-table.js";
@@ -15,4 +16,3 @@ export { typeCapsule } from "./functions/lazy.js";
 export { type FunctionSignature, functionSignatures, type ParameterSignature } from "./functions/signatures.js";
 export { terraformProviderFunctions } from "./functions/tfvars.js";
 export { referencesIn, referencesInBody } from "./references.js";
-export { readYaml } from "./functions/encoding/yaml/read-yaml.js";

@@ -18,7 +18,10 @@ export function azurermBackendType(dialect: Dialect["name"]): BackendType {
       ...texts("oidc_request_token", "oidc_request_url", "oidc_token", "oidc_token_file_path"),
       ...flags("snapshot", "use_aks_workload_identity", "use_azuread_auth", "use_cli", "use_msi", "use_oidc"),
       ...(dialect === "tofu"
-        ? { ...texts("ado_service_connection_id", "customer_provided_key", "encryption_scope"), timeout_seconds: number }
+        ? {
+            ...texts("ado_service_connection_id", "customer_provided_key", "encryption_scope"),
+            timeout_seconds: number,
+          }
         : { ...texts("ado_pipeline_service_connection_id"), ...flags("lookup_blob_endpoint") }),
     }),
     check(config, { env }) {

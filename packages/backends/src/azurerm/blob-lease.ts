@@ -10,7 +10,13 @@ import {
 } from "@landform/state";
 import type { RestAnswer } from "../object-storage/rest-client.js";
 import { absent, done, failed, heldBy, locked, notHeld, settleLock } from "../object-storage/storage.js";
-import { type BlobContainer, type BlobHeaders, type BlobProperties, conflictStatuses, etagOf } from "./blob-container.js";
+import {
+  type BlobContainer,
+  type BlobHeaders,
+  type BlobProperties,
+  conflictStatuses,
+  etagOf,
+} from "./blob-container.js";
 
 const infoHeader = "x-ms-meta-terraformlockid";
 
@@ -101,7 +107,9 @@ export class BlobLease implements StateLocking {
 
   /** The same statuses also report an immutability policy, an archived blob or a wrong encryption key. */
   #unlessRace(answer: RestAnswer): LockAttempt | undefined {
-    const isRace = /^(Lease|ConditionNotMet|BlobAlreadyExists|BlobNotFound)/.test(answer.headers.get("x-ms-error-code") ?? "");
+    const isRace = /^(Lease|ConditionNotMet|BlobAlreadyExists|BlobNotFound)/.test(
+      answer.headers.get("x-ms-error-code") ?? "",
+    );
     return isRace ? undefined : failed(this.#container.failure(this.#name, answer).message);
   }
 

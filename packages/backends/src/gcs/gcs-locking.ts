@@ -35,7 +35,12 @@ export function gcsLocking(bucket: GcsBucket, name: string): StateLocking {
     holder,
     tryLock: (info) =>
       settleLock(location, async () => {
-        const created = await bucket.put(name, Buffer.from(formatLockInfoJson({ ...info, path: location })), {}, absent);
+        const created = await bucket.put(
+          name,
+          Buffer.from(formatLockInfoJson({ ...info, path: location })),
+          {},
+          absent,
+        );
         if (created.kind === "done") return locked(created.value);
         if (created.kind !== "refused") return failed(created.message);
         const found = await read();

@@ -106,7 +106,9 @@ function kubeconfigFiles(config: Value, { text }: Arguments, context: BackendCon
 async function inCluster(folder: string, context: BackendContext): Promise<ClusterAccess | SignInProblem> {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = context.env;
   if (!host || !port)
-    return signInProblem("in_cluster_config works only in a pod: KUBERNETES_SERVICE_HOST or KUBERNETES_SERVICE_PORT is not set.");
+    return signInProblem(
+      "in_cluster_config works only in a pod: KUBERNETES_SERVICE_HOST or KUBERNETES_SERVICE_PORT is not set.",
+    );
   const ca = await readCredentialFile(path.join(folder, "ca.crt"), "the pod's service account", context);
   if (isSignInProblem(ca)) return ca;
   const server = `https://${host.includes(":") ? `[${host}]` : host}:${port}`;

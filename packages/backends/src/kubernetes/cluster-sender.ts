@@ -27,7 +27,10 @@ export function clusterSender(access: ClusterAccess, context: BackendContext): S
     const current = await identity();
     if (isSignInProblem(current)) return current;
     const { http, authorization } = current;
-    return http.send({ ...request, headers: { ...request.headers, ...access.headers, ...(authorization && { authorization }) } });
+    return http.send({
+      ...request,
+      headers: { ...request.headers, ...access.headers, ...(authorization && { authorization }) },
+    });
   };
   return async (request) => {
     const answer = await send(request);
@@ -43,15 +46,22 @@ const tokenFileLifeMs = 120_000;
 
 async function identify(access: ClusterAccess, context: BackendContext): Promise<Identity | SignInProblem> {
   const { token, tokenFile, username, password = "", exec, proxy, tls } = access;
-  const env = proxy ? { ...context.env, HTTPS_PROXY: proxy, HTTP_PROXY: proxy, NO_PROXY: "", no_proxy: "" } : context.env;
+  const env = proxy
+    ? { ...context.env, HTTPS_PROXY: proxy, HTTP_PROXY: proxy, NO_PROXY: "", no_proxy: "" }
+    : context.env;
   const client = (own: TlsSettings = {}) => new HttpClient({ dialect: context.dialect, env, tls: { ...tls, ...own } });
   if (tokenFile) {
     const file = await readCredentialFile(tokenFile, "tokenFile", context);
     if (isSignInProblem(file)) return file;
-    return { http: client(), authorization: `Bearer ${file.toString().trim()}`, expiresAt: Date.now() + tokenFileLifeMs };
+    return {
+      http: client(),
+      authorization: `Bearer ${file.toString().trim()}`,
+      expiresAt: Date.now() + tokenFileLifeMs,
+    };
   }
   if (token) return { http: client(), authorization: `Bearer ${token.trim()}` };
-  if (username) return { http: client(), authorization: `Basic ${Buffer.from(`${username}:${password}`).toString("base64")}` };
+  if (username)
+    return { http: client(), authorization: `Basic ${Buffer.from(`${username}:${password}`).toString("base64")}` };
   if (exec === undefined || tls.certificate) return { http: client(), authorization: "" };
   const credential = await runExecPlugin(exec, context);
   if (isSignInProblem(credential)) return credential;

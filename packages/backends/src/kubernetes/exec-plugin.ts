@@ -38,7 +38,8 @@ export async function runExecPlugin(
     timeoutMs,
   });
   const plugin = `the credential plugin "${command}"`;
-  if (run.kind === "notStarted") return signInProblem(`cannot run ${plugin}: ${run.message}\n${installHint ?? ""}`.trim());
+  if (run.kind === "notStarted")
+    return signInProblem(`cannot run ${plugin}: ${run.message}\n${installHint ?? ""}`.trim());
   if (run.failure !== undefined) return signInProblem(`${plugin} failed (${run.failure}): ${run.stderr.trim()}`);
   const answer = parseDocument(Buffer.from(run.stdout));
   const status = (member: string) => textAt(answer, "status", member);

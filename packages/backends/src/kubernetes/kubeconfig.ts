@@ -70,7 +70,9 @@ async function accessOf(cluster: Located, user: Located): Promise<ClusterAccess 
   const text = (...steps: readonly string[]) => textAt(user.json, ...steps);
   const token = text("token") || text("auth-provider", "config", "id-token");
   if (text("auth-provider", "name") !== "" && token === "")
-    return signInProblem(`The kubeconfig's auth-provider "${text("auth-provider", "name")}" is not supported. Use an exec plugin.`);
+    return signInProblem(
+      `The kubeconfig's auth-provider "${text("auth-provider", "name")}" is not supported. Use an exec plugin.`,
+    );
   const [group, ...moreGroups] = listAt(user.json, "as-groups").map(String);
   if (moreGroups.length > 0) return signInProblem("The kubeconfig's as-groups may name only one group.");
   const serverName = textAt(cluster.json, "tls-server-name");
@@ -108,7 +110,9 @@ function execPluginOf(user: Located, cluster: Located, ca: string | undefined): 
   const exec = memberAt(user.json, "exec");
   const command = textAt(exec, "command");
   if (command === "") return undefined;
-  const extension = listAt(cluster.json, "extensions").find((one) => textAt(one, "name") === "client.authentication.k8s.io/exec");
+  const extension = listAt(cluster.json, "extensions").find(
+    (one) => textAt(one, "name") === "client.authentication.k8s.io/exec",
+  );
   return {
     apiVersion: textAt(exec, "apiVersion"),
     command: path.basename(command) === command ? command : path.resolve(user.folder, command),

@@ -60,14 +60,19 @@ export class Collection {
 
   /** The metadata of the objects that have all these labels. */
   list(labels: Labels): Promise<StoreResult<readonly ApiObject[]>> {
-    const labelSelector = Object.entries(labels).map(([name, value]) => `${name}=${value}`).join(",");
+    const labelSelector = Object.entries(labels)
+      .map(([name, value]) => `${name}=${value}`)
+      .join(",");
     const headers = { accept: "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, application/json" };
     return allPages(async (token) => {
       const url = new URL(`${this.#url}?${new URLSearchParams({ labelSelector, ...(token && { continue: token }) })}`);
       return mapResult(await this.#client.call({ url, headers }), ({ body }) => {
         const page = parseDocument(body);
         const items = memberAt(page, "items");
-        return { items: Array.isArray(items) ? items.map(decodeObject) : [], next: textAt(page, "metadata", "continue") };
+        return {
+          items: Array.isArray(items) ? items.map(decodeObject) : [],
+          next: textAt(page, "metadata", "continue"),
+        };
       });
     });
   }
@@ -99,7 +104,8 @@ export class Collection {
     };
     const result = await this.#client.call(request, method === "POST" ? [409] : [404, 409]);
     if (result.kind !== "done") return result;
-    if (result.value.status >= 300) return { ...this.#client.failure(result.value, this.location(name)), kind: "refused" };
+    if (result.value.status >= 300)
+      return { ...this.#client.failure(result.value, this.location(name)), kind: "refused" };
     return done(textAt(parseDocument(result.value.body), "metadata", "resourceVersion"));
   }
 }

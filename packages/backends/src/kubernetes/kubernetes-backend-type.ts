@@ -27,7 +27,15 @@ export function kubernetesBackendType(dialect: Dialect["name"]): BackendType {
         labels: mapOf(string),
       }),
       blockTypes: new Map([
-        ["exec", { nesting: dialect === "tofu" ? "list" : "single", block: exec, minItems: 0, maxItems: dialect === "tofu" ? 1 : 0 }],
+        [
+          "exec",
+          {
+            nesting: dialect === "tofu" ? "list" : "single",
+            block: exec,
+            minItems: 0,
+            maxItems: dialect === "tofu" ? 1 : 0,
+          },
+        ],
       ]),
     },
     check(config, { env }) {

@@ -16,7 +16,12 @@ export async function createKubernetesBackend(config: Value, context: BackendCon
   const access = await findClusterAccess(config, context);
   if (isSignInProblem(access)) return notConfigured("kubernetes", access);
   const { text } = readArguments(config, { namespace: { env: ["KUBE_NAMESPACE"] } }, context.env);
-  const namespace = openNamespace(access.server, text("namespace") || "default", clusterSender(access, context), context.log);
+  const namespace = openNamespace(
+    access.server,
+    text("namespace") || "default",
+    clusterSender(access, context),
+    context.log,
+  );
   const storage = secretStorage(namespace, text("secret_suffix"), textMapArgument(config, "labels"));
   return { value: new StorageBackend(storage, context), diagnostics: [] };
 }

@@ -20,7 +20,9 @@ export function sideSecrets(secrets: Collection, stateName: string, purpose: str
     get: async (name) =>
       mapResult(await secrets.get(prefix + name + suffix), (secret) => secret && secretData(secret, "data")),
     list: async () =>
-      mapResult(await secrets.list(selector), (found) => found.map(({ name }) => name.slice(prefix.length, -suffix.length))),
+      mapResult(await secrets.list(selector), (found) =>
+        found.map(({ name }) => name.slice(prefix.length, -suffix.length)),
+      ),
     delete: (name) => secrets.delete(prefix + name + suffix),
   };
 }

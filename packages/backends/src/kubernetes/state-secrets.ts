@@ -12,7 +12,14 @@ import {
   type StateObject,
   type StoredSnapshot,
 } from "../object-storage/storage.js";
-import { type ApiObject, type Labels, type Namespace, newObject, secretData, withSecretData } from "./kubernetes-api.js";
+import {
+  type ApiObject,
+  type Labels,
+  type Namespace,
+  newObject,
+  secretData,
+  withSecretData,
+} from "./kubernetes-api.js";
 
 export interface StatePlace {
   readonly namespace: Namespace;
@@ -123,7 +130,9 @@ export class StateSecrets implements StateObject {
     if (secrets.kind !== "done") return secrets;
     if (staged.kind !== "done") return staged;
     const prefix = `${name}-part-`;
-    const surplus = secrets.value.filter((part) => part.name.startsWith(prefix) && Number(part.name.slice(prefix.length)) > last);
+    const surplus = secrets.value.filter(
+      (part) => part.name.startsWith(prefix) && Number(part.name.slice(prefix.length)) > last,
+    );
     const deleted = await inTurn(surplus, (part) => namespace.secrets.delete(part.name));
     return deleted.kind === "done" ? inTurn(staged.value, (part) => staging.delete(part)) : deleted;
   }

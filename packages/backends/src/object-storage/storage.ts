@@ -59,7 +59,10 @@ export function withoutValue(result: StoreResult<unknown>): StoreResult<void> {
 }
 
 /** Act on one item after another, and stop at the first failure. */
-export async function inTurn<T>(items: readonly T[], act: (item: T) => Promise<StoreResult<void>>): Promise<StoreResult<void>> {
+export async function inTurn<T>(
+  items: readonly T[],
+  act: (item: T) => Promise<StoreResult<void>>,
+): Promise<StoreResult<void>> {
   for (const item of items) {
     const result = await act(item);
     if (result.kind !== "done") return result;

@@ -51,8 +51,7 @@ export class VersionedStateStore implements StateStore {
       const current = await this.#object.read();
       if (current.kind !== "done") return [savingProblem(`${written.message}\n${current.message}`)];
       const { data, version: found } = current.value;
-      if (data !== undefined && Buffer.compare(data, snapshot) === 0)
-        return this.#confirm(snapshot, found);
+      if (data !== undefined && Buffer.compare(data, snapshot) === 0) return this.#confirm(snapshot, found);
       if (version !== undefined && !this.#own.has(data)) return [stateConflict(this.#object.location)];
       if (found === version || attempts === mostAttempts) return [savingProblem(written.message)];
       if (version !== undefined) version = found;

@@ -65,7 +65,8 @@ function checkArguments(given: Arguments): string | undefined {
   if (!/^[A-Za-z0-9-]{1,127}$/.test(given.text("vault_key_name")))
     return "vault_key_name must consist of 1 to 127 letters, digits and hyphens";
   const length = given.number("key_length");
-  if (!Number.isInteger(length) || length < 1 || length > 1024) return "key_length must be a whole number from 1 to 1024";
+  if (!Number.isInteger(length) || length < 1 || length > 1024)
+    return "key_length must be a whole number from 1 to 1024";
   if (given.flag("symmetric") && ![128, 192, 256].includes(given.number("symmetric_key_size")))
     return "symmetric_key_size must be 128, 192 or 256 when symmetric is set";
   return undefined;
@@ -107,11 +108,18 @@ function vaultKeyProvider(vaultKey: VaultKey, algorithm: string, keyLength: numb
       if (typeof answer === "string") return keyProblem(`failed to encrypt key: ${answer}`);
       const binary = members.map(([stored, name]) => [stored, recoded(textAt(answer, name), "base64") || null]);
       const [, version = ""] = /\/keys\/[^/]+\/([^/]+)$/.exec(textAt(answer, "kid")) ?? [];
-      return { kind: "newKey", key, metadata: { ...Object.fromEntries(binary), key_version: version, algo: algorithm } };
+      return {
+        kind: "newKey",
+        key,
+        metadata: { ...Object.fromEntries(binary), key_version: version, algo: algorithm },
+      };
     },
     async storedKey(metadata) {
       if (textAt(metadata, "ciphertext") === "") return undefined;
-      const binary = members.map(([stored, name]) => [name, recoded(textAt(metadata, stored), "base64url") || undefined]);
+      const binary = members.map(([stored, name]) => [
+        name,
+        recoded(textAt(metadata, stored), "base64url") || undefined,
+      ]);
       const version = textAt(metadata, "key_version");
       if (!/^[A-Za-z0-9]*$/.test(version)) return keyProblem("the stored key_version is not a version of a key");
       const request = { ...Object.fromEntries(binary), alg: textAt(metadata, "algo") || algorithm };
@@ -123,7 +131,11 @@ function vaultKeyProvider(vaultKey: VaultKey, algorithm: string, keyLength: numb
 }
 
 /** The result of a key operation. A string says why there is none. */
-async function operate({ url, authorize, context }: VaultKey, operation: string, request: object): Promise<object | string> {
+async function operate(
+  { url, authorize, context }: VaultKey,
+  operation: string,
+  request: object,
+): Promise<object | string> {
   const authorization = await authorize();
   if (isSignInProblem(authorization)) return authorization.message;
   const answer = await callKeyService(

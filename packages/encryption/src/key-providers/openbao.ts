@@ -2,8 +2,8 @@ import { isRecord } from "@landform/diagnostics";
 import type { TlsSettings } from "@landform/http";
 import { type KeyProblem, keyProblem } from "@landform/state/encryption";
 import { callKeyService, firstNonEmpty, isBase64, type KeyProviderContext } from "../key-service.js";
-import { openbaoTls, openbaoVariable } from "./openbao-environment.js";
 import type { KeyProviderType } from "./key-provider-type.js";
+import { openbaoTls, openbaoVariable } from "./openbao-environment.js";
 
 const keyLengths: ReadonlySet<number> = new Set([16, 32, 64]);
 
@@ -34,7 +34,12 @@ export const openbao: KeyProviderType = {
     const proxy = openbaoVariable(env, "PROXY_ADDR") || openbaoVariable(env, "HTTP_PROXY");
     const transit: Transit = {
       tls,
-      address: firstNonEmpty(given.text("address"), openbaoVariable(env, "AGENT_ADDR"), openbaoVariable(env, "ADDR"), "https://127.0.0.1:8200"),
+      address: firstNonEmpty(
+        given.text("address"),
+        openbaoVariable(env, "AGENT_ADDR"),
+        openbaoVariable(env, "ADDR"),
+        "https://127.0.0.1:8200",
+      ),
       token: firstNonEmpty(given.text("token"), openbaoVariable(env, "TOKEN")),
       namespace: openbaoVariable(env, "NAMESPACE"),
       path: firstNonEmpty(given.text("transit_engine_path"), "/transit"),

@@ -1,5 +1,5 @@
 import { isRecord, messageOf } from "@landform/diagnostics";
-import { type AuthClient, type OAuth2ClientOptions, GoogleAuth, Impersonated, OAuth2Client } from "google-auth-library";
+import { type AuthClient, GoogleAuth, Impersonated, OAuth2Client, type OAuth2ClientOptions } from "google-auth-library";
 import {
   type Authorizer,
   isSignInProblem,

@@ -34,7 +34,10 @@ export type GoogleSource =
  * Sign in to Google Cloud with the first of: an access token, the given credentials, the application default
  * credentials, and the machine's service account. Google's library is loaded only for credentials and impersonation.
  */
-export async function signInToGoogle(settings: GoogleSignIn, context: SignInContext): Promise<Authorizer | SignInProblem> {
+export async function signInToGoogle(
+  settings: GoogleSignIn,
+  context: SignInContext,
+): Promise<Authorizer | SignInProblem> {
   const source = await findSource(settings, context);
   if (isSignInProblem(source)) return source;
   if (source.kind === "token" && !settings.impersonate) return source.authorize;

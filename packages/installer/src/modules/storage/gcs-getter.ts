@@ -1,4 +1,12 @@
-import { type HttpAnswer, type HttpClient, isHttpProblem, isSignInProblem, readBytes, saveBody, signInToGoogle } from "@landform/http";
+import {
+  type HttpAnswer,
+  type HttpClient,
+  isHttpProblem,
+  isSignInProblem,
+  readBytes,
+  saveBody,
+  signInToGoogle,
+} from "@landform/http";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "../fetch-problem.js";
 import type { PackageGetter } from "../package-getter.js";
 import { hostOf, type PackageUrl, pathOf } from "../package-url.js";
