@@ -1,18 +1,9 @@
-import {
-  closeSync,
-  fdatasync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  writeSync,
-} from "node:fs";
+import { closeSync, fdatasync, mkdirSync, openSync, readFileSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { fileProblem } from "@landform/diagnostics";
 import type { JournalCipher } from "@landform/encryption";
 import type { JournalRecord } from "@landform/state";
+import { writeToDescriptor } from "@landform/system";
 import { JournalWriter } from "./journal-text.js";
 
 /** A journal holds what the state holds, secrets too. */
@@ -96,7 +87,7 @@ export class JournalFile {
     if (this.#isStopped || records.length === 0) return;
     try {
       this.#descriptor ??= createJournal(this.#file, this.#header, this.#writer);
-      writeWhole(this.#descriptor, records.map((each) => this.#writer.format(each)).join(""));
+      writeToDescriptor(this.#descriptor, records.map((each) => this.#writer.format(each)).join(""));
     } catch (error) {
       this.#isStopped = true;
       this.#onFailure(fileProblem(error, this.#file));
@@ -119,11 +110,6 @@ export class JournalFile {
   }
 }
 
-/** A record cut short ends what can be read of the journal, so nothing may follow it. */
-function writeWhole(descriptor: number, lines: string): void {
-  if (writeSync(descriptor, lines) < Buffer.byteLength(lines)) throw new Error("the disk is full");
-}
-
 /** The text of a journal that a killed run left; `undefined`: there is none. */
 export function readJournalFile(file: string): string | undefined {
   try {
@@ -144,7 +130,7 @@ function createJournal(file: string, records: readonly JournalRecord[], writer: 
   const staged = `${file}.new`;
   const descriptor = openSync(staged, "w", ownerOnly);
   try {
-    for (const record of records) writeWhole(descriptor, writer.format(record));
+    for (const record of records) writeToDescriptor(descriptor, writer.format(record));
     renameSync(staged, file);
     return descriptor;
   } catch (error) {
