@@ -32,7 +32,7 @@ import {
   userCacheDirectory,
 } from "@landform/installer";
 import { functionTable } from "@landform/lang";
-import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
+import { nodeCharsets, nodeCrypto, nodeFiles, savedTextAdvice } from "@landform/lang/node";
 import type { PlanBackend } from "@landform/plan";
 import type { PluginLog } from "@landform/provider-protocol";
 import { createServiceFinder } from "./backend/service-finder.js";
@@ -194,7 +194,7 @@ function once<T>(find: () => Promise<T>): () => Promise<T> {
 }
 
 /** The host facilities that built-in functions may use. */
-export const functionAccess = { files: nodeFiles, crypto: nodeCrypto, charsets: nodeCharsets };
+export const functionAccess = { files: nodeFiles, crypto: nodeCrypto, charsets: nodeCharsets, advice: savedTextAdvice };
 
 function selectedPackages(
   dataDirectory: DataDirectory,

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { decodeText } from "@landform/system";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
 import { landformVersion } from "../dialect.js";
@@ -44,5 +45,5 @@ export const version: Command = {
 async function providerSelections(): Promise<Readonly<Record<string, string>>> {
   if (!existsSync(lockFile)) return {};
   const { selectionsIn } = await import("../groups/text.js");
-  return selectionsIn(await readFile(lockFile, "utf8").catch(() => ""));
+  return selectionsIn(await readFile(lockFile).then(decodeText, () => ""));
 }

@@ -2,6 +2,7 @@ import {
   argumentError,
   asList,
   type CtyFunction,
+  checkSize,
   conversionErrorMessage,
   convert,
   dynamic,
@@ -13,6 +14,7 @@ import {
   listValue,
   type Marks,
   noMarks,
+  sizeOf,
   type Type,
   tupleOf,
   tupleValue,
@@ -45,6 +47,7 @@ export function concatFunction(dialect: Dialect): CtyFunction {
       return tupleOf(args.flatMap(elementTypes));
     },
     call(args, type) {
+      checkSize(args.reduce((size, list) => size + sizeOf(list), 0));
       const elements: Value[] = [];
       let marks: Marks = noMarks;
       for (const [index, list] of args.entries()) {

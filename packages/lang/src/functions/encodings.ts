@@ -24,7 +24,6 @@ import {
 import { quoted } from "@landform/diagnostics";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
-import { adviseOnCsv, adviseOnJson } from "./encoding/advise-on-text.js";
 import { decodeBase64, encodeBase64 } from "./encoding/base64.js";
 import { findTextEncoding } from "./encoding/charsets/find-text-encoding.js";
 import { CsvReader } from "./encoding/csv.js";
@@ -193,7 +192,6 @@ function jsonStart(type: Type): string | undefined {
 export function jsondecodeFunction(dialect: Dialect): CtyFunction {
   return defineFunction({
     description: "Reads JSON.",
-    advise: adviseOnJson,
     parameters: [{ ...anyString, description: "A JSON document." }],
     mayBeNull: true,
     returns(args) {
@@ -224,7 +222,6 @@ function typeOfJsonStart(prefix: string): ReturnType<CtyFunction["returnType"]> 
 export const csvdecode = defineFunction({
   description: "Reads comma-separated values. The first line names the attributes of the objects in the result.",
   parameters: [{ ...anyString, description: "CSV text (RFC 4180)." }],
-  advise: adviseOnCsv,
   returns: dynamic,
   call(args) {
     const reader = new CsvReader(asString(argument(args, 0)));

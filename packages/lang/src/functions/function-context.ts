@@ -1,3 +1,4 @@
+import type { CtyFunction } from "@landform/cty";
 import type { Dialect, FunctionTable } from "@landform/hcl";
 import type { CryptoAccess } from "./crypto-access.js";
 import type { CharsetAccess } from "./encoding/charsets/charset-access.js";
@@ -13,6 +14,8 @@ export interface FunctionOptions {
   readonly crypto?: CryptoAccess;
   /** Without it, charsets are those of the platform's `TextDecoder`. `nodeCharsets` has what is missing in Node's. */
   readonly charsets?: CharsetAccess;
+  /** Warnings about arguments, by function name. `savedTextAdvice` has those for text that comes from files. */
+  readonly advice?: ReadonlyMap<string, NonNullable<CtyFunction["advise"]>>;
   /** The clock, in milliseconds since 1970. */
   readonly now?: () => number;
   /** The time of the plan, in the same unit. Without it (in validation) the plan's time is unknown. */

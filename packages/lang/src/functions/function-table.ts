@@ -33,7 +33,9 @@ export function functionTable(options: FunctionOptions): FunctionTable {
       if (known !== undefined) return known;
       const entry = entries.get(baseName);
       if (entry === undefined) return undefined;
-      const fn = typeof entry === "function" ? entry(context) : entry;
+      const plain = typeof entry === "function" ? entry(context) : entry;
+      const advise = options.advice?.get(baseName);
+      const fn = advise === undefined ? plain : { ...plain, advise };
       made.set(baseName, fn);
       return fn;
     },

@@ -2,12 +2,13 @@ import { stringValue } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { evaluate, parseExpression } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
+import { savedTextAdvice } from "./encoding/advise-on-text.js";
 import { functionTable } from "./function-table.js";
 import { inWords } from "./testing.js";
 
 function run(source, { text = "", dialect = "tofu" } = {}) {
   const diags = new DiagnosticList();
-  const functions = functionTable({ dialect, baseDirectory: "." });
+  const functions = functionTable({ dialect, baseDirectory: ".", advice: savedTextAdvice });
   const scope = { dialect, functions, variables: new Map([["text", stringValue(text)]]) };
   const value = evaluate(parseExpression(source, "test.tf").value, scope, diags);
   return { value, messages: diags.items.map(({ severity, detail, note }) => `${severity}: ${note ?? detail}`) };
@@ -17,6 +18,8 @@ describe("decoding text as people save it", () => {
   it.each([
     { source: "csvdecode(text)", text: "\ufeffa,b\r\n1,2\r\n", want: /^warning: .*byte order mark/ },
     { source: "csvdecode(text)", text: "a,b\r1,2\r", want: /^warning: .*carriage return/ },
+    { source: "csvdecode(text)", text: "Title,\na,b\n", want: /^warning: .*without a name/ },
+    { source: "csvdecode(text)", text: "a, b\n1, 2\n", want: /^warning: .*spaces/ },
     { source: "csvdecode(text)", text: "a;b\n1;2\n", want: /^warning: .*semicolons/ },
     { source: "csvdecode(text)", text: "a\0,\0b\0", want: /^warning: .*UTF-16/ },
     { source: "try(csvdecode(text)[0], 1)", text: "\ufeffa\n1\n", want: /^warning: .*byte order mark/ },

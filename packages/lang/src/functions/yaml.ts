@@ -10,7 +10,6 @@ import {
 } from "@landform/cty";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
-import { adviseOnYaml } from "./encoding/advise-on-text.js";
 import { readYaml } from "./encoding/yaml/read-yaml.js";
 import { writeYaml } from "./encoding/yaml/write-yaml.js";
 
@@ -18,7 +17,6 @@ import { writeYaml } from "./encoding/yaml/write-yaml.js";
 export function yamldecodeFunction(dialect: Dialect): CtyFunction {
   return defineFunction({
     description: "Reads a YAML document.",
-    advise: adviseOnYaml,
     parameters: [{ name: "src", type: string, description: "One YAML document." }],
     mayBeNull: true,
     returns: dynamic,

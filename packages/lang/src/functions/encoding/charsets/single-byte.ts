@@ -3,9 +3,9 @@ import type { TextEncoding } from "./text-encoding.js";
 
 /** The encoding with one byte a character that has this name, if it is one. */
 export function singleByteEncoding(name: string): TextEncoding | undefined {
-  const table = singleByteTables.get(name) ?? isoTable(name);
+  const table = singleByteTables.get(name) ?? isoTable(name) ?? platformTable(name);
   if (table === undefined) return undefined;
-  const characters = [...table];
+  const characters = [...table.replace(/(.)→(.)/gs, (_, from, to) => charactersBetween(from, to))];
   const first = 256 - characters.length;
   return {
     name,
@@ -26,6 +26,31 @@ export function singleByteEncoding(name: string): TextEncoding | undefined {
       return Uint8Array.from(bytes);
     },
   };
+}
+
+function charactersBetween(from: string, to: string): string {
+  const start = from.charCodeAt(0);
+  return String.fromCharCode(...Array.from({ length: to.charCodeAt(0) - start + 1 }, (_, index) => start + index));
+}
+
+/** The code pages that all platforms' decoders agree about. */
+const platformPages: ReadonlySet<string> = new Set([
+  "macintosh",
+  "KOI8-R",
+  "IBM866",
+  "windows-1250",
+  "windows-1251",
+  "windows-1254",
+  "windows-1256",
+  "windows-1257",
+  "windows-1258",
+]);
+
+/** Where a byte has no meaning, platforms give a control character, and Go gives U+FFFD. */
+function platformTable(name: string): string | undefined {
+  if (!platformPages.has(name)) return undefined;
+  const upperBytes = Uint8Array.from({ length: 0x80 }, (_, index) => 0x80 + index);
+  return new TextDecoder(name).decode(upperBytes).replace(/[\x80-\x9f]/g, "\ufffd");
 }
 
 /** The parts of ISO 8859 that all platforms' decoders agree about, but for the control characters: Go has none there. */
