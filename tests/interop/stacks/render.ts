@@ -75,7 +75,8 @@ function moduleBlocks(module: Module, isRoot: boolean): readonly string[] {
   const outputs = module.outputs.map(({ name, value, sensitive }) =>
     block(`output "${name}"`, [
       `value = ${expression(value, scope, { kind: "single" })}`,
-      ...(sensitive ? ["sensitive = true"] : []),
+      // Terraform 1.11 ignores this argument in a called module and leaks the value, which landform does not.
+      ...(sensitive && isRoot ? ["sensitive = true"] : []),
     ]),
   );
   return [...module.items.map((item) => itemBlock(item, scope, isRoot)), ...outputs];
