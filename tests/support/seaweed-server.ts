@@ -33,6 +33,7 @@ export async function startSeaweed() {
     rmSync(directory, { recursive: true, force: true });
   };
   const url = `http://127.0.0.1:${ports[services.indexOf("s3.port")]}`;
+  process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = "true";
   const client = new S3Client({ endpoint: url, region: "us-east-1", credentials, maxAttempts: 1 });
   const patiently = { timeout: 90_000, interval: 500 };
   try {

@@ -104,3 +104,13 @@ it.each<{ body: string; env: Record<string, string>; want: string[] }>([
   expect(stderr).not.toContain("hidden");
   expect({ code, signers: [...signers] }).toEqual({ code: want.length === 0 ? 1 : 0, signers: want });
 });
+
+it("downloads modules as the profile's role", async () => {
+  const box = sandbox({ profiles: profiles.join("\n"), "main.tf": `module "m" { source = "s3::${url}/b/m.zip" }` });
+  const env = { ...withoutAws, AWS_CONFIG_FILE: "profiles", AWS_PROFILE: "first", AWS_ENDPOINT_URL: url };
+  const { stderr } = await box.run(["get"], {
+    env: { ...env, HOME: box.directory, AWS_EC2_METADATA_DISABLED: "true" },
+  });
+  expect(stderr).toContain("NoSuchKey");
+  expect([...signers]).toEqual(["stored-first"]);
+});

@@ -60,8 +60,8 @@ describe.skipIf(!haveSeaweed)("the s3 backend on SeaweedFS (needs weed)", () => 
     const succeeded = { code: 0, stderr: "" };
     expect(await tofu("init")).toMatchObject(succeeded);
     expect(await landform("apply -auto-approve -var v=1")).toMatchObject(succeeded);
-    expect((await tofu("apply -auto-approve -no-color -var v=2")).stdout).toContain("o = 1 -> 2");
-    expect((await landform("output o")).stdout).toBe("2\n");
+    expect((await tofu("apply -auto-approve -no-color -var v=2")).stdout).toContain('o = "1" -> "2"');
+    expect((await landform("output -raw o")).stdout).toBe("2");
     const { value: store } = await (await openBackendIn(sandbox(files), env)).open("default");
     const info = newLockInfo("test", dialects.tofu);
     expect(await store?.locking?.tryLock(info)).toEqual({ kind: "locked", id: info.id, diagnostics: [] });

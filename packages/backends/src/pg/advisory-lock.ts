@@ -71,7 +71,8 @@ export class AdvisoryLock implements StateLocking {
   readonly holder = async (): Promise<StoreResult<LockInfo | undefined>> => {
     const session = await this.#connection.inSession((query) => this.#holdingSession(query));
     if (isPgProblem(session)) return { kind: "failed", message: session.message };
-    return { kind: "done", value: session?.info.id === this.#held?.id ? this.#held : session?.info };
+    // The query has restored our session or recorded the loss. Others can hold one key for a moment while they try to lock.
+    return { kind: "done", value: this.#held ?? session?.info };
   };
 
   get #alreadyLocked(): string {
