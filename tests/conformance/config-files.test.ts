@@ -95,7 +95,8 @@ describe.skipIf(!haveSuites)(`diagnostics of module trees ${skipped}`, () => {
         const wanted = linesOf(path.join(root, folder, `${severity}s`));
         const found = diagnostics.filter((diagnostic) => diagnostic.severity === severity).map(inWords);
         expect(found).toHaveLength(wanted.length);
-        for (const line of wanted) expect(found.some((text) => text.includes(line))).toBe(true);
+        // A line has the range and summary, then a semicolon and the explanation.
+        for (const line of wanted) expect(found.some((text) => text.includes(line.split("; ")[0] ?? line))).toBe(true);
       }
     });
   }

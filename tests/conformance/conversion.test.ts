@@ -1,33 +1,23 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { loadConfig, parseInputs, parseVariablesFile, prepareInputValue, type RawInput } from "@landform/config";
 import { asNumber, isInfinite, type Value, walkValue } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { describe, expect } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
 import { dialects, isDialectName } from "./dialects.js";
-import {
-  type ExactJson,
-  type ExactObject,
-  isArray,
-  isExactNumber,
-  isExactObject,
-  parseExactJson,
-  plainJson,
-} from "./exact-json.js";
+import { type ExactJson, type ExactObject, isArray, isExactNumber, plainJson } from "./exact-json.js";
 import { type ExpectedFailures, itMeets } from "./expected-failures.js";
+import { ExplanationSnapshot } from "./explanation-snapshot.js";
 import { memoryFiles } from "./memory-files.js";
+import { headingsOf, readVectors } from "./recordings.js";
 import { dumpType, dumpUnmarked } from "./value-dump.js";
 
 const failures: ExpectedFailures = {};
 
-/** Some files of the vectors held many values; ours hold one each. */
-const batchPosition = /terraform\.tfvars\.json:\d+,\d+-\d+/g;
+const explanations = new ExplanationSnapshot();
 
 /** What the programs answer to a value given for a variable with a type, in each of the ways it can be given. */
-describe.skipIf(!haveSuites)("conversion vectors (skipped where the shared suites are absent)", () => {
-  for (const testCase of readCases()) {
+describe("conversion vectors", () => {
+  for (const testCase of readVectors("conversion")) {
     for (const dialect of dialectsOf(testCase)) {
       const id = `${dialect.name}: ${testCase.channel} ${testCase.constraint} = ${testCase.input}`;
       itMeets(id, failures, async () => {
@@ -38,32 +28,22 @@ describe.skipIf(!haveSuites)("conversion vectors (skipped where the shared suite
           expect(isInfiniteInside(value)).toBe(true);
           return;
         }
-        const words = errors.map(({ summary, detail }) => `Error: ${summary}\n\n${detail}`).join("\n\n");
-        if (testCase.unstable === true) expect(words).not.toBe("");
-        else
-          expect(words.replace(batchPosition, "POSITION")).toBe(errorOf(testCase).replace(batchPosition, "POSITION"));
+        explanations.add(id, errors);
+        if (testCase.unstable === true) expect(errors).not.toEqual([]);
+        else expect(headingsOf(errors)).toBe(testCase.error ?? "");
         if (testCase.error !== undefined || value === undefined) return;
         expect(dumpType(value.type)).toEqual(plainJson(testCase.type));
         expect(withoutNegativeZero(dumpUnmarked(value))).toEqual(testCase.value);
       });
     }
   }
+  explanations.itMatches("conversion");
 });
-
-function readCases(): readonly ExactObject[] {
-  if (!haveSuites) return [];
-  const cases = parseExactJson(readFileSync(path.join(suitesDirectory, "vectors", "conversion.json"), "utf8"));
-  return cases !== null && typeof cases === "object" && isArray(cases) ? cases.filter(isExactObject) : [];
-}
 
 function dialectsOf({ dialects: names }: ExactObject): readonly Dialect[] {
   return names !== undefined && names !== null && typeof names === "object" && isArray(names)
     ? names.filter(isDialectName).map((name) => dialects[name])
     : [];
-}
-
-function errorOf({ error }: ExactObject): string {
-  return typeof error === "string" ? error : "";
 }
 
 /** The vectors' numbers went through a program that has no negative zero. */

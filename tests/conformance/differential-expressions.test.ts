@@ -3,13 +3,13 @@ import { containsMarked, type Value, withoutMarksDeep } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
 import { parseConfig } from "@landform/hcl";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
 import { agrees } from "./differential-expressions/compare-answers.js";
 import { randomCalls } from "./differential-expressions/random-call.js";
 import { randomExpressions } from "./differential-expressions/random-expression.js";
 import { type Answer, haveTerraform, terraformAnswers } from "./differential-expressions/terraform-answers.js";
 import { errorWords, evaluateLocal, moduleOf, moduleScope } from "./evaluate-local.js";
 import { type ExactJson, isArray, isExactNumber } from "./exact-json.js";
+import { vectorsDirectory } from "./recordings.js";
 import { dumpType, dumpValue } from "./value-dump.js";
 
 // For more than the few of every run: LANDFORM_DIFFERENTIAL_RUNS=5000 LANDFORM_DIFFERENTIAL_SEED=7.
@@ -20,14 +20,12 @@ const seed = Number(LANDFORM_DIFFERENTIAL_SEED ?? 1);
 const batchSize = 250;
 
 /** Where the files are that expressions read. */
-const vectors = path.join(suitesDirectory, "vectors");
-
 /** Value, type and errors of random expressions, as the real program tells them. */
-describe.skipIf(!haveTerraform() || !haveSuites)(
-  "random expressions against the real terraform (skipped where it, or the folder of files, is not there)",
+describe.skipIf(!haveTerraform())(
+  "random expressions against the real terraform (skipped where it is not there)",
   () => {
     const home = process.cwd();
-    beforeAll(() => process.chdir(vectors));
+    beforeAll(() => process.chdir(vectorsDirectory));
     afterAll(() => process.chdir(home));
 
     it.each([
@@ -74,7 +72,7 @@ function ask(expressions: readonly string[], isPlan: boolean): readonly Answer[]
     declaration: `locals {\n  e${index} = ${expression}\n}\n`,
     reference: `local.e${index}`,
   }));
-  return terraformAnswers({ subjects, isPlan, files: path.join(vectors, "files") });
+  return terraformAnswers({ subjects, isPlan, files: path.join(vectorsDirectory, "files") });
 }
 
 const stateScope = moduleScope("terraform", { baseDirectory: "." });

@@ -1,10 +1,9 @@
-import path from "node:path";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { type Dialect, evaluate, justAttributes, parseConfig, type Scope } from "@landform/hcl";
 import { type FunctionOptions, functionTable, referencesIn } from "@landform/lang";
 import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
-import { suitesDirectory } from "../suites.js";
+import { vectorsDirectory } from "./recordings.js";
 
 /** What stands before the expression in the file that `evaluateLocal` makes of it. */
 export const beforeExpression = "locals {\n  e00000 = ";
@@ -36,7 +35,7 @@ export function moduleScope(
   dialect: Dialect,
   options: Partial<Pick<FunctionOptions, "pureOnly" | "baseDirectory">> = {},
 ): Scope {
-  const baseDirectory = path.join(suitesDirectory, "vectors");
+  const baseDirectory = vectorsDirectory;
   const functions = functionTable({
     dialect,
     baseDirectory,

@@ -1,41 +1,28 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { asNumber, containsMarked, isInfinite, type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { parseExpression, traversalsIn } from "@landform/hcl";
 import { describe, expect } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
 import { dialects, isDialectName } from "./dialects.js";
-import { beforeExpression, errorWords, evaluateLocal, moduleOf } from "./evaluate-local.js";
-import {
-  type ExactJson,
-  type ExactObject,
-  isArray,
-  isExactNumber,
-  isExactObject,
-  parseExactJson,
-  plainJson,
-} from "./exact-json.js";
+import { beforeExpression, evaluateLocal, moduleOf } from "./evaluate-local.js";
+import { type ExactJson, type ExactObject, isArray, isExactNumber, plainJson } from "./exact-json.js";
 import { type ExpectedFailures, itMeets } from "./expected-failures.js";
+import { ExplanationSnapshot } from "./explanation-snapshot.js";
 import { inFolder, validate } from "./project-steps.js";
+import { headingsOf, readVectors } from "./recordings.js";
 import { dumpType, dumpValue } from "./value-dump.js";
 
 /** By dialect and expression. */
 const failures: ExpectedFailures = {};
 
-function readCases(): readonly ExactObject[] {
-  if (!haveSuites) return [];
-  const cases = parseExactJson(readFileSync(path.join(suitesDirectory, "vectors", "expressions.json"), "utf8"));
-  return listOf(cases).filter(isExactObject);
-}
-
 function listOf(json: ExactJson | undefined): readonly ExactJson[] {
   return json !== undefined && json !== null && typeof json === "object" && isArray(json) ? json : [];
 }
 
-describe.skipIf(!haveSuites)("expressions vectors (skipped where the shared suites are absent)", () => {
-  for (const testCase of readCases()) {
+const explanations = new ExplanationSnapshot();
+
+describe("expressions vectors", () => {
+  for (const testCase of readVectors("expressions")) {
     for (const dialect of listOf(testCase.dialects)) {
       if (!isDialectName(dialect)) continue;
       itMeets(`${dialect}: ${testCase.expression}`, failures, async () => {
@@ -46,6 +33,7 @@ describe.skipIf(!haveSuites)("expressions vectors (skipped where the shared suit
       });
     }
   }
+  explanations.itMatches("expressions");
 });
 
 /** Whether names are declared only a module can tell. */
@@ -59,7 +47,8 @@ async function diagnose(source: string, dialect: Dialect["name"]): Promise<reado
 }
 
 function expectErrors(diagnostics: readonly Diagnostic[], testCase: ExactObject): void {
-  expect(diagnostics.map(errorWords).join("\n\n")).toBe(testCase.error);
+  explanations.add(testCase.expression, diagnostics);
+  expect(headingsOf(diagnostics)).toBe(testCase.error);
   const start = beforeExpression.length;
   // An empty range, as at the end of the file, was shown as one byte.
   const places = diagnostics.map(

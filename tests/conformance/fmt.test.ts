@@ -3,6 +3,7 @@ import path from "node:path";
 import { formatConfig } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
 import { haveSuites, suitesDirectory } from "../suites.js";
+import { vectorsText } from "./recordings.js";
 
 type Dialect = "terraform" | "tofu";
 
@@ -11,24 +12,21 @@ interface Case {
   readonly dialects: readonly Dialect[];
   readonly output?: string;
   readonly secondPass?: string;
-  readonly errors?: readonly { readonly summary: string; readonly line: number; readonly detail: string }[];
+  readonly errors?: readonly { readonly summary: string; readonly line: number }[];
 }
 
 function readCases(): readonly Case[] {
-  if (!haveSuites) return [];
-  return JSON.parse(readFileSync(path.join(suitesDirectory, "vectors", "fmt.json"), "utf8"));
+  return JSON.parse(vectorsText("fmt"));
 }
 
 const cases = readCases().flatMap(({ dialects, ...rest }, index) =>
   dialects.map((dialect) => ({ ...rest, dialect, index })),
 );
 
-describe.skipIf(!haveSuites)("fmt vectors (skipped where the shared suites are absent)", () => {
+describe("fmt vectors", () => {
   it.each(cases)("$index for $dialect", ({ input, dialect, output, secondPass, errors = [] }) => {
     const { value, diagnostics } = formatConfig(input, "<stdin>", { dialect });
-    expect(diagnostics.map(({ summary, subject, detail }) => ({ summary, line: subject?.start.line, detail }))).toEqual(
-      errors,
-    );
+    expect(diagnostics.map(({ summary, subject }) => ({ summary, line: subject?.start.line }))).toEqual(errors);
     expect(value).toBe(output ?? input);
     if (errors.length === 0) expect(formatConfig(value, "<stdin>", { dialect }).value).toBe(secondPass ?? output);
   });

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import {
   asNumber,
   containsMarked,
@@ -17,22 +15,13 @@ import { type Dialect, evaluate, type FunctionTable, parseExpression, type Scope
 import { functionTable, terraformProviderFunctions } from "@landform/lang";
 import { nodeCrypto, nodeFiles } from "@landform/lang/node";
 import { afterAll, beforeAll, describe, expect } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
 import { dialects, isDialectName } from "./dialects.js";
-import {
-  type ExactJson,
-  type ExactObject,
-  isArray,
-  isExactNumber,
-  isExactObject,
-  parseExactJson,
-  plainJson,
-} from "./exact-json.js";
+import { type ExactJson, type ExactObject, isExactNumber, plainJson } from "./exact-json.js";
 import { type ExpectedFailures, itMeets } from "./expected-failures.js";
+import { ExplanationSnapshot } from "./explanation-snapshot.js";
 import { inFolder, validate } from "./project-steps.js";
+import { headingsOf, readVectors, vectorsDirectory } from "./recordings.js";
 import { dumpUnmarked } from "./value-dump.js";
-
-const vectors = path.join(suitesDirectory, "vectors");
 
 /** By dialect and expression. */
 const failures: ExpectedFailures = {};
@@ -78,24 +67,21 @@ function locals(): Value {
   });
 }
 
-function readCases(): readonly ExactObject[] {
-  if (!haveSuites) return [];
-  const cases = parseExactJson(readFileSync(path.join(vectors, "functions.json"), "utf8"));
-  return typeof cases === "object" && cases !== null && isArray(cases) ? cases.filter(isExactObject) : [];
-}
+const explanations = new ExplanationSnapshot();
 
-describe.skipIf(!haveSuites)("functions vectors (skipped where the shared suites are absent)", () => {
+describe("functions vectors", () => {
   const home = process.cwd();
-  beforeAll(() => process.chdir(vectors));
+  beforeAll(() => process.chdir(vectorsDirectory));
   afterAll(() => process.chdir(home));
   const scopes = { terraform: scopeFor("terraform"), tofu: scopeFor("tofu") };
-  for (const testCase of readCases()) {
+  for (const testCase of readVectors("functions")) {
     for (const dialect of dialectsOf(testCase)) {
       itMeets(`${dialect}: ${testCase.expression}`, failures, () =>
         misnamesLocals(testCase) ? checkInModule(testCase, dialect) : check(testCase, scopes[dialect]),
       );
     }
   }
+  explanations.itMatches("functions");
 });
 
 function dialectsOf({ dialects }: ExactObject) {
@@ -105,7 +91,7 @@ function dialectsOf({ dialects }: ExactObject) {
 
 /** Whether names are declared only a module can tell. */
 function misnamesLocals({ error }: ExactObject): boolean {
-  return error !== undefined && /undeclared local|"local" object/.test(String(error));
+  return error !== undefined && /undeclared local|Invalid reference/.test(String(error));
 }
 
 async function checkInModule(testCase: ExactObject, dialect: Dialect): Promise<void> {
@@ -131,13 +117,14 @@ function check(testCase: ExactObject, scope: Scope): void {
 }
 
 function expectError(diagnostics: readonly Diagnostic[], testCase: ExactObject): void {
+  explanations.add(testCase.expression, diagnostics);
   // Where the reference crashed, any error will do.
-  if (String(testCase.error).includes("panic in function implementation")) {
+  if (testCase.crash === true) {
     expect(diagnostics).not.toEqual([]);
     return;
   }
   const places = diagnostics.map(placeOf);
-  expect({ error: diagnostics.map(describeDiagnostic).join("\n\n"), at: places }).toEqual({
+  expect({ error: headingsOf(diagnostics), at: places }).toEqual({
     error: testCase.error,
     at: plainJson(testCase.at),
   });

@@ -1,7 +1,5 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { type CtyFunction, dynamic, length, number, string, stringValue, type Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, type SourceRange } from "@landform/diagnostics";
+import { DiagnosticList, type SourceRange } from "@landform/diagnostics";
 import {
   type Attribute,
   type Block,
@@ -15,8 +13,9 @@ import {
   type Scope,
 } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
-import { type ExactJson, type ExactObject, isArray, isExactObject, parseExactJson, plainJson } from "./exact-json.js";
+import { type ExactJson, isArray, isExactObject, parseExactJson, plainJson } from "./exact-json.js";
+import { ExplanationSnapshot } from "./explanation-snapshot.js";
+import { readVectors, recordOf } from "./recordings.js";
 import { dumpType, dumpValue, typeOfDump, valueOfDump } from "./value-dump.js";
 
 interface NestedSchema extends BodySchema {
@@ -24,28 +23,26 @@ interface NestedSchema extends BodySchema {
   readonly mode: "just" | "partial" | "all";
 }
 
-function readCases(): readonly ExactObject[] {
-  if (!haveSuites) return [];
-  const cases = parseExactJson(readFileSync(path.join(suitesDirectory, "vectors", "hcl-json.json"), "utf8"));
-  return listOf(cases).filter(isExactObject);
-}
-
 function listOf(json: ExactJson | undefined): readonly ExactJson[] {
   return json !== undefined && json !== null && typeof json === "object" && isArray(json) ? json : [];
 }
 
-describe.skipIf(!haveSuites)("JSON syntax vectors (skipped where the shared suites are absent)", () => {
-  it.each(readCases().map((testCase, index) => ({ testCase, name: `${index}: ${testCase.source}` })))(
+const explanations = new ExplanationSnapshot();
+
+describe("JSON syntax vectors", () => {
+  it.each(readVectors("hcl-json").map((testCase, index) => ({ testCase, name: `${index}: ${testCase.source}` })))(
     "$name",
     ({ testCase }) => {
       const { value: body, diagnostics } = parseJson(String(testCase.source), "main.tf.json");
-      expect(diagnostics.map(plainDiagnostic)).toEqual(plainJson(testCase.parseDiagnostics));
+      expect(diagnostics.map(recordOf)).toEqual(plainJson(testCase.parseDiagnostics));
       const diags = new DiagnosticList();
       const content = dumpContent(body, schemaOf(testCase.schema), testCase.scope === true ? scope : undefined, diags);
-      expect(diags.items.map(plainDiagnostic)).toEqual(plainJson(testCase.diagnostics));
+      explanations.add(testCase.source, [...diagnostics, ...diags.items]);
+      expect(diags.items.map(recordOf)).toEqual(plainJson(testCase.diagnostics));
       if (testCase.content !== undefined) expect(content).toEqual(withPlainPositions(testCase.content));
     },
   );
+  explanations.itMatches("hcl-json");
 });
 
 const upper: CtyFunction = {
@@ -166,9 +163,4 @@ function withPlainPositions(json: ExactJson): unknown {
       return [name, /[rR]anges?$/.test(name) ? plainJson(each) : withPlainPositions(each)];
     }),
   );
-}
-
-function plainDiagnostic({ severity, summary, detail, subject, context }: Diagnostic): unknown {
-  const positions = (range: typeof subject) => range && { start: range.start, end: range.end };
-  return { severity, summary, detail, subject: positions(subject), ...(context && { context: positions(context) }) };
 }

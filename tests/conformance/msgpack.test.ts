@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import {
   decodeMsgpack,
   encodeMsgpack,
@@ -17,35 +15,24 @@ import {
 } from "@landform/cty";
 import { invariant } from "@landform/diagnostics";
 import { describe, expect } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
-import {
-  type ExactJson,
-  type ExactObject,
-  formatExactJson,
-  isArray,
-  isExactObject,
-  parseExactJson,
-  plainJson,
-} from "./exact-json.js";
+import { type ExactJson, type ExactObject, formatExactJson, parseExactJson, plainJson } from "./exact-json.js";
 import { type ExpectedFailures, itMeets } from "./expected-failures.js";
+import { ExplanationSnapshot } from "./explanation-snapshot.js";
+import { readVectors } from "./recordings.js";
 import { dumpAs, typeOfDump, valueOfDump } from "./value-dump.js";
 
 /** By kind and the case's own text. */
 const failures: ExpectedFailures = {};
 
-function readCases(): readonly ExactObject[] {
-  if (!haveSuites) return [];
-  const cases = parseExactJson(readFileSync(path.join(suitesDirectory, "vectors", "msgpack.json"), "utf8"));
-  invariant(isArray(cases), "the vectors are a list");
-  return cases.filter(isExactObject);
-}
+const explanations = new ExplanationSnapshot();
 
-describe.skipIf(!haveSuites)("msgpack vectors (skipped where the shared suites are absent)", () => {
-  for (const [index, testCase] of readCases().entries()) {
+describe("msgpack vectors", () => {
+  for (const [index, testCase] of readVectors("msgpack").entries()) {
     const input = formatExactJson(testCase.value ?? testCase.msgpack ?? testCase.input ?? testCase.json ?? null);
     const type = testCase.type === undefined ? "" : formatExactJson(testCase.type);
     itMeets(`${index} ${testCase.kind} ${type} ${input.slice(0, 80)}`, failures, () => check(testCase));
   }
+  explanations.itMatches("msgpack");
 });
 
 function check(testCase: ExactObject): void {
@@ -80,7 +67,7 @@ function checkEncode(testCase: ExactObject): void {
   expect(Buffer.from(bytes).toString("hex")).toBe(testCase.msgpack);
   expectValue(decodeMsgpack(bytes, type), type, testCase.decoded);
   const implied = impliedTypeOfMsgpack(bytes);
-  if (implied.kind === "msgpackError") expect(implied.message).toBe(testCase.impliedTypeError);
+  if (implied.kind === "msgpackError") expect(testCase.impliedTypeError).toBe(true);
   else expect(parseExactJson(typeToJsonText(implied))).toEqual(testCase.impliedType);
 }
 
@@ -94,7 +81,8 @@ function checkDecode(testCase: ExactObject): void {
 function checkType(testCase: ExactObject): void {
   const type = typeFromJson(plainJson(testCase.input));
   if (type.kind === "typeJsonError") {
-    expect(type.message).toBe(testCase.error ?? testCase.panic);
+    explanations.add(testCase.input, [{ summary: type.message, detail: "" }]);
+    expect(testCase.error ?? testCase.panic).toBe(true);
     return;
   }
   expect({
@@ -131,10 +119,11 @@ function expectValue(value: Value | MsgpackError | JsonError, type: Type, dump: 
   expect(dumpAs(value, type)).toEqual(dump);
 }
 
-/** Of an error, the message; of a crash of the oracle, only that there is an error. */
+/** Of an error, the path; of a crash of the oracle, only that there is an error. */
 function expectError(error: MsgpackError | JsonError, testCase: ExactObject): void {
+  explanations.add(testCase.type, [{ summary: error.message, detail: "" }]);
   if (testCase.panic !== undefined) return;
-  expect({ error: error.message, path: error.path.map(dumpStep) }).toEqual({
+  expect({ error: true, path: error.path.map(dumpStep) }).toEqual({
     error: testCase.error,
     path: testCase.path ?? [],
   });

@@ -1,35 +1,32 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { isWhollyKnown, type Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { DiagnosticList } from "@landform/diagnostics";
 import { evaluate, parseExpression } from "@landform/hcl";
 import { describe, expect } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
-import { type ExactJson, type ExactObject, isArray, isExactObject, parseExactJson, plainJson } from "./exact-json.js";
+import { type ExactJson, type ExactObject, isExactObject, plainJson } from "./exact-json.js";
 import { type ExpectedFailures, itMeets } from "./expected-failures.js";
+import { ExplanationSnapshot } from "./explanation-snapshot.js";
+import { readVectors, recordOf } from "./recordings.js";
 import { stdlibFunctions } from "./stdlib-functions.js";
 import { dumpMarks, dumpType, dumpUnmarked, typeOfDump, valueOfDump } from "./value-dump.js";
 
 /** By group and expression. */
 const failures: ExpectedFailures = {};
 
-function readCases(): readonly ExactObject[] {
-  if (!haveSuites) return [];
-  const cases = parseExactJson(readFileSync(path.join(suitesDirectory, "vectors", "unknowns.json"), "utf8"));
-  return isArray(cases ?? []) && Array.isArray(cases) ? cases.filter(isExactObject) : [];
-}
+const explanations = new ExplanationSnapshot();
 
-describe.skipIf(!haveSuites)("unknowns vectors (skipped where the shared suites are absent)", () => {
-  for (const testCase of readCases()) {
+describe("unknowns vectors", () => {
+  for (const testCase of readVectors("unknowns")) {
     itMeets(`${testCase.group}: ${testCase.expression}`, failures, () => {
       const diags = new DiagnosticList();
       const { value: expression, diagnostics } = parseExpression(String(testCase.expression), "expr");
       diags.addAll(diagnostics);
       const value = evaluate(expression, { variables: variablesOf(testCase.vars), functions: stdlibFunctions }, diags);
-      expect(diags.items.map(plainDiagnostic)).toEqual(plainJson(testCase.diagnostics ?? []));
+      explanations.add(testCase.expression, diags.items);
+      expect(diags.items.map(recordOf)).toEqual(plainJson(testCase.diagnostics ?? []));
       if (testCase.diagnostics === undefined) expectValue(value, testCase);
     });
   }
+  explanations.itMatches("unknowns");
 });
 
 function variablesOf(vars: ExactJson | undefined): ReadonlyMap<string, Value> {
@@ -51,9 +48,4 @@ function expectValue(value: Value, testCase: ExactObject): void {
     known: testCase.known,
     whollyKnown: testCase.whollyKnown,
   });
-}
-
-function plainDiagnostic({ severity, summary, detail, subject, context }: Diagnostic): unknown {
-  const positions = (range: typeof subject) => range && { start: range.start, end: range.end };
-  return { severity, summary, detail, subject: positions(subject), ...(context && { context: positions(context) }) };
 }

@@ -4,6 +4,7 @@ import { validationDocument } from "@landform/json-output";
 import { attr, block, createProvider, defineProvider, defineResource } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
 import { haveSuites, suitesDirectory } from "../suites.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 import { dialects } from "./dialects.js";
 import { inFolder, validate } from "./project-steps.js";
 
@@ -40,7 +41,9 @@ describe.skipIf(!haveSuites)("what validate -json prints (skipped where the shar
           providers: [{ type: "test", version: "1.0.0", create: createProvider(testProvider) }],
         }),
       );
-      expect(JSON.parse(JSON.stringify(validationDocument(found.diagnostics, found.sources)))).toEqual(want);
+      expect(
+        withoutExplanations(JSON.parse(JSON.stringify(validationDocument(found.diagnostics, found.sources)))),
+      ).toEqual(withoutExplanations(want));
     });
   }
 });

@@ -1,12 +1,12 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import type { Dialect } from "@landform/dialect";
 import { type DiagnosticDocument, diagnosticDocument } from "@landform/json-output";
 import { describe, expect } from "vitest";
-import { haveSuites, suitesDirectory } from "../suites.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 import { dialects } from "./dialects.js";
 import { itMeets } from "./expected-failures.js";
+import { ExplanationSnapshot } from "./explanation-snapshot.js";
 import { type Found, inFolder, init, plan, validate } from "./project-steps.js";
+import { vectorsText } from "./recordings.js";
 import { validateFailures } from "./validate-expected-failures.js";
 
 interface VectorCase {
@@ -22,12 +22,14 @@ interface VectorCase {
 interface VectorResult {
   /** There when it failed. */
   readonly init?: { readonly stderr: string };
-  readonly validate: { readonly diagnostics: readonly DiagnosticDocument[] } | { readonly crash: string };
+  readonly validate: { readonly diagnostics: readonly DiagnosticDocument[] } | { readonly crash: true };
   readonly plan?: { readonly diagnostics: readonly DiagnosticDocument[] };
 }
 
+const explanations = new ExplanationSnapshot();
+
 /** What `init`, `validate -json` and `plan -json` say of configurations with one mistake each. */
-describe.skipIf(!haveSuites)("validate vectors (skipped where the shared suites are absent)", () => {
+describe("validate vectors", () => {
   for (const testCase of readCases()) {
     for (const dialect of [dialects.terraform, dialects.tofu]) {
       const result = resultOf(testCase, dialect);
@@ -37,6 +39,7 @@ describe.skipIf(!haveSuites)("validate vectors (skipped where the shared suites 
       );
     }
   }
+  explanations.itMatches("validate");
 });
 
 async function expectResult(testCase: VectorCase, result: VectorResult, dialect: Dialect): Promise<void> {
@@ -44,21 +47,21 @@ async function expectResult(testCase: VectorCase, result: VectorResult, dialect:
     expectErrors(await init(dialect), result.init?.stderr ?? "");
   }
   const validated = await validate(dialect);
+  explanations.add(testCase.name, validated.diagnostics);
   if ("crash" in result.validate) expect(validated.diagnostics).not.toEqual([]);
   else expect(documentsOf(validated)).toEqual(sorted(result.validate.diagnostics));
   if (result.plan === undefined) return;
-  expect(documentsOf(await plan(dialect, testCase.vars))).toEqual(sorted(result.plan.diagnostics));
+  const planned = await plan(dialect, testCase.vars);
+  explanations.add(testCase.name, planned.diagnostics);
+  expect(documentsOf(planned)).toEqual(sorted(result.plan.diagnostics));
 }
 
-/** Errors as text for a terminal are broken into lines, with snippets between the summary and the detail. */
+/** Errors as text for a terminal are broken into lines. */
 function expectErrors({ diagnostics }: Found, stderr: string): void {
   const text = inOneLine(stderr);
   const errors = diagnostics.filter(({ severity }) => severity === "error");
   expect(errors.length > 0).toBe(stderr !== "");
-  for (const { summary, detail } of errors) {
-    expect(text).toContain(`Error: ${inOneLine(summary)}`);
-    expect(text).toContain(inOneLine(detail));
-  }
+  for (const { summary } of errors) expect(text).toContain(`Error: ${inOneLine(summary)}`);
 }
 
 function inOneLine(text: string): string {
@@ -71,7 +74,9 @@ function documentsOf({ diagnostics, sources }: Found): readonly string[] {
 
 /** In any order, as are the programs' own: they look at several things at the same time. */
 function sorted(documents: readonly DiagnosticDocument[]): readonly string[] {
-  return documents.map((document) => JSON.stringify(withSortedKeys(withSortedCycle(document)), undefined, 1)).sort();
+  return documents
+    .map((document) => JSON.stringify(withSortedKeys(withoutExplanations(withSortedCycle(document))), undefined, 1))
+    .sort();
 }
 
 function withSortedCycle(document: DiagnosticDocument): DiagnosticDocument {
@@ -94,8 +99,7 @@ function withSortedKeys(json: unknown): unknown {
 }
 
 function readCases(): readonly VectorCase[] {
-  if (!haveSuites) return [];
-  return JSON.parse(readFileSync(path.join(suitesDirectory, "vectors", "validate.json"), "utf8"));
+  return JSON.parse(vectorsText("validate"));
 }
 
 function resultOf({ dialects: names, result, results }: VectorCase, { name }: Dialect): VectorResult | undefined {

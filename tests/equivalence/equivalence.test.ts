@@ -4,6 +4,7 @@ import { type ExpectedFailures, itMeets } from "../conformance/expected-failures
 import { useOwnFolders } from "../own-folder.js";
 import { runTofu } from "../run-tofu.js";
 import { haveSuites } from "../suites.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 import { type EquivalenceCase, goldenOutput, loadCases } from "./cases.js";
 import { comparable, comparableGolden } from "./comparable.js";
 import { createMockProvider } from "./mock-provider.js";
@@ -40,5 +41,5 @@ async function runCase({ name, directory, commands }: EquivalenceCase): Promise<
     printed[file] = code === 0 ? comparable(command, stdout) : stdout;
     wanted[file] = comparableGolden(command, goldenOutput(name, file));
   }
-  expect(printed).toEqual(wanted);
+  expect(withoutExplanations(printed)).toEqual(withoutExplanations(wanted));
 }

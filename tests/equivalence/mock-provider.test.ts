@@ -5,8 +5,8 @@ import { type ExpectedFailures, itMeets } from "../conformance/expected-failures
 import { loadCases } from "../conformance/providers/cases.js";
 import { replayCase } from "../conformance/providers/replay-case.js";
 import { schemaDocument } from "../conformance/providers/schema-document.js";
+import { providerRecordings } from "../conformance/recordings.js";
 import { useOwnFolders } from "../own-folder.js";
-import { haveSuites, suitesDirectory } from "../suites.js";
 import { createMockProvider } from "./mock-provider.js";
 import { dynamicTypesIn } from "./mock-schema.js";
 
@@ -14,9 +14,9 @@ const failures: ExpectedFailures = {};
 
 useOwnFolders();
 
-describe.skipIf(!haveSuites)("the mock provider, beside the real one (needs the shared suites)", () => {
+describe("the mock provider, beside the real one", () => {
   it("has its schemas", async () => {
-    const file = path.join(suitesDirectory, "providers", "schemas", "tfcoremock.json");
+    const file = path.join(providerRecordings, "schemas", "tfcoremock.json");
     const { _version: _, ...want } = JSON.parse(readFileSync(file, "utf8"));
     expect(schemaDocument(await createMockProvider().open().schemas())).toEqual(want);
   });

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { vectorsText } from "../conformance/recordings.js";
 import { haveSuites, suitesDirectory } from "../suites.js";
 
 export type SourceKind = "config" | "json" | "expression" | "template";
@@ -14,7 +15,12 @@ const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..")
 
 /** Texts of every kind to start from: the repository's own, and those of the shared suites where they are there. */
 export function corpus(): readonly Source[] {
-  return [...ownSources, ...filesBelow(path.join(root, "examples")), ...(haveSuites ? sourcesOfSuites() : [])];
+  return [
+    ...ownSources,
+    ...filesBelow(path.join(root, "examples")),
+    ...sourcesOfVectors(),
+    ...(haveSuites ? sourcesOfSuites() : []),
+  ];
 }
 
 const ownSources: readonly Source[] = [
@@ -32,22 +38,24 @@ const ownSources: readonly Source[] = [
   { kind: "template", text: "a ${b} %{ for x in y ~}\n${x}, %{ endfor }$${c} %%{d}" },
 ];
 
-function sourcesOfSuites(): readonly Source[] {
-  const vectors = path.join(suitesDirectory, "vectors");
+function sourcesOfVectors(): readonly Source[] {
   return [
-    ...["hcl-syntax", "fmt"].flatMap((name) => fieldsOf(vectors, name, "config", ["source", "input"])),
-    ...["expressions", "functions", "unknowns"].flatMap((name) =>
-      fieldsOf(vectors, name, "expression", ["expression"]),
-    ),
-    ...fieldsOf(vectors, "hcl-json", "json", ["source"]),
+    ...["hcl-syntax", "fmt"].flatMap((name) => fieldsOf(name, "config", ["source", "input"])),
+    ...["expressions", "functions", "unknowns"].flatMap((name) => fieldsOf(name, "expression", ["expression"])),
+    ...fieldsOf("hcl-json", "json", ["source"]),
+  ];
+}
+
+function sourcesOfSuites(): readonly Source[] {
+  return [
     ...filesBelow(path.join(suitesDirectory, "config")),
     ...filesBelow(path.join(suitesDirectory, "hcl-specsuite")),
     ...filesBelow(path.join(suitesDirectory, "equivalence", "tests")),
   ];
 }
 
-function fieldsOf(directory: string, name: string, kind: SourceKind, fields: readonly string[]): readonly Source[] {
-  const rows: unknown = JSON.parse(readFileSync(path.join(directory, `${name}.json`), "utf8"));
+function fieldsOf(name: string, kind: SourceKind, fields: readonly string[]): readonly Source[] {
+  const rows: unknown = JSON.parse(vectorsText(name));
   if (!Array.isArray(rows)) return [];
   return rows.flatMap((row: unknown) => {
     const entries = typeof row === "object" && row !== null ? Object.entries(row) : [];

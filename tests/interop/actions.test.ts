@@ -8,6 +8,7 @@ import { build } from "esbuild";
 import { beforeAll, describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform, withoutNewerTerraform } from "../newer-terraform.js";
 import { landform, normalized, sandbox } from "../support/sandbox.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 
 const fixture = fileURLToPath(new URL("actions", import.meta.url));
 const files = {
@@ -71,6 +72,8 @@ describe("actions of a served SDK provider", () => {
     { name: "Terraform applies our plans", planner: landform, other: newerTerraform },
     { name: "we apply the plans of Terraform", planner: newerTerraform, other: landform },
   ])(`$name (${withoutNewerTerraform})`, async ({ planner, other }) => {
-    expect(await transcript(planner, other)).toBe(readFileSync(recorded, "utf8"));
+    expect(withoutExplanations(await transcript(planner, other))).toBe(
+      withoutExplanations(readFileSync(recorded, "utf8")),
+    );
   });
 });

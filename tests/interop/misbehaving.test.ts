@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { haveTerraform } from "../support/sandbox.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 import { type Step, type Trace, traceOf } from "./compare-runs.js";
 
 const fixtures = inject("fixtures");
@@ -122,8 +123,8 @@ const cases: Readonly<Record<string, readonly Step[]>> = {
   "telling the module": [...once(meta, ""), { command: "destroy -auto-approve" }],
 };
 
-/** Only landform adds this note, and only in these cases. An empty line precedes it if the error has a detail. */
-const lostObjectNote = /(?:(?<!Error: .*\n)\n)?A new object for raw_thing\.a may have been created[\s\S]*?hand\.\n/;
+/** Only landform adds this note, and only in these cases. */
+const lostObjectNote = /A new object for raw_thing\.a may have been created[\s\S]*?hand\.\n/;
 const losingObject = [
   "apply-null",
   "apply-missing",
@@ -133,7 +134,7 @@ const losingObject = [
 ].map((rule) => `creating: ${rule}`);
 
 /** Terraform does not say which deletion failed, nor for which object an answer could not be decoded. */
-const objectNote = /(?:(?<!Error: .*\n)\n)?This error is about (?:raw_thing\.a|data\.raw_echo\.d)\.\n/;
+const objectNote = /This error is about (?:raw_thing\.a|data\.raw_echo\.d)\.\n/;
 const namingObject = [
   "destroying: error-ApplyResourceChange",
   "creating: plan-wrong-type",
@@ -234,7 +235,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       ]);
       expect(ours.state).toMatchObject({ resources: [{ name: "a" }, { name: "a-1" }] });
       // Terraform reads the objects in parallel.
-      const unordered = (trace: Trace) => ({ ...trace, text: trace.text.split("\n").sort() });
+      const unordered = (trace: Trace) => ({ ...trace, text: withoutExplanations(trace.text).split("\n").sort() });
       expect(unordered(ours)).toEqual(unordered(theirs));
     });
 
@@ -245,7 +246,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
       ]);
       expect(lostObjectNote.test(ours.text)).toBe(losingObject.includes(name));
       expect(objectNote.test(ours.text)).toBe(namingObject.includes(name));
-      expect({ ...ours, text: ours.text.replace(lostObjectNote, "").replace(objectNote, "") }).toEqual(theirs);
+      expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));
     });
   },
 );

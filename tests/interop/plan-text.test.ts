@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { haveTerraform } from "../support/sandbox.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 import { traceOf } from "./compare-runs.js";
 
 const fixtures = inject("fixtures");
@@ -79,6 +80,6 @@ describe.skipIf(fixtures === "" || !haveTerraform)("plans as text (skipped witho
       traceOf("landform", providers, steps),
       traceOf("terraform", providers, steps),
     ]);
-    expect(ours.text).toBe(theirs.text);
+    expect(withoutExplanations(ours.text)).toBe(withoutExplanations(theirs.text));
   });
 });

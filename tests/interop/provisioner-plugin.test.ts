@@ -3,6 +3,7 @@ import path from "node:path";
 import { platformOf } from "@landform/installer";
 import { describe, expect, inject, it } from "vitest";
 import { haveTerraform, normalized, type Sandbox, sandbox } from "../support/sandbox.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 import { ourTerraform, type Program, realTerraform } from "./programs.js";
 
 const fixtures = inject("fixtures");
@@ -65,7 +66,7 @@ const cases: readonly Case[] = [
 describe.skipIf(fixtures === "")("provisioner plugins (skipped without Go)", () => {
   it.skipIf(!haveTerraform).each(cases)("match terraform: $name", async (one) => {
     const [ours, theirs] = await Promise.all([transcript(ourTerraform, one), transcript(realTerraform, one)]);
-    expect(ours).toBe(theirs);
+    expect(withoutExplanations(ours)).toBe(withoutExplanations(theirs));
     expect(ours.replaceAll("\n", " ")).toContain(one.shows);
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createSelfSigned } from "../../packages/provider-protocol/src/plugin/certificate.js";
 import { haveTerraform, normalized, sandbox } from "../support/sandbox.js";
+import { withoutExplanations } from "../support/without-explanations.js";
 import { ourTerraform, type Program, realTerraform } from "./programs.js";
 import { type ServerOptions, WinrmServer } from "./winrm-server.js";
 
@@ -35,7 +36,7 @@ describe("winrm connections", () => {
     { name: "a forbidden script path", connection: { script_path: "C:/Windows/Temp/a.cmd" }, shows: "not supported" },
   ])("match terraform: $name", async (one) => {
     const [ours, theirs] = await Promise.all([provision(ourTerraform, one), provision(realTerraform, one)]);
-    expect(ours).toEqual(theirs);
+    expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));
     expect(ours.text).toContain(one.shows);
   });
 

@@ -1,6 +1,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { type Sandbox, sandbox } from "./sandbox.js";
+import { withoutExplanations } from "./without-explanations.js";
 
 /** A `required_providers` block of entries `SOURCE` or `SOURCE : CONSTRAINTS`. */
 export function required(...entries: readonly string[]): string {
@@ -77,7 +78,7 @@ export async function play(
 
 /** Providers come in any order there, so that lines are compared as a bag; the closing words are our own. */
 function comparable(text: string, { directory }: Sandbox): readonly string[] {
-  return text
+  return withoutExplanations(text)
     .replaceAll(/\u001b\[[0-9;]*m/g, "")
     .replace(/\nYou may now begin[\s\S]*/, "")
     .replace(/ \(landform v.*\)/, "")

@@ -1,3 +1,4 @@
+import { withoutExplanations } from "../../support/without-explanations.js";
 import { type ExactJson, isArray, isExactNumber, isExactObject } from "../exact-json.js";
 import type { Answer } from "./terraform-answers.js";
 
@@ -20,12 +21,10 @@ function isSame(ours: Answer | undefined, theirs: Answer): boolean {
   return JSON.stringify(comparable(ours)) === JSON.stringify(comparable(theirs));
 }
 
-const position = /(?:main|e\d+)\.tf:\d+,\d+-\d+(,\d+)?/g;
-
 /** What stands after an expression that takes all that follows for its own. */
 const followingBlock = 'Error: Unexpected "output" block';
 
-/** States lose the sign of zero and write null for some empty tuple types, and the files are not the same. */
+/** States lose the sign of zero and write null for some empty tuple types. */
 function comparable(answer: Answer | undefined): unknown {
   if (answer?.kind === "value") {
     const type = JSON.stringify(answer.type)?.replaceAll('["tuple",null]', '["tuple",[]]');
@@ -33,7 +32,7 @@ function comparable(answer: Answer | undefined): unknown {
   }
   if (answer?.kind !== "errors") return answer;
   const errors = answer.errors.filter((words) => !words.startsWith(followingBlock));
-  return { ...answer, errors: errors.map((words) => words.replaceAll(position, "main.tf")) };
+  return { ...answer, errors: errors.map((words) => withoutExplanations(words)) };
 }
 
 function withPlainZeros(json: ExactJson): ExactJson {

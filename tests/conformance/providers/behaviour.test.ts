@@ -1,7 +1,7 @@
 import { describe } from "vitest";
 import { useOwnFolders } from "../../own-folder.js";
-import { haveSuites } from "../../suites.js";
 import { type ExpectedFailures, itMeets } from "../expected-failures.js";
+import { ExplanationSnapshot } from "../explanation-snapshot.js";
 import { loadCases } from "./cases.js";
 import { embeddedProviders } from "./embedded-providers.js";
 import { replayCase } from "./replay-case.js";
@@ -13,9 +13,14 @@ const definitions = embeddedProviders(".");
 
 useOwnFolders();
 
-describe.skipIf(!haveSuites)("behaviour of embedded providers (needs the shared suites)", () => {
+const explanations = new ExplanationSnapshot();
+
+describe("behaviour of embedded providers", () => {
   for (const test of loadCases()) {
     if (!definitions.has(test.provider)) continue;
-    itMeets(test.name, failures, () => replayCase(test, definitions.get(test.provider)?.version ?? ""));
+    itMeets(test.name, failures, () =>
+      replayCase(test, definitions.get(test.provider)?.version ?? "", [], explanations),
+    );
   }
+  explanations.itMatches("providers");
 });

@@ -1,6 +1,6 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
-import { suitesDirectory } from "../../suites.js";
+import { providerRecordings } from "../recordings.js";
 
 /** One case of the suite: what one provider did, step by step, in one folder with one state. */
 export interface BehaviourCase {
@@ -51,8 +51,8 @@ export interface PlannedChange {
 }
 
 export function loadCases(): readonly BehaviourCase[] {
-  const file = path.join(suitesDirectory, "providers", "behaviour.json");
-  return existsSync(file) ? parseExactly(readFileSync(file, "utf8")) : [];
+  const file = path.join(providerRecordings, "behaviour.json");
+  return parseExactly(readFileSync(file, "utf8"));
 }
 
 /** Parse JSON with the text of integers that a double may not hold in place of their value. */

@@ -1,4 +1,5 @@
 import type { Diagnostic, SourceRange } from "@landform/diagnostics";
+import { headingsOf } from "../recordings.js";
 import type { BehaviourCase, BehaviourStep, Mask, PlannedChange } from "./cases.js";
 import type { ChangeJson, Outcome } from "./execute-step.js";
 
@@ -27,17 +28,13 @@ export function differences(test: BehaviourCase, step: BehaviourStep, outcome: O
   return found.lines;
 }
 
-/** Messages in order of their text. A detail that looks like the start of one is taken apart on both sides. */
+/** The distinct headings, sorted. */
 function messages(text: string | undefined): readonly string[] {
-  return text === undefined ? [] : text.split(/\n\n(?=(?:Error|Warning): )/).sort();
+  return text === undefined || text === "" ? [] : [...new Set(text.split(/\n(?=(?:Error|Warning): )/))].sort();
 }
 
-function wordsOf(diagnostics: readonly Diagnostic[], severity: Diagnostic["severity"]): string | undefined {
-  const label = severity === "error" ? "Error" : "Warning";
-  const words = diagnostics
-    .filter((diagnostic) => diagnostic.severity === severity)
-    .map(({ summary, detail }) => (detail === "" ? `${label}: ${summary}` : `${label}: ${summary}\n\n${detail}`));
-  return words.length === 0 ? undefined : [...new Set(words)].join("\n\n");
+function wordsOf(diagnostics: readonly Diagnostic[], severity: Diagnostic["severity"]): string {
+  return headingsOf(diagnostics.filter((diagnostic) => diagnostic.severity === severity));
 }
 
 function rangesOf(diagnostics: readonly Diagnostic[]): readonly (readonly number[])[] {

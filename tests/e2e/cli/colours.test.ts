@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { type CommandResult, haveTerraform, landform, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const before = `
 resource "terraform_data" "changed" { input = { a = "x", l = [1, 2], j = jsonencode({ k = 1 }), t = "one\\ntwo\\n" } }
@@ -109,12 +110,12 @@ function forgetWorkspaces({ directory }: Sandbox): void {
 
 /** What a terminal shows of it: each visible text with its attributes. Objects are refreshed in any order. */
 function styled({ code, stdout, stderr }: CommandResult) {
-  const lines = visible(stdout).split("\n");
+  const lines = visible(withoutExplanations(stdout)).split("\n");
   const refreshed = lines
     .filter((line) => line.includes("Refreshing state"))
     .map((line) => line.replaceAll(/\{.*?\}/g, ""));
   const others = lines.filter((line) => !line.includes("Refreshing state"));
-  return { code, refreshed: refreshed.sort(), stdout: others.join("\n"), stderr: visible(stderr) };
+  return { code, refreshed: refreshed.sort(), stdout: others.join("\n"), stderr: visible(withoutExplanations(stderr)) };
 }
 
 function visible(text: string): string {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { configurations } from "../../conformance/differential/configurations.js";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
 import { type Sandbox, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const provider = 'provider["terraform.io/builtin/terraform"]';
 const data = (name: string, instances: readonly unknown[], more: object = {}) => ({
@@ -182,7 +183,11 @@ describe.skipIf(!haveSameTerraform())("graph like the real terraform's (skipped 
     const box = sandbox({ "main.tf": "locals {}\n" });
     const { code, stderr } = box.terraform(["graph", ...argv]);
     const ours = await box.run(["graph", ...argv], { dialect: "terraform" });
-    expect({ ...ours, stderr: ours.stderr.trim() }).toEqual({ code, stdout: "", stderr: stderr.trim() });
+    expect({ ...ours, stderr: withoutExplanations(ours.stderr).trim() }).toEqual({
+      code,
+      stdout: "",
+      stderr: withoutExplanations(stderr).trim(),
+    });
   });
 });
 

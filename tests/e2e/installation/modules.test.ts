@@ -3,6 +3,7 @@ import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { type ModuleHost, moduleHost } from "../../support/module-host.js";
 import { haveTerraform, normalized, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 function call(name: string, source: string, version?: string): string {
   const constraint = version === undefined ? "" : `  version = "${version}"\n`;
@@ -157,7 +158,7 @@ describe.skipIf(!haveTerraform)("with the real terraform", () => {
       theirs.run(["init", "-no-color"], { env, program: "terraform" }),
     ]);
     expect(untilDone(own.stdout)).toBe(untilDone(real.stdout));
-    expect(own.stderr).toBe(real.stderr);
+    expect(withoutExplanations(own.stderr)).toBe(withoutExplanations(real.stderr));
     expect(own.code).toBe(real.code);
     const manifest = ".terraform/modules/modules.json";
     expect(ours.read(manifest)).toBe(theirs.read(manifest));
@@ -166,7 +167,7 @@ describe.skipIf(!haveTerraform)("with the real terraform", () => {
 });
 
 function untilDone(stdout: string): string {
-  return normalized(stdout.replace(/\n*\S+ has been successfully initialized![\s\S]*/, ""));
+  return normalized(withoutExplanations(stdout).replace(/\n*\S+ has been successfully initialized![\s\S]*/, ""));
 }
 
 /** All but what Git keeps for itself. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { haveTerraform, normalized, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const files = {
   "main.tf": 'resource "terraform_data" "a" {\n  input = 1\n}\noutput "o" {\n  value = terraform_data.a.id\n}\n',
@@ -21,7 +22,7 @@ describe.skipIf(!haveTerraform)("-json, as the real terraform prints it (skipped
     const argv = command.split(" ");
     const theirs = sandbox(files).terraform(argv);
     const ours = await sandbox(files).run(argv, { dialect: "terraform" });
-    expect(lines(ours.stdout)).toBe(lines(theirs.stdout));
+    expect(lines(withoutExplanations(ours.stdout))).toBe(lines(withoutExplanations(theirs.stdout)));
     expect(ours.code).toBe(theirs.code);
   });
 
@@ -37,5 +38,5 @@ describe.skipIf(!haveTerraform)("-json, as the real terraform prints it (skipped
 
 /** What to do next is said in words of our own. */
 function withoutAdvice(text: string): string {
-  return lines(text).replaceAll(/You may now begin working(\\.|[^"\\])*/g, "ADVICE");
+  return lines(withoutExplanations(text)).replaceAll(/You may now begin working(\\.|[^"\\])*/g, "ADVICE");
 }

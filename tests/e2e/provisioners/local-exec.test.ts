@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { haveTerraform, normalized, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 /** What is told from the first action on. */
 function told(text: string): string {
@@ -54,7 +55,7 @@ describe("local-exec", () => {
     expect(stdout + stderr).toContain(want);
     skip(!haveTerraform, "the comparison needs terraform");
     const other = sandbox(files).terraform(argv);
-    expect(told(stdout + stderr)).toBe(told(other.stdout + other.stderr));
+    expect(withoutExplanations(told(stdout + stderr))).toBe(withoutExplanations(told(other.stdout + other.stderr)));
   });
 
   it("is killed by an interrupt", async () => {

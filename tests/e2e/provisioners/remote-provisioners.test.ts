@@ -8,6 +8,7 @@ import { pipeline } from "node:stream";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { cleanEnvironment, haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { freePort, type SshServer, sshd, startSshServer } from "../../support/ssh-server.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 describe.skipIf(sshd === undefined)("provisioners on a machine behind a real sshd", () => {
   let server: SshServer;
@@ -259,7 +260,8 @@ bastion_certificate = file("KEY_OF(certified)-cert.pub")`,
     const { directory } = box;
     const other = sandbox({ "main.tf": box.read("main.tf"), "script.sh": "echo from a file\n" });
     const { stdout, stderr } = other.terraform(["apply", "-auto-approve", "-no-color"]);
-    expect(withoutRepeats(shown)).toBe(withoutRepeats(told(stdout + stderr).replaceAll(other.directory, directory)));
+    const theirs = told(stdout + stderr).replaceAll(other.directory, directory);
+    expect(withoutRepeats(withoutExplanations(shown))).toBe(withoutRepeats(withoutExplanations(theirs)));
   });
 
   // Not compared: Terraform checks the bastion against `host_key`.

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const files = {
   "main.tf": `
@@ -75,7 +76,9 @@ describe("test -junit-xml", () => {
     box.terraform(["init"]);
     box.terraform(["test", "-junit-xml=theirs.xml"]);
     const { code } = await box.run(["test", "-junit-xml=ours.xml"], { dialect: "terraform" });
-    expect(untimed(box.read("ours.xml"))).toBe(untimed(box.read("theirs.xml")));
+    expect(withoutExplanations(untimed(box.read("ours.xml")))).toBe(
+      withoutExplanations(untimed(box.read("theirs.xml"))),
+    );
     expect(code).toBe(1);
   });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const module = `
 variable "a" { default = 1 }
@@ -102,7 +103,7 @@ describe.skipIf(!haveTerraform)("test, beside the real terraform (skipped where 
     const box = sandbox({ "main.tf": module, "a.tftest.hcl": text });
     const theirs = box.terraform(["test", "-no-color"]);
     const ours = await box.run(["test", "-no-color"], { dialect: "terraform" });
-    expect(ours.stdout).toBe(theirs.stdout);
+    expect(withoutExplanations(ours.stdout)).toBe(withoutExplanations(theirs.stdout));
     expect(withoutRepeats(ours.stderr)).toEqual(withoutRepeats(theirs.stderr));
     expect(ours.code).toBe(theirs.code);
   });
@@ -110,5 +111,11 @@ describe.skipIf(!haveTerraform)("test, beside the real terraform (skipped where 
 
 /** Terraform says some things twice. */
 function withoutRepeats(text: string): readonly string[] {
-  return [...new Set(text.split(/\n(?=Error: )/).map((each) => each.trim()))];
+  return [
+    ...new Set(
+      withoutExplanations(text)
+        .split(/\n(?=Error: )/)
+        .map((each) => each.trim()),
+    ),
+  ];
 }

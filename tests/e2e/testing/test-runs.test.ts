@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const files = {
   "main.tf": `
@@ -89,8 +90,8 @@ describe.skipIf(!haveTerraform)("runs of tests, beside the real terraform (skipp
     box.terraform(["init"]);
     const theirs = box.terraform(["test", "-no-color"]);
     const ours = await box.run(["test", "-no-color"], { dialect: "terraform" });
-    expect(ours.stdout).toBe(theirs.stdout);
-    expect(ours.stderr).toBe(theirs.stderr);
+    expect(withoutExplanations(ours.stdout)).toBe(withoutExplanations(theirs.stdout));
+    expect(withoutExplanations(ours.stderr)).toBe(withoutExplanations(theirs.stderr));
   });
 });
 

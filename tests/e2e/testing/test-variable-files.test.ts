@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const files = {
   "main.tf": 'variable "a" { default = 1 }\nvariable "b" { default = 1 }\n',
@@ -46,7 +47,9 @@ describe("values for variables in tests", () => {
   it.skipIf(!haveTerraform).each(cases)("$args is reported as by terraform, if that is installed", async ({ args }) => {
     const box = sandbox(files);
     const ours = await box.run(["test", "-no-color", ...args], { dialect: "terraform" });
-    expect(ours.stderr).toBe(box.terraform(["test", "-no-color", ...args]).stderr);
+    expect(withoutExplanations(ours.stderr)).toBe(
+      withoutExplanations(box.terraform(["test", "-no-color", ...args]).stderr),
+    );
   });
 
   it.each(["..", "/tests", "", "a/../.."])("are not read from %j, outside of the project", async (directory) => {

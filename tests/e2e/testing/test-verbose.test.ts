@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { haveTerraform, sandbox } from "../../support/sandbox.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 
 const files = {
   "main.tf": `
@@ -53,7 +54,7 @@ describe("test -json -verbose", () => {
       box.terraform(["init"]);
       const theirs = box.terraform(["test", "-json", "-verbose"]);
       const ours = await box.run(["test", "-json", "-verbose"], { dialect: "terraform" });
-      expect(stable(ours.stdout)).toBe(stable(theirs.stdout));
+      expect(withoutExplanations(stable(ours.stdout))).toBe(withoutExplanations(stable(theirs.stdout)));
     },
   );
 

@@ -7,6 +7,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { haveNewerTerraform, withoutNewerTerraform } from "../../newer-terraform.js";
 import { useOwnFolders } from "../../own-folder.js";
 import { runInProcess } from "../../run-tofu.js";
+import { withoutExplanations } from "../../support/without-explanations.js";
 import { type Outcome, toolIn } from "../tools.js";
 import { block, type Case, cases, imported, list } from "./cases.js";
 import { cloudProvider } from "./provider.js";
@@ -135,7 +136,7 @@ describe("queries and identities", () => {
 
 describe.skipIf(!haveNewerTerraform())(`compared with Terraform (${withoutNewerTerraform})`, () => {
   it.each(cases)("$name", async (each) => {
-    expect(await transcript(ours, each)).toBe(await transcript(real, each));
+    expect(withoutExplanations(await transcript(ours, each))).toBe(withoutExplanations(await transcript(real, each)));
   });
 
   it.each([

@@ -1,3 +1,4 @@
+import { withoutExplanations } from "../../support/without-explanations.js";
 import { changesIn, comparablePlan, comparableState, differences, isObject, settled } from "../stacks/comparable.js";
 import { mapKeys } from "./random-data.js";
 
@@ -59,7 +60,7 @@ function documents({ planJson, state }: Observation): unknown {
 }
 
 const sortedErrors = (text: string): string =>
-  text
+  withoutExplanations(text)
     .split(/(?=\nError: )/)
     .sort()
     .join("");
@@ -75,7 +76,7 @@ function textDifference(title: string, theirText: string, ourText: string): read
 
 /** Without progress messages, whose order varies. */
 function linesOf(text: string): readonly string[] {
-  return String(settled(text, ""))
+  return String(settled(withoutExplanations(text), ""))
     .replaceAll(/^\S+: (Refreshing state\.\.\.|Reading\.\.\.|Read complete after \d+s)( \[[\s\S]*?\])?\n/gm, "")
     .split("\n");
 }

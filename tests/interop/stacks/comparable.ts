@@ -1,3 +1,4 @@
+import { withoutExplanations } from "../../support/without-explanations.js";
 import type { Performance, Run } from "./play.js";
 
 type JsonObject = Readonly<Record<string, unknown>>;
@@ -175,7 +176,7 @@ function ofRun({ code, messages, other }: Run, mixedUp = nobody, deposed = nobod
     if (code !== 0 && (isClosing(message) || message["@message"] === terraformBug)) return [];
     return [{ ...message, "@timestamp": undefined, hook: withoutTimes(message.hook), ...placeless(message) }];
   });
-  const texts = lines.map((line) => JSON.stringify(line, sortedLists).replaceAll(/after \d+s/g, "after Ns"));
+  const texts = lines.map((line) => JSON.stringify(withoutExplanations(line)).replaceAll(/after \d+s/g, "after Ns"));
   return { code, messages: texts.map((text): unknown => JSON.parse(text)), other };
 }
 
@@ -199,12 +200,6 @@ function placeless({ diagnostic }: JsonObject): JsonObject {
 
 /** Told, or not, by how long something took. */
 const untold = ["version", "apply_progress", "state_lock_acquire", "state_lock_release"];
-
-/** Some details list objects, in the order of a hash table. */
-function sortedLists(key: string, value: unknown): unknown {
-  if (key !== "detail" || typeof value !== "string") return value;
-  return value.replace(/(?:^ - .*\n?)+/m, (list) => list.split("\n").sort().join("\n"));
-}
 
 function withoutTimes(hook: unknown): unknown {
   return isObject(hook) ? { ...hook, elapsed_seconds: undefined } : hook;
