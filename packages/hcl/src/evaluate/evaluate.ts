@@ -75,7 +75,7 @@ export function evaluateNode(expression: Expression, scope: Scope | undefined, d
     case "object":
       return withinLimit(evaluateObject(expression, scope, diags));
     case "for":
-      return withinLimit(evaluateFor(expression, scope, diags));
+      return evaluateFor(expression, scope, diags);
     case "scoped":
       return evaluateScoped(expression, scope, diags);
     case "json":
