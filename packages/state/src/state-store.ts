@@ -54,6 +54,8 @@ export interface StateLocking {
   readonly holder?: () => Promise<StoreResult<LockInfo | undefined>>;
   /** For stores without `holder`: check whether the lock that `tryLock` took is still held. */
   readonly confirm?: () => Promise<LockStatus>;
+  /** A refused attempt does not name the holder, so no other run can take the lock over. */
+  readonly hidesHolder?: boolean;
 }
 
 export type LockStatus = "held" | "lost" | "unknown";

@@ -60,7 +60,8 @@ export class HeldLock {
 
   /** True if a heartbeat in the snapshots would let others take this lock over, and nothing else does. */
   get needsHeartbeat(): boolean {
-    const namesHolder = (this.#locking.holder ?? this.#locking.confirm) !== undefined;
+    const { holder, confirm, hidesHolder } = this.#locking;
+    const namesHolder = (holder ?? confirm) !== undefined && hidesHolder !== true;
     return namesHolder && this.#sideObjects === undefined && this.#options.leaseMs > 0;
   }
 
