@@ -24,6 +24,7 @@ export class BatchWriter {
   /** The names of each batch that is not deleted yet, by index. */
   readonly #names = new Map<number, readonly string[]>();
   #count = 0;
+  #hasStored = false;
   #written: Promise<boolean> = Promise.resolve(true);
   #flushing: Promise<boolean> | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -36,6 +37,10 @@ export class BatchWriter {
   /** The number of batches so far, including those that are still being written. */
   get count(): number {
     return this.#count;
+  }
+
+  get hasStored(): boolean {
+    return this.#hasStored;
   }
 
   /** Nothing is written before the first `flush`, so an apply without provider calls leaves nothing to delete. */
@@ -89,6 +94,7 @@ export class BatchWriter {
     const results = await Promise.all(Array.from(parts, ([name, bytes]) => this.#objects.put(name, bytes)));
     const failure = results.find((result) => result.kind !== "done");
     if (failure !== undefined) this.#source.onFailure(failure);
+    this.#hasStored ||= failure === undefined;
     return failure === undefined;
   }
 }

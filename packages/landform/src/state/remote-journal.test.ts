@@ -74,10 +74,10 @@ async function recover(server: MemoryStateServer) {
   };
 }
 
-/** What a kill leaves when two objects are recorded and two more are being created. */
+/** What a kill leaves at the first write after four of six creates have started. */
 async function killedHalfway(server: MemoryStateServer, more = ""): Promise<MemoryStateServer> {
   const { crashes } = await apply(server, counted(6) + more);
-  return crashes.find(({ started }) => started.length === 4)?.left ?? expect.unreachable();
+  return crashes.find(({ started }) => started.length >= 4)?.left ?? expect.unreachable();
 }
 
 describe.each([

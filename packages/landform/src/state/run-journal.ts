@@ -225,12 +225,14 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   #carried(isComplete: boolean, batches: number, next: readonly OpenOperation[]): CarriedJournal | undefined {
     const { lock, settings } = this.#options;
     if (this.#lastBeginAt === undefined) return this.#earlier;
-    if (isComplete) return undefined;
+    // Batches that end early may outlive the run. Its last snapshot must then show that they are outdated.
+    const leavesBatches = this.#carrier === "snapshots" && this.#batches?.hasStored === true;
+    if (isComplete && !leavesBatches) return undefined;
     if (this.#carrier === "none") return this.#earlier;
-    const heartbeat = lock && this.#heartbeat && { lockId: lock.id, time: Date.now(), leaseMs: settings.leaseMs };
+    const heartbeat = lock && !isComplete && this.#heartbeat && { lockId: lock.id, time: Date.now(), leaseMs: settings.leaseMs };
     const running = [...this.#running.values()];
     const run = { id: this.#id, position: this.#position, batches, running, next, ...(heartbeat && { heartbeat }) };
-    return { run, unresolved: this.#earlier?.unresolved ?? [] };
+    return { run, unresolved: isComplete ? [] : (this.#earlier?.unresolved ?? []) };
   }
 
   #startHeartbeat(): void {
