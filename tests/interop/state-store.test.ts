@@ -80,10 +80,11 @@ describe.skipIf(fixtures === "")("state stores (skipped without Go)", () => {
       expect([box.read(stored), box.remoteFiles()]).toEqual([before, ["default.json"]]);
     }
     box.write({ fault: "" });
-    expect(await box.succeed("plan -detailed-exitcode")).toContain("An earlier run was interrupted");
+    // No change starts unless the store has taken a snapshot that names it.
+    expect(await box.succeed(apply)).toContain("1 added");
     box.write({ "three.tf": resource("three"), fault: "short-write" });
     expect(await box.fail(apply)).toContain("did not keep what was written");
-    expect(JSON.parse(box.read("errored.tfstate")).resources).toHaveLength(3);
+    expect(JSON.parse(box.read("errored.tfstate")).resources).toHaveLength(2);
   });
 
   it("carry a state of several megabytes", async () => {

@@ -109,6 +109,22 @@ it.each(["complete", "partial"])("accepts the errored.tfstate of a local state w
   expect(next.manager.replace(file, { force: next.completesRecovery(file) })).toBeUndefined();
 });
 
+it.each([
+  { state: "can", created: 1 },
+  { state: "cannot", created: 0 },
+])("starts $created changes without a journal file if the state $state be written", async ({ state, created }) => {
+  const { session, apply } = await planned(resource("a"));
+  const diskFull = { severity: "error", summary: "no space left on device", detail: "" } as const;
+  if (state === "cannot") vi.spyOn(session.manager, "persist").mockResolvedValue([diskFull]);
+  const format = vi.spyOn(JournalWriter.prototype, "format").mockImplementation(() => {
+    throw new Error(diskFull.summary);
+  });
+  const result = await apply();
+  format.mockRestore();
+  expect(result.state.resources.size).toBe(created);
+  expect(result.diagnostics.map(({ summary }) => summary)).toContain("Failed to write the journal");
+});
+
 it("finishes an apply whose journal cannot be deleted", async () => {
   const { session, apply } = await planned(resource("a"));
   vi.spyOn(session, "countChange").mockImplementation(() => {
@@ -198,6 +214,15 @@ describe("the journal of an unsaved apply", () => {
     expect(diagnostics).toMatchObject([{ detail: expect.stringContaining(says) }]);
     const instance = session?.manager.state.resources.get("terraform_data.a")?.instances.get(undefined);
     expect(instance?.deposed.size).toBe(deposed);
+  });
+
+  it("is reported as incomplete if it is cut off", async () => {
+    const { project } = await planned(resource("a"));
+    await (await unsavedApply(resource("a"))).close();
+    const file = ".terraform/journal/default.jsonl";
+    writeFileSync(file, readFileSync(file).subarray(0, -5));
+    const { diagnostics } = await StateSession.open(project, { writesUnlocked: true });
+    expect(diagnostics[0]?.summary).toBe("The journal of an interrupted run is incomplete");
   });
 
   it("is recovered only into its own state file", async () => {
