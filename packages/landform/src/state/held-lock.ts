@@ -70,7 +70,7 @@ export class HeldLock {
     if (this.#isLost || this.#isReleased) return "lost";
     const status = await this.#track(this.#status());
     this.#isLost ||= status === "lost";
-    return status;
+    return this.#isLost ? "lost" : status;
   }
 
   async release(): Promise<readonly Diagnostic[]> {

@@ -6,6 +6,8 @@ import { type HeldLock, lockLost } from "./held-lock.js";
 /** Reading a whole state is costly, so it takes at most a tenth of the time. */
 const restPerRead = 10;
 const minimumRestMs = 250;
+/** Changes that take no time must not flood the server, nor each wait for it. */
+const checksPerSecond = 5;
 
 /**
  * Create the check before each change of a remote state's objects. It returns errors if the lock is lost or, where the
@@ -18,6 +20,8 @@ export function createLockCheck(
   let next: Promise<readonly Diagnostic[]> | undefined;
   let reading: Promise<readonly Diagnostic[]> = Promise.resolve([]);
   let readAgainAt = 0;
+  let last = reading;
+  let recentStarts: readonly number[] = [];
   const read = async () => {
     const started = performance.now();
     readAgainAt = Number.POSITIVE_INFINITY;
@@ -34,7 +38,13 @@ export function createLockCheck(
     return reading;
   };
   return () => {
-    next ??= setImmediate().then(check);
+    if (next !== undefined) return next;
+    const now = performance.now();
+    recentStarts = recentStarts.filter((started) => now - started < 1000);
+    if (recentStarts.length >= checksPerSecond) return last;
+    recentStarts = [...recentStarts, now];
+    next = setImmediate().then(check);
+    last = next;
     return next;
   };
 }
