@@ -229,7 +229,9 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
     const leavesBatches = this.#carrier === "snapshots" && this.#batches?.hasStored === true;
     if (isComplete && !leavesBatches) return undefined;
     if (this.#carrier === "none") return this.#earlier;
-    const heartbeat = lock && !isComplete && this.#heartbeat && { lockId: lock.id, time: Date.now(), leaseMs: settings.leaseMs };
+    const heartbeat = lock &&
+      !isComplete &&
+      this.#heartbeat && { lockId: lock.id, time: Date.now(), leaseMs: settings.leaseMs };
     const running = [...this.#running.values()];
     const run = { id: this.#id, position: this.#position, batches, running, next, ...(heartbeat && { heartbeat }) };
     return { run, unresolved: isComplete ? [] : (this.#earlier?.unresolved ?? []) };
