@@ -1,4 +1,4 @@
-import { type Certificate, type SeenRequest, startJsonService } from "./loopback-service.js";
+import { type Certificate, type Reply, type SeenRequest, startJsonService } from "./loopback-service.js";
 
 export const storageAccountKey = Buffer.from("the key of the test account").toString("base64");
 
@@ -27,7 +27,7 @@ export function startAzureCloud(certificate: Certificate) {
   }, certificate);
 }
 
-type Route = readonly [RegExp, (seen: SeenRequest) => readonly [number, unknown]];
+type Route = readonly [RegExp, (seen: SeenRequest) => Reply];
 
 const routes: readonly Route[] = [
   [
@@ -76,15 +76,17 @@ const routes: readonly Route[] = [
     () => [200, { properties: { primaryEndpoints: { blob: "https://acct.z1.blob.azure.test/" } } }],
   ],
   [
-    /^\/keys\/key\/(encrypt|v1\/decrypt)$/,
-    ({ url, body }) => {
+    /^\/keys\/key\/(\/?encrypt|v1\/decrypt)$/,
+    ({ url, body, headers }) => {
+      const challenge = `Bearer authorization="${url.origin}/tenant", resource="https://azure.test"`;
+      if (headers.authorization === undefined) return [401, {}, { "www-authenticate": challenge }];
       const value = Buffer.from(JSON.parse(body).value, "base64url").reverse().toString("base64url");
       return [200, { kid: `${url.origin}/keys/key/v1`, value }];
     },
   ],
 ];
 
-function tokenFor(resource: string | null | undefined): readonly [number, unknown] {
+function tokenFor(resource: string | null | undefined): Reply {
   const expires_on = String(Math.floor(Date.now() / 1000) + 3600);
   return [
     200,

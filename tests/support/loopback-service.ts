@@ -97,9 +97,11 @@ export interface SeenRequest {
   readonly body: string;
 }
 
-/** A stand-in for a JSON service. `answer` returns the status and the document. */
+export type Reply = readonly [status: number, document: unknown, headers?: Readonly<Record<string, string>>];
+
+/** A stand-in for a JSON service. */
 export async function startJsonService(
-  answer: (seen: SeenRequest) => readonly [number, unknown],
+  answer: (seen: SeenRequest) => Reply,
   tls?: { readonly cert: string; readonly key: string },
 ) {
   const scheme = tls === undefined ? "http" : "https";
@@ -109,8 +111,8 @@ export async function startJsonService(
     const body = Buffer.concat(await incoming.toArray()).toString();
     const seen = { method, url: new URL(url, `${scheme}://${headers.host}`), headers, body };
     requests.push(seen);
-    const [status, document] = answer(seen);
-    response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(document));
+    const [status, document, extra] = answer(seen);
+    response.writeHead(status, { "content-type": "application/json", ...extra }).end(JSON.stringify(document));
   };
   const server = tls === undefined ? createHttpServer(listener) : createHttpsServer(tls, listener);
   const port = await listen(server);

@@ -13,6 +13,20 @@ resource "terraform_data" "a" { input = var.v }
 output "v" { value = terraform_data.a.output }
 `;
 
+/** A module with the output `v`, whose state is encrypted with keys from the key provider `type`. */
+export function encryptedWith(type: string, settings: Readonly<Record<string, unknown>>): string {
+  const lines = Object.entries(settings).map(([name, value]) => `      ${name} = ${JSON.stringify(value)}\n`);
+  return `terraform {
+  encryption {
+    key_provider "${type}" "k" {
+${lines.join("")}    }
+    method "aes_gcm" "m" { keys = key_provider.${type}.k }
+    state { method = method.aes_gcm.m }
+  }
+}
+${resources}`;
+}
+
 type Dialect = "terraform" | "tofu";
 
 /** Runs landform in `dialect`, or `program`, in one directory. */

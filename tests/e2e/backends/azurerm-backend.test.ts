@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { azureToken, storageAccountKey } from "../../support/azure-cloud.js";
 import { haveAzurite, startAzurite } from "../../support/azurite-server.js";
 import { backendBlock } from "../../support/loopback-service.js";
-import { sandbox } from "../../support/sandbox.js";
-import { testSharedState, toolIn } from "../../support/shared-state.js";
+import { haveTofu, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { encryptedWith, testSharedState, toolIn } from "../../support/shared-state.js";
 import { describeStoreContract } from "../../support/store-contract.js";
 
 describe.skipIf(!haveAzurite)("the azurerm backend (needs azurite-blob)", () => {
@@ -23,22 +23,27 @@ describe.skipIf(!haveAzurite)("the azurerm backend (needs azurite-blob)", () => 
   const cloud = "https://arm.azure.test";
   const entra = { use_azuread_auth: true, tenant_id: "tenant", client_id: "client" };
 
+  /** Put a stand-in for `az` in the directory, and return a PATH that finds it. */
+  function withAzureCli(here: Sandbox): string {
+    here.write({ az: `#!/bin/sh\necho "$@" > az-arguments\necho '{"accessToken":"${azureToken(cloud)}","expires_on":4102444800,"subscription":"sub"}'\n` });
+    chmodSync(path.join(here.directory, "az"), 0o700);
+    return `${here.directory}${path.delimiter}${process.env.PATH}`;
+  }
+
   /** Run `init` with `settings` in place of the access key. Returns also what the stand-in cloud received. */
   async function init(settings: object, variables: Record<string, string> = {}) {
     const { access_key: _, ...common } = server.settings("a b/ü.tfstate");
     const here = sandbox({
       "main.tf": `${backendBlock("azurerm", { ...common, ...settings })}output "o" { value = timestamp() }`,
       "id-token": "from-file\n",
-      az: `#!/bin/sh\necho "$@" > az-arguments\necho '{"accessToken":"${azureToken(cloud)}","expires_on":4102444800,"subscription":"sub"}'\n`,
     });
-    chmodSync(path.join(here.directory, "az"), 0o700);
     const { certFile, keyFile } = server.certificate;
     const pfx = ["-in", certFile, "-inkey", keyFile, "-passout", "pass:pw", "-out", "client.pfx"];
     execFileSync("openssl", ["pkcs12", "-export", ...pfx], { cwd: here.directory });
     server.cloud.requests.length = 0;
     const ours = toolIn(here, {
       ...server.env,
-      PATH: `${here.directory}${path.delimiter}${process.env.PATH}`,
+      PATH: withAzureCli(here),
       AZURE_POD_IDENTITY_AUTHORITY_HOST: server.cloud.url,
       ...variables,
     });
@@ -95,6 +100,18 @@ describe.skipIf(!haveAzurite)("the azurerm backend (needs azurite-blob)", () => 
     const { code, text, here } = await init({ use_cli: true, resource_group_name: "group" });
     expect(code, text).toBe(0);
     expect(here.read("az-arguments")).toBe(`account get-access-token --output=json --resource=${cloud}\n`);
+  });
+
+  it.skipIf(!haveTofu)("shares a state encrypted through azure_vault with OpenTofu (needs tofu)", async () => {
+    const settings = { vault_uri: "https://keys.azure.test", vault_key_name: "key", key_length: 32, metadata_host: "arm.azure.test" };
+    const here = sandbox({ "main.tf": encryptedWith("azure_vault", settings) });
+    const env = { ...server.env, PATH: withAzureCli(here) };
+    const [ours, theirs] = [toolIn(here, env, undefined, "tofu"), toolIn(here, env, "tofu")];
+    await ours.ok("apply", "-auto-approve", "-var=v=secret-one");
+    expect(here.read("terraform.tfstate")).not.toContain("secret-one");
+    expect(here.read("az-arguments")).toContain("--resource=https://azure.test");
+    expect(await theirs.ok("apply", "-auto-approve", "-var=v=two", "-no-color")).toContain('"secret-one" -> "two"');
+    expect(await ours.ok("output", "-raw", "v")).toBe("two");
   });
 
   it("writes with a SAS token, and keeps snapshots", async () => {
