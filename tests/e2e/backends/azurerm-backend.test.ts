@@ -25,7 +25,9 @@ describe.skipIf(!haveAzurite)("the azurerm backend (needs azurite-blob)", () => 
 
   /** Put a stand-in for `az` in the directory, and return a PATH that finds it. */
   function withAzureCli(here: Sandbox): string {
-    here.write({ az: `#!/bin/sh\necho "$@" > az-arguments\necho '{"accessToken":"${azureToken(cloud)}","expires_on":4102444800,"subscription":"sub"}'\n` });
+    here.write({
+      az: `#!/bin/sh\necho "$@" > az-arguments\necho '{"accessToken":"${azureToken(cloud)}","expires_on":4102444800,"subscription":"sub"}'\n`,
+    });
     chmodSync(path.join(here.directory, "az"), 0o700);
     return `${here.directory}${path.delimiter}${process.env.PATH}`;
   }
@@ -103,7 +105,12 @@ describe.skipIf(!haveAzurite)("the azurerm backend (needs azurite-blob)", () => 
   });
 
   it.skipIf(!haveTofu)("shares a state encrypted through azure_vault with OpenTofu (needs tofu)", async () => {
-    const settings = { vault_uri: "https://keys.azure.test", vault_key_name: "key", key_length: 32, metadata_host: "arm.azure.test" };
+    const settings = {
+      vault_uri: "https://keys.azure.test",
+      vault_key_name: "key",
+      key_length: 32,
+      metadata_host: "arm.azure.test",
+    };
     const here = sandbox({ "main.tf": encryptedWith("azure_vault", settings) });
     const env = { ...server.env, PATH: withAzureCli(here) };
     const [ours, theirs] = [toolIn(here, env, undefined, "tofu"), toolIn(here, env, "tofu")];

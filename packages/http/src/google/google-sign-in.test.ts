@@ -23,8 +23,15 @@ const server = createServer(async ({ url = "", headers }, response) => {
   const isRefused = form.get("refresh_token") === "revoked";
   const source = form.get("subject_token") ?? form.get("grant_type")?.split(":").at(-1) ?? "machine";
   const account = /serviceAccounts\/(.*):generateAccessToken/.exec(url)?.[1];
-  const impersonated = { accessToken: `${account} by ${headers.authorization?.slice(7)}`, expireTime: "2100-01-01T00:00:00Z" };
-  const answer = isRefused ? { error: "invalid_grant" } : account ? impersonated : { access_token: source, expires_in: 3600 };
+  const impersonated = {
+    accessToken: `${account} by ${headers.authorization?.slice(7)}`,
+    expireTime: "2100-01-01T00:00:00Z",
+  };
+  const answer = isRefused
+    ? { error: "invalid_grant" }
+    : account
+      ? impersonated
+      : { access_token: source, expires_in: 3600 };
   response.writeHead(isRefused ? 400 : 200, { "content-type": "application/json" }).end(JSON.stringify(answer));
 });
 const requests: string[] = [];
@@ -44,8 +51,19 @@ afterAll(() => {
 });
 
 const json = (credentials: object) => JSON.stringify(credentials).replaceAll("HOST", () => host);
-const serviceAccount = { type: "service_account", client_email: "a@b", private_key: key, token_uri: "http://HOST/token" };
-const user = { type: "authorized_user", client_id: "c", client_secret: "s", refresh_token: "r", token_uri: "http://HOST/token" };
+const serviceAccount = {
+  type: "service_account",
+  client_email: "a@b",
+  private_key: key,
+  token_uri: "http://HOST/token",
+};
+const user = {
+  type: "authorized_user",
+  client_id: "c",
+  client_secret: "s",
+  refresh_token: "r",
+  token_uri: "http://HOST/token",
+};
 const impersonationUrl = "http://HOST/v1/projects/-/serviceAccounts/ci@p:generateAccessToken";
 const federation = {
   type: "external_account",
@@ -56,8 +74,16 @@ const federation = {
 };
 
 /** The token after two requests for it, or the problem. */
-async function token(settings: Partial<GoogleSignIn>, variables: Record<string, string> = {}): Promise<string | undefined> {
-  const env = { HOME: folder, GCE_METADATA_HOST: host, GOOGLE_IAM_CREDENTIALS_CUSTOM_ENDPOINT: `http://${host}/v1/`, ...variables };
+async function token(
+  settings: Partial<GoogleSignIn>,
+  variables: Record<string, string> = {},
+): Promise<string | undefined> {
+  const env = {
+    HOME: folder,
+    GCE_METADATA_HOST: host,
+    GOOGLE_IAM_CREDENTIALS_CUSTOM_ENDPOINT: `http://${host}/v1/`,
+    ...variables,
+  };
   const authorize = await signInToGoogle({ scope: "scope", ...settings }, { env, http, directory: folder });
   const result = isSignInProblem(authorize) ? authorize : await authorize().then(authorize);
   return isSignInProblem(result) ? result.message : result.headers.authorization;
@@ -68,9 +94,17 @@ describe("signInToGoogle", () => {
     { credentials: serviceAccount, want: "jwt-bearer", calls: 1 },
     { credentials: user, want: "refresh_token", calls: 1 },
     { credentials: federation, want: "from-ci", calls: 1 },
-    { credentials: { ...federation, service_account_impersonation_url: impersonationUrl }, want: "ci@p by from-ci", calls: 2 },
     {
-      credentials: { type: "impersonated_service_account", service_account_impersonation_url: impersonationUrl, source_credentials: user },
+      credentials: { ...federation, service_account_impersonation_url: impersonationUrl },
+      want: "ci@p by from-ci",
+      calls: 2,
+    },
+    {
+      credentials: {
+        type: "impersonated_service_account",
+        service_account_impersonation_url: impersonationUrl,
+        source_credentials: user,
+      },
       want: "ci@p by refresh_token",
       calls: 2,
     },
@@ -91,7 +125,10 @@ describe("signInToGoogle", () => {
 
   it("impersonates through delegates", async () => {
     expect(await token({ accessToken: "own", impersonate: "x@p", delegates: ["d@p"] })).toBe("Bearer x@p by own");
-    expect(JSON.parse(requests[0] ?? "")).toMatchObject({ delegates: ["projects/-/serviceAccounts/d@p"], scope: ["scope"] });
+    expect(JSON.parse(requests[0] ?? "")).toMatchObject({
+      delegates: ["projects/-/serviceAccounts/d@p"],
+      scope: ["scope"],
+    });
   });
 
   it.each([
