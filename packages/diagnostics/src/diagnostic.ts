@@ -76,6 +76,16 @@ export type DiagnosticExtra =
   | { readonly kind: "missingFailure" }
   /** A module's `required_version` excludes this release. `isIncompatible`: OpenTofu found that while reading the module. */
   | { readonly kind: "requiredVersion"; readonly isIncompatible: boolean }
+  /** The argument or block `name` is not allowed where it is written. */
+  | { readonly kind: "unexpectedName"; readonly name: string }
+  /** An expression refers to a variable where only constants are allowed, or overflows the stack. */
+  | { readonly kind: "variablesNotAllowed" | "nestedTooDeeply" }
+  /** The condition of a test's `assert` block is false. */
+  | { readonly kind: "assertionFailed" }
+  /** A plugin may have done what a failed call asked for: only its answer is missing or unreadable. */
+  | { readonly kind: "lostAnswer" }
+  /** A plugin's schemas could not be loaded. */
+  | { readonly kind: "missingSchema"; readonly reason: string }
   /** The note names an object that may exist without being in the state. */
   | { readonly kind: "lostObject" }
   /** A write was refused because the stored state is newer than the one that the run read. */

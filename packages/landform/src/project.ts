@@ -10,7 +10,7 @@ import {
   type ResolveModule,
   resolveInstalledModules,
 } from "@landform/config";
-import { type Diagnostic, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, type DiagnosticSink, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import { type Dialect, hasFeature, languageOf } from "@landform/dialect";
 import { type FindEncryption, findEncryption } from "@landform/encryption";
@@ -24,6 +24,7 @@ import {
   emptyCliConfig,
   type LockFile,
   lockFileName,
+  type ModuleInstaller,
   PackageHasher,
   platformOf,
   readLockFile,
@@ -97,7 +98,7 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     readLockFile(`${directory}/${lockFileName}`),
   ]);
   const { installer } = options;
-  const resolveInstalled = installer?.resolveModule ?? resolveInstalledModules(manifest.value.values(), { dialect });
+  const resolveInstalled: ResolveModule = installer?.resolveModule ?? resolveInstalledModules(manifest.value.values(), { dialect });
   const resolveOwn = installer === undefined ? options.resolveModule : undefined;
   const resolveModule = resolveOwn ?? (options.files ? withLocalModules(resolveInstalled) : resolveInstalled);
   const { files = nodeConfigFiles } = options;
@@ -176,7 +177,9 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
 }
 
 /** The installer looks for local modules on disk, so those of another file system are found by their paths alone. */
-function withLocalModules(resolveRemote: ResolveModule): ResolveModule {
+export function withLocalModules<Request extends Parameters<ModuleInstaller["resolveModule"]>[0], Result>(
+  resolveRemote: (request: Request, diags: DiagnosticSink) => Result,
+): (request: Request, diags: DiagnosticSink) => Result | { readonly directory: string } {
   return (request, diags) => {
     const source = request.call.sourceAddress;
     return source?.kind === "local"

@@ -111,7 +111,7 @@ function skipped(failedRun: string | undefined, { isInterrupted, productName }: 
 }
 
 function failureMessage(diagnostics: readonly Diagnostic[], assertions: number): string {
-  const failed = diagnostics.filter(({ summary }) => summary === "Test assertion failed");
+  const failed = diagnostics.filter(({ extra }) => extra?.kind === "assertionFailed");
   const counted = `${failed.length} of ${assertions} assertions failed`;
   return `${counted}${failed.length > 1 ? ", including" : ""}: ${failed[0]?.detail ?? ""}`;
 }

@@ -34,14 +34,14 @@ export function wrongArguments(
   context: CommandContext,
   usage: Usage,
   problem: string,
-  summary = numberOfArguments,
+  summary?: string,
 ): number {
   const { terminal, program, dialect } = context;
   const help = renderUsage(usage, program);
   if (dialect.name === "tofu") {
-    // What stands under this summary are no whole sentences there.
-    const detail = summary === numberOfArguments ? problem.replace(/\.$/, "") : problem;
-    report(context, [{ severity: "error", summary, detail }]);
+    // OpenTofu's details under the default summary have no full stop.
+    const detail = summary === undefined ? problem.replace(/\.$/, "") : problem;
+    report(context, [{ severity: "error", summary: summary ?? numberOfArguments, detail }]);
     if (showsText(context)) terminal.out(help);
   } else terminal.err(`${problem}\n\n${help}`);
   return 1;

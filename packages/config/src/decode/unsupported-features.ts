@@ -1,4 +1,4 @@
-import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
+import type { DiagnosticSink } from "@landform/diagnostics";
 import { type Dialect, type Feature, featureNote, hasFeature } from "@landform/dialect";
 import type { BodySchema } from "@landform/hcl";
 import type { DecodeContext } from "./decode-context.js";
@@ -36,14 +36,6 @@ const features: Readonly<Record<Container, Readonly<Record<string, Feature>>>> =
 
 type InDialect = Pick<DecodeContext, "dialect">;
 
-const refusals: ReadonlySet<string> = new Set([
-  "Unsupported argument",
-  "Unsupported block type",
-  "Extraneous JSON object property",
-  "Reserved argument name in provider block",
-  "Reserved block type name in module block",
-]);
-
 /**
  * A sink for what is refused in a block: a note is added where the other language, or a later version of this one, has
  * what is not expected here.
@@ -51,7 +43,8 @@ const refusals: ReadonlySet<string> = new Set([
 export function withFeatureNotes(container: Container, context: InDialect, diags: DiagnosticSink): DiagnosticSink {
   return {
     add(diagnostic) {
-      const note = refusals.has(diagnostic.summary) ? noteOn(diagnostic, container, context) : undefined;
+      const { extra } = diagnostic;
+      const note = extra?.kind === "unexpectedName" ? noteOn(extra.name, container, context) : undefined;
       diags.add(note === undefined ? diagnostic : { ...diagnostic, note });
     },
   };
@@ -62,12 +55,11 @@ export function withStaticValueNotes(feature: Feature, dialect: Dialect, diags: 
   const note = featureNote(feature, "variables and local values here", dialect);
   return {
     add: (diagnostic) =>
-      diags.add(diagnostic.summary === "Variables not allowed" ? { ...diagnostic, note } : diagnostic),
+      diags.add(diagnostic.extra?.kind === "variablesNotAllowed" ? { ...diagnostic, note } : diagnostic),
   };
 }
 
-function noteOn({ detail }: Diagnostic, container: Container, { dialect }: InDialect): string | undefined {
-  const name = /"([^"]+)"/.exec(detail)?.[1] ?? "";
+function noteOn(name: string, container: Container, { dialect }: InDialect): string | undefined {
   const known = features[container];
   const feature = Object.hasOwn(known, name) ? known[name] : undefined;
   if (feature === undefined || hasFeature(dialect, feature)) return undefined;

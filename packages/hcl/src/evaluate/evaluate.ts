@@ -36,6 +36,7 @@ export function evaluate(expression: Expression, scope: Scope | undefined, diags
 const limitWords = {
   stack: {
     summary: nestedTooDeeply,
+    extra: { kind: "nestedTooDeeply" } as const,
     detail: "This expression has more levels inside each other than can be evaluated. Split it into several values.",
   },
   size: {

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { inspect } from "node:util";
 import { attr, defineProvider, defineResource } from "@landform/provider-sdk";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -71,15 +71,18 @@ describe("a project in memory", () => {
       "tests/a.tftest.hcl": `mock_provider "random" {
           mock_resource "random_id" { defaults = { hex = "ff" } }
         }
+        run "child" {
+          module { source = "./m" }
+        }
         run "mocked" {
           assert {
             condition     = module.m.id == "ff" && output.o == "hello you"
             error_message = "Wrong greeting."
           }
         }`,
-    });
+    }, { init: {} });
     expect(await project.validate()).toEqual([]);
-    expect(await project.test()).toEqual([{ file: "tests/a.tftest.hcl", run: "mocked", status: "pass" }]);
+    expect(await project.test()).toEqual(["child", "mocked"].map((run) => ({ file: "tests/a.tftest.hcl", run, status: "pass" })));
     expect((await failure(project.test({ variables: { who: "me" } }))).message).toContain("Wrong greeting.");
     const bytes = await (await project.plan()).bytes();
     expect((await project.apply(bytes)).outputs).toEqual({ o: "hello you" });
@@ -186,9 +189,9 @@ describe("a project in memory", () => {
       write: () => Promise.reject(new Error("database is down")),
     };
     const backend = { ...memoryBackend(), open: async () => ({ value: store, diagnostics: [] }) };
-    const error = await failure((await inMemory(names, { backend })).apply());
+    const error = await failure((await inMemory(names, { backend, directory: "work" })).apply());
     expect(error.message).toContain("database is down");
-    expect(JSON.parse(error.unsavedState).resources).toHaveLength(1);
+    expect(JSON.parse(readFileSync("work/errored.tfstate", "utf8")).resources).toHaveLength(1);
   });
 });
 

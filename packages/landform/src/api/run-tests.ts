@@ -1,4 +1,6 @@
+import { hasErrors } from "@landform/diagnostics";
 import type { TestEvent, TestStatus } from "@landform/engine";
+import { lacksProviders } from "../init/needs-init.js";
 import { loadTests, testProject } from "../test-runner/test-project.js";
 import type { Call } from "./call.js";
 import type { EvaluateOptions } from "./options.js";
@@ -21,8 +23,13 @@ export interface TestRunOutcome {
 
 export async function runTests(runner: Runner, call: Call, options: TestSettings): Promise<readonly TestRunOutcome[]> {
   const variables = runner.variables(call, options);
-  const project = await runner.load(call, variables);
-  const loaded = await loadTests(project, options.testDirectory);
+  let project = await runner.load(call, variables);
+  let loaded = await loadTests(project, options.testDirectory);
+  const modules = [...loaded.value.modules.values()];
+  if (runner.mayInit && (hasErrors(loaded.diagnostics) || lacksProviders(project, undefined, modules))) {
+    project = await runner.init(call, variables);
+    loaded = await loadTests(project, options.testDirectory);
+  }
   call.sources = loaded.value.lookup;
   const tests = call.take(loaded);
   const { filter = [...tests.files.keys()], parallelism = 0, limits = [] } = options;

@@ -3,6 +3,7 @@ import { mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { isAutoVariablesFile, type ModuleNode } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
+import { providerRequirements } from "@landform/installer";
 import { initProject } from "../init/init-project.js";
 import { needsInit } from "../init/needs-init.js";
 import type { VariableOption } from "../inputs/collect-inputs.js";
@@ -125,7 +126,7 @@ export class Runner {
     const opened = await openProject(this.projectOptions(variables));
     if (this.mayInit && (await needsInit(opened.value))) return this.init(call, variables);
     call.sources = opened.value.lookup;
-    if (needsDirectory(opened.value, opened.value.root)) await this.#createDirectory();
+    if (this.settings.memory && needsDirectory(opened.value)) await this.#createDirectory();
     return call.take(opened);
   }
 
@@ -200,11 +201,12 @@ export class Runner {
 }
 
 /** Provisioners and provider plugins run in the project's directory, so it must exist. */
-function needsDirectory(project: Project, { module, children }: ModuleNode): boolean {
-  const resources = [...module.managedResources.values(), ...module.dataResources.values()];
-  return (
-    resources.some(
-      ({ provisioners, provider }) => provisioners.length > 0 || project.answers(provider)?.kind !== "embedded",
-    ) || [...children.values()].some((child) => needsDirectory(project, child))
-  );
+function needsDirectory({ root, answers }: Project): boolean {
+  const providers = [...providerRequirements(root).values()];
+  return hasProvisioners(root) || providers.some(({ provider }) => answers(provider)?.kind !== "embedded");
+}
+
+function hasProvisioners({ module, children }: ModuleNode): boolean {
+  const resources = [...module.managedResources.values()];
+  return resources.some(({ provisioners }) => provisioners.length > 0) || [...children.values()].some(hasProvisioners);
 }

@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import { containsMark } from "@landform/cty";
+import { compareStrings, containsMark } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import { ExactNumber, isJsonArray, isJsonObject, type Json, valueJson } from "@landform/json-output";
 import type { State } from "@landform/state";
@@ -25,7 +25,7 @@ export const variablesFile = "<variables>.tfvars.json";
 
 export function outputsOf({ outputs }: State): PlainObject {
   return withSecrets(
-    [...outputs].map(([name, { value, sensitive }]) => ({
+    [...outputs].sort(([a], [b]) => compareStrings(a, b)).map(([name, { value, sensitive }]) => ({
       name,
       json: valueJson(value) ?? null,
       isSensitive: sensitive || containsMark(value, "sensitive"),

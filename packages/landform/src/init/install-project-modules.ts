@@ -1,7 +1,7 @@
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
 import type { ModuleInstaller } from "@landform/installer";
-import { openProject, type Project } from "../project.js";
+import { openProject, type Project, withLocalModules } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import { installTestModules } from "../test-runner/test-modules.js";
 
@@ -12,7 +12,9 @@ export async function installProjectModules(
   testDirectory: string,
 ): Promise<WithDiagnostics<Project>> {
   const { value, diagnostics } = await openProject({ ...options, installer });
-  const tests = await installTestModules(value, installer, testDirectory);
+  const resolve = options.files ? withLocalModules(installer.resolveModule) : installer.resolveModule;
+  const resolveModule: ModuleInstaller["resolveModule"] = async (request, diags) => resolve(request, diags);
+  const tests = await installTestModules(value, { resolveModule, onLoaded: installer.onLoaded }, testDirectory);
   if (tests.diagnostics.length === 0) return { value, diagnostics };
   const lookup = sourceLookup(new Map([...value.sources, ...tests.value]));
   return { value: { ...value, lookup }, diagnostics: [...diagnostics, ...tests.diagnostics] };

@@ -1,4 +1,5 @@
 import { isBuiltInProvider } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import { hasErrors } from "@landform/diagnostics";
 import { providerRequirements } from "@landform/installer";
 import type { State } from "@landform/state";
@@ -13,9 +14,10 @@ export async function needsInit(project: Project): Promise<boolean> {
   return hasErrors((await settingsInUse(project)).diagnostics);
 }
 
-/** Whether the state has objects of a provider that is not available, as when their blocks have been removed. */
-export function lacksProviders(project: Project, state: State): boolean {
-  return [...providerRequirements(project.root, translateProviders(project, state)).values()].some(
+/** Whether a provider that only the state or the modules of tests need is not available. */
+export function lacksProviders(project: Project, state: State | undefined, testModules: readonly ModuleNode[] = []): boolean {
+  const required = providerRequirements(project.root, state && translateProviders(project, state), testModules);
+  return [...required.values()].some(
     ({ provider }) => !isBuiltInProvider(provider) && project.providers.get(provider) === undefined,
   );
 }

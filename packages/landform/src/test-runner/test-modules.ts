@@ -24,7 +24,7 @@ import { readTestFiles } from "./read-test-files.js";
 /** Install the modules that runs of a project's tests are about, with those that they call. Returns the files read. */
 export async function installTestModules(
   project: Project,
-  installer: ModuleInstaller,
+  installer: Pick<ModuleInstaller, "resolveModule" | "onLoaded">,
   testDirectory: string,
 ): Promise<WithDiagnostics<Project["sources"]>> {
   const { directory } = project;

@@ -11,7 +11,7 @@ import {
   type Value,
   withMarks,
 } from "@landform/cty";
-import { type FunctionTable, nestedTooDeeply } from "@landform/hcl";
+import type { FunctionTable } from "@landform/hcl";
 import { argument, defineFunction, isError } from "./define.js";
 import { notUtf8, readForHumans } from "./filesystem.js";
 import { readTemplate, renderTemplate } from "./render-template.js";
@@ -56,8 +56,8 @@ function renderFile(
     functions: functionsInside(context, depth, recursion),
     dialect: context.dialect,
     showPositions: true,
-    onFailure({ summary, detail, subject }) {
-      const isOutOfStack = depth > 0 && summary === nestedTooDeeply;
+    onFailure({ extra, detail, subject }) {
+      const isOutOfStack = depth > 0 && extra?.kind === "nestedTooDeeply";
       return recursion.passOn(detail, subject) ?? (isOutOfStack ? recursion.outOfStack(subject) : undefined);
     },
   });

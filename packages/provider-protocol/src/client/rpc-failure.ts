@@ -16,26 +16,25 @@ export function schemaProblem(
   reason: string,
   kind: "provider" | "provisioner" = "provider",
 ): ProviderDiagnostic {
-  const detail = `${whileLoading}Failed to obtain ${kind} schema: Could not load the schema for ${kind} ${name}: ${reason}.`;
-  return problem(schemasFailed, detail);
+  const text = `Failed to obtain ${kind} schema: Could not load the schema for ${kind} ${name}: ${reason}`;
+  return { ...problem(schemasFailed, `${whileLoading}${text}.`), extra: { kind: "missingSchema", reason: text } };
 }
 
 /** What is wrong with several providers, as the reference tools tell it: schemas that failed to load are one problem. */
 export function joinSchemaProblems(found: readonly ProviderDiagnostic[]): readonly ProviderDiagnostic[] {
-  const failed = found.filter(({ summary }) => summary === schemasFailed);
-  if (failed.length < 2) return found;
-  const list = failed.map(({ detail }) => `\n- ${detail.slice(whileLoading.length, -1)}`).join("");
-  const joined = problem(schemasFailed, `${whileLoading}${failed.length} problems:\n${list}.`);
-  return [joined, ...found.filter((each) => !failed.includes(each))];
+  const reasons = found.flatMap(({ extra }) => (extra?.kind === "missingSchema" ? [`\n- ${extra.reason}`] : []));
+  if (reasons.length < 2) return found;
+  const joined = problem(schemasFailed, `${whileLoading}${reasons.length} problems:\n${reasons.join("")}.`);
+  return [joined, ...found.filter(({ extra }) => extra?.kind !== "missingSchema")];
 }
 
-const noResponse = "Plugin did not respond";
-const cancelled = "Request cancelled";
-const pluginError = "Plugin error";
+function lostAnswer(summary: string, detail: string): ProviderDiagnostic {
+  return { ...problem(summary, detail), extra: { kind: "lostAnswer" } };
+}
 
 /** Whether the plugin may have done what a failed call asked for, and only its answer is missing or unreadable. */
-export function isLostAnswer({ summary }: ProviderDiagnostic): boolean {
-  return summary === noResponse || summary === cancelled || summary === pluginError;
+export function isLostAnswer({ extra }: ProviderDiagnostic): boolean {
+  return extra?.kind === "lostAnswer";
 }
 
 /** Why a call failed, in the reference's words. `callName` as it names calls: `plugin6.(*GRPCProvider).ReadResource`. */
@@ -47,20 +46,20 @@ export function rpcFailure(
   switch (error.code) {
     case "unavailable": {
       const detail = `The plugin encountered an error, and failed to respond to the ${callName} call. The plugin logs may contain more details.`;
-      return problem(noResponse, crashReport === undefined ? detail : `${detail}\n\n${crashReport}`);
+      return lostAnswer("Plugin did not respond", crashReport === undefined ? detail : `${detail}\n\n${crashReport}`);
     }
     case "cancelled":
-      return problem(cancelled, `The ${callName} request was cancelled.`);
+      return lostAnswer("Request cancelled", `The ${callName} request was cancelled.`);
     case "unimplemented":
       return problem("Unsupported plugin method", `The ${callName} method is not supported by this plugin.`);
     default:
-      return problem(pluginError, `The plugin returned an unexpected error from ${callName}: ${error.message}`);
+      return lostAnswer("Plugin error", `The plugin returned an unexpected error from ${callName}: ${error.message}`);
   }
 }
 
 export function unreadableReply(error: unknown): ProviderDiagnostic {
   const reason = messageOf(error);
-  return problem(pluginError, `The plugin's answer is no message of the plugin protocol: ${reason}`);
+  return lostAnswer("Plugin error", `The plugin's answer is no message of the plugin protocol: ${reason}`);
 }
 
 /** The errors among `diagnostics` as one message. */
