@@ -3,7 +3,7 @@
 //   node --expose-gc bench/library-leaks.mjs [APPLIES] [PLUGIN_DIRECTORY]
 //
 // PLUGIN_DIRECTORY has terraform-provider-world, built from tests/interop/fixtures. With it, every apply starts plugins.
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
@@ -40,6 +40,7 @@ const cliConfig = path.join(directory, "cli.tfrc");
 const overrides = `provider_installation {\n dev_overrides { "landform.test/fixtures/world" = "${path.resolve(plugins ?? "")}" }\n}`;
 writeFileSync(cliConfig, plugins ? overrides : "");
 writeFileSync(path.join(directory, "main.tf"), configuration + (plugins ? pluginConfiguration : ""));
+mkdirSync(path.join(directory, "world"));
 const options = { directory, env: { TF_CLI_CONFIG_FILE: cliConfig } };
 const { signal } = new AbortController();
 const longLived = await open(options);

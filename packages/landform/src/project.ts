@@ -10,7 +10,14 @@ import {
   type ResolveModule,
   resolveInstalledModules,
 } from "@landform/config";
-import { type Diagnostic, type DiagnosticSink, type Log, type SourceLookup, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  type DiagnosticSink,
+  type Log,
+  type SourceLookup,
+  silentLog,
+  type WithDiagnostics,
+} from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import { type Dialect, hasFeature, languageOf } from "@landform/dialect";
 import { type FindEncryption, findEncryption } from "@landform/encryption";
@@ -98,7 +105,8 @@ export async function openProject(options: ProjectOptions): Promise<WithDiagnost
     readLockFile(`${directory}/${lockFileName}`),
   ]);
   const { installer } = options;
-  const resolveInstalled: ResolveModule = installer?.resolveModule ?? resolveInstalledModules(manifest.value.values(), { dialect });
+  const resolveInstalled: ResolveModule =
+    installer?.resolveModule ?? resolveInstalledModules(manifest.value.values(), { dialect });
   const resolveOwn = installer === undefined ? options.resolveModule : undefined;
   const resolveModule = resolveOwn ?? (options.files ? withLocalModules(resolveInstalled) : resolveInstalled);
   const { files = nodeConfigFiles } = options;

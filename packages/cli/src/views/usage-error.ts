@@ -30,12 +30,7 @@ const numberOfArguments = "Invalid number of arguments";
  * Arguments are missing, or there are too many: the problem, and the command's help. OpenTofu has a diagnostic for it, which
  * begins with `summary`. The exit code is 1.
  */
-export function wrongArguments(
-  context: CommandContext,
-  usage: Usage,
-  problem: string,
-  summary?: string,
-): number {
+export function wrongArguments(context: CommandContext, usage: Usage, problem: string, summary?: string): number {
   const { terminal, program, dialect } = context;
   const help = renderUsage(usage, program);
   if (dialect.name === "tofu") {

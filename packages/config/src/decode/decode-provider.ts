@@ -76,7 +76,7 @@ export function decodeProvider(block: Block, context: DecodeContext, diags: Diag
       summary: "Reserved argument name in provider block",
       detail: `The provider argument name "${attribute.name}" is reserved for use by ${product} in a future version.`,
       subject: attribute.nameRange,
-extra: { kind: "unexpectedName", name: attribute.name },
+      extra: { kind: "unexpectedName", name: attribute.name },
     });
   }
   reportReservedBlocks(blocks, ["lifecycle", "locals"], "provider", product, diags);

@@ -58,7 +58,7 @@ export function reportReservedBlocks(
       summary: `Reserved block type name in ${container} block`,
       detail: `The block type name "${block.type}" is reserved for use by ${productName} in a future version.`,
       subject: block.typeRange,
-extra: { kind: "unexpectedName", name: block.type },
+      extra: { kind: "unexpectedName", name: block.type },
     });
   }
 }

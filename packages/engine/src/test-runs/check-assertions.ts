@@ -123,7 +123,12 @@ function checkAssertion(
     return refuse("Invalid condition run", `Invalid condition run value: ${why}.`);
   }
   if (asBool(converted)) return "pass";
-  const failure = { summary: "Test assertion failed", detail: message, subject: rule.condition.range, extra: { kind: "assertionFailed" } as const };
+  const failure = {
+    summary: "Test assertion failed",
+    detail: message,
+    subject: rule.condition.range,
+    extra: { kind: "assertionFailed" } as const,
+  };
   diags.add(
     hasFeature(dialect, "assertionDiffs")
       ? { severity: "error", ...failure, ...assertionDetails(rule.condition, scope, verbose) }

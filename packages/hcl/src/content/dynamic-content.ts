@@ -43,7 +43,7 @@ export function contentOfExpanded(body: ExpandedBody, schema: BodySchema, diags:
       summary: "Unsupported block type",
       detail: `Blocks of type ${quoted(type)} are not expected here.`,
       subject,
-extra: { kind: "unexpectedName", name: type },
+      extra: { kind: "unexpectedName", name: type },
     });
   }
   return expandContent(body, raw, schema, diags);

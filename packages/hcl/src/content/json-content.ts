@@ -21,7 +21,7 @@ export function contentOfJson(body: JsonBody, schema: BodySchema, diags: Diagnos
       summary: "Extraneous JSON object property",
       detail: `No argument or block type is named ${quoted(name)}.${didYouMean(name, names)}`,
       subject: nameRange,
-extra: { kind: "unexpectedName", name },
+      extra: { kind: "unexpectedName", name },
       context: nameRange,
     });
   }

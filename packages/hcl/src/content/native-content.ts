@@ -154,7 +154,7 @@ function reportUnsupportedAttribute(
     summary: "Unsupported argument",
     detail: `An argument named ${quoted(name)} is not expected here.${didYouMean(name, unused) || asBlock}`,
     subject: nameRange,
-extra: { kind: "unexpectedName", name },
+    extra: { kind: "unexpectedName", name },
   });
 }
 
@@ -169,7 +169,7 @@ function reportUnsupportedBlock({ type, typeRange }: Block, schema: BodySchema, 
     summary: "Unsupported block type",
     detail: `Blocks of type ${quoted(type)} are not expected here.${didYouMean(type, types) || asAttribute}`,
     subject: typeRange,
-extra: { kind: "unexpectedName", name: type },
+    extra: { kind: "unexpectedName", name: type },
   });
 }
 

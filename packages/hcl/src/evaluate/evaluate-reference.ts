@@ -105,7 +105,12 @@ function evaluateFromName(
 function unknownName(traversal: Traversal, seesNames: boolean, scope: Scope | undefined): ExpressionProblem {
   const subject = traversal.rootRange;
   if (!seesNames) {
-    return { summary: "Variables not allowed", detail: "Variables may not be used here.", subject, extra: { kind: "variablesNotAllowed" } };
+    return {
+      summary: "Variables not allowed",
+      detail: "Variables may not be used here.",
+      subject,
+      extra: { kind: "variablesNotAllowed" },
+    };
   }
   const names = [...scopesFrom(scope)].flatMap(variableNamesIn);
   const nearest = nearestName(traversal.root, names);

@@ -59,16 +59,17 @@ describe("a project in memory", () => {
   });
 
   it("has child modules, data files, variables files, tests and saved plans", async () => {
-    const project = await inMemory({
-      "main.tf":
-        'variable "who" {}\nmodule "m" {\n source = "./m"\n who = var.who\n}\noutput "o" { value = module.m.o }',
-      "m/main.tf": `variable "who" {}
+    const project = await inMemory(
+      {
+        "main.tf":
+          'variable "who" {}\nmodule "m" {\n source = "./m"\n who = var.who\n}\noutput "o" { value = module.m.o }',
+        "m/main.tf": `variable "who" {}
         resource "random_id" "r" { byte_length = 1 }
         output "o" { value = templatefile("\${path.module}/t.txt", { who = var.who }) }
         output "id" { value = random_id.r.hex }`,
-      "m/t.txt": `hello \${who}`,
-      "terraform.tfvars": 'who = "you"',
-      "tests/a.tftest.hcl": `mock_provider "random" {
+        "m/t.txt": `hello \${who}`,
+        "terraform.tfvars": 'who = "you"',
+        "tests/a.tftest.hcl": `mock_provider "random" {
           mock_resource "random_id" { defaults = { hex = "ff" } }
         }
         run "child" {
@@ -80,9 +81,13 @@ describe("a project in memory", () => {
             error_message = "Wrong greeting."
           }
         }`,
-    }, { init: {} });
+      },
+      { init: {} },
+    );
     expect(await project.validate()).toEqual([]);
-    expect(await project.test()).toEqual(["child", "mocked"].map((run) => ({ file: "tests/a.tftest.hcl", run, status: "pass" })));
+    expect(await project.test()).toEqual(
+      ["child", "mocked"].map((run) => ({ file: "tests/a.tftest.hcl", run, status: "pass" })),
+    );
     expect((await failure(project.test({ variables: { who: "me" } }))).message).toContain("Wrong greeting.");
     const bytes = await (await project.plan()).bytes();
     expect((await project.apply(bytes)).outputs).toEqual({ o: "hello you" });
@@ -183,10 +188,15 @@ describe("a project in memory", () => {
   });
 
   it("keeps the state when the caller's store throws", async () => {
+    let stored = new Uint8Array();
     const store = {
       writesUnchanged: false,
-      read: async () => ({ value: undefined, diagnostics: [] }),
-      write: () => Promise.reject(new Error("database is down")),
+      read: async () => ({ value: stored, diagnostics: [] }),
+      async write(snapshot, { file }) {
+        if (file.state.resources.size > 0) throw new Error("database is down");
+        stored = snapshot;
+        return [];
+      },
     };
     const backend = { ...memoryBackend(), open: async () => ({ value: store, diagnostics: [] }) };
     const error = await failure((await inMemory(names, { backend, directory: "work" })).apply());

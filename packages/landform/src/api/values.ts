@@ -25,11 +25,13 @@ export const variablesFile = "<variables>.tfvars.json";
 
 export function outputsOf({ outputs }: State): PlainObject {
   return withSecrets(
-    [...outputs].sort(([a], [b]) => compareStrings(a, b)).map(([name, { value, sensitive }]) => ({
-      name,
-      json: valueJson(value) ?? null,
-      isSensitive: sensitive || containsMark(value, "sensitive"),
-    })),
+    [...outputs]
+      .sort(([a], [b]) => compareStrings(a, b))
+      .map(([name, { value, sensitive }]) => ({
+        name,
+        json: valueJson(value) ?? null,
+        isSensitive: sensitive || containsMark(value, "sensitive"),
+      })),
   );
 }
 

@@ -15,7 +15,11 @@ export async function needsInit(project: Project): Promise<boolean> {
 }
 
 /** Whether a provider that only the state or the modules of tests need is not available. */
-export function lacksProviders(project: Project, state: State | undefined, testModules: readonly ModuleNode[] = []): boolean {
+export function lacksProviders(
+  project: Project,
+  state: State | undefined,
+  testModules: readonly ModuleNode[] = [],
+): boolean {
   const required = providerRequirements(project.root, state && translateProviders(project, state), testModules);
   return [...required.values()].some(
     ({ provider }) => !isBuiltInProvider(provider) && project.providers.get(provider) === undefined,
