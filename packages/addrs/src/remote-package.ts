@@ -97,10 +97,12 @@ function s3Url(service: string, path: readonly string[]): Detected {
   return { kind: "s3", url: `https://${service}.amazonaws.com/${path.join("/")}` };
 }
 
-/** `query` has its question mark. */
+/** `query` has its question mark, unless nothing follows that. */
 function splitQuery(text: string): { readonly path: string; readonly query: string } {
   const start = text.indexOf("?");
-  return start < 0 ? { path: text, query: "" } : { path: text.slice(0, start), query: text.slice(start) };
+  return start < 0
+    ? { path: text, query: "" }
+    : { path: text.slice(0, start), query: text.slice(start).replace(/^\?$/, "") };
 }
 
 function withGitSuffix(path: string): string {

@@ -32,6 +32,8 @@ export interface MainOptions {
 
 /** Run one command line; resolves to the exit code and never rejects. `argv` as Node gives it. */
 export async function main(argv: readonly string[], env: Environment, options: MainOptions = {}): Promise<number> {
+  // Node's warnings are about our code and our libraries, so users see them only with --trace-warnings.
+  if (!Reflect.get(process, "traceProcessWarnings")) process.removeAllListeners("warning");
   try {
     const code = await run(path.resolve(argv[1] ?? "landform"), argv.slice(2), env, options);
     return outputWasLost() ? 1 : code;

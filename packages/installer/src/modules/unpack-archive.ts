@@ -29,7 +29,8 @@ export async function unpackArchive(
     const entries = format.kind === "zip" ? readZip(file) : readTar(await unpackBytes(file, format.compression));
     for await (const entry of entries) {
       await unpackEntry(entry, directory);
-      isEmpty = false;
+      // The reference tools take a tar archive with only directories for empty.
+      if (format.kind === "zip" || entry.kind !== "directory") isEmpty = false;
     }
   } catch (error) {
     return fetchProblem(knownProblem(fileProblem(error)));
