@@ -8,12 +8,17 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { setTimeout } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
 import { open } from "landform";
 
 const applies = Number(process.argv[2] ?? 500);
 const plugins = process.argv[3];
-/** Compiled code still grows a little after the warm-up. Retaining a project or a plan costs far more than this. */
-const allowedBytes = 1_500_000 + 2_000 * applies;
+const allowedBytes = 750_000;
+
+// Compiled code grows by megabytes over the first thousand applies, which would hide a small leak.
+setFlagsFromString("--no-opt");
+setFlagsFromString("--no-sparkplug");
+setFlagsFromString("--no-maglev");
 
 const configuration = `
 variable "round" {}
