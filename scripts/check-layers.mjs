@@ -8,7 +8,7 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 /** From the bottom up. A package imports only from layers before its own. */
 const layers = [
   ["diagnostics", "dialect"],
-  ["system", "cty", "dag"],
+  ["system", "typescript", "cty", "dag"],
   ["hcl", "schema"],
   ["addrs"],
   ["lang"],
@@ -25,7 +25,7 @@ const layers = [
     "provider-local",
     "provider-time",
   ],
-  ["plan-view"],
+  ["program", "plan-view"],
   ["landform"],
   ["cli"],
 ];

@@ -1,0 +1,54 @@
+import type { Diagnostic, SourceRange, WithDiagnostics } from "@landform/diagnostics";
+import { TimeLimitError, withTimeLimit } from "./time-limit.js";
+import type { UserFiles } from "./user-files.js";
+
+export interface RunOptions {
+  /** Starts the diagnostic's sentence: `The policy "keep-databases"`. */
+  readonly what: string;
+  readonly timeoutMs: number;
+  /** The files that a failure may point at. */
+  readonly files?: UserFiles;
+}
+
+/** Call a user's function. If it throws, rejects or runs out of time, the result is one error and no value. */
+export async function runUserCode<T>(
+  action: () => T | Promise<T>,
+  options: RunOptions,
+): Promise<WithDiagnostics<T | undefined>> {
+  try {
+    return { value: await withTimeLimit(action, options.timeoutMs), diagnostics: [] };
+  } catch (thrown) {
+    return { value: undefined, diagnostics: [describeFailure(thrown, options)] };
+  }
+}
+
+/** How jiti reports a file that Babel cannot parse. */
+const parseError = /^ParseError: (?<message>.*?)\s*\n (?<file>.+):(?<line>\d+):\d+$/s;
+
+function describeFailure(thrown: unknown, { what, timeoutMs, files }: RunOptions): Diagnostic {
+  const message = describeThrown(thrown);
+  const syntax = parseError.exec(message)?.groups;
+  if (syntax?.file !== undefined) {
+    const subject = files?.add(syntax.file).rangeOfLine(Number(syntax.line));
+    return problem("Invalid TypeScript syntax", `${what} cannot be compiled: ${syntax.message}`, subject);
+  }
+  const [place] = thrown instanceof Error ? (files?.linesIn(thrown.stack ?? "") ?? []) : [];
+  const subject = place?.file.rangeOfLine(place.line);
+  if (thrown instanceof TimeLimitError) {
+    const detail = `${what} did not finish within ${timeoutMs / 1000} s and was stopped. Look for an endless loop, or a promise that never settles.`;
+    return problem("TypeScript code timed out", detail, subject);
+  }
+  const missing = /^Cannot find (?:module|package) '(.+?)'/.exec(message)?.[1];
+  if (missing === undefined) return problem("TypeScript code failed", `${what} failed: ${message}`, subject);
+  const detail = `${what} imports "${missing}", which cannot be found. Correct the name, or install the package.`;
+  return problem("Import not found", detail, subject);
+}
+
+function describeThrown(thrown: unknown): string {
+  if (thrown instanceof Error) return thrown.name === "Error" ? thrown.message : `${thrown.name}: ${thrown.message}`;
+  return typeof thrown === "object" && thrown !== null ? "it threw an object that is not an Error." : String(thrown);
+}
+
+function problem(summary: string, detail: string, subject: SourceRange | undefined): Diagnostic {
+  return { severity: "error", summary, detail, ...(subject && { subject }) };
+}

@@ -1,0 +1,60 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import vm from "node:vm";
+import { isRecord } from "@landform/diagnostics";
+
+export class TimeLimitError extends Error {}
+
+interface Run {
+  deadline: number;
+}
+
+const currentRun = new AsyncLocalStorage<Run>();
+/** Includes runs that timed out, whose loops may still wake up. */
+let unfinishedRuns = 0;
+
+/** Throws if the calling code belongs to a run that is out of time. */
+export function checkTimeLimit(): void {
+  const run = currentRun.getStore();
+  if (run !== undefined && performance.now() > run.deadline) throw new TimeLimitError();
+}
+
+/** Await `action`, or throw a `TimeLimitError` after `timeoutMs`. */
+export async function withTimeLimit<T>(action: () => T | Promise<T>, timeoutMs: number): Promise<T> {
+  const run = { deadline: performance.now() + timeoutMs };
+  let timer: NodeJS.Timeout | undefined;
+  const expired = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new TimeLimitError()), timeoutMs);
+  });
+  unfinishedRuns++;
+  let isFinished = true;
+  try {
+    const result = await Promise.race([currentRun.run(run, () => interruptible(action, timeoutMs)), expired]);
+    // The code may have caught the error that stopped its loop.
+    if (performance.now() > run.deadline) throw new TimeLimitError();
+    return result;
+  } catch (error) {
+    isFinished = !(error instanceof TimeLimitError);
+    throw error;
+  } finally {
+    clearTimeout(timer);
+    if (isFinished) finish(run);
+  }
+}
+
+function finish(run: Run): void {
+  run.deadline = Number.POSITIVE_INFINITY;
+  // On Node 20, tracking the context slows down every promise of the process.
+  if (--unfinishedRuns === 0) currentRun.disable();
+}
+
+/** Lets a loop's own check come first, because that knows the line. */
+const graceMs = 250;
+
+/** V8 interrupts the synchronous part, also in code that is not instrumented. */
+function interruptible<T>(action: () => T, timeoutMs: number): T {
+  try {
+    return vm.runInNewContext("action()", { action }, { timeout: Math.ceil(timeoutMs) + graceMs, displayErrors: false });
+  } catch (error) {
+    throw isRecord(error) && error.code === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? new TimeLimitError() : error;
+  }
+}
