@@ -1,4 +1,4 @@
 export { createLoader, type Loader, type LoaderOptions, type LoadOptions } from "./loader.js";
 export { type RunOptions, runUserCode } from "./run-user-code.js";
-export { type SourceLine, UserFiles } from "./user-files.js";
 export { UserFile } from "./user-file.js";
+export { type SourceLine, UserFiles } from "./user-files.js";

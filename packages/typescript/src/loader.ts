@@ -59,8 +59,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
 async function createCompiler({ modules = {}, cacheDirectory }: LoaderOptions, files: UserFiles): Promise<Jiti> {
   const { createJiti } = await import("jiti");
   const importEntry = (specifier: string): Promise<unknown> =>
-    modules[specifier]?.() ??
-    createJiti(import.meta.url, { fsCache: false, interopDefault: false }).import(specifier);
+    modules[specifier]?.() ?? createJiti(import.meta.url, { fsCache: false, interopDefault: false }).import(specifier);
   const runtime = {
     enter(realPath: string) {
       files.add(realPath);

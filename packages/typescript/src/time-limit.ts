@@ -53,7 +53,11 @@ const graceMs = 250;
 /** V8 interrupts the synchronous part, also in code that is not instrumented. */
 function interruptible<T>(action: () => T, timeoutMs: number): T {
   try {
-    return vm.runInNewContext("action()", { action }, { timeout: Math.ceil(timeoutMs) + graceMs, displayErrors: false });
+    return vm.runInNewContext(
+      "action()",
+      { action },
+      { timeout: Math.ceil(timeoutMs) + graceMs, displayErrors: false },
+    );
   } catch (error) {
     throw isRecord(error) && error.code === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? new TimeLimitError() : error;
   }

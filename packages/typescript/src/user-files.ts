@@ -37,7 +37,9 @@ export class UserFiles {
 
   /** The frames of a stack trace that are in these files, innermost first. */
   linesIn(stack: string): readonly SourceLine[] {
-    return [...stack.matchAll(stackFrame)].flatMap(([, realPath = "", line]) => this.lineOf(realPath, Number(line)) ?? []);
+    return [...stack.matchAll(stackFrame)].flatMap(
+      ([, realPath = "", line]) => this.lineOf(realPath, Number(line)) ?? [],
+    );
   }
 
   lineOf(realPath: string, line: number): SourceLine | undefined {
