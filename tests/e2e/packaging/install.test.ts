@@ -52,7 +52,11 @@ console.log(typeof serveProvider, (await tester.plan("notes_note", { text: "a" }
 `;
 
 function run(cwd: string, ...argv: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, argv, { cwd, env: cleanEnvironment(), encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(process.execPath, argv, {
+    cwd,
+    env: cleanEnvironment(),
+    encoding: "utf8",
+  });
   return { status, stdout, stderr };
 }
 
@@ -70,7 +74,12 @@ const withoutGit = !process.env.CI || !existsSync(path.join(root, ".git"));
 for (const { name, source, isGlobal, skip } of [
   { name: "a tarball, into a project", source: tarball, isGlobal: false, skip: false },
   { name: "a tarball, with -g", source: tarball, isGlobal: true, skip: false },
-  { name: "a Git URL, into a project (slow: skipped unless CI is set)", source: gitUrl, isGlobal: false, skip: withoutGit },
+  {
+    name: "a Git URL, into a project (slow: skipped unless CI is set)",
+    source: gitUrl,
+    isGlobal: false,
+    skip: withoutGit,
+  },
   { name: "a Git URL, with -g (slow: skipped unless CI is set)", source: gitUrl, isGlobal: true, skip: withoutGit },
 ]) {
   describe.skipIf(skip)(`installed from ${name}`, () => {
@@ -116,7 +125,11 @@ for (const { name, source, isGlobal, skip } of [
       const tsc = path.join(root, "node_modules", "typescript", "bin", "tsc");
       const types = ["--types", "node", "--typeRoots", path.join(root, "node_modules", "@types")];
       const options = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2023", ...types];
-      expect(run(project, tsc, ...options, "program.mts", "provider.mts")).toEqual({ status: 0, stdout: "", stderr: "" });
+      expect(run(project, tsc, ...options, "program.mts", "provider.mts")).toEqual({
+        status: 0,
+        stdout: "",
+        stderr: "",
+      });
     });
   });
 }

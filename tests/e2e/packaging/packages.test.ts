@@ -42,8 +42,9 @@ const made = await tester.apply("disk_file", { filename: "made.txt", content: "h
 console.log(typeof serveProvider, made);
 `,
     );
-    mkdirSync(path.join(project, "infrastructure"));
-    writeFileSync(path.join(project, "infrastructure", "main.tf"), 'resource "terraform_data" "a" {}\n');
+    mkdirSync(path.join(project, "infra"));
+    const configuration = 'variable "names" { default = ["a"] }\nresource "terraform_data" "a" {}\n';
+    writeFileSync(path.join(project, "infra", "main.tf"), configuration);
     const options = { strict: true, skipLibCheck: false, exactOptionalPropertyTypes: true, target: "es2023" };
     const typeRoots = [path.join(root, "node_modules", "@types")];
     const compilerOptions = { ...options, module: "nodenext", types: ["node"], typeRoots, outDir: "out" };
@@ -72,9 +73,13 @@ console.log(typeof serveProvider, made);
   });
 
   it("plan and apply as the library's README says", () => {
-    expect(node("out/library.js")).toEqual({ status: 0, stdout: "create terraform_data a\n", stderr: "" });
+    expect(node("out/library.js")).toEqual({
+      status: 0,
+      stdout: expect.stringContaining("Plan: 1 to add"),
+      stderr: "",
+    });
     expect(existsSync(path.join(project, "terraform.tfstate"))).toBe(false);
-    const state = JSON.parse(readFileSync(path.join(project, "infrastructure", "terraform.tfstate"), "utf8"));
+    const state = JSON.parse(readFileSync(path.join(project, "infra", "terraform.tfstate"), "utf8"));
     expect(state).toMatchObject({ version: 4, resources: [{ type: "terraform_data", name: "a" }] });
   });
 
@@ -97,7 +102,7 @@ console.log(typeof serveProvider, made);
       writeFileSync(path.join(alone, file), readFileSync(path.join(root, "packages", "cli", file)));
     }
     expect(node("alone/bin/landform", "version").stdout).toContain("landform v");
-    expect(node("alone/bin/landform", "-chdir=infrastructure", "plan", "-no-color").status).toBe(0);
+    expect(node("alone/bin/landform", "-chdir=infra", "plan", "-no-color").status).toBe(0);
   });
 });
 
