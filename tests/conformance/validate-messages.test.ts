@@ -84,7 +84,7 @@ it("passes on what the author of a module says of a deprecated variable, in Open
       {
         severity: "warning",
         summary: "Variable marked as deprecated by the module author",
-        detail: 'Variable "x" is marked as deprecated with the following message:\nUse y.',
+        detail: "var.x was given a value, but is deprecated: Use y.",
         subject: { filename: "main.tf", start: { line: 3 } },
       },
     ]);

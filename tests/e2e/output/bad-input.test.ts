@@ -197,7 +197,7 @@ const cases: readonly BadInput[] = [
     name: "count that is not known yet",
     files: { "main.tf": `${one}resource "terraform_data" "b" {\n  count = terraform_data.a.id == "x" ? 1 : 0\n}\n` },
     argv: ["plan"],
-    says: ["Error: Invalid count argument", 'The "count" value depends on resource attributes'],
+    says: ["Error: Invalid count argument", "The count depends on a value that is not known"],
   },
 ];
 

@@ -24,7 +24,7 @@ describe("local-exec", () => {
     { name: "another directory", text: `command = "basename $PWD"\nworking_dir = "sub"`, want: "): sub" },
     { name: "quiet", text: `command = "echo hi"\nquiet = true`, want: "Suppressed by quiet=true" },
     { name: "a secret", text: `command = "echo \${sensitive(1)}"`, want: "(output suppressed due to sensitive value" },
-    { name: "no command", text: `command = ""`, want: "The command must be a non-empty string." },
+    { name: "no command", text: `command = ""`, want: '"command" is empty. Give the command to run.' },
     { name: "failure", text: `command = "echo out; exit 3"`, want: "exit status 3. Output: out" },
     {
       name: "failure that does not matter",

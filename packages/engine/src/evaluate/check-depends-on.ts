@@ -15,7 +15,7 @@ export function checkDependsOn(references: readonly Reference[], { checks }: Mod
     const last = reference.remaining.at(-1);
     if (first !== undefined && last !== undefined) {
       const detail =
-        "References in depends_on must be to a whole object (resource, etc), not to an attribute of an object.";
+        "depends_on orders whole objects, but this reference selects an attribute. Remove the attribute from the reference.";
       found.add(errorAt(rangeBetween(first.range, last.range), "Invalid depends_on reference", detail));
     }
     if (!found.hasErrors) checks.references([reference], found);

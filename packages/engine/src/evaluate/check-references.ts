@@ -77,7 +77,7 @@ function checkResourceReference(
     return;
   }
   if (config.checkName !== undefined && config.checkName !== checkName) {
-    const detail = `The referenced ${resource.mode} resource "${resource.type}" "${resource.name}" is not available from this context.`;
+    const detail = `${formatResource(config)} is declared inside the check block "${config.checkName}", and only that block can refer to it.`;
     diags.add(errorAt(reference.range, "Reference to scoped resource", detail));
   }
   checkKey(reference, config, diags);
@@ -91,7 +91,7 @@ function checkStepsInto(
   { subject, remaining, range }: Reference,
   config: ResourceConfig,
   schema: BlockSchema,
-  { schemas, dialect }: ReferenceCheck,
+  { schemas }: ReferenceCheck,
   diags: DiagnosticSink,
 ): void {
   const step = remaining[0];
@@ -107,7 +107,7 @@ function checkStepsInto(
     checkSteps(remaining, schema, diags);
     return;
   }
-  const detail = `The special "count" attribute is no longer supported after ${dialect.productName} v0.12. Instead, use length(${formatResource(config)}) to count resource instances.`;
+  const detail = `${formatResource(config)} has no "count" attribute. For the number of its instances, write length(${formatResource(config)}).`;
   diags.add(errorAt(range, "Invalid resource count attribute", detail));
 }
 
@@ -116,11 +116,11 @@ function checkKey({ subject, remaining, range }: Reference, config: ResourceConf
   const name = formatResource(subject.resource);
   const isRepeated = config.count !== undefined || config.forEach !== undefined;
   if (subject.key !== undefined && !isRepeated) {
-    const detail = `Because ${name} does not have "count" or "for_each" set, references to it must not include an index key. Remove the bracketed index to refer to the single instance of this resource.`;
+    const detail = `${name} is a single object, because it sets neither "count" nor "for_each". Remove the key in brackets.`;
     diags.add(errorAt(range, "Unexpected resource instance key", detail));
   }
   if (subject.key !== undefined || !isRepeated || remaining[0]?.kind !== "attribute") return;
   const [argument, example] = config.count === undefined ? ["for_each", "each.key"] : ["count", "count.index"];
-  const detail = `Because ${name} has "${argument}" set, its attributes must be accessed on specific instances.\n\nFor example, to correlate with indices of a referring resource, use:\n    ${name}[${example}]`;
+  const detail = `${name} uses "${argument}", so it is a collection of instances. Select one before you read an attribute, as in ${name}[${example}].`;
   diags.add(errorAt(range, "Missing resource instance key", detail));
 }

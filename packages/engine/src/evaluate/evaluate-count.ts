@@ -1,6 +1,5 @@
 import { asNumber, compareNumbers, number, toSafeInteger, withoutMarks } from "@landform/cty";
 import { type DiagnosticSink, formatCount, limits } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
 import { convertArgument, evaluateValue } from "./evaluate-value.js";
@@ -22,8 +21,11 @@ export function evaluateCount(
     diags.add(errorAt(expression.range, "Invalid count argument", detail));
     return undefined;
   };
-  if (marks.has("ephemeral")) return refuse(ephemeralCount(context.dialect));
-  if (value.kind === "null") return refuse('The given "count" argument value is null. An integer is required.');
+  if (marks.has("ephemeral"))
+    return refuse(
+      "The count comes from an ephemeral value, but the number of instances is stored in the plan and state. Use a value that is not ephemeral.",
+    );
+  if (value.kind === "null") return refuse("The count is null. Use a whole number, or 0 for no instances.");
   if (value.kind === "unknown") {
     if (context.allowUnknown === true) return { kind: "unknown", by: "count" };
     const problem = errorAt(expression.range, "Invalid count argument", unknownCount(context));
@@ -33,12 +35,12 @@ export function evaluateCount(
   const converted = convertArgument(value, number, expression, context.scope, diags);
   if (converted === undefined) return undefined;
   const given = asNumber(converted);
-  if (compareNumbers(given, maxCount) > 0) return refuse(unsuitable(`must be less than or equal to ${maxCount}`));
+  if (compareNumbers(given, maxCount) > 0) return refuse(unsuitable(`it must be at most ${maxCount}`));
   const count = toSafeInteger(given);
   if (count === undefined) {
-    return refuse(unsuitable("value must be a whole number, between -9223372036854775808 and 9223372036854775807"));
+    return refuse(unsuitable("it must be a whole number"));
   }
-  if (count < 0) return refuse(unsuitable("must be greater than or equal to zero"));
+  if (count < 0) return refuse(unsuitable("it must not be negative"));
   if (count > limits.resourceInstances) {
     return refuse(
       unsuitable(`${formatCount(count)} is more than the limit of ${formatCount(limits.resourceInstances)} instances`),
@@ -48,28 +50,21 @@ export function evaluateCount(
 }
 
 function unsuitable(why: string): string {
-  return `The given "count" argument value is unsuitable: ${why}.`;
+  return `This value cannot be a count: ${why}.`;
 }
 
-function ephemeralCount(dialect: Dialect): string {
-  return dialect.name === "terraform"
-    ? 'The given "count" is derived from an ephemeral value, which means that Terraform cannot persist it between plan/apply rounds. Use only non-ephemeral values to specify the number of resource instances.'
-    : "Ephemeral values, or values derived from ephemeral values, cannot be used as count arguments. If used, the ephemeral value could be exposed as a resource instance key.";
+function unknownCount(context: RepetitionContext): string {
+  return `The count depends on a value that is not known until apply, so the instances cannot be planned. Use a value that is known when planning, or ${applyInTwoSteps(context)}.`;
 }
 
-function unknownCount({ dialect, excludable }: RepetitionContext): string {
-  const problem = `The "count" value depends on resource attributes that cannot be determined until apply, so ${dialect.productName} cannot predict how many instances will be created.`;
-  if (dialect.name === "terraform") {
-    return `${problem} To work around this, use the -target argument to first apply only the resources that the count depends on.`;
-  }
-  const way =
-    excludable === undefined
-      ? "use the -target option to first apply only the resources that the count depends on"
-      : `use the planning option -exclude=${shellWord(excludable)} to first apply without this object`;
-  return `${problem}\n\nTo work around this, ${way}, and then apply normally to converge.`;
+/** The advice for a `count` or `for_each` that is unknown. */
+export function applyInTwoSteps({ dialect, excludable }: RepetitionContext): string {
+  return dialect.name === "tofu" && excludable !== undefined
+    ? `apply once with -exclude=${shellWord(excludable)} and then again without it`
+    : "first create what it depends on with -target";
 }
 
-/** As typed in a shell: in single quotes where characters in it mean something. */
+/** Quote `text` for a POSIX shell, if it has special characters. */
 export function shellWord(text: string): string {
   return /^[\w.:/@%+=,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -25,18 +25,15 @@ export function evaluateEnabled(
   const converted = convert(value, bool);
   if (isConversionError(converted)) return refuse(unsuitable(converted.message));
   if (converted.kind === "known") return asBool(converted) ? single : { kind: "disabled" };
-  return context.allowUnknown === true
-    ? single
-    : refuse(unknown(context.dialect.productName), { kind: "expression", causedByUnknown: true });
+  return context.allowUnknown === true ? single : refuse(unknown, { kind: "expression", causedByUnknown: true });
 }
 
 const sensitive =
-  'Sensitive values, or values derived from sensitive values, cannot be used in "enabled" arguments. If used, the sensitive value would be exposed by whether an instance is present.';
+  '"enabled" comes from a sensitive value, which the presence of the object would reveal. If that is acceptable, wrap the value in nonsensitive().';
 
 function unsuitable(why: string): string {
-  return `The given "enabled" argument value is unsuitable: ${why}.`;
+  return `"enabled" must be true or false, but this value cannot be used: ${why}.`;
 }
 
-function unknown(product: string): string {
-  return `The given "enabled" argument value is derived from a value that won't be known until the apply phase, so ${product} cannot determine whether an instance of this object is declared or not.`;
-}
+const unknown =
+  '"enabled" depends on a value that is not known until apply, so the object cannot be planned. Use a value that is known when planning.';

@@ -4,7 +4,7 @@ import type { DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { Expression } from "@landform/hcl";
 import { valueError } from "../diagnostics.js";
-import { shellWord } from "./evaluate-count.js";
+import { applyInTwoSteps } from "./evaluate-count.js";
 import { evaluateValue } from "./evaluate-value.js";
 import type { Repetition } from "./repetition.js";
 import type { RepetitionContext } from "./repetition-context.js";
@@ -28,7 +28,7 @@ export function evaluateForEach(
   return { kind: "forEach", values };
 }
 
-/** Report what is wrong with `value`. Is anything? */
+/** Report the problems of `value`, and return whether there are any. */
 function isRefused(value: Value, expression: Expression, context: RepetitionContext, diags: DiagnosticSink): boolean {
   const rules = context.allowUnknown === true ? {} : { unknown: (type: Type) => unknownKeys(type, context) };
   const problems = hasFeature(context.dialect, "allForEachProblems")
@@ -40,34 +40,7 @@ function isRefused(value: Value, expression: Expression, context: RepetitionCont
   return problems.length > 0;
 }
 
-const unknownAdvice = {
-  set: "use a map value where the keys are defined statically in your configuration and where only the values contain apply-time results.",
-  map: "define the map keys statically in your configuration and place apply-time results only in the map values.",
-} as const;
-
 function unknownKeys(type: Type, context: RepetitionContext): string {
-  const advice = type.kind === "set" ? unknownAdvice.set : unknownAdvice.map;
-  return [
-    unknownProblem(type, context),
-    `When working with unknown values in for_each, it's better to ${advice}`,
-    `Alternatively, you could use ${unknownWorkaround(context)}`,
-  ].join("\n\n");
-}
-
-function unknownProblem(type: Type, { dialect }: RepetitionContext): string {
-  const product = dialect.productName;
-  if (type.kind === "dynamic" && dialect.name === "tofu") {
-    return `The "for_each" value includes keys or set values from resource attributes that cannot be determined until apply, and so ${product} cannot determine what will identify the instances of this resource.`;
-  }
-  const keys = type.kind === "set" ? "set includes values" : "map includes keys";
-  return `The "for_each" ${keys} derived from resource attributes that cannot be determined until apply, and so ${product} cannot determine the full set of keys that will identify the instances of this resource.`;
-}
-
-function unknownWorkaround({ dialect, excludable }: RepetitionContext): string {
-  if (dialect.name === "terraform") {
-    return "the -target planning option to first apply only the resources that the for_each value depends on, and then apply a second time to fully converge.";
-  }
-  return excludable === undefined
-    ? "the -target option to first apply only the resources that for_each depends on, and then apply normally to converge."
-    : `the planning option -exclude=${shellWord(excludable)} to first apply without this object, and then apply normally to converge.`;
+  const keys = type.kind === "set" ? "elements of this set" : "keys of this value";
+  return `The ${keys} are not known until apply, but for_each needs them now to name the instances. Use a map with fixed keys and put the unknown parts in its values, or ${applyInTwoSteps(context)}.`;
 }

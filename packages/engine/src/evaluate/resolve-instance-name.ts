@@ -33,13 +33,12 @@ export function resolveInstanceName(
 
 function countAttribute(data: InstanceData, name: string, reference: ScopeReference, diags: DiagnosticSink) {
   if (name !== "index") {
-    const detail = `The "count" object does not have an attribute named "${name}". The only supported attribute is count.index, which is the index of each instance of a resource block that has the "count" argument set.`;
+    const detail = `count.${name} does not exist. Use count.index for the number of the current instance.`;
     diags.add(errorAt(referenceRange(reference, 1), 'Invalid "count" attribute', detail));
     return undefined;
   }
   if (data.countIndex === undefined) {
-    const detail =
-      'The "count" object can only be used in "module", "resource", and "data" blocks, and only when the "count" argument is set.';
+    const detail = 'count.index has no value here. It is available only inside a block that sets "count".';
     diags.add(errorAt(referenceRange(reference, 1), 'Reference to "count" in non-counted context', detail));
   }
   return data.countIndex;
@@ -47,7 +46,7 @@ function countAttribute(data: InstanceData, name: string, reference: ScopeRefere
 
 function eachAttribute(data: InstanceData, name: string, reference: ScopeReference, diags: DiagnosticSink) {
   if (name !== "key" && name !== "value") {
-    const detail = `The "each" object does not have an attribute named "${name}". The supported attributes are each.key and each.value, the current key and value pair of the "for_each" attribute set.`;
+    const detail = `each.${name} does not exist. Use each.key or each.value, and each.value.${name} for an attribute of the value.`;
     diags.add(errorAt(referenceRange(reference, 1), 'Invalid "each" attribute', detail));
     return undefined;
   }
@@ -59,10 +58,10 @@ function eachAttribute(data: InstanceData, name: string, reference: ScopeReferen
 }
 
 const lostValue =
-  'A reference to "each.value" has been used in a context in which it is unavailable, such as when the configuration no longer contains the value in its "for_each" expression. Remove this reference to each.value in your configuration to work around this error.';
+  "each.value is not available here: this is also evaluated for instances that for_each no longer lists. Use each.key, or an attribute of self.";
 
 function noForEach(range: SourceRange) {
   const detail =
-    'The "each" object can be used only in "module" or "resource" blocks, and only when the "for_each" argument is set.';
+    'each.key and each.value have no value here. They are available only inside a block that sets "for_each".';
   return errorAt(range, 'Reference to "each" in context without for_each', detail);
 }

@@ -156,7 +156,7 @@ function resolvePath(
   ]);
   const path = paths.get(name);
   if (path !== undefined) return { value: stringValue(path), stepsTaken: 1 };
-  const detail = `The "path" object does not have an attribute named "${name}".${didYouMean(name, paths.keys())}`;
+  const detail = `path.${name} does not exist. Use path.module, path.root or path.cwd.${didYouMean(name, paths.keys())}`;
   diags.add(errorAt(referenceRange(reference, 1), 'Invalid "path" attribute', detail));
   return unresolved(reference);
 }
@@ -173,17 +173,14 @@ function resolveProduct(context: NameContext, reference: ScopeReference, diags: 
   const { root } = reference;
   const detail =
     name === "env"
-      ? `The ${root}.env attribute was deprecated in v0.10 and removed in v0.12. The "state environment" concept was renamed to "workspace" in v0.12, and so the workspace name can now be accessed using the ${root}.workspace attribute.`
-      : `The "${root}" object does not have an attribute named "${name}". The only supported ${supportedAttributes(root, context.dialect)}`;
+      ? `${root}.env no longer exists. Use ${root}.workspace.`
+      : `${root}.${name} does not exist. Use ${supportedAttributes(root, context.dialect)}.`;
   diags.add(errorAt(referenceRange(reference, 1), `Invalid "${root}" attribute`, detail));
   return unresolved(reference);
 }
 
 function supportedAttributes(root: string, { name }: Dialect): string {
-  const workspace = `${root}.workspace, the name of the currently-selected workspace`;
-  return name === "tofu"
-    ? `attribute is ${workspace}.`
-    : `attributes are ${workspace}, and ${root}.applying, a boolean which is true only during apply.`;
+  return name === "tofu" ? `${root}.workspace` : `${root}.workspace or ${root}.applying`;
 }
 
 /** Its directory is not the project's in a test run with a `module` block, or with `import -config`. */

@@ -44,13 +44,13 @@ const ofTofu =
 
 export function selfUnavailable(range: SourceRange): Diagnostic {
   const detail =
-    'The "self" object is not available in this context. This object can be used only in resource provisioner, connection, and postcondition blocks.';
+    '"self" has no value here. It is available only in the provisioner, connection and postcondition blocks of a resource.';
   return errorAt(range, 'Invalid "self" reference', detail);
 }
 
 export function callerUnavailable(range: SourceRange): Diagnostic {
   const detail =
-    'The "caller" object is not available in this context. This object can be used only in the config block of an action and in the condition of an action_trigger.';
+    "\"caller\" has no value here. It is available only in an action's config block and an action_trigger's condition.";
   return errorAt(range, 'Invalid "caller" reference', detail);
 }
 
@@ -72,7 +72,6 @@ export function moduleWords(path: Module): string {
 }
 
 export function actionUnavailable(range: SourceRange): Diagnostic {
-  const detail =
-    "Actions can not be referenced in this context. They can only be referenced from within a resource's lifecycle actions list.";
+  const detail = 'An action is not a value. Name it only in the "actions" list of an action_trigger block.';
   return errorAt(range, "Invalid reference", detail);
 }

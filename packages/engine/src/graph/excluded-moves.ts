@@ -1,16 +1,11 @@
 import { absResourceOf, compareAbsResourceInstances, formatAbsResource } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import { errorAt } from "../diagnostics.js";
 import type { Moves } from "../refactoring/move-objects.js";
 import type { Selection } from "./selection.js";
 
 /** Objects that have moved must be planned: report those that a selection leaves out. */
-export function excludedMoves(
-  { moved }: Moves,
-  { targets, excludes }: Selection,
-  dialect: Dialect,
-): readonly Diagnostic[] {
+export function excludedMoves({ moved }: Moves, { targets, excludes }: Selection): readonly Diagnostic[] {
   const isLeftOut = (address: (typeof moved)[number]["from"]) =>
     targets.isEmpty ? excludes.contains(address) : !targets.contains(address);
   const leftOut = moved.flatMap(({ from, to }) => [from, to].filter(isLeftOut)).sort(compareAbsResourceInstances);
@@ -18,10 +13,10 @@ export function excludedMoves(
   const option = targets.isEmpty ? "exclude" : "target";
   const names = new Set(leftOut.map((address) => formatAbsResource(absResourceOf(address))));
   const options = [...names].map((name) => `\n  -${option}=${JSON.stringify(name)}`).join("");
-  const intro = `Resource instances in your current state have moved to new addresses in the latest configuration. ${dialect.productName} must include those resource instances while planning in order to ensure a correct result, but your`;
+  const intro = "Some objects move to new addresses in this plan, and a move cannot be planned in part.";
   const detail =
     option === "target"
-      ? `${intro} -target=... options do not fully cover all of those resource instances.\n\nTo create a valid plan, either remove your -target=... options altogether or add the following additional target options:${options}\n\nNote that adding these options may include further additional resource instances in your plan, in order to respect object dependencies.`
-      : `${intro} -exclude=... options exclude some of those resource instances.\n\nTo create a valid plan, either remove your -exclude=... options altogether or just specifically remove the following options:${options}\n\nNote that removing these options may include further additional resource instances in your plan, in order to respect object dependencies.`;
+      ? `${intro} Plan without -target, or add these options, which also select the objects' dependencies:${options}`
+      : `${intro} Plan without these options, which leave out a moved object:${options}`;
   return [errorAt(undefined, "Moved resource instances excluded by targeting", detail)];
 }

@@ -23,7 +23,7 @@ export function functionCallsOf(
       if (subject.kind !== "providerFunction") continue;
       const provider = module.module.requiredProviders.get(subject.localName)?.source;
       if (provider === undefined) {
-        const detail = `Provider ${quoted(subject.localName)} does not exist within the required_providers of this module`;
+        const detail = `No provider has the local name ${quoted(subject.localName)} in this module. Add it to required_providers to call its functions.`;
         diags?.add(errorAt(range, "Unknown function provider", detail));
         continue;
       }

@@ -38,18 +38,16 @@ export function isPlanned(
 
 /** A warning that a plan may not be all that is to be done. */
 export function selectionWarning(dialect: Dialect): Diagnostic {
-  const detail =
-    dialect.name === "terraform"
-      ? "You are creating a plan with the -target option, which means that the result of this plan may not represent all of the changes requested by the current configuration.\n\nThe -target option is not for routine use, and is provided only for exceptional situations such as recovering from errors or mistakes, or when Terraform specifically suggests to use it as part of an error message."
-      : "You are creating a plan with either the -target option or the -exclude option, which means that the result of this plan may not represent all of the changes requested by the current configuration.\n\nThe -target and -exclude options are not for routine use, and are provided only for exceptional situations such as recovering from errors or mistakes, or when OpenTofu specifically suggests to use it as part of an error message.";
+  const detail = `This plan covers only part of the configuration, because of ${selectionOptions(dialect)}. Other changes may be pending: run a full plan afterwards to see them.`;
   return warningAt(undefined, "Resource targeting is in effect", detail);
 }
 
 /** The same, once such a plan has been carried out. */
 export function partialApplyWarning(dialect: Dialect): Diagnostic {
-  const detail =
-    dialect.name === "terraform"
-      ? "The plan was created with the -target option in effect, so some changes requested in the configuration may have been ignored and the output values may not be fully updated. Run the following command to verify that no other changes are pending:\n    terraform plan\n\nNote that the -target option is not suitable for routine use, and is provided only for exceptional situations such as recovering from errors or mistakes, or when Terraform specifically suggests to use it as part of an error message."
-      : "The plan was created with the -target or the -exclude option in effect, so some changes requested in the configuration may have been ignored and the output values may not be fully updated. Run the following command to verify that no other changes are pending:\n    tofu plan\n\t\nNote that the -target and -exclude options are not suitable for routine use, and are provided only for exceptional situations such as recovering from errors or mistakes, or when OpenTofu specifically suggests to use it as part of an error message.";
+  const detail = `Only part of the configuration was applied, because of ${selectionOptions(dialect)}, so other resources and output values may be out of date. Run "${dialect.name} plan" to see what is still pending.`;
   return warningAt(undefined, "Applied changes may be incomplete", detail);
+}
+
+function selectionOptions(dialect: Dialect): string {
+  return dialect.name === "tofu" ? "-target or -exclude" : "-target";
 }

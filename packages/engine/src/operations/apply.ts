@@ -27,7 +27,7 @@ import { createRun } from "../walk/create-run.js";
 import { inspectionOf } from "../walk/inspect.js";
 import { walk } from "../walk/walk.js";
 
-/** Carry out a plan. The state in the result tells what was done, whatever went wrong. */
+/** Apply a plan. The returned state records every completed change, even when there are errors. */
 export function apply(context: OperationContext, request: ApplyRequest): Promise<ApplyResult> {
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
@@ -48,7 +48,8 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const { context, request, providers } = applying;
   const { plan } = request;
   if (plan.errored) {
-    const detail = `${context.dialect.productName} encountered an error when generating this plan, so it cannot be applied.`;
+    const detail =
+      "This plan is incomplete, because planning ended with an error. Fix that error and create a new plan.";
     diags.add(errorAt(undefined, "Cannot apply incomplete plan", detail));
     return;
   }
@@ -151,10 +152,10 @@ async function act(vertex: Vertex, run: ApplyRun, { onChangeEnd }: ApplyRequest)
   return findings;
 }
 
-/** What was checked while planning is checked again. */
+/** Conditions that were checked during planning are checked again during apply. */
 function expectChecks({ checkResults }: Plan, checks: CheckResults): void {
   for (const { objectKind, configAddress, status, objects } of checkResults) {
-    // In a plan file, what was not looked at has no objects either.
+    // In a plan file, a check that was not evaluated also has no objects.
     if (objects === undefined || (objects.length === 0 && status === "unknown")) continue;
     checks.expect({ objectKind, configAddress, addresses: objects.map(({ address }) => address) });
   }
@@ -185,7 +186,7 @@ const notRecordable = errorAt(
   "Changes could no longer be recorded safely. Those that were running have finished, and no others were started.",
 );
 
-/** Values that the plan remembers, and those that it must not, which are given again. */
+/** The variable values stored in the plan, plus the ephemeral ones, which the caller supplies again. */
 function variablesOf(plan: Plan, given: InputValues): InputValues {
   const remembered = Array.from(plan.variables, ([name, value]): [string, InputValue] => [
     name,

@@ -9,7 +9,7 @@ import type { OperationContext } from "../operation.js";
 import type { Schemas } from "../providers/schemas.js";
 
 /**
- * Report while planning the cycles that applying would run into. Only the apply graph orders destructions and makes
+ * Report, at plan time, any cycle in the apply graph. Only the apply graph orders destructions and makes
  * a resource wait for the actions before it, so cycles through those do not show in the plan graph.
  */
 export function checkApplyOrder(context: OperationContext, plan: Plan, schemas: Schemas, diags: DiagnosticSink): void {

@@ -12,9 +12,9 @@ import { inspectionOf } from "../walk/inspect.js";
 import { recordValue, walk } from "../walk/walk.js";
 
 /**
- * Let `use` look at the root module as it is now: named values evaluated, resources with the values that the state has
- * of them. What could not be evaluated is unknown in the scope, and reported. Providers, whose functions expressions
- * may call, run until `use` is done. For `console` and tools like it.
+ * Call `use` with a scope for the root module, in which named values are evaluated and resources come from the state.
+ * A value that fails to evaluate is reported and is unknown in the scope. Providers keep running until `use` returns,
+ * so that expressions can call their functions.
  */
 export function evaluationScope<T>(
   context: OperationContext,

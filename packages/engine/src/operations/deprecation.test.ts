@@ -61,7 +61,7 @@ it("tells that a value is given for a deprecated variable of the root module", a
   const files = { "main.tf": 'variable "v" {\n  default    = 1\n  deprecated = "Use w."\n}\n' };
   const variables = new Map([["v", { value: numberValue(2), source: "command-line" } as const]]);
   const problem =
-    'warning: main.tf:1,1-13: Deprecated variable used from the root module; The root variable "v" is deprecated with the following message: Use w.';
+    "warning: main.tf:1,1-13: Deprecated variable used from the root module; var.v was given a value, but is deprecated: Use w.";
   expect((await planned(files, { variables })).split("\n")).toContain(problem);
   expect(await planned(files)).not.toContain("warning");
 });

@@ -16,16 +16,16 @@ import { withProviders } from "../providers/with-providers.js";
 import { indexState } from "../state-index.js";
 
 export interface DrawRequest {
-  /** What the graph is for. */
+  /** The operation whose graph is drawn. */
   readonly operation: "plan" | "plan-refresh-only" | "plan-destroy" | "apply";
   readonly state: State;
-  /** What would be applied; nothing when not given. */
+  /** The plan for an apply graph. Defaults to an empty plan. */
   readonly plan?: Plan;
-  /** Draw circles with the graph instead of reporting them; if there are some, all edges are there, even those that others imply. */
+  /** Draw cycles instead of reporting them. A graph with cycles keeps its transitive edges. */
   readonly withCycles: boolean;
 }
 
-/** The graph of an operation for people to look at: the reference tools' steps under their names. */
+/** Build an operation's graph for display, with the vertices and names that Terraform and OpenTofu print. */
 export function drawGraph(
   context: OperationContext,
   request: DrawRequest,

@@ -19,14 +19,14 @@ import { walk } from "../walk/walk.js";
 export interface ImportRequest {
   readonly state: State;
   readonly variables: InputValues;
-  /** Declared in the configuration. */
+  /** The instance to import into. It must be declared in the configuration. */
   readonly address: AbsResourceInstance;
-  /** How the provider finds the object. */
+  /** The provider's identifier for the object. */
   readonly id: string;
 }
 
 /**
- * Take one object that exists already into the state, at once and without a plan. After an error the state is the same.
+ * Import an existing object into the state without a plan. On error, the state is unchanged.
  * If the provider returns several objects, the others are stored as `NAME-1`, `NAME-2` and so on.
  * The configuration is not validated first: people import into an empty block and fill it in from the state.
  */
@@ -80,7 +80,7 @@ export function importObject(
   });
 }
 
-/** Nothing is planned, and only what is imported is read. */
+/** The import walk plans no changes and reads only the imported object. */
 function onlyLooking({ variables }: ImportRequest): PlanRunInput["request"] {
   return { mode: "refresh-only", variables, refresh: false, forceReplace: [] };
 }
@@ -91,6 +91,6 @@ function isManaged(state: State, address: AbsResourceInstance): boolean {
 
 function alreadyManaged(address: AbsResourceInstance, { dialect: { productName } }: OperationContext): Diagnostic {
   const name = formatAbsResourceInstance(address);
-  const detail = `${productName} is already managing a remote object for ${name}. To import to this address you must first remove the existing object from the state.`;
+  const detail = `${name} is in the state already. Import to another address, or first forget the existing object with the "state rm" command.`;
   return errorAt(undefined, `Resource already managed by ${productName}`, detail);
 }

@@ -30,7 +30,7 @@ describe("prevent_destroy as an expression", () => {
 
   it.each([
     { expression: "count.index == 0", want: /Invalid reference in prevent_destroy/ },
-    { expression: "sensitive(true)", want: /derived from a sensitive value/ },
+    { expression: "sensitive(true)", want: /cannot depend on a sensitive value/ },
     { expression: "var.typo", want: /undeclared input variable/ },
     { expression: "null", want: /^\+ test_object/ },
   ])("checks $expression before the object is created", async ({ expression, want }) => {

@@ -238,9 +238,7 @@ describe("plan of objects that are there", () => {
     expect(await replanned(repeated, repeated, { forceReplace: ["test_object.a"] })).toMatchInlineSnapshot(`
       "= test_object.a[0]
       = test_object.a[1]
-      warning: Incompletely-matched force-replace resource instance; Your force-replace request for test_object.a doesn't match any resource instances because it lacks an instance key.
-
-      To force replacement of particular instances, use one or more of the following options instead:
+      warning: Incompletely-matched force-replace resource instance; -replace=test_object.a has no effect, because it names no instance. Add the key of each instance to replace:
         -replace="test_object.a[0]"
         -replace="test_object.a[1]""
     `);
@@ -264,10 +262,7 @@ describe("plan of objects that are there", () => {
           fixed = "x" -> "y"
           id = "id1" -> ?
           result = ?
-      error: main.tf:1,1-27: Resource instance cannot be destroyed; Resource instance test_object.a has prevent_destroy set, but the plan calls for it to be destroyed.
-
-      To proceed, either disable prevent_destroy for this resource or exclude instances of this resource from this round using:
-          -exclude="test_object.a""
+      error: main.tf:1,1-27: Resource instance cannot be destroyed; This plan would destroy test_object.a, which prevent_destroy protects. Undo the change that removes or replaces it, leave it out of the plan with -exclude="test_object.a", or turn prevent_destroy off if the object should go."
     `);
   });
 
@@ -277,7 +272,7 @@ describe("plan of objects that are there", () => {
     const cloud = new TestCloud();
     const { state } = await applied({ "main.tf": calls('"x", "y"'), ...inside }, { cloud });
     const plan = await planned({ "main.tf": calls('"x"'), ...inside }, { cloud, priorState: state });
-    expect(plan).toContain(`Resource instance module.m["y"].test_object.a has prevent_destroy set`);
+    expect(plan).toContain(`This plan would destroy module.m["y"].test_object.a, which`);
   });
 
   it("needs no keys of what has no objects to destroy", async () => {
@@ -423,7 +418,7 @@ describe("plan with conditions", () => {
       error: main.tf:45,27-40: Module output value precondition failed [output.o]; Not four.
       error: main.tf:13,29-41: Resource precondition failed [test_object.a]; Size 3 is too small.
       warning: main.tf:34,27-40: Check block assertion failed [check.health]; Size is not four.
-      warning: main.tf:38,27-49: Check block assertion known after apply [check.health]; The condition could not be evaluated at this time, a result will be known when this plan is applied."
+      warning: main.tf:38,27-49: Check block assertion known after apply [check.health]; The condition depends on values that are not known yet. It will be checked during apply."
     `);
   });
 });
@@ -454,7 +449,7 @@ describe("plan with imports and removals", () => {
       "errored
       ~ test_object.a["k"] (import found)
           name = "x" -> "y"
-      error: Cannot import non-existent remote object; While attempting to import an existing object to "test_object.b", the provider detected that no object exists with the given id or identity. Only pre-existing objects can be imported; check that the id or identity is correct and that it is associated with the provider's configured region or endpoint, or use "tofu apply" to create a new remote object for this resource."
+      error: Cannot import non-existent remote object; The provider found no object to import as test_object.b. Check the ID or identity, and that the provider is configured for the right account and region. To create a new object instead, run "tofu apply" without the import."
     `);
   });
 
@@ -464,9 +459,7 @@ describe("plan with imports and removals", () => {
       ". test_object.a delete_because_no_resource_config
           id = "id1" -> null
           name = "a" -> null
-      warning: Resource will be removed from the state; After this plan is applied, the resource test_object.a will not be managed anymore by OpenTofu.
-
-      In case you want to manage the resource again, you will have to import it."
+      warning: Resource will be removed from the state; test_object.a will be removed from the state, but will continue to exist. To manage it again later, import it."
     `);
   });
 });

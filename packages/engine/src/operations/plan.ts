@@ -1,7 +1,7 @@
 import { type AbsActionInstance, type ConfigResource, formatAbsResource, formatConfigResource } from "@landform/addrs";
 import type { CheckConfig } from "@landform/config";
 import type { Graph } from "@landform/dag";
-import { type Diagnostic, DiagnosticList, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
 import { isEmptyState } from "@landform/state";
@@ -43,8 +43,8 @@ import { checkApplyOrder } from "./check-apply-order.js";
 import { validateConfig } from "./validate.js";
 
 /**
- * Find out what would have to change so that everything is as the configuration says. With errors there may still be
- * a plan, of what could be planned: for looking at, not for applying.
+ * Compute the changes that make the infrastructure match the configuration. With errors, the result may hold a partial
+ * plan, which can be shown but not applied.
  */
 export function plan(context: OperationContext, request: PlanRequest): Promise<WithDiagnostics<Plan | undefined>> {
   return withProviders(context, async (providers) => {
@@ -60,14 +60,13 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const moves = moveObjects(context.config, request.priorState, context.dialect);
     const selection = parseSelection(request, diags);
-    if (selection !== undefined)
-      diags.addAll([selectionWarning(context.dialect), ...excludedMoves(moves, selection, context.dialect)]);
+    if (selection !== undefined) diags.addAll([selectionWarning(context.dialect), ...excludedMoves(moves, selection)]);
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const removed = removedBlocks(context.config, context.dialect);
     diags.addAll(planProblems(context, request, removed));
     diags.addAll(deprecatedInputs(context, request));
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
-    // Terraform plans everything else then, for people to look at.
+    // Terraform still plans the rest, so that a partial plan can be shown.
     const lost = hasFeature(context.dialect, "missingImportTargetsStopPlan")
       ? []
       : lostImports(context, request, selection);
@@ -99,10 +98,10 @@ export function plan(context: OperationContext, request: PlanRequest): Promise<W
 const unsupportedMode = errorAt(
   undefined,
   "Unsupported plan mode",
-  "Forcing resource instance replacement (with -replace=...) is allowed only in normal planning mode.",
+  "-replace cannot be combined with -destroy or -refresh-only. Remove one of the options.",
 );
 
-/** Variables of the root module that a value was given for although their author advises against it. */
+/** Warn about deprecated root module variables that were given a value. */
 function deprecatedInputs({ config, dialect }: OperationContext, { variables }: PlanRequest): readonly Diagnostic[] {
   return [...config.module.variables.values()].flatMap(({ name, deprecated, deprecatedRange, range }) => {
     if (deprecated === undefined || !variables.has(name)) return [];
@@ -110,12 +109,12 @@ function deprecatedInputs({ config, dialect }: OperationContext, { variables }: 
       const isNull = variables.get(name)?.value.kind === "null";
       return isNull ? [] : [warningAt(deprecatedRange, "Deprecated variable got a value", deprecated)];
     }
-    const detail = `The root variable ${quoted(name)} is deprecated with the following message: ${deprecated}`;
+    const detail = `var.${name} was given a value, but is deprecated: ${deprecated}`;
     return [warningAt(range, "Deprecated variable used from the root module", detail)];
   });
 }
 
-/** What is wrong with `removed` and `import` blocks before anything is evaluated. */
+/** Validate `removed` and `import` blocks statically. */
 function planProblems(
   { config, dialect }: OperationContext,
   request: PlanRequest,
@@ -142,7 +141,7 @@ function lostImports(
   return missingImportTargets(config, dialect, isSelected);
 }
 
-/** What is to be imported without being declared is planned as if it were. */
+/** Add a placeholder resource for each import target whose configuration will be generated. */
 function withGeneratedConfig(
   context: OperationContext,
   { mode, priorState, generateConfigPath }: PlanRequest,
@@ -155,11 +154,11 @@ function withGeneratedConfig(
 interface Planning extends PlanRunInput {
   readonly request: PlanRequest;
   readonly invoke: AbsActionInstance | undefined;
-  /** The state at the addresses of the present configuration. */
+  /** Apply moves, so that the state uses the configuration's current addresses. */
   readonly moves: Moves;
 }
 
-/** Walk everything that the configuration declares and the state has. */
+/** Build and walk the plan graph for the configuration and the state. */
 async function planConfig(planning: Planning, diags: DiagnosticList): Promise<PlanResults | undefined> {
   const { context, schemas, request, moves, selection } = planning;
   const { config, dialect } = context;
@@ -192,7 +191,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   deferDeletions(run);
   checkInvocations(graph, run, found);
   expectUnevaluated(graph, run);
-  // A wrong move statement may be what made everything else wrong.
+  // An invalid move may be the cause of the other errors.
   const moveProblems = validateMoves(moves.statements, run.modules);
   diags.addAll(hasErrors(moveProblems) ? moveProblems : [...found.items, ...moveProblems]);
   const unconverted = unconvertedMoves(moves, run.results.previousRun);
@@ -205,7 +204,7 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
   return run.results;
 }
 
-/** Checks are told of also where errors kept them from being evaluated, or a target selected only their data source. */
+/** Report checks even when errors prevented their evaluation, or a target selected only their data source. */
 function expectUnevaluated(graph: Graph<ConfigVertex>, run: PlanRun): void {
   for (const vertex of graph.vertices) {
     const config = checkOf(vertex);
@@ -222,7 +221,7 @@ function checkOf(vertex: ConfigVertex): CheckConfig | undefined {
   return name === undefined ? undefined : vertex.module.module.checks.get(name);
 }
 
-/** Plan that everything goes away. Objects are brought up to date first, which takes a complete plan. */
+/** Plan the destruction of every object. The refresh that comes first needs a full plan walk. */
 async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<PlanResults | undefined> {
   const { context, schemas, request, moves, selection } = planning;
   const refreshed = request.refresh && !isEmptyState(moves.state) ? await refreshAll(planning, diags) : undefined;
@@ -238,7 +237,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
     context.log,
   );
   if (graph === undefined || diags.hasErrors) return undefined;
-  // What was brought up to date has moved already.
+  // The refresh walk has already applied the moves.
   const moved = refreshed === undefined ? moves : noMoves;
   const deferredEarlier = new Set(refreshed?.deferred.map(({ address }) => address));
   // Provider arguments that were unknown in that walk come from the state in this one.
@@ -269,7 +268,7 @@ async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<P
   return refreshed === undefined ? run.results : run.results.startingFrom(refreshed);
 }
 
-/** What an object that can't be destroyed depends on stays too; nothing is told of what might be wrong there. */
+/** The dependencies of an object that cannot be destroyed are kept too, and their problems are not reported. */
 function keepNeeded({ results }: PlanRun, state: StateIndex, diags: DiagnosticList): void {
   const { undestroyable } = results;
   const needed = neededBy(
@@ -278,11 +277,11 @@ function keepNeeded({ results }: PlanRun, state: StateIndex, diags: DiagnosticLi
   );
   results.leaveAlone(needed);
   const first = undestroyable.filter(({ resource }) => !needed.has(formatAbsResource(resource)));
-  // In a state where objects depend on one another in a circle there is no first one.
+  // The dependencies in a state can form a cycle, in which no object comes first.
   diags.addAll((first.length > 0 ? first : undestroyable).flatMap(({ diagnostics }) => diagnostics));
 }
 
-/** As if to apply, with all that can be wrong then. Warnings of this plan are not told: nobody asked for it. */
+/** Refresh by running a normal plan. Its errors are reported; its warnings are dropped, since that plan is internal. */
 async function refreshAll(planning: Planning, diags: DiagnosticList): Promise<PlanResults | undefined> {
   const { context, removed, selection } = planning;
   const request: PlanRequest = { ...planning.request, mode: "normal" };

@@ -48,11 +48,11 @@ describe("functions of providers", () => {
     },
     {
       config: 'output "o" { value = provider::test::shout("a") }\n',
-      want: 'error: main.tf:1,22-43: Unknown function provider; Provider "test" does not exist within the required_providers of this module',
+      want: 'error: main.tf:1,22-43: Unknown function provider; No provider has the local name "test" in this module. Add it to required_providers to call its functions.',
     },
     {
       config: 'output "o" { value = provider::test::shout("a") }\noutput "p" { value = lower(null) }\n',
-      want: 'error: main.tf:1,22-43: Unknown function provider; Provider "test" does not exist within the required_providers of this module',
+      want: 'error: main.tf:1,22-43: Unknown function provider; No provider has the local name "test" in this module. Add it to required_providers to call its functions.',
     },
   ])("are reported where there are none: $config", async ({ config, want }) => {
     const [, ...errors] = (await planned(config)).split("\n");

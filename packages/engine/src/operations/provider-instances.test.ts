@@ -113,17 +113,23 @@ resource "test_object" "x" {
     const cloud = new TestCloud();
     const { state } = await applied(files('["a", "b"]'), { cloud });
     const text = await planned(files('["a"]'), { cloud, priorState: state });
-    expect(text.match(/Provider instance not present; To work with \S+/g)).toEqual([
-      'Provider instance not present; To work with test_object.x["b"]',
-      'Provider instance not present; To work with module.m["b"].test_object.y',
+    expect(text.match(/Provider instance not present; The state says that \S+/g)).toEqual([
+      'Provider instance not present; The state says that test_object.x["b"]',
+      'Provider instance not present; The state says that module.m["b"].test_object.y',
     ]);
   });
 
   it.each([
     { key: '"c"', want: "Provider instance not present" },
-    { key: "null", want: "Invalid provider instance key; A provider instance key must not be null." },
-    { key: 'sensitive("a")', want: "A provider instance key must not be derived from a sensitive value." },
-    { key: "test_object.first.id", want: "depends on values that cannot be determined until apply" },
+    {
+      key: "null",
+      want: "Invalid provider instance key; The key that selects the provider instance is null. Use a key of the provider's for_each.",
+    },
+    {
+      key: 'sensitive("a")',
+      want: "The key that selects the provider instance comes from a sensitive value, but it is stored in the state in plain text. Use a value that is not sensitive.",
+    },
+    { key: "test_object.first.id", want: "is not known until apply" },
     { key: "[]", want: "The given instance key is unsuitable: string required" },
   ])("are not found by $key", async ({ key, want }) => {
     const config = `${required}

@@ -16,7 +16,7 @@ import { validateUndeclaredImports } from "../walk/imports/validate-imports.js";
 import { validateVertex } from "../walk/validate/validate-vertex.js";
 import { recordValue, walk } from "../walk/walk.js";
 
-/** Find out what is wrong with a configuration whatever is given for its variables and whatever is there already. */
+/** Report the problems of a configuration that do not depend on variable values or on the state. */
 export function validate(context: OperationContext): Promise<{ readonly diagnostics: readonly Diagnostic[] }> {
   return withProviders(context, async (providers) => {
     const diags = new DiagnosticList();
@@ -26,7 +26,7 @@ export function validate(context: OperationContext): Promise<{ readonly diagnost
   });
 }
 
-/** `validate` with providers that run already, as the first part of something else, to which it leaves `constants`. */
+/** Validate as the first step of another operation, sharing its running providers and `constants`. */
 export async function validateConfig(
   context: OperationContext,
   providers: ProviderInstances,

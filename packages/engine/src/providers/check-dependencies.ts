@@ -20,7 +20,7 @@ export function checkDependencies(
     if (providers.get(provider) === undefined) diags.add(missingProvider(provider, dialect));
   }
   for (const type of [...provisionersIn(config)].sort(compareStrings)) {
-    if (!provisioners.isInstalled(type)) diags.add(missingProvisioner(type, dialect));
+    if (!provisioners.isInstalled(type)) diags.add(missingProvisioner(type));
   }
 }
 
@@ -52,17 +52,17 @@ export function* provisionersIn(config: ModuleNode): Iterable<string> {
 
 export function missingProvider(
   provider: Provider,
-  { name, productName }: Dialect,
+  { name }: Dialect,
   requiredBy: "configuration" | "state" = "configuration",
 ): Diagnostic {
   const address = formatProvider(provider);
   const detail = isBuiltInProvider(provider)
-    ? `This ${requiredBy} requires built-in provider ${address}, but that provider isn't available in this ${productName} version.`
-    : `This ${requiredBy} requires provider ${address}, but that provider isn't available. You may be able to install it automatically by running:\n  ${name} init`;
+    ? `This ${requiredBy} uses ${address}, but no such provider is built in. Check the provider's source address.`
+    : `This ${requiredBy} uses the provider ${address}, which is not installed. To install it, run:\n  ${name} init`;
   return errorAt(undefined, "Missing required provider", detail);
 }
 
-function missingProvisioner(type: string, { productName }: Dialect): Diagnostic {
-  const detail = `This configuration requires provisioner plugin "${type}", which isn't available. If you're intending to use an external provisioner plugin, you must install it manually into one of the plugin search directories before running ${productName}.`;
+function missingProvisioner(type: string): Diagnostic {
+  const detail = `There is no provisioner "${type}". The built-in ones are file, local-exec and remote-exec; any other must be copied into a plugin directory by hand.`;
   return errorAt(undefined, "Missing required provisioner plugin", detail);
 }

@@ -44,7 +44,7 @@ export function providerFor(
 
 /** The error for `object`, which needs a provider configuration that does not exist. */
 export function providerNotPresent(object: string, needed: AbsProviderConfig): Diagnostic {
-  const detail = `To work with ${object} its original provider configuration at ${formatAbsProviderConfig(needed)} is required, but it has been removed. This occurs when a provider configuration is removed while objects created by that provider still exist in the state. Re-add the provider configuration to destroy ${object}, after which you can remove the provider configuration again.`;
+  const detail = `The state says that ${object} is managed by ${formatAbsProviderConfig(needed)}, which is no longer in the configuration. Restore that provider block, apply to destroy the object, and then remove the block.`;
   return errorAt(undefined, "Provider configuration not present", detail);
 }
 

@@ -29,7 +29,7 @@ function importsIn(config: ModuleNode): readonly DeclaredImport[] {
 
 const summary = "Configuration for import target does not exist";
 const allMustBeConfigured =
-  "does not exist. All target instances must have an associated configuration to be imported.";
+  'is not declared in the configuration. Add a resource block for it, or correct the "to" address.';
 
 /** Report `import` blocks for resources that are not declared. */
 export function missingImportTargets(
@@ -50,13 +50,13 @@ export function notGenerated(config: ModuleNode, dialect: Dialect): readonly Dia
 
 function notGeneratedByTofu({ instance, target, range }: ImportConfig): readonly Diagnostic[] {
   const name = instance === undefined ? formatConfigResource(target) : formatAbsResourceInstance(instance);
-  const absence = `The configuration for the given import ${name} does not exist. Configuration generation is only possible for resources`;
+  const absence = `${name} has no resource block, and none can be generated`;
   if (target.module.length > 0) {
-    const detail = `${absence} in the root module, and not possible for resources in sub-modules.`;
+    const detail = `${absence} inside a child module. Write the block in that module by hand.`;
     return [errorAt(range, "Cannot generate configuration for resource inside sub-module", detail)];
   }
   if (instance !== undefined && instance.key === undefined) return [];
-  const detail = `${absence} that do not use count or for_each`;
+  const detail = `${absence} for a resource with count or for_each. Write the block by hand.`;
   return [errorAt(range, "Configuration generation for count and for_each resources not supported", detail)];
 }
 
@@ -74,7 +74,7 @@ export function undeclaredTargets(config: ModuleNode): readonly DeclaredImport[]
 /** What keeps Terraform from generating configuration for what is imported; it never does inside of modules. */
 export function generationProblem({ target, instance, forEach, to }: ImportConfig): Diagnostic | undefined {
   if (target.module.length > 0) {
-    const detail = `Resource ${formatConfigResource(target)} not found. Only resources within the root module are eligible for config generation.`;
+    const detail = `${formatConfigResource(target)} has no resource block, and none can be generated inside a child module. Write the block in that module by hand.`;
     return errorAt(to.range, summary, detail);
   }
   if (instance === undefined) {
@@ -82,13 +82,13 @@ export function generationProblem({ target, instance, forEach, to }: ImportConfi
   }
   if (instance.key === undefined && forEach === undefined) return undefined;
   const detail =
-    "The given import block is not compatible with config generation. The -generate-config-out option cannot be used with import blocks which use for_each, or resources which use for_each or count.";
+    "-generate-config-out cannot write a resource that has count or for_each. Write the resource block by hand.";
   return errorAt(to.range, summary, detail);
 }
 
 /** That an import, by a block or without one, is for an instance that the resource block does not have. */
 export function undeclaredImport(instance: string): Diagnostic {
-  return errorAt(undefined, summary, `The configuration for the given import ${instance} ${allMustBeConfigured}`);
+  return errorAt(undefined, summary, `The import target ${instance} ${allMustBeConfigured}`);
 }
 
 function isDeclared({ target: { module, resource } }: ImportConfig, config: ModuleNode): boolean {
@@ -99,14 +99,14 @@ function missingTarget(block: ImportConfig, dialect: Dialect): Diagnostic {
   const { target, to, range } = block;
   const name = formatConfigResource(target);
   if (dialect.name === "tofu") {
-    return errorAt(range, summary, `The configuration for the given import ${name} ${allMustBeConfigured}`);
+    return errorAt(range, summary, `The import target ${name} ${allMustBeConfigured}`);
   }
   if (target.module.length > 0) return missingInModule(block);
-  const detail = `The configuration for the given import target ${name} does not exist. If you wish to automatically generate config for this resource, use the -generate-config-out option within terraform plan. Otherwise, make sure the target resource exists within your configuration. For example:\n\n  terraform plan -generate-config-out=generated.tf`;
+  const detail = `${name} has no resource block to import into. Write one, or generate it with:\n  terraform plan -generate-config-out=generated.tf`;
   return errorAt(to.range, summary, detail);
 }
 
 function missingInModule({ target, to }: ImportConfig): Diagnostic {
-  const detail = `The configuration for the given import target ${formatConfigResource(target)} ${allMustBeConfigured}`;
+  const detail = `The import target ${formatConfigResource(target)} ${allMustBeConfigured}`;
   return errorAt(to.range, summary, detail);
 }

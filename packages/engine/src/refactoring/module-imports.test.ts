@@ -55,12 +55,12 @@ it.each([
 });
 
 it.each([
-  ["module.m.test_object.r not found", importing("test_object.r", '"a"')],
-  ["module.m.module.x.test_object.r does not exist", importing("module.x.test_object.r", '"a"')],
-  ["module.m.test_object.r[1] does not exist", object("r", "", "count = 1") + importing("test_object.r[1]", '"a"')],
+  ["module.m.test_object.r has no resource block", importing("test_object.r", '"a"')],
+  ["module.m.module.x.test_object.r is not declared", importing("module.x.test_object.r", '"a"')],
+  ["module.m.test_object.r[1] is not declared", object("r", "", "count = 1") + importing("test_object.r[1]", '"a"')],
   ["Duplicate import configuration", byVariable + importing("test_object.r", '"b"')],
   ["Reference to undeclared local value", object("r") + importing("test_object.r", "local.root")],
-  ["cannot be determined until apply", object("r") + object("s") + importing("test_object.r", "test_object.s.id")],
+  ["is not known until apply", object("r") + object("s") + importing("test_object.r", "test_object.s.id")],
   ["Invalid import provider argument", object("r") + importing("test_object.r", '"a"', "provider = test.west")],
 ])("rejects in a child module: %s", async (want, child) => {
   await expect(imported(`locals { root = "a" }\n${call()}`, child)).rejects.toThrow(want);

@@ -180,9 +180,8 @@ const wholes: Readonly<Record<MoveStatement["scope"], WholeOf | undefined>> = {
 /** A warning about objects that are in each other's way. */
 export function blockedMoves({ blocked }: Moves, dialect: Dialect): Diagnostic | undefined {
   if (blocked.length === 0) return undefined;
-  const product = dialect.productName;
   const command = dialect.name === "terraform" ? "terraform" : "tofu";
   const lines = blocked.map(({ actual, wanted }) => `\n  - ${actual} could not move to ${wanted}`).join("");
-  const detail = `${product} tried to adjust resource instance addresses in the prior state based on change information recorded in the configuration, but some adjustments did not succeed due to existing objects already at the intended addresses:${lines}\n\n${product} has planned to destroy these objects. If ${product}'s proposed changes aren't appropriate, you must first resolve the conflicts using the "${command} state" subcommands and then create a new plan.`;
+  const detail = `These objects did not move, because the state already has an object at the new address:${lines}\n\nThe plan destroys the objects that stayed behind. To keep one, free its new address with "${command} state mv" or "${command} state rm", and plan again.`;
   return warningAt(undefined, "Unresolved resource instance address changes", detail);
 }

@@ -34,7 +34,7 @@ export function cyclicMoves(statements: readonly MoveStatement[]): readonly Diag
     const lines = cycle
       .map((move) => `\n  - ${startOf(move.range)}: ${formatEnd(move, move.from)} → ${formatEnd(move, move.to)}`)
       .sort(compareStrings);
-    const detail = `The following chained move statements form a cycle, and so there is no final location to move objects to:${lines.join("")}\n\nA chain of move statements must end with an address that doesn't appear in any other statements, and which typically also refers to an object still declared in the configuration.`;
+    const detail = `These moved blocks lead back to where they start:${lines.join("")}\n\nRemove the outdated one, so that the chain ends at the object's current address.`;
     return errorAt(undefined, "Cyclic dependency in move statements", detail);
   });
 }

@@ -124,12 +124,10 @@ function declared(
   block: { readonly range: SourceRange } | undefined,
   dialect: Dialect,
 ): Diagnostic {
-  if (dialect.name === "terraform") {
-    const detail = `This statement declares that ${name} was removed, but it is still declared in configuration.`;
-    return errorAt(block?.range, `Removed ${what} still exists`, detail);
-  }
-  const detail = `This statement declares a removal of the ${what} ${name}, but this ${what} block still exists in the configuration. Please remove the ${what} block.`;
-  return errorAt(removal, `Removed ${what} block still exists`, detail);
+  const detail = `A removed block names ${name}, but its ${what} block is still in the configuration. Delete one of the two blocks.`;
+  return dialect.name === "terraform"
+    ? errorAt(block?.range, `Removed ${what} still exists`, detail)
+    : errorAt(removal, `Removed ${what} block still exists`, detail);
 }
 
 /** Terraform's warning of all that it is going to forget. */
@@ -139,6 +137,6 @@ export function forgottenObjects(changes: readonly ResourceInstanceChange[]): re
   );
   if (forgotten.length === 0) return [];
   const names = forgotten.map(({ address }) => ` - ${formatAbsResourceInstance(address)}`).sort();
-  const detail = `If you apply this plan, Terraform will discard its tracking information for the following objects, but it will not delete them:\n${names.join("\n")}\n\nAfter applying this plan, Terraform will no longer manage these objects. You will need to import them into Terraform to manage them again.`;
+  const detail = `These objects will be removed from the state, but will continue to exist:\n${names.join("\n")}\n\nTo manage one again later, import it.`;
   return [warningAt(undefined, "Some objects will no longer be managed by Terraform", detail)];
 }

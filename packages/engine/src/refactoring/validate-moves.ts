@@ -51,7 +51,7 @@ function problemsIn(
   // `a.b` may be a whole resource, or the instance of it that has no key.
   const [fromKey, toKey] = [`${scope} ${fromName}`, `${scope} ${toName}`];
   if (fromName === toName) {
-    const detail = `This statement declares a move from ${fromName} to the same address, which is the same as not declaring this move at all.`;
+    const detail = `"from" and "to" are both ${fromName}. Correct one of them, or delete the moved block.`;
     return [errorAt(range, "Redundant move statement", detail)];
   }
   const problems: Diagnostic[] = [];
@@ -59,19 +59,19 @@ function problemsIn(
   const short = noun.slice(noun.lastIndexOf(" ") + 1);
   const declared = declarationOf(absFrom, scope, modules);
   if (declared !== undefined) {
-    const detail = `This statement declares a move from ${fromName}, but that ${noun} is still declared at ${startOf(declared)}.\n\nChange your configuration so that this ${short} will be declared as ${toName} instead.`;
+    const detail = `${fromName} cannot move, because that ${noun} is still declared at ${startOf(declared)}. Rename it to ${toName} there, or delete the moved block.`;
     problems.push(errorAt(range, "Moved object still exists", detail));
   }
   const movedFrom = fromSeen.get(fromKey);
   if (movedFrom === undefined) fromSeen.set(fromKey, { other: toName, range });
   else if (movedFrom.other !== toName) {
-    const detail = `A statement at ${startOf(movedFrom.range)} declared that ${fromName} moved to ${movedFrom.other}, but this statement instead declares that it moved to ${toName}.\n\nEach ${noun} can move to only one destination ${short}.`;
+    const detail = `${fromName} has two destinations: ${toName} here, and ${movedFrom.other} at ${startOf(movedFrom.range)}. Keep one moved block for this ${short}.`;
     problems.push(errorAt(range, "Ambiguous move statements", detail));
   }
   const movedTo = toSeen.get(toKey);
   if (movedTo === undefined) toSeen.set(toKey, { other: fromName, range });
   else if (movedTo.other !== fromName) {
-    const detail = `A statement at ${startOf(movedTo.range)} declared that ${movedTo.other} moved to ${toName}, but this statement instead declares that ${fromName} moved there.\n\nEach ${noun} can have moved from only one source ${short}.`;
+    const detail = `${toName} has two sources: ${fromName} here, and ${movedTo.other} at ${startOf(movedTo.range)}. Keep one moved block for this ${short}.`;
     problems.push(errorAt(range, "Ambiguous move statements", detail));
   }
   return problems;

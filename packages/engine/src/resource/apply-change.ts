@@ -94,7 +94,7 @@ function acceptedValue(
   const { block, name } = instance;
   const { newState } = response;
   if (!conforms(newState.type, block.type)) {
-    const detail = `Provider ${providerName(block)} produced an invalid value after apply for ${name}. The result cannot not be saved in the ${block.dialect.productName} state.\n\n${providerBug}`;
+    const detail = `The object that provider ${providerName(block)} returned for ${name} does not match its schema, so it cannot be stored in the state.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidObject, detail));
     return undefined;
   }
@@ -104,7 +104,7 @@ function acceptedValue(
   const value = unknownAsNull(hasWriteOnly ? withoutWriteOnly(newState, block.schema.block) : newState);
   if (action !== "delete" && !diags.hasErrors && response.legacyTypeSystem !== true) {
     for (const problem of assertObjectCompatible(block.schema.block, planned, value)) {
-      const detail = `When applying changes to ${name}, provider ${providerName(block)} produced an unexpected new value: ${inWordsOf(block.dialect, formatProblem(problem))}.\n\n${providerBug}`;
+      const detail = `Provider ${providerName(block)} applied ${name}, but the result differs from its plan: ${inWordsOf(block.dialect, formatProblem(problem))}.\n\n${providerBug}`;
       diags.add(errorAt(undefined, "Provider produced inconsistent result after apply", detail));
     }
   }
@@ -120,24 +120,24 @@ function inWordsOf(dialect: Dialect, problem: string): string {
 const invalidObject = "Provider produced invalid object";
 const invalidResult = "Provider returned invalid result object after apply";
 
-function reportUnknowns({ block, name }: ResourceInstance, value: Value, diags: DiagnosticSink): void {
+function reportUnknowns({ name }: ResourceInstance, value: Value, diags: DiagnosticSink): void {
   walkValue(value, (path, part) => {
     if (part.kind !== "unknown") return true;
-    const detail = `After the apply operation, the provider still indicated an unknown value for ${name}${formatPath(path)}. All values must be known after apply, so this is always a bug in the provider and should be reported in the provider's own repository. ${block.dialect.productName} will still save the other known object values in the state.`;
+    const detail = `The provider left ${name}${formatPath(path)} unknown after apply. The object's other values are stored in the state.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidResult, detail));
     return false;
   });
 }
 
 /** An object must be there exactly when it was not to be destroyed. */
-function reportWrongNull({ block, name }: ResourceInstance, action: Action, value: Value, diags: DiagnosticSink): void {
+function reportWrongNull({ name }: ResourceInstance, action: Action, value: Value, diags: DiagnosticSink): void {
   const words = actionWords[action] ?? "Update";
   if (action === "delete" && value.kind !== "null") {
-    const detail = `After applying a ${words} plan, the provider returned a non-null object for ${name}. Destroying should always produce a null value, so this is always a bug in the provider and should be reported in the provider's own repository. ${block.dialect.productName} will still save this errant object in the state for debugging and recovery.`;
+    const detail = `The provider was asked to ${words.toLowerCase()} ${name}, but returned an object as if it still existed. That object stays in the state.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidResult, detail));
   }
   if (action !== "delete" && value.kind === "null") {
-    const detail = `After applying a ${words} plan, the provider returned a null object for ${name}. Only destroying should always produce a null value, so this is always a bug in the provider and should be reported in the provider's own repository.`;
+    const detail = `The provider was asked to ${words.toLowerCase()} ${name}, but returned no object, as if it had been destroyed.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidResult, detail));
   }
 }

@@ -22,7 +22,7 @@ export async function applyData(
   const config = await evaluateConfig(instance, diags);
   if (config === undefined) return { effects };
   if (!isWhollyKnown(config)) {
-    const detail = `configuration for ${instance.name} still contains unknown values during apply (this is a bug in ${instance.block.dialect.productName}; please report it!)`;
+    const detail = `An argument of ${instance.name} is still unknown, although all its dependencies have been applied. This is a bug in landform: please report it.`;
     diags.add(errorAt(undefined, "Configuration contains unknown value", detail));
     return { effects };
   }

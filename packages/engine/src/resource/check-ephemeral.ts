@@ -62,7 +62,7 @@ function terraformProblem(path: Path, block: BlockSchema): EphemeralProblem {
 function tofuProblem(path: Path): EphemeralProblem {
   return {
     summary: "Ephemeral value used in non-ephemeral context",
-    detail: `Attribute "${formatPath(path)}" is referencing an ephemeral value but ephemeral values can be referenced only by other ephemeral attributes or by write-only ones.`,
+    detail: `${formatPath(path)} is stored in the state, so it cannot take an ephemeral value. Use a write-only argument, or a value that is not ephemeral.`,
     at: path,
   };
 }

@@ -21,7 +21,7 @@ export function isAsPlanned(
   const before = planned.change.action;
   const now = final.change.action;
   const provider = quoted(formatProvider(block.provider.address.provider));
-  const intro = `When expanding the plan for ${name} to include new values learned so far during apply, provider ${provider}`;
+  const intro = `${name} was planned again with the values now known, and provider ${provider}`;
   const summary = "Provider produced inconsistent final plan";
   let isSame = true;
   const report = (what: string): void => {

@@ -1,8 +1,8 @@
 import { formatPath, type Value } from "@landform/cty";
-import { type DiagnosticSink, quoted } from "@landform/diagnostics";
+import type { DiagnosticSink } from "@landform/diagnostics";
 import { writeOnlyPaths } from "@landform/schema";
 import { errorAt } from "../diagnostics.js";
-import { providerName, type ResourceInstance } from "./resource-block.js";
+import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 import { valueAt } from "./value-at.js";
 
 /**
@@ -19,18 +19,12 @@ export function keepsToItself(
   const { block, name } = instance;
   const told = writeOnlyPaths(answer, block.schema.block).filter((path) => valueAt(answer, path)?.kind !== "null");
   if (told.length === 0) return true;
-  if (block.dialect.name === "tofu") {
-    for (const path of told) {
-      const detail = `Resource type "${block.typeName}" returned an actual value for the write-only attribute ${quoted(formatPath(path))} while it is meant to be nil. This is an issue in the provider SDK.`;
-      diags.add(errorAt(undefined, "Invalid provider response", detail));
-    }
-    return false;
-  }
+  const title = block.dialect.name === "tofu" ? "Invalid provider response" : summary;
   const intro = "intro" in words ? words.intro : `Provider ${providerName(block)}`;
   const end = "when" in words ? ` ${words.when}` : "";
   for (const path of told) {
-    const detail = `${intro} returned a value for the write-only attribute "${name}${formatPath(path)}"${end}. Write-only attributes cannot be read back from the provider. This is a bug in the provider, which should be reported in the provider's own issue tracker.`;
-    diags.add(errorAt(undefined, summary, detail));
+    const detail = `${intro} returned a value for ${name}${formatPath(path)}${end}, but a write-only attribute must always come back as null.\n\n${providerBug}`;
+    diags.add(errorAt(undefined, title, detail));
   }
   return false;
 }

@@ -140,7 +140,7 @@ function problemWith(request: ResolvedImport, imported: readonly ImportedObject[
     return errorAt(undefined, "Import returned no resources", detail);
   }
   if (imported.length > 1 && request.checkAdditional === undefined) {
-    const detail = `While attempting to import with ${means}, the provider returned multiple resource instance states. This is not currently supported.`;
+    const detail = `The provider found several objects for ${means}, but an import block takes exactly one. Import it with the "import" command instead.`;
     return errorAt(undefined, "Multiple import states not supported", detail);
   }
   if (imported.every(({ state }) => state.kind !== "null")) return undefined;
@@ -150,9 +150,6 @@ function problemWith(request: ResolvedImport, imported: readonly ImportedObject[
 }
 
 function missingObject({ name, block }: ResourceInstance) {
-  const isTerraform = block.dialect.name === "terraform";
-  const what = isTerraform ? "id" : "id or identity";
-  const command = isTerraform ? "terraform" : "tofu";
-  const detail = `While attempting to import an existing object to ${quoted(name)}, the provider detected that no object exists with the given ${what}. Only pre-existing objects can be imported; check that the ${what} is correct and that it is associated with the provider's configured region or endpoint, or use "${command} apply" to create a new remote object for this resource.`;
+  const detail = `The provider found no object to import as ${name}. Check the ID or identity, and that the provider is configured for the right account and region. To create a new object instead, run "${block.dialect.name} apply" without the import.`;
   return errorAt(undefined, "Cannot import non-existent remote object", detail);
 }

@@ -63,7 +63,7 @@ export async function planDestroy(
   if (hasErrors(response.diagnostics)) return undefined;
   if (block.deferrals?.record(response)) return { change, requiredReplace: [], private: object.private };
   if (response.plannedState.kind !== "null") {
-    const detail = `Provider ${providerAddress(block)} planned a non-null destroy value for ${name}.\n\n${providerBug}`;
+    const detail = `Provider ${providerAddress(block)} was asked to plan the destruction of ${name}, but planned an object that remains.\n\n${providerBug}`;
     diags.add(errorAt(undefined, "Provider produced invalid plan", detail));
     return undefined;
   }

@@ -57,7 +57,7 @@ function nothingLeft(instance: ResourceInstance, { previousAddress, deposedKey }
   return { kind: "change", change: placed(instance, previousAddress, planned, deposedKey) };
 }
 
-function willBeForgotten({ address, block }: ResourceInstance) {
-  const detail = `After this plan is applied, the resource ${formatAbsResourceInstance(address)} will not be managed anymore by ${block.dialect.productName}.\n\nIn case you want to manage the resource again, you will have to import it.`;
+function willBeForgotten({ address }: ResourceInstance) {
+  const detail = `${formatAbsResourceInstance(address)} will be removed from the state, but will continue to exist. To manage it again later, import it.`;
   return warningAt(undefined, "Resource will be removed from the state", detail);
 }

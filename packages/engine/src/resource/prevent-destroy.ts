@@ -34,12 +34,14 @@ export function preventsDestroy(instance: ProtectedInstance, action: Action, dia
 }
 
 function cannotDestroy({ block, address, name, config }: ProtectedInstance) {
-  if (block.dialect.name === "terraform") {
-    const detail = `Resource ${name} has lifecycle.prevent_destroy set, but the plan calls for this resource to be destroyed. To avoid this error and continue with the plan, either disable lifecycle.prevent_destroy or reduce the scope of the plan using the -target option.`;
-    return errorAt(config.range, "Instance cannot be destroyed", detail);
-  }
-  const detail = `Resource instance ${name} has prevent_destroy set, but the plan calls for it to be destroyed.\n\nTo proceed, either disable prevent_destroy for this resource or exclude instances of this resource from this round using:\n    -exclude=${quoted(formatAbsResource(address))}`;
-  return errorAt(config.range, "Resource instance cannot be destroyed", detail);
+  const isTofu = block.dialect.name === "tofu";
+  const option = isTofu ? `-exclude=${quoted(formatAbsResource(address))}` : "-target";
+  const detail = `This plan would destroy ${name}, which prevent_destroy protects. Undo the change that removes or replaces it, leave it out of the plan with ${option}, or turn prevent_destroy off if the object should go.`;
+  return errorAt(
+    config.range,
+    isTofu ? "Resource instance cannot be destroyed" : "Instance cannot be destroyed",
+    detail,
+  );
 }
 
 /** Null and unknown are errors only if the plan `destroys` the object. `undefined` after an error. */
@@ -56,8 +58,8 @@ function isPrevented(
     diags.add(errorAt(expression.range, "Invalid value for prevent_destroy", detail));
     return undefined;
   };
-  if (value.marks.has("ephemeral")) return refuse("must not be derived from an ephemeral value");
-  if (value.marks.has("sensitive")) return refuse("must not be derived from a sensitive value");
+  if (value.marks.has("ephemeral")) return refuse("cannot depend on an ephemeral value");
+  if (value.marks.has("sensitive")) return refuse("cannot depend on a sensitive value");
   const converted = convert(value, bool);
   if (isConversionError(converted)) return refuse(`is unsuitable: ${conversionErrorMessage(converted)}`);
   if (!destroys) return false;
@@ -77,7 +79,7 @@ function evaluateArgument(
   const references = referencesIn(expression, new DiagnosticList());
   const perInstance = references.find(({ subject }) => subject.kind === "count" || subject.kind === "each");
   if (perInstance !== undefined) {
-    const detail = `A prevent_destroy argument cannot refer to ${formatReferenceable(perInstance.subject)}, because it also applies to instances that are no longer declared.`;
+    const detail = `prevent_destroy also applies to instances that are no longer declared, for which ${formatReferenceable(perInstance.subject)} has no value. Use one value for all instances.`;
     diags.add(errorAt(perInstance.range, "Invalid reference in prevent_destroy", detail));
     return undefined;
   }

@@ -19,7 +19,7 @@ export function providerMetaOf(instance: ResourceInstance, diags: DiagnosticSink
   const schema = block.provider.schemas.providerMeta;
   if (schema === undefined) {
     const summary = `Provider ${formatProvider(provider)} doesn't support provider_meta`;
-    const detail = `The resource ${formatResourceInstance(address.resource, address.key)} belongs to a provider that doesn't support provider_meta blocks`;
+    const detail = `The provider of ${formatResourceInstance(address.resource, address.key)} accepts no module metadata. Remove its provider_meta block.`;
     diags.add(errorAt(meta.range, summary, detail));
     return {};
   }

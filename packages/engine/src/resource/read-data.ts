@@ -54,7 +54,7 @@ function problemWith({ block, name }: ConfiguredInstance, state: Value) {
     return errorAt(undefined, "Provider produced invalid object", detail);
   }
   if (!isWhollyKnown(state)) {
-    const detail = `${provider} produced a value for ${name} that is not wholly known.\n\n${providerBug}`;
+    const detail = `${provider} left part of its result for ${name} unknown.\n\n${providerBug}`;
     return errorAt(undefined, "Provider produced invalid object", detail);
   }
   return undefined;

@@ -63,7 +63,7 @@ const invalidUpgrade = "Invalid resource state upgrade";
 
 function newerVersion({ block, name }: ResourceInstance): string {
   const provider = impliedLocalName(block.typeName);
-  return `The current state of ${name} was created by a newer provider version than is currently selected. Upgrade the ${provider} provider to work with this state.`;
+  return `${name} was stored by a newer release of the ${provider} provider, in a form that the installed release cannot read. Raise the version constraint if necessary, and run "init -upgrade".`;
 }
 
 function decoded(

@@ -47,13 +47,13 @@ export async function refreshObject(
     return { object: prior };
   }
   if (!conforms(response.newState.type, block.type)) {
-    const detail = `Provider ${providerName(block)} planned an invalid value for ${name} during refresh.\n\n${providerBug}`;
+    const detail = `Provider ${providerName(block)} refreshed ${name}, but the result does not match its schema.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidObject, detail));
     return undefined;
   }
   if (!keepsToItself(instance, response.newState, invalidObject, { when: "during refresh" }, diags)) return undefined;
   if (!isWhollyKnown(response.newState)) {
-    const detail = `Provider ${providerAddress(block)} planned an invalid value for ${name} during refresh: The returned state contains unknown values.\n\n${providerBug}`;
+    const detail = `Provider ${providerAddress(block)} refreshed ${name}, but left part of the result unknown.\n\n${providerBug}`;
     diags.add(errorAt(undefined, invalidObject, detail));
     return undefined;
   }

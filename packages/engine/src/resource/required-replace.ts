@@ -24,7 +24,7 @@ export function requiredReplacePaths(
     const before = valueAt(prior, path);
     const after = valueAt(planned, path);
     if (before === undefined && after === undefined) {
-      const detail = `Provider ${providerAddress(instance.block)} has indicated "requires replacement" on ${instance.name} for a non-existent attribute path ${goSyntaxOfPath(path)}.\n\n${providerBug}`;
+      const detail = `Provider ${providerAddress(instance.block)} wants to replace ${instance.name} because of ${goSyntaxOfPath(path)}, but the object has no such attribute.\n\n${providerBug}`;
       diags.add(errorAt(undefined, "Provider produced invalid plan", detail));
       areAllThere = false;
       return false;

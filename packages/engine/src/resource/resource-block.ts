@@ -71,5 +71,4 @@ export function providerAddress({ provider }: ResourceBlock): string {
 }
 
 /** The last sentence of a message about an answer that a provider must not give. */
-export const providerBug =
-  "This is a bug in the provider, which should be reported in the provider's own issue tracker.";
+export const providerBug = "The fault is in the provider. Try its latest release, or report this to its maintainers.";

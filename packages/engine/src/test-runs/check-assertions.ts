@@ -84,7 +84,7 @@ function assertionScope(
       if (reference.root === "output") {
         const value = output(name);
         if (value !== undefined) return { value, stepsTaken: 1 };
-        const detail = `An output value with the name "${name}" has not been declared.`;
+        const detail = `The module under test has no output "${name}". Check the name, or add an output block.`;
         diags.add(errorAt(referenceRange(reference, 1), "Reference to undeclared output value", detail));
         return unresolved(reference);
       }
@@ -111,11 +111,10 @@ function checkAssertion(
     return "error";
   };
   if (result.kind === "null") {
-    return refuse("Invalid condition run", "Condition expression must return either true or false, not null.");
+    return refuse("Invalid condition run", "The condition is null. Change it so that it is always true or false.");
   }
   if (result.kind === "unknown") {
-    const { summary, detail } = unknownWords[dialect.name];
-    return refuse(summary, detail);
+    return refuse(dialect.name === "tofu" ? "Unknown condition run" : "Unknown condition value", unknownCondition);
   }
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
@@ -137,11 +136,5 @@ function checkAssertion(
   return "fail";
 }
 
-const unknownWords = {
-  tofu: { summary: "Unknown condition run", detail: "Condition expression could not be evaluated at this time." },
-  terraform: {
-    summary: "Unknown condition value",
-    detail:
-      "Condition expression could not be evaluated at this time. This means you have executed a `run` block with `command = plan` and one of the values your condition depended on is not known until after the plan has been applied. Either remove this value from your condition, or execute an `apply` command from this `run` block. Alternatively, if there is an override for this value, you can make it available during the plan phase by setting `override_during = plan` in the `override_` block.",
-  },
-};
+const unknownCondition =
+  "The condition depends on a value that is not known until apply. Use command = apply in this run block, or assert only on values that the plan knows.";

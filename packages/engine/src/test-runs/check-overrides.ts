@@ -44,20 +44,21 @@ export function idleOverrides(roots: readonly ModuleNode[], { modules, resources
 
 /** In Terraform it is no error. */
 function idleOverride({ range }: OverrideModule | OverrideResource, name: string) {
-  const detail = `The override target ${name} does not exist within the configuration under test. This could indicate a typo in the target address or an unnecessary override.`;
+  const detail = `The configuration under test does not declare ${name}. Correct the target, or remove the override.`;
   return warningAt(range, "Invalid override target", detail);
 }
 
 function checkModule(root: ModuleNode, { target, outputs, range }: OverrideModule, diags: DiagnosticSink): void {
   const node = moduleAt(root, moduleOf(target));
   if (node === undefined) {
-    const detail = "Target points to an undefined module. Please, ensure module exists.";
+    const detail =
+      "The configuration under test does not call this module. Correct the target, or remove the override.";
     diags.add(errorAt(range, `Module not found: ${formatModuleInstance(target)}`, detail));
     return;
   }
   for (const name of outputs.keys()) {
     if (node.module.outputs.has(name)) continue;
-    const detail = "Specified output to override is not present in the module and will be ignored.";
+    const detail = "The module declares no such output, so this value is ignored. Correct the name, or remove it.";
     diags.add(warningAt(range, `Output not found: ${name}`, detail));
   }
 }
@@ -71,18 +72,20 @@ function checkResource(root: ModuleNode, { target, mode, range }: OverrideResour
   const node = moduleAt(root, path);
   const name = formatOverrideTarget(target);
   if (node === undefined) {
-    const detail = "Target points to resource in undefined module. Please, ensure module exists.";
+    const detail =
+      "The configuration under test does not call this module. Correct the target, or remove the override.";
     diags.add(errorAt(range, `Module not found: ${formatModule(path)}`, detail));
     return;
   }
   if (resourceConfig(node.module, target.resource) === undefined) {
-    const detail = "Target points to undefined resource. Please, ensure resource exists.";
+    const detail =
+      "The configuration under test does not declare this resource. Correct the target, or remove the override.";
     diags.add(errorAt(range, `Resource not found: ${name}`, detail));
     return;
   }
   if (target.resource.mode === mode) return;
   const [block, what] = mode === "managed" ? ["override_resource", "data"] : ["override_data", "resource"];
-  const detail = `Target \`${name}\` is \`${what}\` block itself and cannot be overridden with \`${block}\`.`;
+  const detail = `${name} is a ${what} block, which ${block} does not apply to. Use override_${what}.`;
   diags.add(errorAt(range, `Unsupported \`${what}\` target in \`${block}\` block`, detail));
 }
 
@@ -92,7 +95,7 @@ function checkKeys(root: ModuleNode, overrides: readonly OverrideResource[], dia
   const resources = new Set(open.map(({ target }) => withoutKeys(target)));
   for (const { target, range } of overrides) {
     if (!resources.has(withoutKeys(target)) || !lacksKey(root, target)) continue;
-    const detail = `The mixed usage of un-keyed and wildcard references in an override is not allowed, but detected in "${formatOverrideTarget(target)}". Switch overrides to wildcard syntax (i.e. "[*]" to refer to for-each or count resources.)`;
+    const detail = `"${formatOverrideTarget(target)}" leaves out an instance key where another override uses "[*]". Write "[*]" after every module and resource that has count or for_each.`;
     diags.add(errorAt(range, "Invalid resource override usage", detail));
   }
 }

@@ -47,7 +47,7 @@ export function isMissingFailure({ extra }: Diagnostic): boolean {
 }
 
 function missingFailure({ subject, range }: Reference): Diagnostic {
-  const detail = `The checkable object, ${formatReferenceable(subject)}, was expected to report an error but did not.`;
+  const detail = `expect_failures lists ${formatReferenceable(subject)}, but all its conditions passed.`;
   return { ...errorAt(range, "Missing expected failure", detail), extra: { kind: "missingFailure" } };
 }
 
@@ -76,12 +76,12 @@ function prematureFailures(
     const reference = expected.find((one) => isAbout(one, address));
     if (reference === undefined) return [];
     if (hasFeature(dialect, "prematureFailureWarnings")) {
-      const detail = `A custom condition within ${address} failed during the planning stage and prevented the requested apply operation. While this was an expected failure, the apply operation could not be executed and so the overall test case will be marked as a failure and the original diagnostic included in the test report.`;
+      const detail = `${address} failed as expected, but while planning, so nothing could be applied and the run fails. Set command = plan in this run block.`;
       const isOfOutput = objectKind === "output";
       return [warningAt(isOfOutput ? reference.range : undefined, "Expected failure while planning", detail)];
     }
     if (objectKind !== "var") return [];
-    const detail = `Variable ${address}, has an invalid value within the test. Although this was an expected failure, it has meant the apply stage was unable to run so the overall test will fail.`;
+    const detail = `${address} is invalid as expected, so nothing could be applied and the run fails. Set command = plan in this run block.`;
     return [warningAt(undefined, "Invalid Variable in test file", detail)];
   });
 }

@@ -33,7 +33,7 @@ interface Explanation {
 export function explainUnknownRun(name: string): Explanation {
   return {
     summary: "Reference to unknown run block",
-    detail: `The run block "${name}" does not exist within this test file. You can only reference run blocks that are in the same test file and will execute before the current run block.`,
+    detail: `This test file has no run block "${name}". Refer to a run block that comes earlier in the same file.`,
   };
 }
 
@@ -42,7 +42,7 @@ export function explainRunInAssertion(name: string, isLater: boolean): Explanati
   return isLater
     ? {
         summary: "Reference to unevaluated run block",
-        detail: `The run "${name}" block has not yet been evaluated, so its results are not available here.`,
+        detail: `The run block "${name}" comes later and has no results yet. Move it before this one.`,
       }
     : {
         summary: "Reference to undeclared run block",

@@ -114,7 +114,8 @@ function testProviders(file: TestFile, { providers }: TestRun, diags: Diagnostic
     if (config !== undefined) add(inChild, config);
     else if (mock !== undefined) addMock(inChild, mock);
     else {
-      const detail = "This provider block references a provider definition that does not exist.";
+      const detail =
+        "The test file has no provider or mock_provider block with this name. Add one, or correct the name.";
       diags.add(errorAt(inParent.nameRange, `Missing provider definition for ${name}`, detail));
     }
   }
@@ -150,7 +151,7 @@ function merged<T extends OverrideModule | OverrideResource>(
     if (!names.has(name)) return true;
     const block = "outputs" in override ? "override_module" : blockNames[override.mode];
     const subject = "outputs" in override ? `Module \`${name}\`` : `\`${name}\``;
-    const detail = `${subject} is overridden in both global file and local run blocks. The declaration in global file block will be ignored.`;
+    const detail = `${subject} has an override in the run block and another at the top of the file. Only the one in the run block is used.`;
     diags.add(warningAt(override.range, `Multiple \`${block}\` blocks for the same address`, detail));
     return false;
   });

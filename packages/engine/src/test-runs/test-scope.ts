@@ -88,7 +88,7 @@ export function testVariables(input: TestVariablesInput, diags: DiagnosticSink, 
   for (const variable of declared.values()) {
     const { name } = variable;
     const isGiven = inputs.has(name) || file.variables.has(name) || run.variables.has(name);
-    if (variable.default === undefined && !isGiven) diags.add(missingValue(variable, run, dialect));
+    if (variable.default === undefined && !isGiven) diags.add(missingValue(variable, run));
   }
   return { inputs, scope, values };
 }
@@ -127,10 +127,7 @@ function testScope(
   };
 }
 
-function missingValue({ name, range }: VariableConfig, run: TestRun, dialect: Dialect) {
-  const detail =
-    dialect.name === "terraform"
-      ? `The module under test for run block "${run.name}" has a required variable "${name}" with no set value. Use a -var or -var-file command line argument or add this variable into a "variables" block within the test file or run block.`
-      : `The root module input variable "${name}" is not set, and has no default value. Use a -var or -var-file command line argument to provide a value for this variable.`;
+function missingValue({ name, range }: VariableConfig, run: TestRun) {
+  const detail = `The run block "${run.name}" gives no value for the required variable "${name}". Set it in a variables block, or with -var or -var-file.`;
   return errorAt(range, "No value for required variable", detail);
 }

@@ -45,8 +45,8 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
     }
     const detail =
       place === "file"
-        ? `The input variable "${subject.name}" is not available to the current context. You can only reference global variables.`
-        : `The input variable "${subject.name}" is not available to the current run block. You can only reference variables defined at the file or global levels.`;
+        ? `var.${subject.name} has no value here. A file's variables block can use only values from -var, variable files and the environment.`
+        : `var.${subject.name} has no value here. Set it in the file's variables block, or with -var or -var-file.`;
     return { summary: "Reference to unavailable variable", detail };
   }
   if (subject.kind === "run") {
@@ -59,13 +59,13 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
       return part === undefined || isWhollyKnown(part) ? undefined : onlyPlanned(reference);
     }
     if (!file.runs.some(({ name }) => name === subject.name)) return explainUnknownRun(subject.name);
-    const detail = `The run block "${subject.name}" has not executed yet. You can only reference run blocks that are in the same test file and will execute before the current run block.`;
+    const detail = `The run block "${subject.name}" comes later and has no results yet. Move it before this one.`;
     return { summary: "Reference to unavailable run block", detail };
   }
   if (hasFeature(dialect, "testFileVariables")) {
     return {
       summary: invalid,
-      detail: "You can only reference run blocks and variables from within Terraform Test files.",
+      detail: "Outside assertions, a test file can refer only to var.NAME and run.NAME.",
     };
   }
   return {
@@ -73,7 +73,7 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
     detail:
       place === "file"
         ? "You can only reference global variables within the test file variables block."
-        : "You can only reference earlier run blocks, file level, and global variables while defining variables from inside a run block.",
+        : "A run block's variables can refer only to var.NAME and to the outputs of earlier run blocks.",
   };
 }
 
@@ -88,7 +88,7 @@ function namedPart(outputs: Value, { remaining: [step] }: Reference): Value | un
 /** What is known after apply only is no value for another run. */
 function onlyPlanned(reference: Reference) {
   const name = reference.subject.kind === "run" ? reference.subject.name : "";
-  const detail = `The value for ${formatReference(reference)} is unknown. Run block "${name}" is executing a "plan" operation, and the specified output value is only known after apply.`;
+  const detail = `${formatReference(reference)} is not known, because the run block "${name}" only plans. Use command = apply there.`;
   return { summary: "Reference to unknown value", detail };
 }
 
@@ -154,7 +154,7 @@ export function warnOfUndeclared({ run, declared, dialect }: VariablesOfRun, dia
   const asserted = new Set(variableNamesIn(assertedExpressions(run), dialect));
   for (const [name, expression] of run.variables) {
     if (declared.has(name) || asserted.has(name)) continue;
-    const detail = `The module under test does not declare a variable named "${name}", but it is declared in run block "${run.name}".`;
+    const detail = `The run block "${run.name}" sets "${name}", but the module has no such variable. Correct the name, or remove it.`;
     diags.add(warningAt(expression.range, "Value for undeclared variable", detail));
   }
 }

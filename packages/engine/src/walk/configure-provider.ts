@@ -124,7 +124,7 @@ export function providerConfigValue(
   const value = evaluateBody(body, block, scope, diags);
   if (value === undefined) return undefined;
   if (run.needsKnownProviders !== true || isWhollyKnown(value)) return withoutMarksDeep(value).value;
-  const detail = `The configuration for ${formatAbsProviderConfig(vertex.address)} depends on values that cannot be determined until apply.`;
+  const detail = `An argument of ${formatAbsProviderConfig(vertex.address)} is not known until apply, but this operation needs it now. Apply what it depends on first.`;
   diags.add(errorAt(config?.range, "Invalid provider configuration", detail));
   return undefined;
 }
@@ -133,6 +133,6 @@ export function providerConfigValue(
 function explained(vertex: ProviderVertex, diags: DiagnosticList) {
   if (vertex.config !== undefined) return diags.items;
   const name = formatProvider(vertex.address.provider);
-  const detail = `Provider ${quoted(name)} requires explicit configuration. Add a provider block to the root module and configure the provider's required arguments as described in the provider documentation.\n`;
+  const detail = `${quoted(name)} has required arguments, but no provider block. Add one to the root module and set them there.`;
   return [...diags.items, { severity: "error", summary: "Invalid provider configuration", detail } as const];
 }

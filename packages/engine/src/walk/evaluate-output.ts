@@ -124,8 +124,7 @@ function inModule(module: string, name: string): string {
 function mayLeave(value: Value, config: OutputConfig, isRoot: boolean, run: Run, diags: DiagnosticSink): boolean {
   const { dialect } = run.context;
   if (config.deprecated !== undefined && isRoot && !hasFeature(dialect, "deprecatedRootOutputs")) {
-    const detail =
-      "Root module outputs cannot be deprecated, as there is no higher-level module to inform of the deprecation.";
+    const detail = '"deprecated" warns the callers of a module, and the root module has none. Remove the argument.';
     diags.add(errorAt(config.deprecatedRange, "Root module output deprecated", detail));
     return false;
   }
@@ -135,10 +134,7 @@ function mayLeave(value: Value, config: OutputConfig, isRoot: boolean, run: Run,
     return false;
   }
   if (isRoot && !config.sensitive && containsMark(value, "sensitive")) {
-    const detail = `To reduce the risk of accidentally exporting sensitive data that was intended to be only internal, ${dialect.productName} requires that any root module output containing sensitive data be explicitly marked as sensitive, to confirm your intent.
-
-If you do intend to export this data, annotate the output value as sensitive by adding the following argument:
-    sensitive = true`;
+    const detail = `The value of output "${config.name}" includes sensitive data. Add this argument to keep it out of the terminal, or remove the sensitive part:\n    sensitive = true`;
     diags.add(errorAt(config.range, "Output refers to sensitive values", detail));
     return false;
   }
@@ -155,18 +151,17 @@ function ephemeralRootOutput({ range }: OutputConfig) {
 }
 
 function invalidRootOutput({ range }: OutputConfig) {
-  const detail = "Root modules are not allowed to have outputs defined as ephemeral";
+  const detail =
+    'The outputs of the root module are stored in the state, so they cannot be ephemeral. Remove the "ephemeral" argument.';
   return errorAt(range, "Invalid output configuration", detail);
 }
 
 function ephemeralValue({ expression }: OutputConfig, dialect: Dialect) {
-  if (dialect.name === "terraform") {
-    const detail =
-      "This output value is not declared as returning an ephemeral value, so it cannot be set to a result derived from an ephemeral value.";
-    return errorAt(expression.range, "Ephemeral value not allowed", detail);
-  }
-  const detail = "The value that was generated for the output is ephemeral, but it is not configured to allow one.";
-  return errorAt(expression.range, "Output does not allow ephemeral value", detail);
+  const summary =
+    dialect.name === "terraform" ? "Ephemeral value not allowed" : "Output does not allow ephemeral value";
+  const detail =
+    "The value is ephemeral, but the output is not. In a child module, add ephemeral = true; otherwise drop the ephemeral parts with ephemeralasnull().";
+  return errorAt(expression.range, summary, detail);
 }
 
 /** `sensitive` counts in every dialect, although Terraform 1.11 drops it between modules and prints the value. */

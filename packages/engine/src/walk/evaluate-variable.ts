@@ -1,7 +1,7 @@
 import { formatModule, formatModuleInstance } from "@landform/addrs";
 import { type InputValue, markInput, prepareInputValue } from "@landform/config";
 import type { Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, quoted } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { warningAt } from "../diagnostics.js";
 import { useOfDeprecated } from "../evaluate/deprecation.js";
@@ -28,7 +28,7 @@ function deprecation(vertex: VariableVertex, run: Run): Diagnostic | undefined {
     const isNull = argument(vertex, instance, run, new DiagnosticList())?.value.kind === "null";
     return isNull ? undefined : warningAt(input.range, "Deprecated variable got a value", config.deprecated);
   }
-  const detail = `Variable ${quoted(config.name)} is marked as deprecated with the following message:\n${config.deprecated}`;
+  const detail = `var.${config.name} was given a value, but is deprecated: ${config.deprecated}`;
   const problem = warningAt(input.range, "Variable marked as deprecated by the module author", detail);
   return { ...problem, extra: useOfDeprecated(instance, config.name, config.deprecated) };
 }

@@ -1,10 +1,7 @@
 import {
   type AbsResourceInstance,
-  formatAbsProviderConfig,
   formatAbsProviderInstance,
-  formatAbsResource,
   formatAbsResourceInstance,
-  formatInstanceKey,
   type InstanceKey,
   type LocalProviderConfig,
 } from "@landform/addrs";
@@ -103,13 +100,17 @@ function evaluateKey(
     ["ephemeral", "an"],
   ] as const) {
     if (!value.marks.has(mark)) continue;
-    return refuse(`A provider instance key must not be derived from ${article} ${mark} value.`, {
-      causedBySensitive: true,
-    });
+    return refuse(
+      `The key that selects the provider instance comes from ${article} ${mark} value, but it is stored in the state in plain text. Use a value that is not ${mark}.`,
+      {
+        causedBySensitive: true,
+      },
+    );
   }
-  if (value.kind === "null") return refuse("A provider instance key must not be null.");
+  if (value.kind === "null")
+    return refuse("The key that selects the provider instance is null. Use a key of the provider's for_each.");
   if (value.kind === "unknown") {
-    const detail = `The provider instance key for ${name} depends on values that cannot be determined until apply, and so OpenTofu cannot select a provider instance to create a plan for this resource instance.`;
+    const detail = `The key that selects the provider instance for ${name} is not known until apply. Use a value that is known when planning.`;
     return refuse(detail, { causedByUnknown: true });
   }
   const text = convert(value, string);
@@ -126,19 +127,9 @@ function missing(
   const name = formatAbsResourceInstance(address);
   const object = deposedKey === undefined ? name : `${name}'s deposed object ${deposedKey}`;
   const needed = formatAbsProviderInstance({ config, key });
-  const start = `To work with ${object} its original provider instance at ${needed} is required, but it has been removed.`;
-  if (key !== undefined) {
-    const what = deposedKey === undefined ? name : `this deposed object for ${name}`;
-    const again = `This occurs when an element is removed from the provider configuration's for_each collection while objects created by that the associated provider instance still exist in the state. Re-add the for_each element to destroy ${what}, after which you can remove the provider configuration again.`;
-    const hint = deposedKey === undefined ? `\n\n${sameCollection}` : "";
-    return `${start} ${again}${hint}`;
-  }
-  const before = formatAbsProviderConfig(config);
-  if (deposedKey !== undefined) {
-    return `${start} This suggests that you've added for_each to this provider configuration while there are existing deposed objects of ${name} that need to be destroyed by the original single-instance provider configuration.\n\nTo proceed, return to your previous single-instance configuration for ${before} and ensure that all deposed instances of ${name} have been destroyed before using for_each with this provider.`;
-  }
-  return `${start} This suggests that you've added for_each to this provider configuration while there are existing instances of ${formatAbsResource(address)} that need to be destroyed by the original single-instance provider configuration.\n\nTo proceed, return to your previous single-instance configuration for ${before} and ensure that ${name} has been destroyed or forgotten before using for_each with this provider, or change the resource configuration to still declare an instance with the key ${formatInstanceKey(address.key)}.`;
+  const remedy =
+    key === undefined
+      ? "Take for_each off that provider block again, destroy the object, and then put for_each back."
+      : "Put its key back into the provider's for_each and apply. Remove a key from the resources first, and from their provider in a later apply.";
+  return `The state says that ${object} is managed by ${needed}, which is no longer in the configuration. ${remedy}`;
 }
-
-const sameCollection =
-  "This is commonly caused by using the same for_each collection both for a resource (or its containing module) and its associated provider configuration. To successfully remove an instance of a resource it must be possible to remove the corresponding element from the resource's for_each collection while retaining the corresponding element in the provider's for_each collection.";

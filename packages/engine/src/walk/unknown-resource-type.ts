@@ -1,7 +1,6 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import { didYouMean } from "@landform/hcl";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import { errorAt } from "../diagnostics.js";
@@ -26,7 +25,7 @@ export function unknownResourceType({ config, provider }: ResourceVertex, run: R
   const { dialect } = run.context;
   const name = formatProviderForDisplay(provider.provider, dialect.registryHost);
   const { summary, type } = words[config.mode];
-  const suggestion = suggestionFor(config, schemas, dialect);
+  const suggestion = suggestionFor(config, schemas);
   return errorAt(
     config.typeRange,
     summary,
@@ -34,17 +33,12 @@ export function unknownResourceType({ config, provider }: ResourceVertex, run: R
   );
 }
 
-function suggestionFor({ mode, type }: ResourceConfig, schemas: ProviderSchemas, dialect: Dialect): string {
+function suggestionFor({ mode, type }: ResourceConfig, schemas: ProviderSchemas): string {
   if (mode === "list") return "";
   const modes: readonly Mode[] = ["managed", "data", "ephemeral"];
   const other = modes.find((candidate) => schemasByMode(schemas, candidate).has(type));
-  if (mode === "ephemeral" && dialect.name === "terraform") return "";
+
   if (other === undefined) return didYouMean(type, schemas.resourceTypes);
   const [wanted, given] = [words[other].block, words[mode].block];
-  if (dialect.name === "tofu") {
-    return `\n\nDid you intend to use a block of type "${wanted}" "${type}"? If so, declare this using a block of type "${wanted}" instead of one of type "${given}".`;
-  }
-  if (other === "ephemeral") return "";
-  const kind = other === "managed" ? "managed resource type" : "data source";
-  return `\n\nDid you intend to use the ${kind} "${type}"? If so, declare this using a "${wanted}" block instead of a "${given}" block.`;
+  return `\n\nThe provider has "${type}" as another kind of block. Change "${given}" to "${wanted}".`;
 }

@@ -76,6 +76,6 @@ function chain(draft: GraphDraft<ConfigVertex>, vertices: readonly ConfigVertex[
 function undeclaredAction(module: ModuleNode, { action, expression }: TriggeredAction): Diagnostic {
   const name = formatActionBlock({ module, config: action });
   const declared = Array.from(module.module.actions.values(), (config) => formatActionBlock({ module, config }));
-  const detail = `The lifecycle action_trigger actions list contains a reference to the action ${quoted(name)} that does not exist in the configuration of this module.${didYouMean(name, declared)}`;
+  const detail = `This module declares no action ${quoted(name)}. Add an action block for it, or remove it from the list.${didYouMean(name, declared)}`;
   return errorAt(expression.range, "action_trigger actions references non-existent action", detail);
 }

@@ -46,7 +46,7 @@ export class MockObjects {
     }
     for (const name of given.keys()) {
       if (members.has(name)) continue;
-      const detail = "The field is unknown. Please, ensure it is a part of resource definition.";
+      const detail = "The resource's schema has no attribute or block with this name. Check its spelling.";
       this.#report(`Invalid override for block field \`${name}\``, detail);
     }
     return objectValue(members);
@@ -64,16 +64,20 @@ export class MockObjects {
   #fitting(name: string, schema: AttributeSchema, config: Value | undefined, given: Value): Value | undefined {
     const invalid = `Invalid mock/override field \`${name}\``;
     if (config !== undefined) {
-      this.#report(invalid, "The field is ignored since overriding configuration values is not allowed.");
+      this.#report(
+        invalid,
+        "The configuration sets this attribute, so the override is ignored. Remove one of the two.",
+      );
     }
     if (schema.computed !== true) {
-      const detail = "Overriding non-computed fields is not allowed, so this field cannot be processed.";
+      const detail =
+        "Only attributes that the provider computes can be overridden. Set this one in the configuration instead.";
       this.#report(`Non-computed field \`${name}\` is not allowed to be overridden`, detail);
     }
     const converted = convert(given, attributeType(schema));
     if (!isConversionError(converted)) return converted;
     const why = conversionErrorMessage(converted);
-    this.#report(invalid, `Values provided for override / mock must match resource fields types: ${why}.`);
+    this.#report(invalid, `The value does not have the attribute's type: ${why}.`);
     return undefined;
   }
 
@@ -81,10 +85,10 @@ export class MockObjects {
   #blocks(name: string, schema: NestedBlockSchema, configured: Value | undefined, given: Value | undefined): Value {
     const invalid = `Invalid override for block field \`${name}\``;
     if (given !== undefined && given.type.kind !== "object") {
-      this.#report(invalid, `Blocks can be overridden only by objects, got \`${friendlyName(given.type)}\``);
+      this.#report(invalid, `The override for a block must be an object, but this is ${friendlyName(given.type)}.`);
     }
     if (configured === undefined || configured.kind !== "known" || isEmptyCollection(configured)) {
-      const detail = "Cannot override block value, because it's not present in configuration.";
+      const detail = "The configuration has no such block to override. Add the block, or remove the override.";
       if (given !== undefined) this.#report(invalid, detail);
       return configured ?? emptyBlocks(schema);
     }

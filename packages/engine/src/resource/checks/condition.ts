@@ -69,7 +69,7 @@ export function checkCondition(
     diags.add(valueError(rule.condition, scope, "Invalid condition result", detail));
     return { status: "error" };
   };
-  if (result.kind === "null") return invalid("Condition expression must return either true or false, not null.");
+  if (result.kind === "null") return invalid("The condition is null. Change it so that it is always true or false.");
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
     return invalid(`Invalid condition result value: ${conversionMessage(converted, context)}.`);
@@ -92,11 +92,10 @@ export function evaluatePart(expression: Expression, scope: Scope, diags: Diagno
   return reportDeprecated(evaluate(expression, scope, diags), expression, diags);
 }
 
-const unusableMessage =
-  "This check failed, but has an invalid error message as described in the other accompanying messages.";
+const unusableMessage = "The condition is false, and its error_message could not be evaluated.";
 
 function knownLater(rule: CheckRule, context: ConditionContext, words: string) {
-  const detail = "The condition could not be evaluated at this time, a result will be known when this plan is applied.";
+  const detail = "The condition depends on values that are not known yet. It will be checked during apply.";
   const { address, objectKind } = context;
   const extra = { kind: "check", address, objectKind } as const;
   return valueWarning(rule.condition, context.scope, `${words} known after apply`, detail, extra);
@@ -123,20 +122,16 @@ export function errorMessage(
   if (converted.kind === "null") return unsuitable("must not be null");
   for (const mark of ["sensitive", "ephemeral"] as const) {
     if (!converted.marks.has(mark)) continue;
-    const { productName: product, name } = context.dialect;
-    const advice = mark === "sensitive" ? hidingAdvice.sensitive : hidingAdvice[name];
-    const detail = `The error expression used to explain this condition refers to ${mark} values, so ${product} will not display the resulting message.\n\n${advice}`;
+
+    const detail = hiddenMessageDetail(mark);
     diags.add(valueWarning(rule.errorMessage, context.scope, `Error message refers to ${mark} values`, detail));
     return "";
   }
   return asString(withoutMarks(converted).value).trim();
 }
 
-const hidingAdvice = {
-  sensitive:
-    "You can correct this by removing references to sensitive values, or by carefully using the nonsensitive() function if the expression will not reveal the sensitive data.",
-  /** What Terraform says of ephemeral values, and OpenTofu. */
-  terraform:
-    "You can correct this by removing references to ephemeral values, or by using the ephemeralasnull() function on the references to not reveal ephemeral data.",
-  tofu: "You can correct this by removing references to ephemeral values or by utilizing the builtin ephemeralasnull() function.",
-} as const;
+/** Explain why an `error_message` with this mark is not shown. */
+export function hiddenMessageDetail(mark: "sensitive" | "ephemeral"): string {
+  const wrapper = mark === "sensitive" ? "nonsensitive() if they are safe to show" : "ephemeralasnull()";
+  return `The error_message is hidden, because it includes ${mark} values. Leave them out, or wrap them in ${wrapper}.`;
+}

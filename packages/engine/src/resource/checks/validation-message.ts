@@ -1,7 +1,6 @@
 import type { CheckRule } from "@landform/config";
 import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, formatRange } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import { evaluate, expressionError, type Scope } from "@landform/hcl";
 import { evaluatePart } from "./condition.js";
 
@@ -12,7 +11,7 @@ import { evaluatePart } from "./condition.js";
 export function evaluateValidationMessage(
   { errorMessage, range }: CheckRule,
   scope: Scope,
-  { productName }: Dialect,
+
   diags: DiagnosticSink,
 ): Value {
   const problems = new DiagnosticList();
@@ -24,11 +23,7 @@ export function evaluateValidationMessage(
     return value;
   }
   const summary = "Validation error message expression is invalid";
-  const detail = `The error message provided could not be evaluated as an expression, so ${productName} is interpreting it as a string literal.
-
-In future versions of ${productName}, this will be considered an error. Please file a GitHub issue if this would break your workflow.
-
-${problems.items.map(inOneLine).join("\n")}`;
+  const detail = `The error_message is not a valid expression, so its text is shown as written. Fix these problems, or escape each "\${" as "$\${":\n\n${problems.items.map(inOneLine).join("\n")}`;
   diags.add(
     expressionError(
       { severity: "warning", summary, detail, subject: errorMessage.range, context: range },

@@ -13,7 +13,7 @@ import { comparedIn, valueError } from "../../diagnostics.js";
 import type { ModuleScope } from "../../evaluate/module-scope.js";
 import type { CheckedObject } from "../findings.js";
 import { worstStatus } from "./check-rules.js";
-import { type ConditionResult, evaluatePart } from "./condition.js";
+import { type ConditionResult, evaluatePart, hiddenMessageDetail } from "./condition.js";
 import { evaluateValidationMessage } from "./validation-message.js";
 
 /** A variable with its value, to be validated. */
@@ -84,7 +84,7 @@ function validate(
   const result = evaluatePart(rule.condition, scope, found);
   found.addTo(diags);
   const message = new DiagnosticList();
-  const messageValue = evaluateValidationMessage(rule, scope, dialect, message);
+  const messageValue = evaluateValidationMessage(rule, scope, message);
   message.addTo(diags);
   if (found.hasErrors) return { status: "error" };
   if (result.kind === "unknown") return { status: "unknown" };
@@ -93,7 +93,7 @@ function validate(
     return { status: "error" };
   };
   if (result.kind === "null") {
-    return invalid("Validation condition expression must return either true or false, not null.");
+    return invalid("The condition is null. Change it so that it is always true or false.");
   }
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
@@ -114,7 +114,7 @@ function reportFailure(
   text: string,
   diags: DiagnosticSink,
 ): void {
-  const checkedBy = `This was checked by the validation rule at ${formatRange(rule.range)}.`;
+  const checkedBy = `The rule is at ${formatRange(rule.range)}.`;
   const problem = {
     summary: "Invalid value for variable",
     detail: `${text}\n\n${checkedBy}`,
@@ -135,7 +135,8 @@ function failureText(
   const report = (summary: string, detail: string, extra?: DiagnosticExtra) =>
     diags.add(valueError(errorMessage, scope, summary, detail, extra));
   if (value.kind === "unknown") {
-    const detail = "Value used in error message is not known and can not be used in error_message until after apply.";
+    const detail =
+      "The error_message depends on a value that is not known until apply. Use only values that are known when planning.";
     report("Invalid error message", detail, { kind: "expression", causedByUnknown: true });
     return undefined;
   }
@@ -149,21 +150,11 @@ function failureText(
   for (const mark of ["sensitive", "ephemeral"] as const) {
     if (!converted.marks.has(mark)) continue;
     const isTerraform = dialect.name === "terraform";
-    const advice = mark === "sensitive" ? hidingAdvice.sensitive : hidingAdvice[dialect.name];
-    const detail = `The error expression used to explain this condition refers to ${mark} values. ${dialect.productName} will not display the resulting message.\n\n${advice}`;
+
+    const detail = hiddenMessageDetail(mark);
     const extra = isTerraform ? undefined : ({ kind: "expression", causedBySensitive: true } as const);
     report(`Error message refers to ${mark} values`, detail, extra);
-    const what = mark === "sensitive" || isTerraform ? "a sensitive" : "an ephemeral";
-    return `The error message included ${what} value, so it will not be displayed.`;
+    return `The error message is hidden, because it includes ${mark} values.`;
   }
   return asString(withoutMarks(converted).value).trim();
 }
-
-const hidingAdvice = {
-  sensitive:
-    "You can correct this by removing references to sensitive values, or by carefully using the nonsensitive() function if the expression will not reveal the sensitive data.",
-  /** What Terraform says of ephemeral values, and OpenTofu. */
-  terraform:
-    "You can correct this by removing references to ephemeral values, or by carefully using the ephemeralasnull() function if the expression will not reveal the ephemeral data.",
-  tofu: "You can correct this by removing references to ephemeral values or by utilizing the builtin ephemeralasnull() function.",
-} as const;

@@ -146,6 +146,6 @@ function problemWith({ block, name }: ConfiguredInstance, { result }: OpenEpheme
     return errorAt(undefined, "Provider produced null object", detail);
   }
   if (isWhollyKnown(result)) return undefined;
-  const detail = `${provider} produced a value for ${name} that is not wholly known.\n\n${providerBug}`;
+  const detail = `${provider} left part of its result for ${name} unknown.\n\n${providerBug}`;
   return errorAt(undefined, "Provider produced invalid object", detail);
 }

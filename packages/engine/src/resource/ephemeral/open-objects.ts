@@ -57,7 +57,7 @@ class ObjectLife {
     const first = await Promise.race([this.#end(), late]);
     clearTimeout(this.#timer);
     if (first !== "late") return this.#diags.items;
-    const detail = `The ephemeral resource "${name}" timed out on closing after ${closeTimeoutMs / 1000}s`;
+    const detail = `The provider did not close ${name} within ${closeTimeoutMs / 1000}s. Anything that it opened, such as a lease, may still be active.`;
     return [...this.#diags.items, errorAt(undefined, "Closing ephemeral resource timed out", detail)];
   }
 

@@ -36,8 +36,7 @@ export function importAddress(
 function reportComputed(to: Expression, diags: DiagnosticSink): undefined {
   asTraversal(to, diags);
   const nowhere = { line: 0, column: 0, byte: 0 };
-  const detail =
-    "A resource instance address is required here. The module path must be followed by a resource instance specification.";
+  const detail = "This address names a module. Add the resource's type and name, as in module.network.aws_vpc.main.";
   diags.add(errorAt({ filename: "", start: nowhere, end: nowhere }, "Invalid address", detail));
   return undefined;
 }
@@ -72,7 +71,7 @@ function terraformKey(
   const found = new DiagnosticList();
   for (const { root, rootRange } of traversalsIn(expression)) {
     if (root === "each") continue;
-    const detail = `There is no variable named "${root}".Only "each.key" and "each.value" can be used in import address index expressions.`;
+    const detail = `"${root}" cannot be used here. A key in an import address can refer only to each.key and each.value.`;
     found.add(errorAt(rootRange, "Unknown variable", detail));
   }
   const { value, marks } = withoutMarks(found.hasErrors ? dynamicUnknown : evaluate(expression, scope, found));
@@ -85,7 +84,7 @@ function terraformKey(
   }
   const isKey = value.kind === "known" && (value.type.kind === "string" || value.type.kind === "number");
   if (isKey || value.kind === "unknown") return value;
-  const detail = "Invalid resource instance key: either a string or an integer is required.";
+  const detail = "An instance key must be a string or a whole number.";
   diags.add(errorAt(expression.range, "Invalid address", detail));
   return undefined;
 }
@@ -95,26 +94,20 @@ function tofuKey(expression: Expression, data: InstanceData, run: Run, diags: Di
   if (marked === undefined) return undefined;
   const { value, marks } = withoutMarks(marked);
   const refuse = (why: string): undefined => {
-    const detail = `Import block contained a resource address using an index ${why}`;
+    const detail = `A key in the "to" address ${why}.`;
     diags.add(errorAt(expression.range, "Import block 'to' address contains an invalid key", detail));
     return undefined;
   };
   if (value.kind === "unknown") {
-    return refuse(
-      "that will only be known after apply. Please ensure to use expressions that are known at plan time for the index of an import target address",
-    );
+    return refuse("is not known until apply. Use a value that is known when planning");
   }
-  if (value.kind === "null") return refuse("which is null. Please ensure the expression for the index is not null");
+  if (value.kind === "null") return refuse("is null. Use a string or a whole number");
   if (value.type.kind !== "string" && value.type.kind !== "number") {
-    return refuse(
-      "which is not valid for a resource instance (not a string or a number). Please ensure the expression for the index is correct, and returns either a string or a number",
-    );
+    return refuse("has the wrong type. Use a string or a whole number");
   }
   for (const mark of ["sensitive", "ephemeral"]) {
     if (!marks.has(mark)) continue;
-    return refuse(
-      `which is ${mark}. Please ensure indexes used in the resource address of an import target are not ${mark}`,
-    );
+    return refuse(`is ${mark}, but addresses are shown and stored in plain text. Use a value that is not ${mark}`);
   }
   return value;
 }

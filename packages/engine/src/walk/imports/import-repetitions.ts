@@ -53,7 +53,7 @@ function eachOf(
 }
 
 const unknownKeys =
-  'The "for_each" value includes keys or set values from resource attributes that cannot be determined until apply.';
+  "The for_each of this import block is not known until apply, but imports happen while planning. Use values that are known when planning.";
 
 /** In Terraform any collection will do, secret or not, and null is an empty one. */
 function eachOfCollection(
@@ -71,13 +71,13 @@ function eachOfCollection(
   if (allowUnknown && !isWhollyKnown(value)) return [];
   if (marks.has("ephemeral")) {
     return refuse(
-      'The given "for_each" value is derived from an ephemeral value, which means that Terraform cannot persist it between plan/apply rounds. Use only non-ephemeral values to specify a resource\'s instance keys.',
+      "The for_each of this import block comes from an ephemeral value, but imports are stored in the plan. Use a value that is not ephemeral.",
       { kind: "expression", causedBySensitive: true },
     );
   }
   if (!isWhollyKnown(value)) {
     return refuse(
-      'The "for_each" expression includes values derived from other resource attributes that cannot be determined until apply, and so Terraform cannot determine the full set of values that might be used to import this resource.',
+      "The for_each of this import block is not known until apply, but imports happen while planning. Use values that are known when planning.",
       { kind: "expression", causedByUnknown: true },
     );
   }

@@ -45,7 +45,7 @@ export function resolveImports(
 }
 
 function duplicate(name: string, { range }: ImportConfig) {
-  const detail = `An import block for the resource ${quoted(name)} was already declared at ${formatRange(range)}. A resource can have only one import block.`;
+  const detail = `${name} is also the target of the import block at ${formatRange(range)}. Remove one of the two.`;
   return errorAt(range, `Duplicate import configuration for ${quoted(name)}`, detail);
 }
 
@@ -84,7 +84,7 @@ export function importId(
   };
   const id = asString(withoutMarks(converted).value);
   if (id !== "" || hasFeature(run.context.dialect, "emptyImportIds")) return id;
-  return refuse("The import ID value evaluates to an empty string, please provide a non-empty value.");
+  return refuse("The ID is an empty string. Give the ID of the object to import.");
 }
 
 /** The block's `identity`, if it has one, as a value of the resource type's identity schema. `allowUnknown` as for `importId`. */
@@ -120,7 +120,7 @@ function importValue(
 ): Value | undefined {
   const value = evaluateValue(expression, run.scopes.in(data.module, data), diags);
   if (value === undefined) return undefined;
-  const { name, productName } = run.context.dialect;
+  const { name } = run.context.dialect;
   const noun = name === "terraform" && field === "id" ? "ID" : field;
   const refuse = (detail: string): undefined => {
     diags.add(errorAt(expression.range, `Invalid import ${field} argument`, detail));
@@ -130,7 +130,7 @@ function importValue(
   if (!isWhollyKnown(value)) {
     if (allowUnknown) return undefined;
     return refuse(
-      `The import block "${field}" argument depends on resource attributes that cannot be determined until apply, so ${productName} cannot plan to import this resource.`,
+      `"${field}" is not known until apply, but imports happen while planning. Use a value that is known when planning.`,
     );
   }
   // Both are saved in the plan. Terraform saves an ephemeral id, and crashes on an ephemeral identity.

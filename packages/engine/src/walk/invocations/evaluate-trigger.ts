@@ -46,18 +46,16 @@ function keyValue(
   };
   switch (formatReference(reference)) {
     case "count.index": {
-      const detail = 'The "count" object can only be used in "resource" blocks when the "count" argument is set.';
+      const detail = 'count.index has no value here. It is available only inside a block that sets "count".';
       return countIndex ?? refuse('Reference to "count" in non-counted context', detail);
     }
     case "each.key": {
-      const detail = 'The "each" object can be used only in "resource" blocks when the "for_each" argument is set.';
+      const detail =
+        'each.key and each.value have no value here. They are available only inside a block that sets "for_each".';
       return eachKey ?? refuse('Reference to "each" in context without for_each', detail);
     }
     default:
-      return refuse(
-        "Invalid index expression",
-        "Only constant values, count.index or each.key are allowed in index expressions.",
-      );
+      return refuse("Invalid index expression", "An action's key must be a constant, count.index or each.key.");
   }
 }
 
@@ -79,7 +77,7 @@ export function conditionHolds(
     if (root === "self")
       return refuse("Self reference not allowed", 'The condition expression cannot reference "self".');
     if (!isBefore || (root !== "count" && root !== "each")) continue;
-    const detail = `The condition expression cannot reference "${root}" if the action is run before the resource is applied.`;
+    const detail = `"${root}" is not available in the condition of an action that runs before the change. Remove the reference, or use an after_ event.`;
     return refuse(`${root === "count" ? "Count" : "Each"} reference not allowed`, detail);
   }
   const value = evaluateValue(condition, scope, diags);
@@ -88,6 +86,7 @@ export function conditionHolds(
   if (isConversionError(result))
     return refuse("Incorrect value type", `Invalid expression value: ${conversionMessage(result, scope)}.`);
   if (result.kind !== "unknown") return result.kind === "known" && asBool(result);
-  const detail = "The condition expression resulted in an unknown value, but it must be a known boolean value.";
+  const detail =
+    "The condition is not known until apply, but it decides what is planned. Use values that are known when planning.";
   return refuse("Condition must be known", detail);
 }

@@ -154,7 +154,7 @@ describe("secrets", () => {
     { config: "token = terraform.workspace", want: ".token: inconsistent values for sensitive attribute" },
   ])("refuses $config if it changed since the plan", async ({ config, want }) => {
     const result = await run(action("a", config) + triggering, { applying: { workspace: "other" } });
-    expect(result).toMatchObject({ log: "", problems: expect.stringContaining(`invalid new value for ${want}.\n`) });
+    expect(result).toMatchObject({ log: "", problems: expect.stringContaining(`differs from the plan: ${want}.\n`) });
   });
 });
 
@@ -168,7 +168,7 @@ describe("errors before anything is applied", () => {
     ["does not have an action schema for test_other", 'action "test_other" "a" {}'],
     ["Unsupported argument", action("a", "other = 1")],
     ["Invalid use of ephemeral value", action("a", "text = terraform.applying")],
-    ["Actions can not be referenced in this context", action("a", "text = action.test_notify.a")],
+    ["An action is not a value", action("a", "text = action.test_notify.a")],
     ["Invalid depends_on Action Reference", object("r", "", "depends_on = [action.test_notify.a]")],
     ['Invalid "event" value after_destroy', triggered("after_destroy", "a")],
     ['Duplicate "after_create" event', triggered("after_create, after_create", "a")],

@@ -80,10 +80,9 @@ async function finalConfig(
     diags.add(errorAt(rangeOf(cause), "Action configuration unknown during apply", detail));
     return undefined;
   }
-  const product = run.context.dialect.productName;
   const found = differences(cause.action.schema, planned, withoutEphemeral(config));
   for (const difference of found) {
-    const detail = `When expanding the plan for ${name} to include new values learned so far during apply, ${product} produced an invalid new value for ${difference}.\n\nThis is a bug in ${product}, which should be reported.`;
+    const detail = `The configuration of ${name} differs from the plan: ${difference}.\n\nThis is a bug in landform: please report it.`;
     diags.add(errorAt(rangeOf(cause), "Provider produced inconsistent final plan", detail));
   }
   return found.length === 0 ? config : undefined;

@@ -64,7 +64,7 @@ async function planInstance(call: Call, action: ActionBlockVertex, run: PlanRun)
   if (config === undefined) return { diagnostics: diags.items, effects: [] };
   const name = formatAbsActionInstance(address);
   if (!isWhollyKnown(config)) {
-    const detail = `The action ${name} contains unknown values while planning. This means it is referencing resources that have not yet been created, please run a complete plan/apply cycle to ensure the state matches the configuration before using the -invoke argument.`;
+    const detail = `The arguments of ${name} depend on resources that do not exist yet. Apply the configuration first, then use -invoke.`;
     return { diagnostics: [errorAt(action.config.range, "Partially applied configuration", detail)], effects: [] };
   }
   const response = await actionProvider(action, run).planAction(requestFor(action, config));

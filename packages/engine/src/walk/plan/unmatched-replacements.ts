@@ -21,10 +21,8 @@ export function unmatchedReplacements(vertex: ResourceVertex, run: PlanRun): rea
 }
 
 function explain(requested: string, names: readonly string[]): string {
-  const problem = `Your force-replace request for ${requested} doesn't match any resource instances because`;
-  if (names.length === 0) return `${problem} this resource doesn't have any instances.`;
+  const problem = `-replace=${requested} has no effect`;
+  if (names.length === 0) return `${problem}, because the resource has no instances.`;
   const options = names.map((name) => `\n  -replace=${JSON.stringify(name)}`).join("");
-  return names.length === 1
-    ? `${problem} it lacks an instance key.\n\nTo force replacement of the single declared instance, use the following option instead:${options}`
-    : `${problem} it lacks an instance key.\n\nTo force replacement of particular instances, use one or more of the following options instead:${options}`;
+  return `${problem}, because it names no instance. Add the key of each instance to replace:${options}`;
 }

@@ -98,11 +98,8 @@ function evaluateLimit(expression: Expression, context: OptionContext, diags: Di
   if (limit !== undefined && limit >= 0) return limit;
   const [summary, why] =
     limit === undefined
-      ? [
-          'Invalid "limit" argument',
-          "value must be a whole number, between -9223372036854775808 and 9223372036854775807",
-        ]
-      : ["Invalid limit argument", "must be greater than or equal to zero"];
+      ? ['Invalid "limit" argument', "it must be a whole number"]
+      : ["Invalid limit argument", "it must not be negative"];
   diags.add(errorAt(expression.range, summary, `The given "limit" argument value is unsuitable: ${why}.`));
   return undefined;
 }

@@ -36,7 +36,7 @@ export function checkPreventDestroy(
   const converted = convert(evaluate(preventDestroy, { dialect: languageOf(dialect) }, found), bool);
   if (found.hasErrors || !isConversionError(converted)) return;
   const why = conversionErrorMessage(converted);
-  const detail = `Resource instance ${formatConfigResource(address)} has an invalid value for its prevent_destroy argument: ${why}.`;
+  const detail = `The prevent_destroy of ${formatConfigResource(address)} must be true or false: ${why}.`;
   diags.add(errorAt(preventDestroy.range, "Invalid value for prevent_destroy", detail));
 }
 
@@ -51,7 +51,7 @@ function checkIgnoreChanges(vertex: ResourceVertex, run: Run, diags: DiagnosticL
     const remaining = [root, ...traversal.steps];
     checkSteps(remaining, block, diags);
     reportIgnoredDeprecated({ range: traversal.range, remaining }, block, run.context.dialect, diags);
-    if (!diags.hasErrors) warnAboutComputed(pathOf(traversal), block, vertex, run, diags);
+    if (!diags.hasErrors) warnAboutComputed(pathOf(traversal), block, vertex, diags);
   }
 }
 
@@ -59,13 +59,13 @@ function warnAboutComputed(
   path: readonly PathStep[],
   block: BlockSchema,
   { config }: ResourceVertex,
-  run: Run,
+
   diags: DiagnosticSink,
 ): void {
   const attribute = attributeAtPath(block, path);
   if (attribute?.computed !== true || attribute.optional === true) return;
   const name = formatPath(path).replace(/^\./, "");
-  const detail = `Adding an attribute name to ignore_changes tells ${run.context.dialect.productName} to ignore future changes to the argument in configuration after the object has been created, retaining the value originally configured.\n\nThe attribute ${name} is decided by the provider alone and therefore there can be no configured value to compare with. Including this attribute in ignore_changes has no effect. Remove the attribute from ignore_changes to quiet this warning.`;
+  const detail = `Only the provider sets ${name}, and ignore_changes applies only to arguments that you can configure. Remove ${name} from the list.`;
   diags.add(warningAt(config.typeRange, "Redundant ignore_changes element", detail));
 }
 
@@ -78,7 +78,7 @@ function checkTrigger(
   if (subject.kind !== "resource" && subject.kind !== "resourceInstance") return;
   const config = resourceConfig(vertex.module.module, subject.resource);
   if (config === undefined) {
-    const detail = `Resource ${formatConfigResource(vertex.address)} refers to ${formatResource(subject.resource)} in replace_triggered_by, but it is not declared in this module.`;
+    const detail = `The replace_triggered_by of ${formatConfigResource(vertex.address)} names ${formatResource(subject.resource)}, which this module does not declare. Correct the name, or remove it.`;
     diags.add(errorAt(range, "Undeclared resource in replace_triggered_by", detail));
     return;
   }

@@ -68,19 +68,19 @@ function problemWith(type: string, config: Value, dialect: Dialect): Problem | u
     case "local-exec":
       if (!hasFeature(dialect, "emptyProvisionerArgumentErrors") || !isEmpty(attribute(config, "command")))
         return undefined;
-      return ["Invalid local-exec provisioner command", "The command must be a non-empty string."];
+      return ["Invalid local-exec provisioner command", '"command" is empty. Give the command to run.'];
     case "remote-exec":
       if (["inline", "script", "scripts"].filter(isSet).length === 1) return undefined;
-      return [
-        "Invalid remote-exec provisioner configuration",
-        'Only one of "inline", "script", or "scripts" must be set',
-      ];
+      return ["Invalid remote-exec provisioner configuration", 'Set exactly one of "inline", "script" and "scripts".'];
     case "file":
       if (isSet("source") && isSet("content")) return ["Cannot set both 'source' and 'content'"];
       if (!isSet("source") && !isSet("content")) return ["Must provide one of 'source' or 'content'"];
       if (!hasFeature(dialect, "emptyProvisionerArgumentErrors") || !isEmpty(attribute(config, "destination")))
         return undefined;
-      return ["Invalid file provisioner configuration", "The destination must be a non-empty string."];
+      return [
+        "Invalid file provisioner configuration",
+        '"destination" is empty. Give the path to write on the remote machine.',
+      ];
     default:
       return undefined;
   }
@@ -99,6 +99,6 @@ function warnAboutWinrm(type: Value, body: Body, diags: DiagnosticList): void {
   if (type.kind !== "known" || type.raw !== "winrm") return;
   const subject = justAttributes(body, new DiagnosticList()).get("type")?.expression.range;
   const detail =
-    "The winrm connection type is deprecated and will be removed in a future version of OpenTofu.\n\nModern Windows systems support SSH natively. Migrate your provisioners to use SSH instead.\n\nTo get started with OpenSSH on Windows, refer to https://learn.microsoft.com/en-us/windows-server/administration/openssh/openssh_install_firstuse";
+    'OpenTofu plans to drop WinRM connections. To stay compatible with it, enable OpenSSH on the Windows machine and set type = "ssh".';
   diags.add(warningAt(subject, "WinRM connection type is deprecated", detail));
 }

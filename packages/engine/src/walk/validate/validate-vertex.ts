@@ -99,7 +99,7 @@ function selfReferences(vertex: LocalVertex, run: Run): Findings | undefined {
     .flatMap(({ references }) => references)
     .filter(({ subject }) => subject.kind === "local" && subject.name === name);
   if (own.length === 0) return undefined;
-  const detail = `Local value local.${name} cannot use its own result as part of its expression.`;
+  const detail = `local.${name} refers to itself. Compute it from other values.`;
   return { diagnostics: own.map(({ range }) => errorAt(range, "Self-referencing local value", detail)), effects: [] };
 }
 
