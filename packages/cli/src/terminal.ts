@@ -11,12 +11,28 @@ export interface Terminal {
   readonly width: number;
   /** Can a person answer questions here? */
   readonly interactive: boolean;
+  /** Set if standard output is a terminal. */
+  readonly screen?: Screen;
   out(text: string): void;
   err(text: string): void;
   /** One line from standard input without its newline; `undefined` at its end or when `signal` aborts. */
   readLine(prompt: string, options?: LineOptions): Promise<string | undefined>;
   /** All of standard input. */
   readAll(): Promise<Uint8Array>;
+}
+
+export interface Screen {
+  readonly size: { readonly rows: number; readonly columns: number };
+  /** While set, all output goes through it. */
+  overlay?: Overlay | undefined;
+  /** Write past the overlay. */
+  write(text: string): void;
+}
+
+/** Lines that stay below the scrolling output. */
+export interface Overlay {
+  /** Call `write`, which prints `text`, with the overlay out of the way. */
+  around(text: string, write: (text: string) => void): void;
 }
 
 export interface LineOptions {
@@ -31,16 +47,27 @@ export function processTerminal(options: { readonly color: boolean }): Terminal 
   shareTerminal();
   const out = directWriter(1);
   const err = directWriter(2);
+  const writeOut = out === undefined ? streamWriter(process.stdout) : whileRead(out);
+  const writeErr = err === undefined ? streamWriter(process.stderr) : whileRead(err);
+  const screen: Screen | undefined =
+    out === undefined && process.stdout.isTTY ? { size: process.stdout, write: writeOut } : undefined;
+  const aboveOverlay = (write: (text: string) => void) => (text: string) =>
+    screen?.overlay === undefined ? write(text) : screen.overlay.around(text, write);
   return {
     style: options.color ? colored : plain,
-    width: out === undefined && process.stdout.isTTY ? process.stdout.columns || defaultWidth : defaultWidth,
+    width: screen?.size.columns || defaultWidth,
+    ...(screen && { screen }),
     // A getter: opening standard input costs time that most commands need not spend.
     get interactive() {
       return process.stdin.isTTY === true;
     },
-    out: out === undefined ? streamWriter(process.stdout) : whileRead(out),
-    err: err === undefined ? streamWriter(process.stderr) : whileRead(err),
-    readLine,
+    out: aboveOverlay(writeOut),
+    err: err === undefined ? aboveOverlay(writeErr) : writeErr,
+    readLine(prompt, lineOptions) {
+      // The prompt is an unfinished line, below which an overlay does not return.
+      screen?.overlay?.around(prompt, () => {});
+      return readLine(prompt, lineOptions);
+    },
     readAll,
   };
 }

@@ -3,6 +3,7 @@
 export type { Backend } from "@landform/backends";
 export type { Diagnostic, Log } from "@landform/diagnostics";
 export type { PlanDocument } from "@landform/json-output";
+export type { MarkdownOptions } from "@landform/plan-view/review";
 export type { LockInfo, StateStore } from "@landform/state";
 export { LandformError } from "./api/error.js";
 export type { ProjectEvent } from "./api/events.js";
@@ -26,6 +27,7 @@ export type { ProjectState, StateResource } from "./api/state.js";
 export type { PlainObject, PlainValue, Variables } from "./api/values.js";
 export type { ProjectWorkspaces } from "./api/workspaces.js";
 export type { Verdict } from "./operations/review-plan.js";
+export type { ReviewOptions } from "./views/review-views.js";
 
 // The steps behind that API, for the command line and our other packages. They return diagnostics instead of throwing.
 
@@ -138,4 +140,6 @@ export {
   type TestOptions,
   testProject,
 } from "./test-runner/test-project.js";
+export { causeSteps } from "./views/cause-steps.js";
 export { planText } from "./views/plan-text.js";
+export { loadReviewViews } from "./views/review-views.js";

@@ -65,6 +65,11 @@ export const remoteVersionOption: OptionHelp = {
   text: "Write the state even if the remote workspace is set to an incompatible version.",
 };
 
+export const summaryOption: OptionHelp = {
+  flag: "-summary",
+  text: "Show a short summary instead of every attribute: destroys and replacements with their causes, then the other changes in groups.",
+};
+
 export const jsonLogOption: OptionHelp = {
   flag: "-json",
   text: "Print a machine-readable log, one JSON object per line. Implies -input=false.",

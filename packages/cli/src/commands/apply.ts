@@ -16,7 +16,7 @@ import {
 } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { applyLimits, changeLimitFlags, changeLimitOptions } from "../arguments/limit-flags.js";
-import { jsonLogOption, planFlags, planOptions } from "../arguments/operation-flags.js";
+import { jsonLogOption, planFlags, planOptions, summaryOption } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext, Usage } from "../command.js";
@@ -31,6 +31,7 @@ import { showsText } from "../views/output-mode.js";
 import { outputLines } from "../views/outputs.js";
 import { showProgress } from "../views/progress.js";
 import { report, reportError } from "../views/report.js";
+import { reviewText } from "../views/show-plan.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
@@ -39,6 +40,7 @@ export const flags = {
   ...planFlags,
   ...changeLimitFlags,
   "auto-approve": flag.bool(),
+  summary: flag.bool(),
   "suppress-forget-errors": flag.bool(),
 };
 type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
@@ -46,6 +48,7 @@ type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 const applyOptions = [
   { flag: "-auto-approve", text: "Skip the approval prompt." },
   { flag: "-suppress-forget-errors", text: "Succeed even if a destroy only forgets some objects." },
+  summaryOption,
   ...changeLimitOptions,
   jsonLogOption,
   ...planOptions,
@@ -177,6 +180,7 @@ function planAndApply(job: ApplyJob): Promise<number> {
     operation: "OperationTypeApply",
     noConfiguration,
     isShown: command !== "refresh",
+    isSummary: values.summary,
   } as const;
   return withPlan(planning, async (project, session, planned) => {
     if (interrupts.graceful.aborted) return 1;
@@ -237,6 +241,7 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   if (session === undefined) return 1;
   return closingSession(context, session, async () => {
     if (report(context, value.mismatches(session))) return 1;
+    if (values.summary && showsText(context)) context.terminal.out(`${await reviewText("summary", value, context)}\n`);
     if (context.jsonLog !== undefined) savedPlanLines(value.plan, context.dialect).forEach(context.jsonLog.line);
     return reviewAndApply(job, value.project, session, { plan: value.plan, variables: inputs.value }, [], diagnostics);
   });

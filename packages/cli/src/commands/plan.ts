@@ -3,7 +3,7 @@ import { explanationLine } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
 import { explainPlan, type Project, writeProjectPlan } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
-import { jsonLogOption, planFlags, planOptions } from "../arguments/operation-flags.js";
+import { jsonLogOption, planFlags, planOptions, summaryOption } from "../arguments/operation-flags.js";
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import type { Command, CommandContext } from "../command.js";
 import { type Interrupts, watchInterrupts } from "../interrupts.js";
@@ -22,6 +22,7 @@ export const flags = {
   "detailed-exitcode": flag.bool(),
   "generate-config-out": flag.optionalString(),
   explain: flag.bool(),
+  summary: flag.bool(),
 };
 
 export const plan: Command = withDifferences({
@@ -43,6 +44,7 @@ export const plan: Command = withDifferences({
         text: "Exit with 0 if there are no changes, 2 if there are changes, and 1 on error.",
       },
       { flag: "-explain", text: "After the plan, explain the cause of each change." },
+      summaryOption,
       jsonLogOption,
       ...planOptions,
     ],
@@ -89,6 +91,7 @@ function planHere(
     interrupts,
     operation: "OperationTypePlan",
     noConfiguration,
+    isSummary: values.summary,
     ...(generateConfigPath !== undefined && { generateConfigPath }),
     ...(out !== undefined && { save: (project, made) => writeProjectPlan(project, made, out) }),
   };

@@ -19,18 +19,21 @@ import {
   SchemaCatalog,
   selectionProblems,
 } from "landform";
-import { flag, parseFlags } from "../arguments/flags.js";
+import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { openForState, openToRead } from "../read-state.js";
 import { loadProject } from "../session.js";
 import { report } from "../views/report.js";
-import { planText } from "../views/show-plan.js";
+import { planText, reviewText } from "../views/show-plan.js";
 import { neitherStateNorPlan, noPlan, unreadableFile, unreadablePlan } from "../views/show-problems.js";
 import { stateText } from "../views/show-state.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 
-const flags = { json: flag.bool() };
+const flags = { json: flag.bool(), summary: flag.bool(), markdown: flag.bool() };
+const formats = ["json", "summary", "markdown"] as const;
+type Format = "text" | (typeof formats)[number];
+
 /** OpenTofu's ways to say what to show. */
 const targetFlags = { state: flag.bool(), plan: flag.string(), config: flag.bool(), module: flag.string() };
 
@@ -41,6 +44,8 @@ export const show: Command = {
     description: ["Shows a saved plan or a state file as text or JSON. Without a file, shows the current state."],
     options: [
       { flag: "-json", text: "Print a JSON document." },
+      { flag: "-summary", text: "Print a short summary of a saved plan." },
+      { flag: "-markdown", text: "Print a saved plan as a comment for a pull request." },
       { flag: "-no-color", text: "Disable coloured output." },
       { flag: "-state", text: "OpenTofu: show the current state, which is the default." },
       { flag: "-plan=FILE", text: "OpenTofu: show a saved plan." },
@@ -55,11 +60,25 @@ export const show: Command = {
     const [file, ...extra] = parsed.args;
     if (extra.length > 0)
       return wrongUsage(context, "Too many command line arguments", "Expected at most one positional argument.");
-    return file === undefined || file === ""
-      ? showCurrentState(context, parsed.flags.json)
-      : showFile(context, file, parsed.flags.json);
+    const format = chosenFormat(context, parsed.flags);
+    if (format === undefined) return 1;
+    return file === undefined || file === "" ? showCurrentState(context, format) : showFile(context, file, format);
   },
 };
+
+/** Undefined, after an error, if more than one is chosen. */
+function chosenFormat(context: CommandContext, values: FlagValues<typeof flags>): Format | undefined {
+  const chosen = formats.filter((format) => values[format]);
+  if (chosen.length <= 1) return chosen[0] ?? "text";
+  const names = chosen.map((format) => `-${format}`).join(" and ");
+  wrongUsage(context, "Conflicting output formats", `The options ${names} each select a format. Use only one of them.`);
+  return undefined;
+}
+
+function needsPlan(context: CommandContext, format: Format): number {
+  const detail = `The -${format} option shows a saved plan, not a state. Save one with "plan -out=FILE", then run "show -${format} FILE".`;
+  return wrongUsage(context, "Saved plan required", detail);
+}
 
 function wrongUsage(context: CommandContext, summary: string, detail: string): number {
   return usageDiagnostic(context, show.usage, { severity: "error", summary, detail });
@@ -70,6 +89,8 @@ async function showChosen(context: CommandContext, argv: readonly string[]): Pro
   const parsed = parseFlags(argv, { ...flags, ...targetFlags });
   if (parsed.error !== undefined) return wrongUsage(context, "Failed to parse command-line options", parsed.error);
   const { json, state, plan, config, module } = parsed.flags;
+  const format = chosenFormat(context, parsed.flags);
+  if (format === undefined) return 1;
   const chosen = [state, plan !== "", config, module !== ""].filter((isChosen) => isChosen).length;
   if (chosen > 1) {
     const detail = `The -state, -plan=FILENAME, -config, and -module=DIR options are mutually-exclusive, to specify which kind of object to show.`;
@@ -98,8 +119,8 @@ async function showChosen(context: CommandContext, argv: readonly string[]): Pro
     );
   if (config) return showConfiguration(context);
   if (module !== "") return showModule(context, module);
-  if (plan !== "") return showPlan(context, plan, json);
-  return file === undefined || file === "" ? showCurrentState(context, json) : showFile(context, file, json);
+  if (plan !== "") return showPlan(context, plan, format);
+  return file === undefined || file === "" ? showCurrentState(context, format) : showFile(context, file, format);
 }
 
 /** The configuration here, with all modules that it calls. */
@@ -137,18 +158,18 @@ async function showModule(context: CommandContext, given: string): Promise<numbe
 }
 
 /** A file that must be a plan. */
-async function showPlan(context: CommandContext, file: string, json: boolean): Promise<number> {
+async function showPlan(context: CommandContext, file: string, format: Format): Promise<number> {
   const { info, bytes } = await readIfFile(file);
   if (bytes === undefined) {
     report(context, [unreadablePlan(file, info)]);
     return 1;
   }
-  if (isArchive(bytes)) return showPlanFile(context, file, json);
+  if (isArchive(bytes)) return showPlanFile(context, file, format);
   const encryption = await encryptionOfDirectory(await projectOptions(context));
   if (report(context, encryption.diagnostics)) return 1;
   const decrypted = await encryption.value?.plan?.decrypt(bytes);
   if (decrypted !== undefined && !isEncryptionProblem(decrypted) && isArchive(decrypted.plain))
-    return showPlanFile(context, file, json);
+    return showPlanFile(context, file, format);
   report(context, [noPlan(bytes)]);
   return 1;
 }
@@ -159,13 +180,14 @@ async function readIfFile(file: string) {
   return { info, bytes };
 }
 
-async function showCurrentState(context: CommandContext, json: boolean): Promise<number> {
+async function showCurrentState(context: CommandContext, format: Format): Promise<number> {
+  if (format !== "text" && format !== "json") return needsPlan(context, format);
   const project = await openForState(context);
   if (project === undefined) return 1;
   const { value: session, diagnostics } = await openToRead(context, project);
   if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
   report({ ...context, printsDocument: true }, session.journalWarnings);
-  return showState(context, project, session.manager.exists ? session.manager.state : undefined, json);
+  return showState(context, project, session.manager.exists ? session.manager.state : undefined, format === "json");
 }
 
 /** Even a configuration with errors has providers to look values up with. */
@@ -174,20 +196,20 @@ async function projectHere(context: CommandContext): Promise<Project> {
   return value;
 }
 
-async function showFile(context: CommandContext, file: string, json: boolean): Promise<number> {
+async function showFile(context: CommandContext, file: string, format: Format): Promise<number> {
   const { info, bytes } = await readIfFile(file);
   if (bytes === undefined) {
     report(context, [unreadableFile(file, info)]);
     return 1;
   }
-  if (isArchive(bytes)) return showPlanFile(context, file, json);
+  if (isArchive(bytes)) return showPlanFile(context, file, format);
   const encryption = await encryptionOfDirectory(await projectOptions(context));
   if (report(context, encryption.diagnostics) || encryption.value === undefined) return 1;
   const { plan, state } = encryption.value;
   const asPlan = await plan?.decrypt(bytes);
   // A state may be encrypted in the same way.
   if (asPlan !== undefined && !isEncryptionProblem(asPlan) && isArchive(asPlan.plain))
-    return showPlanFile(context, file, json);
+    return showPlanFile(context, file, format);
   const decrypted = await (state?.decrypt(bytes) ?? { plain: bytes });
   if (isEncryptionProblem(decrypted)) {
     report(context, [neitherStateNorPlan(file, problemsOf(decrypted), bytes)]);
@@ -198,7 +220,8 @@ async function showFile(context: CommandContext, file: string, json: boolean): P
     report(context, [neitherStateNorPlan(file, diagnostics, bytes)]);
     return 1;
   }
-  return showState(context, await projectHere(context), value.state, json);
+  if (format !== "text" && format !== "json") return needsPlan(context, format);
+  return showState(context, await projectHere(context), value.state, format === "json");
 }
 
 /** Plans are ZIP files. */
@@ -231,12 +254,13 @@ async function showState(
   return 0;
 }
 
-async function showPlanFile(context: CommandContext, file: string, json: boolean): Promise<number> {
+async function showPlanFile(context: CommandContext, file: string, format: Format): Promise<number> {
   const { value, diagnostics } = await openPlanFile(file, await projectOptions(context));
   // Warnings were shown when the plan was made; a program that reads the document has no use for them.
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
-  if (!json) context.terminal.out(planText(value.plan, value.schemas, context));
-  const writeJson = json ? context.terminal.out : context.jsonInto;
+  if (format === "text") context.terminal.out(planText(value.plan, value.schemas, context));
+  else if (format !== "json") context.terminal.out(await reviewText(format, value, context));
+  const writeJson = format === "json" ? context.terminal.out : context.jsonInto;
   if (writeJson === undefined) return 0;
   const document = planDocument(value.plan, value.project.root, value.schemas, context.dialect);
   if (report(context, document.diagnostics)) return 1;

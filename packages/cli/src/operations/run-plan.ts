@@ -3,6 +3,7 @@ import { hasFeature } from "@landform/dialect";
 import type { InputValues } from "@landform/engine";
 import { planLines } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
+import { rule } from "@landform/plan-view";
 import {
   generationProblem,
   operationCanceled,
@@ -28,10 +29,10 @@ import {
   readInputs,
 } from "../session.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
-import { showsText } from "../views/output-mode.js";
+import { showsText, watchedScreen } from "../views/output-mode.js";
 import { showProgress } from "../views/progress.js";
 import { report } from "../views/report.js";
-import { planText } from "../views/show-plan.js";
+import { type PlanOfProject, planText, reviewText } from "../views/show-plan.js";
 
 /** A command that begins with a plan: `plan`, and `apply` in its forms. */
 export interface PlanningJob {
@@ -45,6 +46,8 @@ export interface PlanningJob {
   readonly noConfiguration: Diagnostic | undefined;
   /** Is the plan shown? */
   readonly isShown?: boolean;
+  /** Show the summary instead of the whole plan, and no line for each object that is read. */
+  readonly isSummary?: boolean;
   /** Called with each plan before it is shown, also with one that has errors. */
   readonly save?: (project: Project, plan: ProjectPlan) => Promise<readonly Diagnostic[]>;
   /** Where configuration is written for what is imported without being declared. */
@@ -97,7 +100,17 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
 }
 
 async function showPlan(
-  { context, flags, args, interrupts, operation, isShown = true, save, generateConfigPath }: PlanningJob,
+  {
+    context,
+    flags,
+    args,
+    interrupts,
+    operation,
+    isShown = true,
+    isSummary = false,
+    save,
+    generateConfigPath,
+  }: PlanningJob,
   project: Project,
   session: StateSession,
   { values: variables, warnings }: ReadInputs,
@@ -109,7 +122,7 @@ async function showPlan(
     limits: flags["parallelism-for"],
     originalDirectory: context.originalDirectory,
     signal: interrupts.graceful,
-    onEvent: showProgress(context),
+    onEvent: showProgress(isSummary ? { ...context, concise: true } : context),
     ...(generateConfigPath !== undefined && { generateConfigPath }),
   };
   const planning = () => interrupts.unlessForced(planProject(project, session, options));
@@ -126,7 +139,7 @@ async function showPlan(
       : await writeGeneratedConfig(plan, generateConfigPath, project.dialect);
   const writing = [...saving, ...(generated?.diagnostics ?? [])];
   if (isShown && plan !== undefined && !hasErrors(writing) && isWorthShowing(plan, operation)) {
-    await presentPlan(context, project, plan);
+    await presentPlan(context, { project, plan }, isSummary);
   }
   const dropsRepeats = operation === "OperationTypePlan" && hasFeature(project.dialect, "uniquePlanWarnings");
   const found = [...warnings, ...(dropsRepeats ? withoutRepeatedWarnings(diagnostics) : diagnostics), ...writing];
@@ -143,9 +156,17 @@ function isWorthShowing({ errored, changes, outputChanges }: Plan, operation: Pl
   return !errored || operation === "OperationTypePlan" || changes.length > 0 || outputChanges.length > 0;
 }
 
-async function presentPlan(context: CommandContext, project: Project, plan: Plan): Promise<void> {
+async function presentPlan(context: CommandContext, planned: PlanOfProject, isSummary: boolean): Promise<void> {
   const { jsonLog, terminal } = context;
-  if (showsText(context)) terminal.out(planText(plan, await planSchemas(project, plan), context));
+  const { project, plan } = planned;
+  if (showsText(context)) {
+    const text = isSummary ? "" : planText(plan, await planSchemas(project, plan), context);
+    terminal.out(text);
+    const screen = watchedScreen(context);
+    const isLong = screen !== undefined && text.split("\n").length > screen.size.rows;
+    if (isLong) terminal.out(`\n${rule(terminal)}\n`);
+    if (isSummary || isLong) terminal.out(await reviewText("summary", planned, context));
+  }
   if (jsonLog !== undefined) for (const line of planLines(plan, context.dialect)) jsonLog.line(line);
 }
 

@@ -1,9 +1,18 @@
 import { parseBool } from "../arguments/flags.js";
 import type { CommandContext } from "../command.js";
+import type { Screen } from "../terminal.js";
 
 /** Whether to print human-readable text: `-json` replaces it, `-json-into` does not. */
 export function showsText({ jsonLog, jsonInto }: Pick<CommandContext, "jsonLog" | "jsonInto">): boolean {
   return jsonLog === undefined || jsonInto !== undefined;
+}
+
+/** The screen, if a person is watching it. Many CI systems run commands in a pseudo-terminal, and log its output. */
+export function watchedScreen(context: CommandContext): Screen | undefined {
+  const { CI = "", TF_IN_AUTOMATION = "", TERM } = context.env;
+  const { screen } = context.terminal;
+  const isAutomated = (CI !== "" && parseBool(CI) !== false) || TF_IN_AUTOMATION !== "" || TERM === "dumb";
+  return screen !== undefined && screen.size.rows > 0 && showsText(context) && !isAutomated ? screen : undefined;
 }
 
 /** Whether to prompt for missing input. `-json` and `TF_INPUT=0` both imply `-input=false`. */

@@ -1,9 +1,34 @@
 import type { Plan } from "@landform/plan";
-import { planText as formatPlan, type SchemaCatalog } from "landform";
+import {
+  planText as formatPlan,
+  loadReviewViews,
+  type Project,
+  type ReviewOptions,
+  type SchemaCatalog,
+} from "landform";
 import type { CommandContext } from "../command.js";
 
 /** The plan as text for the command's terminal. */
 export function planText(plan: Plan, schemas: SchemaCatalog, context: CommandContext): string {
   const { terminal, dialect, showSensitive } = context;
   return formatPlan(plan, schemas, { style: terminal.style, width: terminal.width, dialect, showSensitive });
+}
+
+export interface PlanOfProject {
+  readonly project: Project;
+  readonly plan: Plan;
+}
+
+export type ReviewFormat = "summary" | "markdown";
+
+/** The plan in one of the formats for reviewers. None of them shows sensitive values, even with `-show-sensitive`. */
+export async function reviewText(
+  format: ReviewFormat,
+  planned: PlanOfProject,
+  { terminal }: CommandContext,
+  options: ReviewOptions = {},
+): Promise<string> {
+  const views = await loadReviewViews();
+  const plans = [await views.reviewedPlan(planned, options)];
+  return format === "summary" ? views.renderSummary(plans, terminal) : views.renderMarkdown(plans);
 }

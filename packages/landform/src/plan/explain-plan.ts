@@ -1,12 +1,13 @@
 import { createExplainer, type Explainer } from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import type { Project } from "../project.js";
+import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { planSchemas } from "./plan-schemas.js";
 
 export type { Explainer };
 
 /** Trace a plan's changes to their causes. Works on plans saved by Terraform and OpenTofu too. */
-export async function explainPlan(project: Project, plan: Plan): Promise<Explainer> {
-  const schemas = await planSchemas(project, plan);
+export async function explainPlan(project: Project, plan: Plan, loaded?: SchemaCatalog): Promise<Explainer> {
+  const schemas = loaded ?? (await planSchemas(project, plan));
   return createExplainer({ plan, config: project.root, schemas, dialect: project.dialect });
 }

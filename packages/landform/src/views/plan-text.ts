@@ -9,7 +9,7 @@ import {
   resourceChangeDocument,
 } from "@landform/json-output";
 import { hasEffect, type Plan, type ResourceInstanceChange } from "@landform/plan";
-import { renderPlan } from "@landform/plan-view";
+import { type PlanRenderOptions, renderPlan } from "@landform/plan-view";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 
 /** The parts of the plan document that views for people are made from. */
@@ -57,10 +57,21 @@ export function planText(
   return renderPlan(shownDocument(plan, schemas), {
     style,
     width,
-    dialect: dialect.name,
-    mode: plan.mode,
     showSensitive,
-    actionSchemaOf: ({ type, provider_name }) => schemas.blockNamed(provider_name, "action", type),
-    schemaOf: ({ type, mode, provider_name }) => schemas.blockNamed(provider_name, mode, type),
+    ...diffSettings(plan, schemas, dialect),
   });
+}
+
+/** What every view needs besides the document to compute a plan's diffs. */
+export function diffSettings(
+  { mode }: Plan,
+  schemas: SchemaCatalog,
+  dialect: Dialect,
+): Pick<PlanRenderOptions, "dialect" | "mode" | "schemaOf" | "actionSchemaOf"> {
+  return {
+    dialect: dialect.name,
+    mode,
+    actionSchemaOf: ({ type, provider_name }) => schemas.blockNamed(provider_name, "action", type),
+    schemaOf: (change) => schemas.blockNamed(change.provider_name, change.mode, change.type),
+  };
 }

@@ -2,6 +2,7 @@ import { quoted } from "@landform/diagnostics";
 import type { InvocationDocument } from "@landform/json-output";
 import { viewOf } from "../diff/change-view.js";
 import { diffBlock, diffSchemaless } from "../diff/diff-block.js";
+import type { DiffNode } from "../diff/diff-node.js";
 import type { DiffOptions } from "../diff/diff-value.js";
 import type { PlanRenderOptions } from "./plan-render-options.js";
 import { renderNode } from "./render-node.js";
@@ -46,12 +47,12 @@ export function renderDirect(invocations: readonly InvocationDocument[], options
   return `\n${productName(options.dialect)} will invoke the following action(s):\n\n${blocks.join("")}`;
 }
 
-function renderAction(invocation: InvocationDocument, options: InvocationRenderOptions): string {
+export function renderAction(invocation: InvocationDocument, options: InvocationRenderOptions): string {
   const config = renderConfig(invocation, options).replaceAll("\n", "\n        ");
   return `    action ${quoted(invocation.type)} ${quoted(invocation.name)} {\n        config ${config}\n    }\n`;
 }
 
-function renderConfig(invocation: InvocationDocument, options: InvocationRenderOptions): string {
+export function diffOfInvocation(invocation: InvocationDocument, options: InvocationRenderOptions): DiffNode {
   const view = viewOf({
     actions: ["create"],
     after: invocation.config_values ?? {},
@@ -59,8 +60,11 @@ function renderConfig(invocation: InvocationDocument, options: InvocationRenderO
     after_sensitive: invocation.config_sensitive,
   });
   const schema = options.actionSchemaOf?.(invocation);
-  const node = schema === undefined ? diffSchemaless(view, options.diff) : diffBlock(view, schema, options.diff);
-  return renderNode(node, {
+  return schema === undefined ? diffSchemaless(view, options.diff) : diffBlock(view, schema, options.diff);
+}
+
+function renderConfig(invocation: InvocationDocument, options: InvocationRenderOptions): string {
+  return renderNode(diffOfInvocation(invocation, options), {
     style: options.style,
     depth: 0,
     plain: true,

@@ -1,7 +1,8 @@
 import type { ChangeDocument } from "@landform/json-output";
 import { blanksInOutputs } from "../diff/blank-texts.js";
 import { viewOf } from "../diff/change-view.js";
-import { diffMember } from "../diff/diff-value.js";
+import type { DiffNode } from "../diff/diff-node.js";
+import { type DiffOptions, diffMember } from "../diff/diff-value.js";
 import { attributeName, longest, padded, type RenderContext, symbolCell } from "./layout.js";
 import { renderNode } from "./render-node.js";
 import type { ResourceRenderOptions } from "./render-resource.js";
@@ -20,10 +21,9 @@ export function renderOutputChanges(
     quietReplace: true,
     showSensitive: options.showSensitive,
   };
-  const diffOptions = { ...options.diff, blanks: blanksInOutputs(options.diff.blanks) };
   const nodes = Object.entries(changes)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, change]) => ({ name, node: diffMember(viewOf(change), { kind: "dynamic" }, diffOptions) }));
+    .map(([name, change]) => ({ name, node: diffOfOutput(change, options.diff) }));
   const width = longest(nodes.map(({ name }) => attributeName(name)));
   return nodes
     .filter(({ node }) => node.action !== "no-op")
@@ -32,4 +32,8 @@ export function renderOutputChanges(
         `${symbolCell(node.action, context)}${padded(attributeName(name), width)} = ${renderNode(node, context)}`,
     )
     .join("\n");
+}
+
+export function diffOfOutput(change: ChangeDocument, options: DiffOptions): DiffNode {
+  return diffMember(viewOf(change), { kind: "dynamic" }, { ...options, blanks: blanksInOutputs(options.blanks) });
 }

@@ -63,8 +63,8 @@ export function diffOptions(options: Pick<PlanRenderOptions, "dialect">): DiffOp
       };
 }
 
-/** A no-op is shown when it moves or imports something; deletes of data sources are nobody's business. */
-function isShown(change: ResourceChangeDocument): boolean {
+/** A no-op is shown when it moves or imports something; the removal of a data source is not. */
+export function isShown(change: ResourceChangeDocument): boolean {
   const action = resourceAction(change.change.actions);
   if (action === "no-op") return change.previous_address !== undefined || change.change.importing !== undefined;
   return !(action === "delete" && change.mode === "data");

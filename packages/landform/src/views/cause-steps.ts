@@ -1,0 +1,186 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatPath, type Path, type PathStep, stringValue } from "@landform/cty";
+import { escapeLine, type SourceLookup, type SourceRange } from "@landform/diagnostics";
+import { isValidIdentifier } from "@landform/hcl";
+import type {
+  Action,
+  ActionReason,
+  AttributeCause,
+  Cause,
+  Explanation,
+  Origin,
+  OutputChange,
+  OutputExplanation,
+  ResourceInstanceChange,
+  Written,
+} from "@landform/plan";
+import type { CauseStep } from "@landform/plan-view/review";
+import { sourceExcerpt } from "./source-excerpt.js";
+
+/** An explanation in words: what happens as the root, and the chain of causes below it. */
+export function causeSteps(explanation: Explanation | OutputExplanation, sources: SourceLookup): CauseStep {
+  if (!("causes" in explanation)) return outputStep(explanation, sources);
+  const steps = explanation.causes.map((cause) => ({
+    ...causeStep(cause, sources),
+    ...(isDecisive(cause) && { isDecisive: true }),
+  }));
+  return { ...changeStep(explanation.change), steps };
+}
+
+function step(text: string, steps: readonly CauseStep[] = []): CauseStep {
+  return { text: escapeLine(text), ...(steps.length > 0 && { steps }) };
+}
+
+function outputStep({ change, written }: OutputExplanation, sources: SourceLookup): CauseStep {
+  const name = `output.${change.name}`;
+  if (change.action === "no-op") return step(`${name} stays as it is`);
+  const steps = written === undefined ? [step("it is not declared any more")] : writtenSteps(written, sources);
+  return step(`${name} ${outputWords(change)}`, steps);
+}
+
+function outputWords({ action, after }: OutputChange): string {
+  if (action === "delete") return "will be removed";
+  const verb = action === "create" ? "will be new" : "will change";
+  return after.kind === "unknown" ? `${verb} (known after apply)` : verb;
+}
+
+function changeStep(change: ResourceInstanceChange): CauseStep {
+  const address = escapeLine(nameOf(change));
+  return { text: `${address} ${actionWords[change.change.action]}`, address };
+}
+
+const actionWords: Readonly<Record<Action, string>> = {
+  "no-op": "stays as it is",
+  create: "will be created",
+  read: "will be read during apply",
+  update: "will be updated in-place",
+  delete: "will be destroyed",
+  "delete-then-create": "must be replaced",
+  "create-then-delete": "must be replaced",
+  forget: "will no longer be managed, but not destroyed",
+  "create-then-forget": "must be replaced",
+  "forget-then-create": "must be replaced",
+};
+
+function nameOf({ address, deposedKey }: ResourceInstanceChange): string {
+  const name = formatAbsResourceInstance(address);
+  return deposedKey === undefined ? name : `${name} (deposed object ${deposedKey})`;
+}
+
+function isDecisive(cause: Cause): boolean {
+  if (cause.kind === "attribute") return cause.forcesReplacement;
+  return ["tainted", "requested", "triggered", "noPlace", "leftOver", "destroyAll"].includes(cause.kind);
+}
+
+function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
+  const at = (written: Written | undefined) => writtenSteps(written, sources);
+  switch (cause.kind) {
+    case "new":
+      return step("there is no such object yet", [...at(cause.declared), ...at(cause.repetition)]);
+    case "vanished":
+      return step("the object that was there is gone: it was deleted or replaced outside");
+    case "moved":
+      return cause.statement === undefined
+        ? step(`it was ${cause.from} before its count was changed`)
+        : step(`it was ${cause.from} before it was moved`, [sourceStep(cause.statement, sources)]);
+    case "imported":
+      return step("an object that is there already is imported");
+    case "tainted":
+      return step("the object is tainted: it was not made completely, or somebody marked it");
+    case "requested":
+      return step("-replace asks for it");
+    case "triggered":
+      return step("replace_triggered_by names something that changes", at(cause.trigger));
+    case "attribute":
+      return step(attributeWords(cause), writtenSteps(cause.written, cause.isSensitive ? noSources : sources));
+    case "sensitivity":
+      return step("other parts of it are sensitive than before");
+    case "computed":
+      return step(`the provider sets ${cause.paths.map(attributeName).join(", ")} anew`);
+    case "noPlace":
+      return step(
+        cause.reason === undefined ? "the configuration has no place for it" : reasonWords[cause.reason],
+        at(cause.written),
+      );
+    case "leftOver":
+      return step("it is left over from a replacement that did not come to its end");
+    case "readLater":
+      return step(
+        reasonWords[cause.reason],
+        cause.waitsFor.map((origin) => originStep(origin, sources)),
+      );
+    case "destroyAll":
+      return step("everything is to be destroyed");
+  }
+}
+
+const noSources: SourceLookup = { source: () => undefined };
+
+/** As an expression would name it: `tags["a.b"]`, also where `tags` is an object. */
+function attributeName(path: Path): string {
+  const steps = path.map(
+    (step): PathStep =>
+      step.kind === "attribute" && !isValidIdentifier(step.name)
+        ? { kind: "index", key: stringValue(step.name) }
+        : step,
+  );
+  return formatPath(steps).replace(/^\./, "");
+}
+
+function attributeWords({ path, forcesReplacement, isUnknown, changedOutside, written }: AttributeCause): string {
+  const notes = [
+    ...(isUnknown ? ["known after apply"] : []),
+    ...(changedOutside ? ["changed outside since the last run"] : []),
+    ...(written === undefined ? ["not set by the configuration"] : []),
+  ];
+  const change = forcesReplacement ? "can't be changed in place" : "is to change";
+  return `${attributeName(path)} ${change}${notes.length === 0 ? "" : ` (${notes.join("; ")})`}`;
+}
+
+const reasonWords: Readonly<Record<ActionReason, string>> = {
+  replace_because_tainted: "the object is tainted",
+  replace_by_request: "-replace asks for it",
+  replace_because_cannot_update: "it can't be changed in place",
+  replace_by_triggers: "replace_triggered_by names something that changes",
+  delete_because_no_resource_config: "its block is not in the configuration",
+  delete_because_wrong_repetition: "the block has other instance keys: count or for_each was added or removed",
+  delete_because_count_index: "its index is out of the range of count",
+  delete_because_each_key: "its key is not in for_each",
+  delete_because_no_module: "its module instance is not in the configuration",
+  delete_because_no_move_target: "it was moved to a place that is not in the configuration",
+  delete_because_enabled_false: "enabled is false",
+  read_because_config_unknown: "its configuration is not known before apply",
+  read_because_dependency_pending: "something that it depends on changes first",
+  read_because_check_nested: "it is read again to verify a check block",
+  forgot_because_lifecycle_destroy_in_state: "it was last applied with lifecycle { destroy = false }",
+  forgot_because_lifecycle_destroy_in_config: "the configuration says lifecycle { destroy = false }",
+};
+
+function writtenSteps(written: Written | undefined, lookup: SourceLookup): readonly CauseStep[] {
+  if (written === undefined) return [];
+  const sources = written.mayBeSecret ? noSources : lookup;
+  return [
+    sourceStep(written.range, sources, written.hideStrings),
+    ...written.origins.map((origin) => originStep(origin, sources)),
+  ];
+}
+
+const maxListedChanges = 10;
+
+function originStep(
+  { name, range, changes, from, mayBeSecret, hideStrings, changedOutside }: Origin,
+  lookup: SourceLookup,
+): CauseStep {
+  const sources = mayBeSecret ? noSources : lookup;
+  return step(`${name}${changedOutside ? " (changed outside since the last run)" : ""}`, [
+    ...(range === undefined ? [] : [sourceStep(range, sources, hideStrings)]),
+    ...changes.slice(0, maxListedChanges).map(changeStep),
+    ...(changes.length > maxListedChanges ? [step(`and ${changes.length - maxListedChanges} more`)] : []),
+    ...from.map((origin) => originStep(origin, sources)),
+  ]);
+}
+
+function sourceStep(range: SourceRange, sources: SourceLookup, hideStrings = false): CauseStep {
+  const location = `${escapeLine(range.filename)}:${range.start.line}`;
+  return { ...step(sourceExcerpt(range, sources, hideStrings)), location };
+}

@@ -1,0 +1,17 @@
+import type { Diagnostic } from "@landform/diagnostics";
+
+/** What a summary, a Markdown comment or an HTML page shows besides the plan itself. */
+export interface ReviewOptions {
+  /** Replaces the word "Plan" in the heading. */
+  readonly name?: string;
+  /** Short sentences about the plan as a whole. */
+  readonly notes?: readonly string[];
+  /** Policy results. One whose `address` is that of a change is shown with it. */
+  readonly findings?: readonly Diagnostic[];
+}
+
+/** Load `reviewedPlan` and the views that render a list of its results. Most runs need none of them. */
+export async function loadReviewViews() {
+  const [input, views] = await Promise.all([import("./reviewed-plan.js"), import("@landform/plan-view/review")]);
+  return { ...input, ...views };
+}

@@ -1,0 +1,53 @@
+import { hasEffect, type Plan } from "@landform/plan";
+import type { PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
+import { explainPlan } from "../plan/explain-plan.js";
+import { planSchemas } from "../plan/plan-schemas.js";
+import type { Project } from "../project.js";
+import { causeSteps } from "./cause-steps.js";
+import { diffSettings, shownDocument } from "./plan-text.js";
+import type { ReviewOptions } from "./review-views.js";
+
+interface PlanOfProject {
+  readonly project: Project;
+  readonly plan: Plan;
+}
+
+/** A plan as the input of `renderSummary`, `renderMarkdown` and `renderHtml`. */
+export async function reviewedPlan(
+  planned: PlanOfProject,
+  { name = "", notes = [], findings = [] }: ReviewOptions = {},
+): Promise<ReviewedPlan> {
+  return { name, notes: [...planNotes(planned.plan), ...notes], findings, details: await planDetails(planned) };
+}
+
+/** What a reviewer must know about how the plan was made. */
+function planNotes({ errored, mode, targets, excludes }: Plan): readonly string[] {
+  const notes: string[] = [];
+  if (errored) notes.push("Planning failed, so this plan is incomplete and cannot be applied.");
+  if (mode === "destroy") notes.push("This is a destroy plan.");
+  if (mode === "refresh-only") notes.push("This is a refresh-only plan.");
+  if (targets.length > 0) notes.push(`The plan is limited to ${targets.join(", ")}.`);
+  if (excludes.length > 0) notes.push(`The plan excludes ${excludes.join(", ")}.`);
+  return notes;
+}
+
+async function planDetails({ project, plan }: PlanOfProject): Promise<PlanDetails> {
+  const schemas = await planSchemas(project, plan);
+  const explainer = await explainPlan(project, plan, schemas);
+  const document = shownDocument(plan, schemas);
+  const shown = plan.changes.filter(hasEffect);
+  const changes = new Map(document.resource_changes?.map((change, index) => [change, shown[index]]));
+  const outputs = new Map(plan.outputChanges.map((change) => [change.name, change]));
+  return {
+    ...diffSettings(plan, schemas, project.dialect),
+    document,
+    causesOf(asked) {
+      const change = changes.get(asked);
+      return (change && causeSteps(explainer.resource(change), project.lookup).steps) ?? [];
+    },
+    outputCausesOf(name) {
+      const change = outputs.get(name);
+      return (change && causeSteps(explainer.output(change), project.lookup).steps) ?? [];
+    },
+  };
+}

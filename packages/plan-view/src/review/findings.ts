@@ -1,0 +1,26 @@
+import { type Diagnostic, escapeLine, escapeMessage, type Severity } from "@landform/diagnostics";
+import type { ReviewedPlan } from "./review.js";
+
+/** A diagnostic as text without control characters. Parts that it lacks are empty. */
+export interface Finding {
+  readonly severity: Severity;
+  readonly summary: string;
+  readonly detail: string;
+  readonly address: string;
+  readonly location: string;
+}
+
+/** A plan's findings, errors first. */
+export function findingsOf({ findings }: ReviewedPlan): readonly Finding[] {
+  return findings.map(findingOf).sort((a, b) => Number(b.severity === "error") - Number(a.severity === "error"));
+}
+
+function findingOf({ severity, summary, detail, address = "", subject }: Diagnostic): Finding {
+  return {
+    severity,
+    summary: escapeLine(summary),
+    detail: escapeMessage(detail).trim(),
+    address: escapeLine(address),
+    location: subject === undefined ? "" : `${escapeLine(subject.filename)}:${subject.start.line}`,
+  };
+}

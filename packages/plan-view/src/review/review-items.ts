@@ -1,0 +1,140 @@
+import { escapeLine, memoize, plain, type TextStyle } from "@landform/diagnostics";
+import type { ChangeDocument, InvocationDocument, ResourceChangeDocument } from "@landform/json-output";
+import type { DiffNode } from "../diff/diff-node.js";
+import { diffOfInvocation, renderAction } from "../render/render-invocations.js";
+import { diffOfOutput, renderOutputChanges } from "../render/render-outputs.js";
+import { diffOptions, isShown } from "../render/render-plan.js";
+import { diffOf, type ResourceRenderOptions, renderResourceChange } from "../render/render-resource.js";
+import { resourceAction } from "../render/resource-header.js";
+import { type ItemKind, itemKinds } from "./item-kinds.js";
+import type { CauseStep, PlanDetails } from "./review.js";
+
+/** One thing in a plan to review. Its text has no control characters. The costly parts are computed on demand. */
+export interface ReviewItem {
+  readonly kind: ItemKind;
+  readonly address: string;
+  /** The address without instance keys. */
+  readonly block: string;
+  /** The module's address without instance keys. Empty for the root module. */
+  readonly module: string;
+  readonly type: string;
+  /** What else happens to the object, such as "moved from a.b". */
+  readonly remarks: readonly string[];
+  readonly change?: ResourceChangeDocument;
+  diff(): DiffNode;
+  /** The diff as `plan` prints it. */
+  text(style: TextStyle): string;
+  causes(): readonly CauseStep[];
+}
+
+/** Everything that a plan does, in the order of `itemKinds` and then in the plan's own order. */
+export const reviewItems = memoize((details: PlanDetails): readonly ReviewItem[] => {
+  const { document, dialect } = details;
+  const options = { ...details, style: plain, diff: diffOptions({ dialect }), showSensitive: false };
+  const items = [
+    ...(document.resource_changes ?? []).filter(isShown).map((change) => ({
+      ...objectItem(kindOf(change), change, options),
+      remarks: remarksOn(change),
+      causes: () => details.causesOf(change),
+    })),
+    ...(document.action_invocations ?? []).map((invocation) => invocationItem(invocation, options)),
+    ...(document.deferred_changes ?? []).map(({ reason, resource_change: change }) =>
+      objectItem("deferred", change, options, `deferred: ${reason.replaceAll("_", " ")}`),
+    ),
+    ...Object.entries(document.output_changes ?? {})
+      .filter(([, { actions }]) => resourceAction(actions) !== "no-op")
+      .map(([name, change]) => outputItem(name, change, options)),
+    ...(document.resource_drift ?? []).map((change) => objectItem("drift", change, options, driftRemark(change))),
+  ];
+  const order = Object.keys(itemKinds);
+  return items.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+});
+
+type ItemOptions = PlanDetails & ResourceRenderOptions;
+
+function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: ItemOptions, remark?: string): ReviewItem {
+  const address = escapeLine(change.address);
+  const comments = remark === undefined ? undefined : [`  # ${address} (${remark})`];
+  return {
+    kind,
+    address: change.deposed === undefined ? address : `${address} (deposed object ${escapeLine(change.deposed)})`,
+    block: withoutKeys(address),
+    module: withoutKeys(escapeLine(change.module_address ?? "")),
+    type: escapeLine(change.type),
+    remarks: remark === undefined ? [] : [remark],
+    change,
+    diff: () => diffOf(change, options),
+    text: (style) => renderResourceChange(change, { ...options, style }, comments),
+    causes: () => [],
+  };
+}
+
+function outputItem(name: string, change: ChangeDocument, options: ItemOptions): ReviewItem {
+  const address = `output.${escapeLine(name)}`;
+  return {
+    kind: "output",
+    address,
+    block: address,
+    module: "",
+    type: "output",
+    remarks: [],
+    diff: () => diffOfOutput(change, options.diff),
+    text: (style) => renderOutputChanges({ [name]: change }, { ...options, style }),
+    causes: () => options.outputCausesOf(name),
+  };
+}
+
+function invocationItem(invocation: InvocationDocument, options: ItemOptions): ReviewItem {
+  const address = escapeLine(invocation.address);
+  const block = withoutKeys(address);
+  const trigger = invocation.lifecycle_action_trigger?.triggering_resource_address;
+  return {
+    kind: "invoke",
+    address,
+    block,
+    module: block.split(".").slice(0, -3).join("."),
+    type: escapeLine(invocation.type),
+    remarks: trigger === undefined ? [] : [`triggered by ${escapeLine(trigger)}`],
+    diff: () => diffOfInvocation(invocation, options),
+    text: (style) => `  # ${address} will be invoked\n${renderAction(invocation, { ...options, style }).trimEnd()}`,
+    causes: () => [],
+  };
+}
+
+function kindOf({ change }: ResourceChangeDocument): ItemKind {
+  const action = resourceAction(change.actions);
+  switch (action) {
+    case "no-op":
+      return change.importing === undefined ? "move" : "import";
+    case "delete":
+      return "destroy";
+    case "create":
+    case "read":
+    case "update":
+    case "forget":
+      return action;
+    default:
+      return "replace";
+  }
+}
+
+function remarksOn({ change, previous_address: previous }: ResourceChangeDocument): readonly string[] {
+  const remarks: string[] = [];
+  const action = resourceAction(change.actions);
+  if (action === "create-delete") remarks.push("the new object is created first");
+  if (action === "create-forget" || action === "forget-create") remarks.push("the old object is not destroyed");
+  if (previous !== undefined) remarks.push(`moved from ${escapeLine(previous)}`);
+  const id = change.importing?.id;
+  if (change.importing !== undefined) remarks.push(id === undefined ? "imported" : `imported from ${escapeLine(id)}`);
+  return remarks;
+}
+
+function driftRemark({ change, previous_address: previous = "" }: ResourceChangeDocument): string {
+  const action = resourceAction(change.actions);
+  if (action === "no-op") return `moved from ${escapeLine(previous)}`;
+  return action === "delete" ? "deleted outside" : "changed outside";
+}
+
+function withoutKeys(address: string): string {
+  return address.replace(/\[(?:"(?:[^"\\]|\\.)*"|[^\]"]*)\]/g, "");
+}

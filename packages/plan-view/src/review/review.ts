@@ -1,0 +1,37 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import type { PlanDocument, ResourceChangeDocument } from "@landform/json-output";
+import type { PlanRenderOptions } from "../render/plan-render-options.js";
+
+/** The input of the summary, Markdown and HTML views, which take a list of these. A single plan is a list of one. */
+export interface ReviewedPlan {
+  /** Tells the plans of one review apart, such as a root module's directory. Empty for a single plan. */
+  readonly name: string;
+  /** Short sentences about the plan as a whole. */
+  readonly notes: readonly string[];
+  /** Policy results and errors. `address` ties one to a change. Views show its location, but never quote the source. */
+  readonly findings: readonly Diagnostic[];
+  /** Absent if there is no plan. A note or a finding should say why. */
+  readonly details?: PlanDetails;
+}
+
+export interface PlanDetails extends Pick<PlanRenderOptions, "dialect" | "mode" | "schemaOf" | "actionSchemaOf"> {
+  readonly document: PlanDocument;
+  /** The causes of one of the document's `resource_changes`, the most important first. */
+  readonly causesOf: (change: ResourceChangeDocument) => readonly CauseStep[];
+  readonly outputCausesOf: (name: string) => readonly CauseStep[];
+  /** The resource blocks that each block depends on, by address without instance keys. Only the HTML view uses it. */
+  readonly dependencies?: ReadonlyMap<string, readonly string[]>;
+}
+
+/** One step in a chain of causes. It holds no sensitive text and no control characters. */
+export interface CauseStep {
+  /** A phrase, or source text if `location` is set. Source text that could be secret is empty. */
+  readonly text: string;
+  /** `main.tf:12` */
+  readonly location?: string;
+  /** The other change that this step names. */
+  readonly address?: string;
+  /** Set on a cause that by itself destroys or replaces the object. */
+  readonly isDecisive?: boolean;
+  readonly steps?: readonly CauseStep[];
+}

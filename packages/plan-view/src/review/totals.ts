@@ -1,0 +1,35 @@
+import { formatCount } from "@landform/diagnostics";
+import { countChanges } from "../render/render-plan.js";
+import type { PlanDetails, ReviewedPlan } from "./review.js";
+import { reviewItems } from "./review-items.js";
+
+/** `1 to add, 0 to change, 0 to destroy.` for all of `plans` together. */
+export function totalsOf(plans: readonly ReviewedPlan[]): string {
+  const planned = plans.flatMap(({ details }) => details ?? []);
+  if (planned.length === 0) return "Not planned.";
+  const isComplete = planned.length === plans.length && !planned.some(({ document }) => document.errored);
+  if (isComplete && !planned.some(hasChanges)) return "No changes.";
+  const counts = countChanges(planned.flatMap(({ document }) => document.resource_changes ?? []));
+  const parts = [
+    ...(counts.imported > 0 ? [`${formatCount(counts.imported)} to import`] : []),
+    `${formatCount(counts.add)} to add`,
+    `${formatCount(counts.change)} to change`,
+    `${formatCount(counts.destroy)} to destroy`,
+    ...(counts.forget > 0 ? [`${formatCount(counts.forget)} to forget`] : []),
+  ];
+  return `${parts.join(", ")}.`;
+}
+
+/** What to call `plans` before their totals. */
+export function titleOf(plans: readonly ReviewedPlan[]): string {
+  return plans.length === 1 ? plans[0]?.name || "Plan" : counted(plans.length, "plan");
+}
+
+/** `1 output`, `1,200 outputs` */
+export function counted(count: number, noun: string): string {
+  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+function hasChanges(details: PlanDetails): boolean {
+  return reviewItems(details).some(({ kind }) => kind !== "drift" || details.mode === "refresh-only");
+}

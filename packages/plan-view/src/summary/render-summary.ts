@@ -1,0 +1,71 @@
+import { escapeLine, formatCount, type TextStyle, wrapParagraphs } from "@landform/diagnostics";
+import { isDestructive, itemKinds } from "../review/item-kinds.js";
+import type { ReviewedPlan } from "../review/review.js";
+import { titleOf, totalsOf } from "../review/totals.js";
+import type { ChangeGroup } from "./group-changes.js";
+import { firstFew, type Summary, type SummarySection, summarize } from "./summarize.js";
+
+export interface SummaryOptions {
+  readonly style: TextStyle;
+  /** The column at which prose wraps. Addresses and source lines do not wrap. */
+  readonly width: number;
+}
+
+/** The summary for a terminal. Starts with an empty line and ends with a newline. */
+export function renderSummary(plans: readonly ReviewedPlan[], options: SummaryOptions): string {
+  const paragraphs = plans.flatMap((plan) => planParagraphs(plan, options));
+  if (plans.length !== 1) paragraphs.push([headline(plans, options)]);
+  return paragraphs.map((lines) => `\n${lines.join("\n")}\n`).join("");
+}
+
+function headline(plans: readonly ReviewedPlan[], { style }: SummaryOptions): string {
+  return `${style.bold(`${escapeLine(titleOf(plans))}:`)} ${totalsOf(plans)}`;
+}
+
+function planParagraphs(plan: ReviewedPlan, options: SummaryOptions): (readonly string[])[] {
+  const { findings, sections, others } = summarize(plan);
+  const wrap = (text: string): string => wrapParagraphs(text, options.width - 1);
+  return [
+    [headline([plan], options), ...plan.notes.map((note) => wrap(`Note: ${escapeLine(note)}`))],
+    ...sections.map((section) => sectionLines(section, options.style)),
+    ...(others === "" ? [] : [[wrap(others)]]),
+    ...findings.map((finding) => findingLines(finding, options)),
+  ];
+}
+
+function sectionLines({ kind, count, groups, rest }: SummarySection, style: TextStyle): readonly string[] {
+  return [
+    style.bold(`${itemKinds[kind].title} (${formatCount(count)})`),
+    ...groups.flatMap((group) => groupLines(group, style)),
+    ...(rest === "" ? [] : [`    ${rest}`]),
+  ];
+}
+
+function groupLines({ kind, block, items, attributes, causes }: ChangeGroup, style: TextStyle): readonly string[] {
+  const symbol = style[itemKinds[kind].color](itemKinds[kind].symbol.padStart(3));
+  if (!isDestructive(kind)) {
+    const name = items.length === 1 ? items[0]?.address : `${formatCount(items.length)} ${block}`;
+    return [`${symbol} ${name}${attributes.length === 0 ? "" : `: ${listed(attributes)}`}`];
+  }
+  const { shown, more } = firstFew(items.map(({ address }) => address));
+  return [
+    ...shown.map((address) => `${symbol} ${style.bold(address)}`),
+    ...(more === "" ? [] : [`${symbol} ${more} of ${block}`]),
+    ...causes.flatMap(({ text, steps = [] }) => [
+      `      ${text}`,
+      ...steps.map((step) => `        ${style.gray(step.location ?? "")}  ${step.text}`.trimEnd()),
+    ]),
+  ];
+}
+
+function findingLines(finding: Summary["findings"][number], { style, width }: SummaryOptions): readonly string[] {
+  const label = finding.severity === "error" ? style.red("Error:") : style.yellow("Warning:");
+  const place = [listed(finding.addresses), finding.location].filter((part) => part !== "").join(" at ");
+  const body = [place, ...wrapParagraphs(finding.detail, width - 5).split("\n")].filter((line) => line !== "");
+  return [`${label} ${style.bold(finding.summary)}`, ...body.map((line) => `    ${line}`)];
+}
+
+function listed(names: readonly string[]): string {
+  const { shown, more } = firstFew(names);
+  return `${shown.join(", ")} ${more}`.trimEnd();
+}

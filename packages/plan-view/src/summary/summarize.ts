@@ -1,0 +1,81 @@
+import { formatCount, groupBy } from "@landform/diagnostics";
+import { type Finding, findingsOf } from "../review/findings.js";
+import { type ItemKind, isDestructive } from "../review/item-kinds.js";
+import type { PlanDetails, ReviewedPlan } from "../review/review.js";
+import { reviewItems } from "../review/review-items.js";
+import { counted } from "../review/totals.js";
+import { type ChangeGroup, groupChanges } from "./group-changes.js";
+
+/** What the summary of one plan says, for the terminal and Markdown to lay out. */
+export interface Summary {
+  /** Findings that differ only in their address are one group. */
+  readonly findings: readonly (Finding & { readonly addresses: readonly string[] })[];
+  readonly sections: readonly SummarySection[];
+  /** The sentence that counts what is not listed. Empty if there is nothing. */
+  readonly others: string;
+}
+
+export interface SummarySection {
+  readonly kind: ItemKind;
+  readonly count: number;
+  readonly groups: readonly ChangeGroup[];
+  /** Stands for the groups that are left out. Empty if there are none. */
+  readonly rest: string;
+}
+
+/** Per kind of change. Destructive changes have no limit. */
+const mostGroups = 12;
+const listedKinds: ReadonlySet<ItemKind> = new Set(["destroy", "replace", "forget", "update", "create", "invoke"]);
+
+export function summarize(plan: ReviewedPlan): Summary {
+  const { details } = plan;
+  const alike = groupBy(findingsOf(plan), (finding) => JSON.stringify({ ...finding, address: "" }));
+  const findings = [...alike.values()].flatMap((group) =>
+    group.slice(0, 1).map((first) => ({ ...first, addresses: group.flatMap(({ address }) => address || []) })),
+  );
+  if (details === undefined) return { findings, sections: [], others: "" };
+  const listed = groupChanges(details).filter(
+    ({ kind }) => listedKinds.has(kind) || (kind === "drift" && details.mode === "refresh-only"),
+  );
+  const sections = Array.from(
+    groupBy(listed, ({ kind }) => kind),
+    ([kind, groups]) => sectionOf(kind, groups),
+  );
+  return { findings, sections, others: othersOf(details) };
+}
+
+/** The first few of `names`, and a phrase for the others if there are any. */
+export function firstFew(names: readonly string[], most = 5): { shown: readonly string[]; more: string } {
+  if (names.length <= most) return { shown: names, more: "" };
+  return { shown: names.slice(0, most - 1), more: `and ${formatCount(names.length - most + 1)} more` };
+}
+
+function sectionOf(kind: ItemKind, groups: readonly ChangeGroup[]): SummarySection {
+  const size = (some: readonly ChangeGroup[]): number => some.reduce((sum, { items }) => sum + items.length, 0);
+  if (isDestructive(kind) || groups.length <= mostGroups) return { kind, count: size(groups), groups, rest: "" };
+  const largestFirst = groups.toSorted((a, b) => b.items.length - a.items.length);
+  const rest = largestFirst.slice(mostGroups - 1);
+  const blocks = counted(new Set(rest.map(({ block }) => block)).size, "block");
+  return {
+    kind,
+    count: size(groups),
+    groups: largestFirst.slice(0, mostGroups - 1),
+    rest: `and ${formatCount(size(rest))} more in ${blocks}`,
+  };
+}
+
+function othersOf(details: PlanDetails): string {
+  const items = reviewItems(details);
+  const ofKind = (wanted: ItemKind): number => items.filter(({ kind }) => kind === wanted).length;
+  const changes = details.document.resource_changes ?? [];
+  const counts: readonly (readonly [number, string, string])[] = [
+    [details.mode === "refresh-only" ? 0 : ofKind("drift"), "object", " changed outside"],
+    [changes.filter(({ previous_address }) => previous_address !== undefined).length, "move", ""],
+    [changes.filter(({ change }) => change.importing !== undefined).length, "import", ""],
+    [ofKind("read"), "data source", " read during apply"],
+    [ofKind("deferred"), "deferred change", ""],
+    [ofKind("output"), "output change", ""],
+  ];
+  const parts = counts.filter(([count]) => count > 0).map(([count, noun, rest]) => `${counted(count, noun)}${rest}`);
+  return parts.length === 0 ? "" : `Also: ${parts.join(", ")}.`;
+}
