@@ -69,13 +69,14 @@ export function parseAbsActionInstance(
 /** A string says what is wrong. */
 function readActionInstance(module: ModuleInstance, steps: AddressSteps): AbsActionInstance | string {
   const [keyword, type, name, index, extra] = steps;
-  if (keyword === undefined) return "Action addresses must contain an action reference after the module reference.";
-  if (nameOf(keyword) !== "action") return "Action specification must start with `action`.";
-  if (type === undefined || name === undefined) return "Action specification must include an action type and name.";
+  if (keyword === undefined) return "The address ends at a module. Add the action, as in module.app.action.TYPE.NAME.";
+  if (nameOf(keyword) !== "action") return "This is not an action's address. Write action.TYPE.NAME.";
+  if (type === undefined || name === undefined) return "The address is incomplete. Write action.TYPE.NAME.";
   if (type.kind !== "attribute") return "Action type is required.";
   if (name.kind !== "attribute") return "An action name is required.";
-  if (extra !== undefined) return "Unexpected extra operators after address.";
-  if (index !== undefined && index.kind !== "index") return "Action instance key must be given in square brackets.";
+  if (extra !== undefined) return "The address ends at the name or its key. Remove the rest.";
+  if (index !== undefined && index.kind !== "index")
+    return 'Only an instance key, such as [0] or ["a"], can follow the action\'s name.';
   const key = index && instanceKeyOf(index.key);
   if (isInstanceKeyError(key)) return `Invalid action instance key: ${key.message}.`;
   return { module, action: { type: type.name, name: name.name }, key };

@@ -25,14 +25,14 @@ export function normaliseHostname(given: string): string | HostnameError {
   const port = colon < 0 ? "" : normalisePort(given.slice(colon + 1));
   if (typeof port !== "string") {
     const isUrl = host === "http" || host === "https";
-    return isUrl ? hostnameError("need just a hostname and optional port number, not a full URL") : port;
+    return isUrl ? hostnameError("this is a URL; write only HOST or HOST:PORT") : port;
   }
-  if (host === "") return hostnameError("empty string is not a valid hostname");
+  if (host === "") return hostnameError("the hostname is empty");
   // One period at the end says that the name is complete.
   for (const part of host.replace(/(?<=[^.])\.$/, "").split(".")) {
-    if (part === "") return hostnameError("hostname contains empty label (two consecutive periods)");
+    if (part === "") return hostnameError("the hostname has two dots in a row");
     if (part.startsWith("xn--")) {
-      const message = `hostname label "${part}" specified in punycode format; service hostnames must be given in unicode`;
+      const message = `"${part}" is punycode; write the hostname in Unicode`;
       return hostnameError(message);
     }
     if (!isLabel(part)) return hostnameError(labelProblem(part));

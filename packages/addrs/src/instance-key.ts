@@ -27,14 +27,14 @@ export interface InstanceKeyError {
 
 /** The instance key that `value`, a known string or number, stands for. */
 export function instanceKeyOf(value: Value): string | number | InstanceKeyError {
-  if (value.kind !== "known") return { kind: "instanceKeyError", message: "either a string or an integer is required" };
+  if (value.kind !== "known") return { kind: "instanceKeyError", message: "a key is a string or a whole number" };
   if (value.type.kind === "string") return asString(value);
   if (value.type.kind !== "number") {
-    return { kind: "instanceKeyError", message: "either a string or an integer is required" };
+    return { kind: "instanceKeyError", message: "a key is a string or a whole number" };
   }
   const integer = toSafeInteger(asNumber(value));
   if (integer !== undefined) return integer;
-  const message = "value must be a whole number, between -9223372036854775808 and 9223372036854775807";
+  const message = "a numeric key must be a whole number that fits in 64 bits";
   return { kind: "instanceKeyError", message };
 }
 

@@ -45,7 +45,9 @@ export function parseModuleSource(text: string, defaultHost: string): ModuleSour
 function parseRemoteSource(text: string): RemoteModuleSource | ModuleSourceError {
   const given = splitSubdirectory(text);
   if (given.subdirectory.startsWith("../")) {
-    return moduleSourceError(`subdirectory path "${given.subdirectory}" leads outside of the module package`);
+    return moduleSourceError(
+      `the subdirectory "${given.subdirectory}" is outside the package; remove the leading "../"`,
+    );
   }
   if (given.address === "") return moduleSourceError("invalid source string: ");
   const found = detectPackage(given.address);
@@ -60,17 +62,15 @@ function parseRemoteSource(text: string): RemoteModuleSource | ModuleSourceError
 /** As `parseModuleSource`, for a source that can only be a registry's (a `version` is given). */
 export function parseRegistrySource(text: string, defaultHost: string): RegistryModuleSource | ModuleSourceError {
   if (/^\.\.?[/\\]/.test(text)) {
-    return moduleSourceError(`can't use local directory "${text}" as a module registry address`);
+    return moduleSourceError(`"${text}" is a local path, not a registry address`);
   }
   const { address, subdirectory } = splitSubdirectory(text);
   if (subdirectory.startsWith("../")) {
-    return moduleSourceError(`subdirectory path "${subdirectory}" leads outside of the module package`);
+    return moduleSourceError(`the subdirectory "${subdirectory}" is outside the package; remove the leading "../"`);
   }
   const parts = address.split("/");
   if (parts.length !== 3 && parts.length !== 4) {
-    return moduleSourceError(
-      "a module registry source address must have either three or four slash-separated components",
-    );
+    return moduleSourceError("a registry address has the form [HOST/]NAMESPACE/NAME/SYSTEM");
   }
   const hostname = parts.length === 4 ? registryHost(parts[0] ?? "") : defaultHost;
   if (typeof hostname !== "string") return hostname;
@@ -112,36 +112,31 @@ function registryHost(text: string): string | ModuleSourceError {
   const hostname = normaliseHostname(text);
   if (typeof hostname !== "string") {
     return text.includes("--")
-      ? moduleSourceError(
-          `invalid module registry hostname "${text}"; internationalized domain names must be given as direct unicode characters, not in punycode`,
-        )
+      ? moduleSourceError(`the registry host "${text}" looks like punycode; write it in Unicode`)
       : moduleSourceError(`invalid module registry hostname "${text}"`);
   }
   if (!hostname.includes(".")) {
-    return moduleSourceError("invalid module registry hostname: must contain at least one dot");
+    return moduleSourceError("a registry's hostname needs a dot, as in registry.example.com");
   }
   if (hostname !== "github.com" && hostname !== "bitbucket.org") return hostname;
-  return moduleSourceError(
-    `can't use "${hostname}" as a module registry host, because it's reserved for installing directly from version control repositories`,
-  );
+  return moduleSourceError(`"${hostname}" hosts repositories and is not a module registry`);
 }
 
 const registryName = /^[0-9A-Za-z](?:[0-9A-Za-z_-]{0,62}[0-9A-Za-z])?$/;
 const registryTargetSystem = /^[0-9a-z]{1,64}$/;
-const nameRule =
-  "must be between one and 64 characters, including ASCII letters, digits, dashes, and underscores, where dashes and underscores may not be the prefix or suffix";
+const nameRule = 'use 1 to 64 ASCII letters, digits, "-" and "_", with a letter or digit at each end';
 
 function namesProblem(namespace: string, name: string, targetSystem: string): string | undefined {
   if (!registryName.test(namespace)) {
     return namespace.includes(".")
-      ? "source address must have three more components after the hostname: the namespace, the name, and the target system"
+      ? "the hostname must be followed by NAMESPACE/NAME/SYSTEM"
       : `invalid namespace "${namespace}": ${nameRule}`;
   }
   if (!registryName.test(name)) return `invalid module name "${name}": ${nameRule}`;
   if (registryTargetSystem.test(targetSystem)) return undefined;
   return targetSystem.includes("?")
-    ? "module registry addresses may not include a query string portion"
-    : `invalid target system "${targetSystem}": must be between one and 64 ASCII letters or digits`;
+    ? 'a registry address takes no "?" parameters'
+    : `invalid target system "${targetSystem}": use 1 to 64 lowercase ASCII letters and digits`;
 }
 
 function cleanLocalPath(text: string): string {

@@ -21,8 +21,8 @@ export function parseModuleInstance(
   if (steps === undefined || prefix === undefined || prefix.rest.length === 0) return prefix?.instance;
   const detail =
     prefix.rest.length === steps.length
-      ? 'A module instance address must begin with "module.".'
-      : "The module instance address is followed by additional invalid content.";
+      ? "This is not a module address. Write module.NAME or module.NAME[KEY]."
+      : "Only a module is expected here. Remove what follows its name or key.";
   diags.add(addressError("Invalid module instance address", detail, rangeOfSteps(prefix.rest)));
   return undefined;
 }
@@ -72,8 +72,7 @@ export function readModule(steps: AddressSteps, diags: DiagnosticSink): ModulePr
     if (name === noModule) break;
     const index = rest[2];
     if (index?.kind === "index") {
-      const detail =
-        'Module address cannot be a module instance (e.g. "module.a[0]"), it must be a module instead (e.g. "module.a").';
+      const detail = "This address applies to all instances of the module. Remove the key in brackets.";
       diags.add(addressError("Module instance address with keys is not allowed", detail, index.range));
       return undefined;
     }
@@ -90,14 +89,14 @@ function readCallName(steps: AddressSteps, diags: DiagnosticSink): string | unde
   const [keyword, nameStep] = steps;
   if (keyword === undefined) return noModule;
   if (keyword.kind !== "attribute") {
-    const detail = "Module address prefix must be followed by dot and then a name.";
+    const detail = "A module is named with a dot, not with brackets. Write module.NAME.";
     diags.add(addressError("Invalid address operator", detail, keyword.range));
     return undefined;
   }
   if (keyword.name !== "module") return noModule;
   const name = nameOf(nameStep);
   if (name !== undefined) return name;
-  const detail = 'Prefix "module." must be followed by a module name.';
+  const detail = "The module's name is missing. Write module.NAME.";
   diags.add(addressError("Invalid address operator", detail, nameStep?.range ?? keyword.range));
   return undefined;
 }

@@ -24,7 +24,9 @@ export function parseAbsProviderConfig(
 ): AbsProviderConfig | undefined {
   const instance = parseAbsProviderInstance(source, defaultHost, diags);
   if (instance?.key === undefined) return instance?.config;
-  diags.add(addressError(summary, "A provider address must not include an instance key.", undefined));
+  diags.add(
+    addressError(summary, "This address names a whole provider configuration. Remove the key in brackets.", undefined),
+  );
   return undefined;
 }
 
@@ -39,17 +41,17 @@ export function parseAbsProviderInstance(
   if (prefix === undefined) return undefined;
   const { rest } = prefix;
   if (prefix.instance.some((step) => step.key !== undefined)) {
-    const detail = "A provider configuration must not appear in a module instance that uses count or for_each.";
+    const detail = "Provider configurations belong to a module, not to one of its instances. Remove the module's key.";
     diags.add(addressError(summary, detail, rangeOfSteps(rest)));
     return undefined;
   }
   if (rest.length < 2 || nameOf(rest[0]) !== "provider") {
-    const detail = 'Provider address must begin with "provider.", followed by a provider type name.';
+    const detail = 'This is not a provider address. Write provider["HOST/NAMESPACE/TYPE"].';
     diags.add(addressError(summary, detail, rangeOfSteps(rest)));
     return undefined;
   }
   if (rest.length > 4) {
-    const detail = "Extraneous operators after provider configuration reference.";
+    const detail = "The address ends at the alias or its key. Remove the rest.";
     diags.add(addressError(summary, detail, rangeOfSteps(rest.slice(4))));
     return undefined;
   }
@@ -64,7 +66,7 @@ function readProvider(steps: AddressSteps, defaultHost: string, diags: Diagnosti
   const name = steps[1];
   const key = name?.kind === "index" ? instanceKeyOf(name.key) : undefined;
   if (typeof key !== "string") {
-    const detail = 'The prefix "provider." must be followed by a provider type name.';
+    const detail = 'The provider\'s source is missing. Write provider["HOST/NAMESPACE/TYPE"].';
     diags.add(addressError(summary, detail, name?.range));
     return undefined;
   }
@@ -81,13 +83,13 @@ function readAliasAndKey(
   const [aliasStep, keyStep] = steps;
   const alias = nameOf(aliasStep);
   if (aliasStep !== undefined && alias === undefined) {
-    const detail = "Provider type name must be followed by a configuration alias name.";
+    const detail = 'Only an alias can follow the source, as in provider["HOST/NAMESPACE/TYPE"].ALIAS.';
     diags.add(addressError(summary, detail, aliasStep.range));
     return undefined;
   }
   if (keyStep === undefined) return { alias, key: undefined };
   if (keyStep.kind !== "index") {
-    const detail = "A provider configuration alias can be followed only by an instance key in brackets.";
+    const detail = 'Only a key, such as ["a"], can follow the alias.';
     diags.add(addressError(summary, detail, keyStep.range));
     return undefined;
   }

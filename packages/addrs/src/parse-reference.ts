@@ -43,13 +43,13 @@ export function parseReference(
     case "data":
     case "ephemeral":
     case "resource":
-      return prefixedResourceReference(traversal, root, diags, options);
+      return prefixedResourceReference(traversal, root, diags);
     case "terraform":
       return namedReference(traversal, diags, options, (attribute) => ({ kind: "terraform", attribute, root }));
     case "template":
     case "lazy":
     case "arg":
-      diags.add(reservedName(traversal, options));
+      diags.add(reservedName(traversal));
       return undefined;
   }
   if (root === "tofu" && options.dialect?.name !== "terraform") {
@@ -62,7 +62,7 @@ export function parseReference(
     return { subject: { kind: "caller" }, range: traversal.rootRange, remaining: traversal.steps };
   }
   if (root === "list" && options.dialect !== undefined && hasFeature(options.dialect, "queries")) {
-    return prefixedResourceReference(traversal, root, diags, options);
+    return prefixedResourceReference(traversal, root, diags);
   }
   if (options.inTest && (root === "output" || root === "check" || root === "run")) {
     return namedReference(traversal, diags, options, (name) => ({ kind: root, name }));
@@ -81,14 +81,12 @@ function namedReference(
   const nameStep = traversal.steps[0];
   const nameless = keepNameless ? { subject: subjectOf(""), range: nowhere, remaining: [] } : undefined;
   if (nameStep === undefined) {
-    const detail = `The "${root}" object cannot be accessed directly. Instead, access one of its attributes.`;
+    const detail = `"${root}" is a prefix, not a value. Write ${root}.NAME.`;
     diags.add(addressError("Invalid reference", detail, rootRange));
     return nameless;
   }
   if (nameStep.kind !== "attribute") {
-    diags.add(
-      addressError("Invalid reference", `The "${root}" object does not support this operation.`, nameStep.range),
-    );
+    diags.add(addressError("Invalid reference", `"${root}" cannot be indexed. Write ${root}.NAME.`, nameStep.range));
     return nameless;
   }
   return {
@@ -98,30 +96,21 @@ function namedReference(
   };
 }
 
-const whatFollows = {
-  data: "the data source type and the resource name",
-  ephemeral: "the ephemeral resource type and the resource name",
-  list: "the list resource type and the list resource name",
-  resource: "the resource type and the resource name",
-} as const;
-
 function prefixedResourceReference(
   traversal: Traversal,
-  prefix: keyof typeof whatFollows,
+  prefix: "data" | "ephemeral" | "list" | "resource",
   diags: DiagnosticSink,
-  { dialect }: ReferenceOptions,
 ): Reference | undefined {
   const [typeStep, ...steps] = traversal.steps;
   if (typeStep === undefined || steps.length === 0) {
-    const isOfTofu = prefix === "ephemeral" && dialect?.name !== "terraform";
-    const names = isOfTofu ? "the ephemeral resource type and its name" : whatFollows[prefix];
-    const detail = `The "${prefix}" object must be followed by two attribute names: ${names}.`;
+    const detail = `The reference is incomplete. Write ${prefix}.TYPE.NAME.`;
     diags.add(addressError("Invalid reference", detail, traversal.range));
     return undefined;
   }
   if (typeStep.kind !== "attribute") {
-    const operand = prefix === "list" ? "left operand" : '"data" object';
-    diags.add(addressError("Invalid reference", `The ${operand} does not support this operation.`, typeStep.range));
+    diags.add(
+      addressError("Invalid reference", `"${prefix}" cannot be indexed. Write ${prefix}.TYPE.NAME.`, typeStep.range),
+    );
     return undefined;
   }
   return resourceReference(prefix === "resource" ? "managed" : prefix, traversal.rootRange, typeStep, steps, diags);
@@ -145,7 +134,7 @@ function resourceReference(
   const keyStep = steps[1];
   if (nameStep?.kind !== "attribute") {
     const what = nameStep === undefined ? "a resource type" : modeWords[mode];
-    const detail = `A reference to ${what} must be followed by at least one attribute access, specifying the resource name.`;
+    const detail = `This looks like a reference to ${what}, but the name is missing. Write TYPE.NAME, or add quotes if you meant a string.`;
     diags.add(addressError("Invalid reference", detail, nameStep?.range ?? type.range));
     return undefined;
   }
@@ -175,17 +164,11 @@ function actionReference({ rootRange, steps, range }: Traversal, diags: Diagnost
     diags.add(addressError("Invalid reference", detail, subject));
   };
   if (type === undefined || name === undefined) {
-    return invalid(
-      'The "action" object must be followed by two attribute names: the action type and the action name.',
-      range,
-    );
+    return invalid("The reference is incomplete. Write action.TYPE.NAME.", range);
   }
-  if (type.kind !== "attribute") return invalid("The left operand does not support this operation.", type.range);
+  if (type.kind !== "attribute") return invalid('"action" cannot be indexed. Write action.TYPE.NAME.', type.range);
   if (name.kind !== "attribute") {
-    return invalid(
-      "A reference to an action must be followed by at least one attribute access, specifying the action name.",
-      name.range,
-    );
+    return invalid("The action's name is missing. Write action.TYPE.NAME.", name.range);
   }
   // Instance keys follow the rules of resources.
   const reference = resourceReference("managed", rootRange, type, steps.slice(1), diags);
@@ -208,7 +191,7 @@ function moduleReference(traversal: Traversal, diags: DiagnosticSink): Reference
   const [outputStep, ...remaining] = index?.kind === "index" ? call.remaining.slice(1) : call.remaining;
   if (outputStep === undefined) return { subject: { kind: "moduleCallInstance", name, key }, range, remaining };
   if (outputStep.kind !== "attribute") {
-    const detail = "Module instance objects do not support this operation.";
+    const detail = "A module instance cannot be indexed. Select an output with a dot, as in module.NAME[KEY].OUTPUT.";
     diags.add(addressError("Invalid reference", detail, outputStep.range));
     return undefined;
   }
@@ -216,8 +199,7 @@ function moduleReference(traversal: Traversal, diags: DiagnosticSink): Reference
   return { subject, range: span(range, outputStep.range), remaining };
 }
 
-function reservedName(traversal: Traversal, options: ReferenceOptions) {
-  const product = options.dialect?.productName ?? "OpenTofu";
-  const detail = `The symbol name "${traversal.root}" is reserved for use in a future ${product} version. If you are using a provider that already uses this as a resource type name, add the prefix "resource." to force interpretation as a resource type name.`;
+function reservedName(traversal: Traversal) {
+  const detail = `"${traversal.root}" is a reserved word. For a resource of that type, write resource.${traversal.root}.NAME.`;
   return addressError("Reserved symbol name", detail, traversal.rootRange);
 }

@@ -22,8 +22,7 @@ export function parseAbsResourceInstance(
   const prefix = steps && readModuleInstance(steps, diags);
   if (steps === undefined || prefix === undefined) return undefined;
   if (prefix.rest.length > 0) return readResourceInstance(prefix.instance, prefix.rest, diags);
-  const detail =
-    "A resource instance address is required here. The module path must be followed by a resource instance specification.";
+  const detail = "The address ends at a module. Add a resource instance, as in module.app.TYPE.NAME[KEY].";
   diags.add(addressError("Invalid address", detail, rangeOfSteps(steps)));
   return undefined;
 }
@@ -37,15 +36,14 @@ export function parseAbsResource(
   const prefix = steps && readModuleInstance(steps, diags);
   if (steps === undefined || prefix === undefined) return undefined;
   if (prefix.rest.length === 0) {
-    const detail = "A resource address is required here. The module path must be followed by a resource specification.";
+    const detail = "The address ends at a module. Add a resource, as in module.app.TYPE.NAME.";
     diags.add(addressError("Invalid address", detail, rangeOfSteps(steps)));
     return undefined;
   }
   const instance = readResourceInstance(prefix.instance, prefix.rest, diags);
   if (instance === undefined) return undefined;
   if (instance.key === undefined) return { module: instance.module, resource: instance.resource };
-  const detail =
-    "A resource address is required. This instance key identifies a specific resource instance, which is not expected here.";
+  const detail = "This address applies to all instances of the resource. Remove the key in brackets.";
   diags.add(addressError("Invalid address", detail, steps.at(-1)?.range));
   return undefined;
 }
@@ -61,11 +59,19 @@ export function readResourceInstance(
   const [index, extra] = found.rest;
   if (index === undefined) return { module, resource: found.resource, key: undefined };
   if (extra !== undefined) {
-    diags.add(addressError("Invalid address", "Unexpected extra operators after address.", extra.range));
+    diags.add(
+      addressError("Invalid address", "The address ends at the name or its key. Remove the rest.", extra.range),
+    );
     return undefined;
   }
   if (index.kind !== "index") {
-    diags.add(addressError("Invalid address", "Resource instance key must be given in square brackets.", index.range));
+    diags.add(
+      addressError(
+        "Invalid address",
+        'Only an instance key, such as [0] or ["a"], can follow the resource\'s name.',
+        index.range,
+      ),
+    );
     return undefined;
   }
   const key = instanceKeyOf(index.key);
@@ -86,11 +92,12 @@ export function readConfigResource(
   const [index, extra] = found.rest;
   if (index === undefined) return { module, resource: found.resource };
   if (extra !== undefined) {
-    diags.add(addressError("Invalid address", "Unexpected extra operators after address.", extra.range));
+    diags.add(
+      addressError("Invalid address", "The address ends at the name or its key. Remove the rest.", extra.range),
+    );
     return undefined;
   }
-  const detail =
-    'Resource address cannot be a resource instance (e.g. "null_resource.a[0]"), it must be a resource instead (e.g. "null_resource.a").';
+  const detail = "This address applies to all instances of the resource. Remove the key in brackets.";
   diags.add(addressError("Resource instance address with keys is not allowed", detail, index.range));
   return undefined;
 }
@@ -114,7 +121,7 @@ export function reportReservedKeyword(source: AddressSource, diags: DiagnosticSi
   const rest = (steps && readModuleInstance(steps, ignoreProblems)?.rest) ?? [];
   const keyword = nameOf(rest[0]);
   if (keyword === undefined || !reservedKeywords.has(keyword)) return false;
-  const detail = `The keyword "${keyword}" is reserved and cannot be used to target a resource address. If you are targeting a resource type that uses a reserved keyword, please prefix your address with "resource.".`;
+  const detail = `"${keyword}" is a reserved word and does not name a resource. For a resource of that type, write resource.${keyword}.NAME.`;
   diags.add(addressError("Invalid address", detail, rangeOfSteps(rest)));
   return true;
 }
@@ -142,7 +149,7 @@ function readResource(
   const named = mode === "managed" ? steps : steps.slice(1);
   const [typeStep, nameStep] = named;
   if (typeStep === undefined || nameStep === undefined) {
-    const detail = "Resource specification must include a resource type and name.";
+    const detail = "The address is incomplete. Write TYPE.NAME, as in aws_instance.web.";
     diags.add(addressError("Invalid address", detail, rangeOfSteps(named) ?? rangeOfSteps(steps)));
     return undefined;
   }

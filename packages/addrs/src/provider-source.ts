@@ -13,28 +13,25 @@ export function parseProviderSource(text: string, defaultHost: string): Provider
   const parts = text.split("/");
   const given = { type: parts.at(-1) ?? "", namespace: parts.at(-2), hostname: parts.at(-3) };
   if (parts.length > 3 || parts.includes("")) {
-    const detail = 'The "source" attribute must be in the format "[hostname/][namespace/]name"';
+    const detail = `"${text}" is not a provider source. Write NAMESPACE/TYPE or HOST/NAMESPACE/TYPE, as in "hashicorp/aws".`;
     return sourceError("Invalid provider source string", detail);
   }
   const type = parseProviderPart(given.type);
   if (isPartError(type)) {
-    return sourceError(
-      "Invalid provider type",
-      `Invalid provider type "${given.type}" in source "${text}": ${type.message}"`,
-    );
+    return sourceError("Invalid provider type", `The type in "${text}" is invalid: ${type.message}.`);
   }
   const namespace = given.namespace === undefined ? "hashicorp" : parseNamespace(given.namespace);
   if (isPartError(namespace)) {
-    const detail = `Invalid provider namespace "" in source "${text}": ${namespace.message}"`;
+    const detail = `The namespace in "${text}" is invalid: ${namespace.message}.`;
     return sourceError("Invalid provider namespace", detail);
   }
   const hostname = given.hostname === undefined ? defaultHost : normaliseHostname(given.hostname);
   if (typeof hostname !== "string") {
-    const detail = `Invalid provider source hostname namespace "" in source "${text}": ${hostname.message}"`;
+    const detail = `The host in "${text}" is invalid: ${hostname.message}.`;
     return sourceError("Invalid provider source hostname", detail);
   }
   if (namespace === legacyProviderNamespace && hostname !== defaultHost) {
-    const detail = `The legacy provider namespace "-" can be used only with hostname ${defaultHost}.`;
+    const detail = `"-" stands for an unknown namespace on ${defaultHost} only. Write the provider's real namespace.`;
     return sourceError("Invalid provider namespace", detail);
   }
   const provider = { hostname, namespace, type };
@@ -62,7 +59,7 @@ export function parseProviderPart(given: string): string | ProviderPartError {
   if (given.includes("--")) return partError("cannot use multiple consecutive dashes");
   if (/^[\p{L}\p{M}\p{Nd}](?:[\p{L}\p{M}\p{Nd}-]*[\p{L}\p{M}\p{Nd}])?$/u.test(given))
     return given.normalize("NFC").toLowerCase();
-  return partError("must contain only letters, digits, and dashes, and may not use leading or trailing dashes");
+  return partError("use letters and digits, with single dashes between them");
 }
 
 function parseNamespace(given: string): string | ProviderPartError {
@@ -71,20 +68,16 @@ function parseNamespace(given: string): string | ProviderPartError {
 
 /** Provider repositories are called `terraform-provider-x`, which people take for the provider's name. */
 function redundantPrefixError(provider: Provider, defaultHost: string): ProviderSourceError | undefined {
-  const products = [
-    { prefix: "terraform-", owner: "a Terraform", plural: "Terraform", frequency: "often" },
-    { prefix: "opentofu-", owner: "an OpenTofu", plural: "OpenTofu", frequency: "sometimes" },
-  ];
-  const product = products.find(({ prefix }) => provider.type.startsWith(prefix));
-  if (product === undefined) return undefined;
-  const repositoryPrefix = `${product.prefix}provider-`;
+  const prefix = ["terraform-", "opentofu-"].find((each) => provider.type.startsWith(each));
+  if (prefix === undefined) return undefined;
+  const repositoryPrefix = `${prefix}provider-`;
   const suggested = { ...provider, type: provider.type.slice(repositoryPrefix.length) };
   if (provider.type.startsWith(repositoryPrefix) && !isPartError(parseProviderPart(suggested.type))) {
     const given = formatProviderForDisplay(provider, defaultHost);
-    const detail = `Provider source "${given}" has a type with the prefix "${repositoryPrefix}", which isn't valid. Although that prefix is ${product.frequency} used in the names of version control repositories for ${product.plural} providers, provider source strings should not include it.\n\nDid you mean "${formatProviderForDisplay(suggested, defaultHost)}"?`;
+    const detail = `"${given}" looks like the name of a repository. Leave out "${repositoryPrefix}" and write "${formatProviderForDisplay(suggested, defaultHost)}".`;
     return sourceError("Invalid provider type", detail);
   }
-  const detail = `Provider source "${formatProvider(provider)}" has a type with the prefix "${product.prefix}", which isn't allowed because it would be redundant to name ${product.owner} provider with that prefix. If you are the author of this provider, rename it to not include the prefix.`;
+  const detail = `A provider's type cannot start with "${prefix}". Check the spelling of "${formatProvider(provider)}", or rename the provider.`;
   return sourceError("Invalid provider type", detail);
 }
 

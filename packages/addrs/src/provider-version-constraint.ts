@@ -21,7 +21,7 @@ export function parseProviderConstraints(text: string): readonly VersionConstrai
     const constraint = readConstraint(match);
     if (typeof constraint === "string") return constraintError(`invalid specification "${consumed}": ${constraint}`);
     rest = rest.slice(consumed.length).trim();
-    if (rest.startsWith("v")) return constraintError('a "v" prefix should not be used when specifying versions');
+    if (rest.startsWith("v")) return constraintError('write the version without the leading "v"');
     if (rest !== "" && !rest.startsWith(",")) return constraintError(`missing comma after "${consumed}"`);
     rest = rest.slice(1).trim();
     constraints.push(constraint);
@@ -39,14 +39,14 @@ function readConstraint(match: RegExpExecArray | null): VersionConstraint | stri
   if (operator === "=<") return 'invalid constraint operator "=<"; did you mean "<="?';
   if (operator === "=>") return 'invalid constraint operator "=>"; did you mean ">="?';
   if (!isOperator(operator)) return `invalid constraint operator "${operator}"`;
-  if (separator.includes("v")) return 'a "v" prefix should not be used when specifying versions';
+  if (separator.includes("v")) return 'write the version without the leading "v"';
   if (separator !== "" && written === "") return "extraneous spaces at start of specification";
-  if (separator.length > 1) return `only one space is expected after the operator "${operator}"`;
+  if (separator.length > 1) return `remove the extra spaces after "${operator}"`;
   const parts = numbers.split(".");
-  if (parts.length > 3) return "too many numbered portions; only three are allowed (major, minor, patch)";
+  if (parts.length > 3) return "a version has at most three numbers, as in 1.2.3";
   const wildcard = parts.findIndex((part) => /[*xX]/.test(part));
   const name = ["major", "minor", "patch"][wildcard];
-  if (name !== undefined) return `can't use wildcard for ${name} number; omit segments that should be unconstrained`;
+  if (name !== undefined) return `the ${name} number cannot be a wildcard; use "~>", as in "~> 1.2"`;
   const version = parseVersion(`${numbers === "" ? "0" : numbers}${prerelease}${metadata}`);
   return version === undefined ? "a version number is required" : { operator, version };
 }

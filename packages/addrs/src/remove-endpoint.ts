@@ -19,7 +19,7 @@ export type RemoveEndpoint =
   | { readonly kind: "module"; readonly module: Module }
   | { readonly kind: "resource"; readonly address: ConfigResource };
 
-/** `dialect` decides the words. */
+/** `dialect` decides the summaries. */
 export function parseRemoveEndpoint(
   source: AddressSource,
   diags: DiagnosticSink = ignoreProblems,
@@ -29,7 +29,9 @@ export function parseRemoveEndpoint(
   const isTerraform = dialect?.name === "terraform";
   const endpoint = readEndpoint(source, isTerraform, problems);
   for (const problem of problems.items)
-    diags.add(isTerraform ? { ...problem, ...terraformWords.get(problem.summary) } : problem);
+    diags.add(
+      isTerraform ? { ...problem, summary: terraformSummaries.get(problem.summary) ?? problem.summary } : problem,
+    );
   return endpoint;
 }
 
@@ -42,10 +44,7 @@ function readEndpoint(source: AddressSource, isTerraform: boolean, diags: Diagno
     ? readTerraformResource(prefix.module, prefix.rest, diags)
     : readConfigResource(prefix.module, prefix.rest, diags);
   if (address === undefined || address.resource.mode === "managed") return address && { kind: "resource", address };
-  const detail =
-    address.resource.mode === "data"
-      ? "Data sources cannot be destroyed, and therefore, 'removed' blocks are not allowed to target them. To remove data sources from the state, you should remove the data source block from the configuration."
-      : "Ephemeral resources cannot be destroyed, and therefore, 'removed' blocks are not allowed to target them. To remove ephemeral resources from the state, you should remove the ephemeral resource block from the configuration.";
+  const detail = "Only managed resources and modules need a removed block. To stop using this one, delete its block.";
   const noun = address.resource.mode === "data" ? "Data source" : "Ephemeral resource";
   diags.add(addressError(`${noun} address is not allowed`, detail, rangeOfSteps(steps)));
   return undefined;
@@ -55,32 +54,13 @@ function readEndpoint(source: AddressSource, isTerraform: boolean, diags: Diagno
 function readTerraformResource(module: Module, steps: AddressSteps, diags: DiagnosticSink): ConfigResource | undefined {
   const extra = steps[nameOf(steps[0]) === "data" ? 3 : 2];
   if (extra === undefined) return readConfigResource(module, steps, diags, new Set(["data"]));
-  diags.add(addressError("Resource instance address with keys is not allowed", "", extra.range));
+  const detail = "This address applies to all instances of the resource. Remove what follows its name.";
+  diags.add(addressError("Resource instance address with keys is not allowed", detail, extra.range));
   return undefined;
 }
 
-const terraformWords: ReadonlyMap<string, { readonly summary: string; readonly detail: string }> = new Map([
-  [
-    "Data source address is not allowed",
-    {
-      summary: "Data source address not allowed",
-      detail:
-        "Data sources are never destroyed, so they are not valid targets of removed blocks. To remove the data source from state, remove the data source block from configuration.",
-    },
-  ],
-  [
-    "Resource instance address with keys is not allowed",
-    {
-      summary: "Resource instance keys not allowed",
-      detail:
-        'Resource address must be a resource (e.g. "test_instance.foo"), not a resource instance (e.g. "test_instance.foo[1]").',
-    },
-  ],
-  [
-    "Module instance address with keys is not allowed",
-    {
-      summary: "Module instance keys not allowed",
-      detail: 'Module address must be a module (e.g. "module.foo"), not a module instance (e.g. "module.foo[1]").',
-    },
-  ],
+const terraformSummaries: ReadonlyMap<string, string> = new Map([
+  ["Data source address is not allowed", "Data source address not allowed"],
+  ["Resource instance address with keys is not allowed", "Resource instance keys not allowed"],
+  ["Module instance address with keys is not allowed", "Module instance keys not allowed"],
 ]);

@@ -20,11 +20,11 @@ export function checkSteps(steps: readonly TraversalStep[], schema: BlockSchema,
   const rest = steps.slice(1);
   const { range } = step;
   if (step.kind === "index") {
-    report("Invalid index operation", `Only attribute access is allowed here${dotHint(step.key)}`, range, diags);
+    report("Invalid index operation", `This object cannot be indexed${dotHint(step.key)}`, range, diags);
     return;
   }
   if (step.kind === "splat") {
-    report("Invalid operation", "Only attribute access is allowed here, using the dot operator.", range, diags);
+    report("Invalid operation", "Select an attribute here, as in .NAME.", range, diags);
     return;
   }
   const attribute = schema.attributes.get(step.name);
@@ -38,15 +38,13 @@ export function checkSteps(steps: readonly TraversalStep[], schema: BlockSchema,
     return;
   }
   const suggestion = didYouMean(step.name, [...schema.attributes.keys(), ...schema.blockTypes.keys()].sort());
-  const detail = `This object has no argument, nested block, or exported attribute named ${quoted(step.name)}.${suggestion}`;
+  const detail = `The schema has no attribute or block ${quoted(step.name)}.${suggestion}`;
   report("Unsupported attribute", detail, range, diags);
 }
 
 function dotHint(key: Value): string {
   const name = key.type.kind === "string" && isKnown(key) ? asString(key) : "";
-  return isValidIdentifier(name)
-    ? `. Did you mean to access attribute ${quoted(name)} using the dot operator?`
-    : ", using the dot operator.";
+  return isValidIdentifier(name) ? `. Write .${name} in place of the brackets.` : ". Select an attribute, as in .NAME.";
 }
 
 function checkBlockSteps(
@@ -61,12 +59,12 @@ function checkBlockSteps(
   } else if (step === undefined) {
     return;
   } else if (nested.nesting === "set") {
-    const detail = `Block type ${quoted(type)} is represented by a set of objects, and set elements do not have addressable keys. To find elements matching specific criteria, use a "for" expression with an "if" clause.`;
+    const detail = `The ${type} blocks form a set, which has no order and no keys. Select one with a "for" expression, or use one(...) if there is only one.`;
     report("Cannot index a set value", detail, step.range, diags);
   } else if (nested.nesting === "map" || step.kind === "index") {
     checkSteps(rest, nested.block, diags);
   } else {
-    const detail = `Block type ${quoted(type)} is represented by a list of objects, so it must be indexed using a numeric key, like .${type}[0].`;
+    const detail = `The ${type} blocks form a list. Write .${type}[0] for the first, or .${type}[*] for all.`;
     report("Invalid operation", detail, step.range, diags);
   }
 }

@@ -71,13 +71,13 @@ function decodeSingle(
   const [block, second] = blocks;
   if (block === undefined) {
     if (nested.minItems === 1) {
-      const detail = `A block of type ${quoted(name)} is required here.`;
+      const detail = `Add the required ${name} { ... } block.`;
       diags.add({ severity: "error", summary: `Missing ${name} block`, detail, subject: missingItemRange });
     }
     return emptyBlocks(nested);
   }
   if (second !== undefined) {
-    const detail = `Only one block of type ${quoted(name)} is allowed. Previous definition was at ${formatRange(block.headerRange)}.`;
+    const detail = `There is another ${name} block at ${formatRange(block.headerRange)}. Merge the two.`;
     diags.add({ severity: "error", summary: `Duplicate ${name} block`, detail, subject: second.headerRange });
   }
   return decodeObject(block.body, nested.block, scope, diags);
@@ -130,7 +130,7 @@ function unifiedSet(name: string, blocks: readonly Block[], elements: readonly V
   diags.add({
     severity: "error",
     summary: `Unconsistent argument types in ${name} blocks`,
-    detail: "Corresponding attributes in all blocks of this type must be the same.",
+    detail: `An argument has different types in the ${name} blocks. Give it the same type in each.`,
     ...(blocks[0] && { subject: blocks[0].headerRange }),
   });
   return unknownValue(dynamic);
@@ -153,7 +153,7 @@ function decodeMap(
       entries.set(key, value);
       continue;
     }
-    const detail = `A block for ${name} ${quoted(key)} was already defined. The ${name} labels must be unique.`;
+    const detail = `Two ${name} blocks have the label ${quoted(key)}. Rename one of them.`;
     diags.add({ severity: "error", summary: `Duplicate ${name} block`, detail, subject: block.headerRange });
   }
   if (entries.size === 0) return emptyBlocks(nested);

@@ -81,7 +81,7 @@ function decodeAttribute(
   if (!isConversionError(converted)) return converted;
   const problem = {
     summary: "Incorrect attribute value type",
-    detail: `Inappropriate value for attribute ${quoted(attribute.name)}: ${conversionMessage({ ...converted, path: [] }, scope)}.`,
+    detail: `Inappropriate value for attribute ${quoted(attribute.name)}: ${conversionMessage({ ...converted, path: [] })}.`,
     subject: expression.range,
     context: rangeBetween(attribute.nameRange, expression.range),
   };

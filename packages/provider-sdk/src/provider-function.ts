@@ -145,11 +145,7 @@ function problemsOf(parameter: FunctionParameter | undefined, arg: Value, argume
 
 /** The words, and the missing blank lines, are those of the Go framework for providers. */
 function unreadable(index: number, problem: string): string {
-  return (
-    "Unable to Convert Function ArgumentAn unexpected error was encountered when converting the function argument " +
-    "from the protocol type. Please report this to the provider developer:\n\n" +
-    `Unable to convert tftypes to framework type at position ${index}: ${problem}`
-  );
+  return `The provider cannot read argument ${index + 1}: ${problem}`;
 }
 
 function isComplete<T>(positional: unknown, wanted: number, given: number): positional is T {

@@ -164,7 +164,7 @@ function compareValues(planned: Value, actual: Value, path: Path, problems: Path
   }
   if (planned.kind === "unknown") {
     if (refinementAllows(planned.refinement, actual)) return;
-    const words = `final value ${formatGoSyntax(actual)} does not conform to planning placeholder`;
+    const words = `the result ${formatGoSyntax(actual)} is outside what the plan promised,`;
     problems.push({ path, message: `${words} ${formatGoSyntax(planned)}` });
     return;
   }
@@ -259,13 +259,13 @@ function correlate(
     for (const partner of partners) met.add(partner);
     if (partners.length > 0) continue;
     missing++;
-    const words = `planned set element ${formatGoSyntax(element)} does not correlate with any element in actual`;
+    const words = `the plan has the set element ${formatGoSyntax(element)}, but the result does not`;
     problems.push({ path, message: words });
   }
   if (missing > 0) return;
   for (const other of actualItems)
     if (!met.has(other)) {
-      const words = `actual set element ${formatGoSyntax(other)} does not correlate with any element in plan`;
+      const words = `the result has the set element ${formatGoSyntax(other)}, but the plan does not`;
       problems.push({ path, message: words });
     }
 }

@@ -40,9 +40,7 @@ function checkPresence({ config, planned }: Triple, path: Path, problems: PathPr
   if (absent !== (config.kind === "null"))
     problems.push({
       path,
-      message: absent
-        ? "planned for absence but config wants existence"
-        : "planned for existence but config wants absence",
+      message: absent ? "is configured, but missing from the plan" : "is in the plan, but not configured",
     });
   return !absent && config.kind !== "null";
 }
@@ -82,8 +80,8 @@ function checkAttribute(schema: AttributeSchema, values: Triple, path: Path, pro
 function mismatch(schema: AttributeSchema, { prior, config, planned }: Triple): string {
   const alsoPrior = prior.kind !== "null";
   if (schema.sensitive === true)
-    return `sensitive planned value does not match config value${alsoPrior ? " nor prior value" : ""}`;
-  const words = `planned value ${formatGoSyntax(planned)} does not match config value ${formatGoSyntax(config)}`;
+    return `the plan has a sensitive value that is not the configured one${alsoPrior ? " or the prior one" : ""}`;
+  const words = `the plan has ${formatGoSyntax(planned)}, not the configured ${formatGoSyntax(config)}`;
   return alsoPrior ? `${words} nor prior value ${formatGoSyntax(prior)}` : words;
 }
 
@@ -116,7 +114,7 @@ function checkNestedAttribute(schema: NestedAttributeType, values: Triple, path:
   for (const [key, element] of entriesOf(planned)) {
     const configElement = entryAt(config, key);
     if (configElement === undefined) {
-      problems.push({ path, message: `map key ${quoted(key)} from plan is not present in config` });
+      problems.push({ path, message: `the key ${quoted(key)} is in the plan, but not configured` });
       continue;
     }
     const inner = tripleOf(entryAt(prior, key), configElement, element, elementType);
@@ -124,7 +122,7 @@ function checkNestedAttribute(schema: NestedAttributeType, values: Triple, path:
   }
   for (const key of entriesOf(config).keys())
     if (entryAt(planned, key) === undefined)
-      problems.push({ path, message: `map key ${quoted(key)} from config is not present in plan` });
+      problems.push({ path, message: `the key ${quoted(key)} is configured, but missing from the plan` });
 }
 
 function tripleOf(prior: Value | undefined, config: Value | undefined, planned: Value, type: Type): Triple {
@@ -145,7 +143,7 @@ function checkCounts(
   const count = config.kind === "known" ? `cty.NumberIntVal(${sizeOf(config)})` : "cty.UnknownVal(cty.Number)";
   problems.push({
     path,
-    message: `count in plan (cty.NumberIntVal(${sizeOf(planned)})) disagrees with count in config (${count})`,
+    message: `the number of elements is ${sizeOf(planned)} in the plan, but ${count} in the configuration`,
   });
   return false;
 }
@@ -159,10 +157,8 @@ function isNotWhollyKnown(value: Value): boolean {
   return value.kind === "unknown" || (value.kind === "known" && (value.inner & innerFlags) !== 0);
 }
 
-const unknownElement =
-  "element representing nested block must not be unknown itself; set nested attribute values to unknown instead";
-const unknownBlocks =
-  "attribute representing nested block must not be unknown itself; set nested attribute values to unknown instead";
+const unknownElement = "a block cannot be unknown, only the attributes in it";
+const unknownBlocks = "a block cannot be unknown, only the attributes in it";
 
 function checkBlocks(nested: NestedBlockSchema, values: Triple, path: Path, problems: PathProblem[]): void {
   const { config, planned } = values;
@@ -183,7 +179,7 @@ function checkBlocks(nested: NestedBlockSchema, values: Triple, path: Path, prob
   if (planned.kind === "null") {
     problems.push({
       path,
-      message: `attribute representing a ${nesting} of nested blocks must be empty to indicate no blocks, not null`,
+      message: `the ${nesting} of blocks is null; with no blocks it must be empty`,
     });
     return;
   }
@@ -197,7 +193,7 @@ function checkBlocks(nested: NestedBlockSchema, values: Triple, path: Path, prob
     if (counts[0] !== counts[1]) {
       problems.push({
         path,
-        message: `block count in plan (${counts[0]}) disagrees with count in config (${counts[1]})`,
+        message: `the number of blocks is ${counts[0]} in the plan, but ${counts[1]} in the configuration`,
       });
       return;
     }
@@ -220,7 +216,7 @@ function checkBlockElements(nested: NestedBlockSchema, values: Triple, path: Pat
     const name = key.kind === "known" && typeof key.raw === "string" ? key.raw : "";
     const configElement = entryAt(config, name);
     if (configElement === undefined) {
-      problems.push({ path, message: `block key ${quoted(name)} from plan is not present in config` });
+      problems.push({ path, message: `the key ${quoted(name)} is in the plan, but not configured` });
       continue;
     }
     const inner = tripleOf(entryAt(prior, name), configElement, element, type);
@@ -228,7 +224,7 @@ function checkBlockElements(nested: NestedBlockSchema, values: Triple, path: Pat
   }
   for (const key of entriesOf(config).keys())
     if (entryAt(planned, key) === undefined)
-      problems.push({ path, message: `block key ${quoted(key)} from config is not present in plan` });
+      problems.push({ path, message: `the key ${quoted(key)} is configured, but missing from the plan` });
 }
 
 function checkBlockElement(block: BlockSchema, values: Triple, path: Path, problems: PathProblem[]): void {

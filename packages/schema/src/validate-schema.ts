@@ -15,9 +15,8 @@ function validateBlock(block: BlockSchema, prefix: string, problems: string[]): 
   for (const [name, attribute] of block.attributes) validateAttribute(attribute, name, prefix, problems);
   for (const [name, nested] of block.blockTypes) {
     const place = prefix + name;
-    if (block.attributes.has(name)) problems.push(`${place}: name defined as both attribute and child block type`);
-    else if (!validBlockName.test(name))
-      problems.push(`${place}: name may contain only lowercase letters, digits and underscores`);
+    if (block.attributes.has(name)) problems.push(`${place}: an attribute and a block have this name`);
+    else if (!validBlockName.test(name)) problems.push(`${place}: a name consists of a-z, 0-9 and "_"`);
     validateItems(nested, place, problems);
     validateBlock(nested.block, `${place}.`, problems);
   }
@@ -33,8 +32,7 @@ function validateItems(
   switch (nesting) {
     case "single":
       if (minItems !== maxItems) report("MinItems and MaxItems must match in NestingSingle mode");
-      else if (minItems < 0 || minItems > 1)
-        report("MinItems and MaxItems must be set to either 0 or 1 in NestingSingle mode");
+      else if (minItems < 0 || minItems > 1) report("a single block's MinItems and MaxItems are 0 or 1");
       return;
     case "group":
       if (minItems !== 0 || maxItems !== 0) report("MinItems and MaxItems cannot be used in NestingGroup mode");
@@ -43,11 +41,8 @@ function validateItems(
       if (minItems !== 0 || maxItems !== 0) report("MinItems and MaxItems must both be 0 in NestingMap mode");
       return;
     default: {
-      const mode = nesting === "list" ? "NestingList" : "NestingSet";
-      if (minItems > maxItems && maxItems !== 0)
-        report(`MinItems must be less than or equal to MaxItems in ${mode} mode`);
-      if (nesting === "set" && shapeOf(block).isDynamic)
-        report("NestingSet blocks may not contain attributes of cty.DynamicPseudoType");
+      if (minItems > maxItems && maxItems !== 0) report("MinItems is above MaxItems");
+      if (nesting === "set" && shapeOf(block).isDynamic) report("a set cannot hold attributes of dynamic type");
     }
   }
 }
@@ -62,6 +57,6 @@ function validateAttribute(attribute: AttributeSchema, name: string, prefix: str
   if (nestedType === undefined) return;
   if (type !== undefined) problems.push(`${name}: Type and NestedType cannot both be set`);
   if (nestedType.nesting === "set" && hasDynamic(attributeType(attribute)))
-    report("NestingSet blocks may not contain attributes of cty.DynamicPseudoType");
+    report("a set cannot hold attributes of dynamic type");
   for (const [inner, schema] of nestedType.attributes) validateAttribute(schema, inner, prefix, problems);
 }

@@ -79,13 +79,11 @@ async function execute(
   });
   const shown = `Command: ${[found.path, ...args].join(" ")}\n`;
   if (run.kind === "notStarted") {
-    const words = `The ${what} received an unexpected error while attempting to execute the command.`;
+    const words = `The ${what} could not start the command.`;
     return error("Command Execution Failed", `${words}\n\n${shown}State: ${run.message}`, "command");
   }
   if (run.failure !== undefined && config.allow_non_zero_exit_code !== true) {
-    const words =
-      `The ${what} executed the command but received a non-zero exit code. If a non-zero exit code is expected and ` +
-      'can be handled in configuration, set "allow_non_zero_exit_code" to true.';
+    const words = `The ${what} executed the command but received a non-zero exit code. To accept that, set allow_non_zero_exit_code = true and check exit_code.`;
     const detail = `${words}\n\n${shown}Command Error: ${run.stderr}\nState: ${run.failure}`;
     return error("Command Execution Failed", detail, "command");
   }
@@ -97,19 +95,7 @@ function orNull(text: string): string | null {
 }
 
 function lookupFailed(what: string, command: string, problem: string): string {
-  return [
-    `The ${what} received an unexpected error while attempting to find the command.`,
-    "The command must be accessible according to the platform where Terraform is running.",
-    "If the expected command should be automatically found on the platform where Terraform is running, ensure that the " +
-      "command is in an expected directory. On Unix-based platforms, these directories are typically searched based on " +
-      "the '$PATH' environment variable. On Windows-based platforms, these directories are typically searched based on " +
-      "the '%PATH%' environment variable.",
-    "If the expected command is relative to the Terraform configuration, it is recommended that the command name " +
-      "includes the interpolated value of 'path.module' before the command name to ensure that it is compatible with " +
-      'varying module usage. For example: "${path.module}/my-command"',
-    "The command must also be executable according to the platform where Terraform is running. On Unix-based " +
-      "platforms, the file on the filesystem must have the executable bit set. On Windows-based platforms, no action is " +
-      "typically necessary.",
-    `Platform: ${process.platform}\nCommand: ${command}\nError: ${problem}`,
-  ].join("\n\n");
+  const advice =
+    'Install it in a directory on PATH, or give the path of an executable file, such as "${path.module}/run.sh".';
+  return `The ${what} cannot find the command ${command}. ${advice}\n\nError: ${problem}`;
 }

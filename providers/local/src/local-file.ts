@@ -36,7 +36,7 @@ export function defineLocalFile(directory: string) {
         optional: true,
         sensitive: true,
         onChange: "replace",
-        deprecated: "Use the `local_sensitive_file` resource instead",
+        deprecated: "Move this content to a local_sensitive_file resource.",
         validate: exactlyOneOf("content", "content_base64", "source"),
         description: "What to write, as text that is not shown. Use `local_sensitive_file` instead.",
       }),

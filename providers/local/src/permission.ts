@@ -14,7 +14,7 @@ function problemOf(text: string): string | undefined {
   if (length < 3 || length > 4) return "string length should be 3 or 4 digits";
   const isOctal = /^[+-]?[0-7]+$/.test(text);
   const mode = modeOf(text);
-  return isOctal && mode >= 0 && mode <= 0o777 ? undefined : "string must be expressed in octal numeric notation";
+  return isOctal && mode >= 0 && mode <= 0o777 ? undefined : 'write the mode in octal, such as "0644"';
 }
 
 export function modeOf(text: string): number {

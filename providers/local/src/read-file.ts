@@ -30,10 +30,7 @@ export function defineFileDataSource(type: string, isSensitive: boolean, directo
         };
       } catch (thrown) {
         const original = fileErrorText(thrown, config.filename);
-        return error(
-          "Read local file data source error",
-          `The file at given path cannot be read.\n\n+Original Error: ${original}`,
-        );
+        return error("Read local file data source error", `Cannot read the file: ${original}`);
       }
     },
   });

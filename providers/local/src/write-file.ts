@@ -29,16 +29,15 @@ export interface FileKind {
 /** Write the file, with the directories it needs; what is computed of its content. */
 export async function createFile(kind: FileKind, file: FileArguments, error: Reporter["error"]) {
   const { name, directory } = kind;
-  const fail = (words: string, original: string) =>
-    error(`Create ${name} error`, `An unexpected error occurred while ${words}\n\n+Original Error: ${original}`);
+  const fail = (words: string, original: string) => error(`Create ${name} error`, `Cannot ${words}: ${original}`);
   const content = await contentOf(directory, file);
-  if (typeof content === "string") return fail("parsing local file content", content);
+  if (typeof content === "string") return fail("read the content", content);
   const parentProblem = await createParent(directory, file);
-  if (parentProblem !== undefined) return fail("creating file directory", parentProblem);
+  if (parentProblem !== undefined) return fail("create the file's directory", parentProblem);
   try {
     await writeInPlace(located(directory, file.filename), content, { mode: modeOf(file.file_permission) });
   } catch (thrown) {
-    return fail("writing the file", fileErrorText(thrown, file.filename));
+    return fail("write the file", fileErrorText(thrown, file.filename));
   }
   return hashesOf(content);
 }
@@ -85,10 +84,7 @@ export async function isUnchanged(
     return hashesOf(await readFile(located(directory, filename))).id === id;
   } catch (thrown) {
     if (isNotFound(thrown)) return false;
-    error(
-      `Read ${name} error`,
-      `An unexpected error occurred while reading the file\n\n+Original Error: ${fileErrorText(thrown, filename)}`,
-    );
+    error(`Read ${name} error`, `Cannot check whether the file has changed: ${fileErrorText(thrown, filename)}`);
     return false;
   }
 }

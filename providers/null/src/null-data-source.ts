@@ -1,16 +1,12 @@
 import { attr, defineDataSource, isUnknown, types } from "@landform/provider-sdk";
 import { randomText } from "./random-text.js";
 
-const idNote =
-  "This attribute is only present for some legacy compatibility issues and should not be used. It will be removed in " +
-  "a future version.";
+const idNote = "Has no meaning. Do not use it.";
 
 export const nullDataSource = defineDataSource({
   type: "null_data_source",
   description: "Copies its inputs to its outputs. Local values do the same.",
-  deprecated:
-    "The null_data_source was historically used to construct intermediate values to re-use elsewhere in configuration, " +
-    "the same can now be achieved using locals or the terraform_data resource type in Terraform 1.4 and later.",
+  deprecated: "Use a locals block for intermediate values, or a terraform_data resource to store them.",
   schema: {
     inputs: attr.map(types.string, { optional: true, description: "Copied to `outputs`." }),
     outputs: attr.map(types.string, { computed: true, description: "A copy of `inputs`." }),

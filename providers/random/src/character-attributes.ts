@@ -77,7 +77,7 @@ export const characterAttributes = {
   number: attr.bool({
     optional: true,
     computed: true,
-    deprecated: "**NOTE**: This is deprecated, use `numeric` instead.",
+    deprecated: 'Rename "number" to "numeric".',
     validate: someKind,
     description: "Whether to use digits: the old name of `numeric`.",
   }),

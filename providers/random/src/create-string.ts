@@ -1,6 +1,5 @@
 import { isUnknown, type Reporter, type Unknown } from "@landform/provider-sdk";
 import { drawString, type StringRecipe } from "./draw-string.js";
-import { withOriginal } from "./words.js";
 
 type Flag = boolean | null | Unknown;
 
@@ -20,8 +19,5 @@ function isOn(flag: Flag): boolean {
 }
 
 export function readError(problem: string): string {
-  return withOriginal(
-    "While attempting to generate a random value for this resource, a read error was generated.",
-    problem,
-  );
+  return `Cannot generate the random value: ${problem}`;
 }

@@ -2,7 +2,6 @@ import { randomBytes as drawBytes } from "node:crypto";
 import { atLeast, attr, defineEphemeral, defineResource } from "@landform/provider-sdk";
 import { decodeBase64 } from "@landform/provider-sdk/go-text";
 import { plainKeepers } from "./keepers.js";
-import { withOriginal } from "./words.js";
 
 const lengthDescription = "How many bytes to draw; at least 1.";
 const base64Description = "The bytes in base64.";
@@ -10,7 +9,7 @@ const hexDescription = "The bytes in hexadecimal: twice as long as `length`.";
 
 export const randomBytes = defineResource({
   type: "random_bytes",
-  description: "Random bytes to be used as a secret or a key.",
+  description: "Random bytes, such as for a key.",
   schema: {
     keepers: plainKeepers,
     length: attr.integer({
@@ -30,18 +29,14 @@ export const randomBytes = defineResource({
   create: ({ planned }) => ({ ...planned, ...notations(drawBytes(planned.length)) }),
   import({ id, error }) {
     const bytes = decodeBase64(id);
-    if (typeof bytes === "string")
-      return error(
-        "Import Random bytes Error",
-        withOriginal("There was an error during the parsing of the base64 string.", bytes),
-      );
+    if (typeof bytes === "string") return error("Import Random bytes Error", `The import ID is not Base64: ${bytes}`);
     return { length: bytes.length, ...notations(bytes), base64: id };
   },
 });
 
 export const ephemeralBytes = defineEphemeral({
   type: "random_bytes",
-  description: "Random bytes to be used as a secret or a key, which are not stored.",
+  description: "Random bytes that are never stored, such as for a key.",
   schema: {
     length: attr.integer({ required: true, validate: atLeast(1), description: lengthDescription }),
     base64: attr.string({ computed: true, sensitive: true, description: base64Description }),

@@ -2,7 +2,6 @@ import { randomBytes } from "node:crypto";
 import { attr, defineResource } from "@landform/provider-sdk";
 import { decodeBase64 } from "@landform/provider-sdk/go-text";
 import { keepers } from "./keepers.js";
-import { retryAdvice } from "./words.js";
 
 const encoded = (description: string) => attr.string({ computed: true, useStateForUnknown: true, description });
 
@@ -34,10 +33,7 @@ export const randomId = defineResource({
     const prefix = id.slice(0, Math.max(comma, 0));
     const bytes = decodeBase64(id.slice(comma + 1), "urlWithoutPadding");
     if (typeof bytes === "string")
-      return error(
-        "Import Random ID Error",
-        `While attempting to import a random id there was a decoding error.\n\n+${retryAdvice}Original Error: ${bytes}`,
-      );
+      return error("Import Random ID Error", `The import ID is not URL-safe Base64: ${bytes}`);
     return {
       byte_length: bytes.length,
       prefix: prefix === "" ? null : prefix,

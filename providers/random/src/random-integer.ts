@@ -16,11 +16,7 @@ export const randomInteger = defineResource({
   },
   create({ planned, error }) {
     const { min, max, seed } = planned;
-    if (max < min)
-      return error(
-        "Create Random Integer Error",
-        "The minimum (minVal) value needs to be smaller than or equal to maximum (maxVal) value.",
-      );
+    if (max < min) return error("Create Random Integer Error", "min is greater than max. Swap them, or change one.");
     // Integers of 64 bits wrap around, in Go and here.
     const size = BigInt.asIntN(64, max + 1n - min);
     if (size <= 0n) return error("Create Random Integer Error", "The range has more than 9223372036854775807 numbers.");
@@ -31,16 +27,10 @@ export const randomInteger = defineResource({
   import({ id, error }) {
     const [first = "", ...rest] = id.split(",");
     if (rest.length !== 2 && rest.length !== 3)
-      return error(
-        "Import Random Integer Error",
-        "Invalid import usage: expecting {result},{min},{max} or {result},{min},{max},{seed}",
-      );
+      return error("Import Random Integer Error", "Write the import ID as RESULT,MIN,MAX or RESULT,MIN,MAX,SEED.");
     const [result, min, max] = [first, ...rest.slice(0, 2)].map(parseInt64);
     const problem = (what: string, original: string) =>
-      error(
-        "Import Random Integer Error",
-        `The ${what} supplied could not be parsed as an integer.\n\nOriginal Error: ${original}`,
-      );
+      error("Import Random Integer Error", `The ${what} in the import ID is not a whole number: ${original}`);
     if (typeof result !== "bigint") return problem("value", result ?? "");
     if (typeof min !== "bigint") return problem("min value", min ?? "");
     if (typeof max !== "bigint") return problem("max value", max ?? "");

@@ -2,7 +2,6 @@ import { randomBytes } from "node:crypto";
 import { quoted } from "@landform/diagnostics";
 import { attr, defineResource } from "@landform/provider-sdk";
 import { keepers } from "./keepers.js";
-import { withOriginal } from "./words.js";
 
 /** Random in all bits: version and variant are not marked. */
 export const randomUuid = defineUuid("random_uuid", "A random UUID.", () => randomBytes(16), parseStrictly);
@@ -40,10 +39,7 @@ function defineUuid(type: string, description: string, draw: () => Buffer, parse
     import({ id, error }) {
       const parsed = parseId(id);
       if (parsed.kind === "problem")
-        return error(
-          "Import Random UUID Error",
-          withOriginal("There was an error during the parsing of the UUID.", parsed.message),
-        );
+        return error("Import Random UUID Error", `The import ID is not a UUID: ${parsed.message}`);
       const uuid = formatted(parsed.digits.toLowerCase());
       return { result: uuid, id: uuid };
     },

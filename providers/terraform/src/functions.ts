@@ -1,78 +1,67 @@
-import { asMap, functionError, objectValue, type Value } from "@landform/cty";
-import { type Diagnostic, DiagnosticList, formatRange } from "@landform/diagnostics";
+import { asMap, type FunctionError, functionError, objectValue, type Value } from "@landform/cty";
+import { type Diagnostic, DiagnosticList, formatRange, quoted } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { evaluate, formatSource, formatValue, isValidIdentifier, justAttributes, parseConfig } from "@landform/hcl";
 import { defineFunction, type ProviderFunction, parameter, types } from "@landform/provider-sdk";
-import { type DecodeStep, type FunctionWords, openTofuWords, terraformWords } from "./function-words.js";
 
-/** `decode_tfvars`, `encode_expr` and `encode_tfvars`. */
+/** `decode_tfvars`, `encode_expr` and `encode_tfvars`. OpenTofu names their parameters differently and encodes no maps. */
 export function defineFunctions({ name }: Dialect): readonly ProviderFunction[] {
-  const words = name === "tofu" ? openTofuWords : terraformWords;
-  return [
-    defineDecodeTfvars(words.decodeTfvars),
-    defineEncodeExpr(words.encodeExpr),
-    defineEncodeTfvars(words.encodeTfvars),
-  ];
+  return name === "tofu"
+    ? [defineDecodeTfvars("content"), defineEncodeExpr("expr"), defineEncodeTfvars("input", ["object"])]
+    : [defineDecodeTfvars("src"), defineEncodeExpr("value"), defineEncodeTfvars("value", ["object", "map"])];
 }
 
-function defineDecodeTfvars(words: FunctionWords["decodeTfvars"]): ProviderFunction {
-  const { summary, description, filename, start } = words;
-  const failure = (where: DecodeStep, diagnostics: readonly Diagnostic[]) =>
-    words.failure(where, diagnostics.map(diagnosticText));
+function defineDecodeTfvars(parameterName: string): ProviderFunction {
   return defineFunction({
     name: "decode_tfvars",
-    summary,
-    description,
-    parameters: [parameter(words.parameter, types.string)],
+    summary: "Read `.tfvars` text",
+    description: "Returns an object with one attribute for each variable that the text sets.",
+    parameters: [parameter(parameterName, types.string)],
     returns: types.dynamic,
     call([source]) {
-      const parsed = parseConfig(source, filename, { start });
-      if (parsed.diagnostics.length > 0) return failure("syntax", parsed.diagnostics);
+      const parsed = parseConfig(source, "<decode_tfvars argument>");
+      if (parsed.diagnostics.length > 0) return undecodable(parsed.diagnostics);
       const diags = new DiagnosticList();
       const attributes = justAttributes(parsed.value, diags);
-      if (diags.hasErrors) return failure("content", diags.items);
       const values = new Map<string, Value>();
-      for (const [name, { expression }] of attributes) {
-        const value = evaluate(expression, undefined, diags);
-        if (diags.hasErrors) return failure({ variable: name }, diags.items);
-        values.set(name, value);
-      }
-      return objectValue(values);
+      for (const [name, { expression }] of attributes) values.set(name, evaluate(expression, undefined, diags));
+      return diags.hasErrors ? undecodable(diags.items) : objectValue(values);
     },
   });
 }
 
-function diagnosticText({ summary, detail, subject }: Diagnostic): string {
-  const place = subject === undefined ? "" : `${formatRange(subject)}: `;
-  return `${place}${summary}; ${detail}`;
+function undecodable(diagnostics: readonly Diagnostic[]): FunctionError {
+  const problems = diagnostics.map(({ summary, detail, subject }) => {
+    return `${subject === undefined ? "" : `${formatRange(subject)}: `}${summary}; ${detail}`;
+  });
+  return functionError(`the text is not a valid .tfvars file: ${problems.join("\n")}`);
 }
 
-function defineEncodeTfvars(words: FunctionWords["encodeTfvars"]): ProviderFunction {
-  const { summary, description, takesMaps, notAnObject, badName } = words;
+function defineEncodeTfvars(parameterName: string, kinds: readonly string[]): ProviderFunction {
   return defineFunction({
     name: "encode_tfvars",
-    summary,
-    description,
-    parameters: [parameter(words.parameter, types.dynamic)],
+    summary: "Write `.tfvars` text",
+    description: "Returns text that sets one variable for each attribute of the object.",
+    parameters: [parameter(parameterName, types.dynamic)],
     returns: types.string,
     call([value]) {
-      const { kind } = value.type;
-      if (value.kind !== "known" || !(kind === "object" || (takesMaps && kind === "map")))
-        return functionError(notAnObject);
+      if (value.kind !== "known" || !kinds.includes(value.type.kind))
+        return functionError("the argument is not an object; write { NAME = VALUE, ... }");
       const entries = asMap(value);
-      for (const name of entries.keys()) if (!isValidIdentifier(name)) return functionError(badName(name));
+      const badName = [...entries.keys()].find((name) => !isValidIdentifier(name));
+      if (badName !== undefined) return functionError(`${quoted(badName)} is not a valid variable name`);
       const lines = [...entries].map(([name, part]) => `${name} = ${formatValue(part)}\n`);
       return formatSource(lines.join(""));
     },
   });
 }
 
-function defineEncodeExpr({ parameter: name, summary, description }: FunctionWords["encodeExpr"]): ProviderFunction {
+function defineEncodeExpr(parameterName: string): ProviderFunction {
   return defineFunction({
     name: "encode_expr",
-    summary,
-    description,
-    parameters: [parameter(name, types.dynamic)],
+    summary: "Write a value as an expression",
+    description: "Returns the value in HCL syntax. Lists, sets and maps are written as tuples and objects.",
+    parameters: [parameter(parameterName, types.dynamic)],
     returns: types.string,
     call: ([value]) => formatValue(value),
   });

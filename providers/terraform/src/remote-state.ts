@@ -25,28 +25,39 @@ export function defineRemoteState(options: RemoteStateOptions): DataSource {
   return defineDataSource({
     type: "terraform_remote_state",
     schema: {
-      backend: attr.string({ required: true, description: "The remote backend to use, e.g. `remote` or `http`." }),
+      backend: attr.string({
+        required: true,
+        description: "The type of the backend that holds the state, such as `s3`.",
+      }),
       config: attr.dynamic({ optional: true, description: configDescription }),
       defaults: attr.dynamic({
         optional: true,
-        description: "Default values for outputs, in case the state file is empty or lacks a required output.",
+        description: "Values to use for outputs that the state does not have.",
       }),
       outputs: attr.dynamic({
         computed: true,
-        description: "An object containing every root-level output in the remote state.",
+        description: "The outputs of the state's root module, by name.",
       }),
       workspace: attr.string({
         optional: true,
-        description: `The ${dialect.productName} workspace to use, if the backend supports workspaces.`,
+        description: "The workspace whose state is read. Defaults to `default`.",
       }),
     },
     validate({ config, error }) {
       if (!isUnknown(config.backend) && isWhollyKnown(config.config))
         prepare(options, config.backend, config.config, error);
       else if (!isObjectLike(config.config))
-        error("Invalid backend configuration", "The configuration must be an object value.", "config");
+        error(
+          "Invalid backend configuration",
+          '"config" is not an object. Write config = { NAME = VALUE, ... }.',
+          "config",
+        );
       if (!isObjectLike(config.defaults))
-        error("Invalid default values", "Defaults must be given in an object value.", "defaults");
+        error(
+          "Invalid default values",
+          '"defaults" is not an object. Write defaults = { OUTPUT = VALUE, ... }.',
+          "defaults",
+        );
     },
     async read({ config, address, error, warning }) {
       const prepared = prepare(options, config.backend, config.config, error);
@@ -63,7 +74,7 @@ export function defineRemoteState(options: RemoteStateOptions): DataSource {
       if (file?.value === undefined)
         return error(
           "Unable to find remote state",
-          "No stored state was found for the given workspace in the given backend.",
+          'The backend has no state for this workspace. Check "config" and "workspace", and apply that configuration first.',
           "workspace",
         );
       const outputs = new Map(config.defaults.kind === "known" ? asMap(config.defaults) : []);
@@ -73,10 +84,7 @@ export function defineRemoteState(options: RemoteStateOptions): DataSource {
   });
 }
 
-const configDescription =
-  "The configuration of the remote backend. Although this is optional, most backends require some configuration.\n\n" +
-  "The object can use any arguments that would be valid in the equivalent " +
-  '`terraform { backend "<TYPE>" { ... } }` block.';
+const configDescription = "The arguments that the other configuration has in its `backend` block, as an object.";
 
 /** A backend type with the configuration for it. */
 interface Prepared {
@@ -101,7 +109,7 @@ function prepare(
     const message = [wrong.summary, wrong.detail].filter((text) => text !== "").join(": ");
     return error(summary, `The backend configuration is incorrect: ${message}.`, "config");
   }
-  const words = `The given configuration is not valid for backend ${quoted(name)}`;
+  const words = `"config" does not fit the ${quoted(name)} backend`;
   return error(summary, `${words}: ${conversionErrorMessage(config)}.`, "config");
 }
 

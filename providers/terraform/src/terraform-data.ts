@@ -96,7 +96,8 @@ function moveData({ sourceType, sourceProvider, stored, error }: Parameters<Stat
 
 const unsupportedSource = {
   summary: "Unsupported source provider for move operation",
-  detail: "Only moving from the official hashicorp/null provider to terraform_data is supported.",
+  detail:
+    "The null_resource is not from hashicorp/null, so its state cannot be converted. Use a removed block, and create a new terraform_data.",
 };
 
 /** The output has the type of the input, and is null where that is. */

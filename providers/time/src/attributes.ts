@@ -6,10 +6,7 @@ export const rfc3339: Validator<string> = {
   known: (text, { error }) => {
     const problem = parseRfc3339(text);
     if (typeof problem === "string")
-      error(
-        "Invalid RFC3339 String Value",
-        `A string value was provided that is not valid RFC3339 string format.\n\nGiven Value: ${text}\nError: ${problem}`,
-      );
+      error("Invalid RFC3339 String Value", `"${text}" is not a timestamp such as "2024-01-31T12:00:00Z": ${problem}`);
   },
 };
 

@@ -59,30 +59,24 @@ export function defineTimeOffset(clock: Clock) {
     },
     import({ id, error }) {
       const parts = id.split(",");
-      const expected = "expected BASETIMESTAMP,YEARS,MONTHS,DAYS,HOURS,MINUTES,SECONDS";
+      const expected = "write BASE,YEARS,MONTHS,DAYS,HOURS,MINUTES,SECONDS";
       const badFormat = (words: string) =>
         error("Unexpected Format of ID", `Unexpected format of ID (${quoted(id)}), ${words}`);
       if (parts.length !== 7) return badFormat(expected);
       const [base = "", ...numbers] = parts;
       if (base === "" || numbers.every((number) => number === ""))
-        return badFormat(`${expected} where at least one offset value is non-empty`);
+        return badFormat(`${expected} with a base and at least one offset`);
       const order = [...names].reverse();
       const offsets: Record<string, number | null> = {};
       for (const [index, name] of order.entries()) {
         const value = numberPart(numbers[index] ?? "", "offset");
         if (typeof value === "string")
-          return error(
-            "Import time offset error",
-            `The ${name} parameter that was supplied could not be parsed as Int64.\n\n+Original Error: ${value}`,
-          );
+          return error("Import time offset error", `${name} in the import ID is not a whole number: ${value}`);
         offsets[name] = value;
       }
       const moment = parseRfc3339(base);
       if (typeof moment === "string")
-        return error(
-          "Create time offset error",
-          `The base_rfc3339 timestamp that was supplied could not be parsed as RFC3339.\n\n+Original Error: ${moment}`,
-        );
+        return error("Create time offset error", `base_rfc3339 is not an RFC 3339 timestamp: ${moment}`);
       const given = offsetsOf((name) => offsets[name] ?? null);
       return { triggers: {}, ...given, ...valuesAt(moment, given, null) };
     },

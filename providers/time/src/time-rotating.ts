@@ -82,13 +82,11 @@ export function defineTimeRotating(clock: Clock) {
       const isShort = parts.length === 2;
       if (isShort && (base === "" || second === "")) return badFormat(short);
       if (base === "" || parts.slice(1).every((part) => part === ""))
-        return badFormat(`${long} where at least one rotation value is non-empty`);
+        return badFormat(`${long} with a base and at least one period`);
       const imported = isShort ? importedWithMoment(base, second) : importedWithPeriods(base, [second, ...others]);
       if (typeof imported !== "string") return imported;
-      const words = isShort
-        ? "timestamp that was supplied could not be parsed as RFC3339"
-        : "parameter that was supplied could not be parsed";
-      return error("Import time rotating error", `The ${words}.\n\n+Original Error: ${imported}`);
+      const words = isShort ? "import ID has an invalid timestamp" : "import ID has an invalid part";
+      return error("Import time rotating error", `The ${words}: ${imported}`);
     },
   });
 }

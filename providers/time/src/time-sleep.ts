@@ -7,8 +7,7 @@ import { type Clock, timeOf } from "./clock.js";
 
 const duration: Validator<string> = matches(
   /^[0-9]+(\.[0-9]+)?(ms|s|m|h)$/,
-  "must be a number immediately followed by ms (milliseconds), s (seconds), m (minutes), or h (hours). For example, " +
-    '"30s" for 30 seconds.',
+  'must be a number with the unit ms, s, m or h, such as "30s"',
 );
 
 export function defineTimeSleep(clock: Clock) {
@@ -47,7 +46,7 @@ export function defineTimeSleep(clock: Clock) {
       if (parts.length !== 2 || (create === "" && destroy === ""))
         return error(
           "Unexpected Format of ID",
-          `Unexpected format of ID (${quoted(id)}), expected CREATEDURATION,DESTROYDURATION where at least one value is non-empty`,
+          `${quoted(id)} is not a valid import ID. Write CREATE,DESTROY with one or both durations, as in "30s,".`,
         );
       for (const text of parts) {
         const problem = text === "" ? undefined : parseDuration(text);
@@ -83,12 +82,12 @@ async function sleep(
       await wait(Math.min(left, 2 ** 31 - 1), undefined, { signal });
     return true;
   } catch {
-    error(summary, "Original Error: context canceled");
+    error(summary, "The wait was interrupted.");
     return false;
   }
 }
 
 /** The real provider speaks of `create_duration` in either case. */
 function cannotParse(problem: string): string {
-  return `The create_duration cannot be parsed\n\n+Original Error: ${problem}`;
+  return `The duration is invalid: ${problem}`;
 }

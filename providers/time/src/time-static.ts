@@ -33,10 +33,7 @@ export function defineTimeStatic(clock: Clock) {
     import({ id, error }) {
       const moment = parseRfc3339(id);
       if (typeof moment === "string")
-        return error(
-          "Import time static error",
-          `The id that was supplied could not be parsed as RFC3339.\n\n+Original Error: ${moment}`,
-        );
+        return error("Import time static error", `The import ID is not an RFC 3339 timestamp: ${moment}`);
       const notation = formatRfc3339(moment);
       return { triggers: {}, ...partsOf(moment), rfc3339: notation, id: notation };
     },

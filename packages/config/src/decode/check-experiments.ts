@@ -13,7 +13,7 @@ export function checkExperiments(body: Body, diags: DiagnosticSink): void {
       severity: "error",
       summary: "Module uses experimental features",
       detail:
-        "Experimental features are intended only for gathering early feedback on new language designs, and so are available only in alpha releases of Terraform.",
+        'landform has no language experiments. Remove the "experiments" argument and the features that depend on it.',
       subject: attribute.nameRange,
     });
   }

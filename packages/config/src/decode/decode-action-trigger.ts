@@ -47,7 +47,7 @@ function decodeOnFailure(expression: Expression | undefined, diags: DiagnosticSi
   if (expression === undefined) return "halt";
   const keyword = keywordOf(expression);
   if (keyword === "halt" || keyword === "taint" || keyword === "continue") return keyword;
-  const detail = 'The "on_failure" argument requires one of the following keywords: halt, taint or continue.';
+  const detail = "Set on_failure to halt, taint or continue, without quotes.";
   diags.add({ severity: "error", summary: 'Invalid "on_failure" keyword', detail, subject: expression.range });
   return "halt";
 }
@@ -67,7 +67,7 @@ function decodeEvents(
     const keyword = keywordOf(element) ?? "";
     const event = supported.find((known) => known === keyword);
     if (event === undefined) {
-      const detail = `The "event" argument supports the following values: ${supported.join(", ")}.`;
+      const detail = `This is not an event that can trigger an action. Use one of: ${supported.join(", ")}.`;
       const note = isDestroyEvent(keyword) && {
         note: featureNote("destroyTriggers", "this event", dialect),
       };
@@ -79,7 +79,7 @@ function decodeEvents(
         subject: element.range,
       });
     } else if (events.includes(event)) {
-      const detail = "The event is already defined in this action_trigger block.";
+      const detail = `${event} is listed twice. Remove one.`;
       diags.add({ severity: "error", summary: `Duplicate "${event}" event`, detail, subject: element.range });
     } else events.push(event);
   }
@@ -119,7 +119,7 @@ function decodeTriggeredAction(
     diags.add({
       severity: "error",
       summary: "Invalid action expression",
-      detail: "Multiple action references in actions expression.",
+      detail: "This element refers to several actions. List each on its own.",
       subject: range,
     });
   }
@@ -128,10 +128,10 @@ function decodeTriggeredAction(
 
 function checkSubject({ kind }: Referenceable, range: SourceRange, diags: DiagnosticSink): void {
   if (kind === "resource" || kind === "resourceInstance") {
-    const detail = "action_triggers.actions must only refer to actions in the current module.";
+    const detail = "This refers to a resource. List actions here, as action.TYPE.NAME.";
     diags.add({ severity: "error", summary: "Invalid action argument inside action_triggers", detail, subject: range });
   } else if (kind === "moduleCall" || kind === "moduleCallInstance" || kind === "moduleCallOutput") {
-    const detail = "Actions can only be referenced in the module they are declared in.";
+    const detail = "A trigger cannot run an action of another module. Declare the action in this module.";
     diags.add({
       severity: "error",
       summary: "Invalid reference to action outside this module",
@@ -145,7 +145,7 @@ function noneSpecified(noun: "action" | "event", range: SourceRange): Diagnostic
   return {
     severity: "error",
     summary: `No ${noun}s specified`,
-    detail: `At least one ${noun} must be specified for an action_trigger.`,
+    detail: `This action_trigger block would do nothing. Add an ${noun} to its "${noun}s" list.`,
     subject: range,
   };
 }

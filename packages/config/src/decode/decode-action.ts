@@ -13,7 +13,7 @@ const schema: BodySchema = {
 
 const duplicateConfig = {
   summary: "Duplicate config block",
-  detail: () => 'An action must contain only one nested "config" block.',
+  detail: () => "This block has a config block already. Merge the two.",
 };
 
 /** Decode an `action` block. Its `config` block is left for the provider's schema. */
@@ -28,7 +28,7 @@ export function decodeAction(block: Block, context: DecodeContext, diags: Diagno
     diags.add({
       severity: "error",
       summary: 'Invalid combination of "count" and "for_each"',
-      detail: 'The "count" and "for_each" meta-arguments are mutually-exclusive, only one should be used.',
+      detail: "Keep either count or for_each, and remove the other.",
       subject: forEach.nameRange,
     });
   }

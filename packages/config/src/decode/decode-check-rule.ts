@@ -40,7 +40,7 @@ export function decodeRuleParts(
     diags.add({
       severity: "error",
       summary: `Can't override ${kind} blocks`,
-      detail: `Override files cannot override "${kind}" blocks.`,
+      detail: `A ${kind} block cannot be overridden. Edit the original block.`,
       subject: block.headerRange,
     });
     return {};
@@ -53,7 +53,7 @@ export function decodeRuleParts(
       severity: "error",
       summary: `Invalid ${kind} expression`,
       detail:
-        "The condition expression must refer to at least one object from elsewhere in the configuration, or else its result would not be checking anything.",
+        "This condition refers to nothing, so its result never changes. Refer to the value that you want to check.",
       subject: condition.range,
     });
   }
@@ -82,7 +82,7 @@ export function checkNoSelfReference(rule: CheckRule, resource: Resource, diags:
     diags.add({
       severity: "error",
       summary: `Invalid reference in ${rule.kind}`,
-      detail: `Configuration for ${formatResource(resource)} may not refer to itself.`,
+      detail: `${formatResource(resource)} refers to itself here. To check its own attributes, use "self" in a postcondition.`,
       subject: expression.range,
     });
   }

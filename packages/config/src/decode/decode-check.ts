@@ -26,7 +26,7 @@ const checkSchema: BodySchema = {
 /** Decode a `check` block; `undefined` in an override file. */
 export function decodeCheck(block: Block, context: DecodeContext, diags: DiagnosticSink): CheckBlock | undefined {
   if (context.isOverride) {
-    const detail = "Override files cannot override check blocks.";
+    const detail = "A check cannot be overridden. Edit the original block.";
     diags.add({ severity: "error", summary: "Can't override check blocks", detail, subject: block.headerRange });
     return undefined;
   }
@@ -42,12 +42,12 @@ export function decodeCheck(block: Block, context: DecodeContext, diags: Diagnos
     } else if (dataResource === undefined) {
       dataResource = decodeSoundData(nested, name, context, diags);
     } else {
-      const detail = `This check block already has a data resource defined at ${formatRange(dataResource.range)}.`;
+      const detail = `A check has room for one data block, and this one's is at ${formatRange(dataResource.range)}. Move the other out of the check.`;
       diags.add({ severity: "error", summary: "Multiple data resource blocks", detail, subject: nested.headerRange });
     }
   }
   if (asserts.length === 0) {
-    const detail = "Check blocks must have at least one assert block.";
+    const detail = "This check tests nothing. Add an assert block with a condition and an error_message.";
     diags.add({ severity: "error", summary: "Zero assert blocks", detail, subject: block.headerRange });
   }
   return { name, asserts, range: block.headerRange, ...(dataResource && { dataResource }) };

@@ -13,11 +13,10 @@ export function decodeDependsOn(
   if (attribute === undefined) return [];
   const references: Reference[] = [];
   for (const element of asStaticList(attribute.expression, diags) ?? []) {
-    const traversal = asTraversal(unquoteReference(element, "reference", context, diags), diags);
+    const traversal = asTraversal(unquoteReference(element, "reference", diags), diags);
     const reference = traversal && parseReference(traversal, context.deferred, { dialect: context.dialect });
     if (reference?.subject.kind === "action") {
-      const detail =
-        "The depends_on attribute cannot reference action blocks directly. You must reference a resource or data source instead.";
+      const detail = "Nothing can depend on an action. Depend on the resource that triggers it.";
       diags.add({ severity: "error", summary: "Invalid depends_on Action Reference", detail, subject: element.range });
     } else if (reference !== undefined) references.push(reference);
   }

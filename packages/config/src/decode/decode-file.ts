@@ -128,7 +128,7 @@ function decodeBlock(block: Block, file: FileDraft, context: DecodeContext, diag
       diags.add({
         severity: "error",
         summary: "Invalid required_providers block",
-        detail: 'A "required_providers" block must be nested inside a "terraform" block.',
+        detail: "required_providers is not a top-level block. Move it into a terraform { ... } block.",
         subject: block.typeRange,
       });
       return;

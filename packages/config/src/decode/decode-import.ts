@@ -85,7 +85,7 @@ export function decodeImport(block: Block, context: DecodeContext, diags: Diagno
       severity: "error",
       summary: "Invalid import provider argument",
       detail:
-        "The provider argument can only be specified in import blocks that will generate configuration.\n\nUse the providers argument within the module block to configure providers for all resources within a module, including imported resources.",
+        'The target is in a child module, which decides its provider. Remove this argument, and pass the provider in the module block\'s "providers".',
       subject: provider.range,
     });
   }
@@ -96,8 +96,8 @@ export function decodeImport(block: Block, context: DecodeContext, diags: Diagno
   else if (hasIdentities && (id === undefined) === (identity === undefined)) {
     const detail =
       id === undefined
-        ? "At least one of 'id' or 'identity' must be specified."
-        : "Only one of 'id' or 'identity' can be specified.";
+        ? 'The import block does not say which object to import. Set "id" or "identity".'
+        : '"id" and "identity" both select the object to import. Remove one of them.';
     diags.add({ severity: "error", summary: "Invalid import block", detail, subject: block.headerRange });
   }
   if (target === undefined) return undefined;
@@ -129,7 +129,7 @@ function decodeTo(attribute: Attribute, context: DecodeContext, diags: Diagnosti
   const target = isReserved ? undefined : targetOf(to, new DiagnosticList());
   if (target === undefined && !isReserved) reportNoAddress(to, diags);
   if (target?.target.resource.mode === "managed") return target;
-  const detail = "Only managed resources can be imported.";
+  const detail = 'Import fills the state of a "resource" block. Set "to" to the address of one.';
   diags.add({ severity: "error", summary: "Invalid import address", detail, subject: attribute.range });
   return undefined;
 }
@@ -164,7 +164,7 @@ function addressOf(expression: Expression, diags: DiagnosticSink): Traversal | u
         severity: "error",
         summary: "Invalid import address expression",
         detail:
-          "Import address must be a reference to a resource's address, and only allows for indexing with dynamic keys. For example: module.my_module[expression1].aws_s3_bucket.my_buckets[expression2] for resources inside of modules, or simply aws_s3_bucket.my_bucket for a resource in the root module",
+          '"to" takes a resource address, such as aws_instance.web or module.app[each.key].aws_instance.web. Only the keys in brackets can be expressions.',
         subject: expression.range,
       });
       return undefined;
@@ -178,8 +178,7 @@ function checkIdentification(content: BodyContent, block: Block, diags: Diagnost
     diags.add({
       severity: "error",
       summary: "Missing required import argument",
-      detail:
-        "One of 'id' or 'identity' must be specified in an import block to identify the resource instance to import.",
+      detail: 'The import block does not say which object to import. Set "id" or "identity".',
       subject: block.headerRange,
     });
   }
@@ -187,8 +186,7 @@ function checkIdentification(content: BodyContent, block: Block, diags: Diagnost
   diags.add({
     severity: "error",
     summary: "Conflicting import arguments",
-    detail:
-      "Only one of 'id' or 'identity' can be specified in an import block. 'id' identifies the resource instance by its ID, while 'identity' identifies the resource instance by its Resource Identity. Choose one method to identify the resource instance to import.",
+    detail: '"id" and "identity" both select the object to import. Remove one of them.',
     subject: rangeBetween(id.range, identity.range),
   });
 }

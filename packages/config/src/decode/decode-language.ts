@@ -26,14 +26,13 @@ export function checkLanguageBlock(block: Block, context: DecodeContext, diags: 
     diags.add({
       severity: "error",
       summary: "Language selections in override file",
-      detail:
-        'Language-related settings in "language" blocks are not allowed in override files. Place these settings in a normal configuration file.',
+      detail: "A language block cannot be overridden. Move it out of the override file.",
       subject: block.headerRange,
     });
     return;
   }
   const content = contentOf(block.body, languageSchema, diags);
-  checkEdition(content.attributes.get("edition"), context, diags);
+  checkEdition(content.attributes.get("edition"), diags);
   checkExperiments(content.attributes.get("experiments"), diags);
   let first: VersionRequirement | undefined;
   for (const nested of content.blocks) {
@@ -41,7 +40,7 @@ export function checkLanguageBlock(block: Block, context: DecodeContext, diags: 
       diags.add({
         severity: "error",
         summary: "Duplicate compatible_with block",
-        detail: `Each language block may have at most one compatible_with block referring to OpenTofu. The OpenTofu version constraint was already declared at ${formatRange(first.range)}.`,
+        detail: `The compatible OpenTofu versions are already set at ${formatRange(first.range)}. Merge the two blocks.`,
         subject: block.headerRange,
       });
       continue;
@@ -58,20 +57,17 @@ export function decodeCompatibleWith(block: Block, diags: DiagnosticSink): Versi
   return attribute && decodeVersionRequirement(attribute, diags);
 }
 
-function checkEdition(attribute: Attribute | undefined, context: DecodeContext, diags: DiagnosticSink): void {
+function checkEdition(attribute: Attribute | undefined, diags: DiagnosticSink): void {
   if (attribute === undefined) return;
-  const { version } = context.dialect;
   const keyword = keywordOf(attribute.expression);
   const subject = attribute.expression.range;
   if (keyword === onlyEdition) return;
   if (keyword === undefined) {
-    const detail = `The "edition" argument expects a bare language edition keyword. OpenTofu ${version} supports only language edition ${onlyEdition}, which is the default.`;
+    const detail = `The edition is a keyword without quotes. Write edition = ${onlyEdition}, or remove the argument.`;
     diags.add({ severity: "error", summary: "Invalid language edition", detail, subject });
     return;
   }
-  const detail = keyword.startsWith("TF")
-    ? `OpenTofu v${version} does not support language edition "${onlyEdition}". This module may be intended for use with other software.`
-    : `OpenTofu v${version} only supports language edition ${onlyEdition}. This module requires a ${keyword > onlyEdition ? "newer" : "different"} version of OpenTofu CLI.`;
+  const detail = `The module asks for edition ${keyword}, but this dialect has only ${onlyEdition}. Use a version of the module that is written for it.`;
   diags.add({ severity: "error", summary: "Unsupported language edition", detail, subject });
 }
 
@@ -81,8 +77,8 @@ function checkExperiments(attribute: Attribute | undefined, diags: DiagnosticSin
     const summary = keyword === undefined ? "Invalid experiment keyword" : "Unknown experiment keyword";
     const detail =
       keyword === undefined
-        ? 'Elements of "experiments" must all be keywords representing active experiments.'
-        : `There is no current experiment with the keyword "${keyword}".`;
+        ? "An experiment is named by a keyword without quotes. landform has none, so remove this element."
+        : `landform has no experiment "${keyword}". Remove it from the list.`;
     diags.add({ severity: "error", summary, detail, subject: element.range });
   }
 }
@@ -96,7 +92,7 @@ function warnIfIneffective(requirement: VersionRequirement, diags: DiagnosticSin
     severity: "warning",
     summary: "Ineffective version constraint",
     detail:
-      'The compatible_with block was added in OpenTofu v1.12.0, so any constraint specified this way should exclude earlier versions of OpenTofu, such as by including ">= 0.12.0".\n\nIf your module must be compatible with earlier versions of OpenTofu, use the required_version argument in a "terraform" block in a file named with the .tofu suffix, which is an older way to specify OpenTofu version constraints.',
+      'OpenTofu before 1.12 cannot read compatible_with, yet this constraint allows such versions. Add ">= 1.12.0" to it, or use required_version in a .tofu file.',
     subject: requirement.range,
   });
 }

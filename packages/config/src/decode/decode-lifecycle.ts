@@ -72,7 +72,7 @@ export function reportNestedLifecycle(content: BodyContent, diags: DiagnosticSin
       severity: "error",
       summary: "Invalid lifecycle block",
       detail:
-        'Nested data blocks do not support "lifecycle" blocks as the lifecycle is managed by the containing block.',
+        "A data block inside a check cannot have a lifecycle block. Put its conditions into the check's assert blocks.",
       subject: block.headerRange,
     });
   }
@@ -87,7 +87,7 @@ function managedArguments(content: BodyContent, context: DecodeContext, diags: D
   const prevent = hasFeature(context.dialect, "preventDestroyExpressions")
     ? preventDestroy?.expression
     : decodeBool(preventDestroy, context, diags);
-  const ignored = ignoreChanges && decodeIgnoreChanges(ignoreChanges, context, diags);
+  const ignored = ignoreChanges && decodeIgnoreChanges(ignoreChanges, diags);
   return {
     ...(createBeforeDestroy !== undefined && { createBeforeDestroy }),
     ...(prevent !== undefined && { preventDestroy: prevent }),
@@ -123,7 +123,7 @@ function actionTriggers(
   const blocks = content.blocks.filter(({ type }) => type === "action_trigger");
   if (blocks.length === 0) return {};
   if (mode === "managed") return { actionTriggers: blocks.map((block) => decodeActionTrigger(block, context, diags)) };
-  const detail = `The lifecycle nested block "action_trigger" is defined only for managed resources ("resource" blocks), and is not valid for ${mode} resources.`;
+  const detail = `Only a "resource" block can trigger actions. Remove action_trigger from this ${mode} block.`;
   for (const { headerRange } of blocks)
     diags.add({
       severity: "error",
@@ -147,7 +147,7 @@ function reportManagedArguments(
       diags.add({
         severity: "error",
         summary: "Invalid lifecycle configuration for ephemeral resource",
-        detail: `The lifecycle argument "${attribute.name}" cannot be used in ephemeral resources. This is meant to be used strictly in "resource" blocks.`,
+        detail: `${attribute.name} applies only to objects that a "resource" block manages. Remove it.`,
         subject: block.headerRange,
       });
       continue;
@@ -156,7 +156,7 @@ function reportManagedArguments(
     diags.add({
       severity: "error",
       summary: `Invalid ${noun} resource lifecycle argument`,
-      detail: `The lifecycle argument "${attribute.name}" is defined only for managed resources ("resource" blocks), and is not valid for ${noun} resources.`,
+      detail: `${attribute.name} applies only to objects that a "resource" block manages. Remove it.`,
       subject: attribute.nameRange,
     });
   }

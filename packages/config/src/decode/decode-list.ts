@@ -17,7 +17,7 @@ export function decodeList(block: Block, context: DecodeContext, diags: Diagnost
   const content = contentOf(block.body, listSchema, diags);
   const provider = content.attributes.get("provider");
   if (provider === undefined) {
-    const detail = "You must specify a provider attribute when defining a list block.";
+    const detail = "A list block does not infer its provider. Add one, as in provider = aws.";
     diags.add({ severity: "error", summary: 'Missing "provider" attribute', detail, subject: block.headerRange });
   }
   const providerRef = provider && decodeProviderRef(provider.expression, "provider", context, diags);
@@ -45,7 +45,7 @@ export function decodeList(block: Block, context: DecodeContext, diags: Diagnost
 
 const duplicateConfig = {
   summary: "Duplicate config block",
-  detail: () => 'A list block must contain only one nested "config" block.',
+  detail: () => "This block has a config block already. Merge the two.",
 };
 
 function decodeRepetition(
@@ -58,7 +58,7 @@ function decodeRepetition(
     diags.add({
       severity: "error",
       summary: 'Invalid combination of "count" and "for_each"',
-      detail: 'The "count" and "for_each" meta-arguments are mutually-exclusive.',
+      detail: "Keep either count or for_each, and remove the other.",
       subject: forEach.nameRange,
     });
   }
@@ -73,7 +73,7 @@ export function checkListNames(lists: readonly ResourceBlock[], diags: Diagnosti
     const first = seen.get(name);
     seen.set(name, first ?? range);
     if (first === undefined) continue;
-    const detail = `This query file already has a list block named ${name} defined at ${formatRange(first)}.`;
+    const detail = `The name ${name} is taken by the list block at ${formatRange(first)}. Rename one of them.`;
     diags.add({ severity: "error", summary: 'Duplicate "list" block names', detail, subject: range });
   }
 }

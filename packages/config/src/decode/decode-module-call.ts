@@ -54,20 +54,14 @@ export function decodeModuleCall(block: Block, context: DecodeContext, diags: Di
   const ignoreNestedDeprecations = decodeBool(content.attributes.get("ignore_nested_deprecations"), context, diags);
   const hasLifecycle = hasFeature(context.dialect, "enabledArgument");
   const enabled = hasLifecycle ? decodeEnabled(content.blocks, diags) : undefined;
-  checkRepetition({ count, forEach, enabled }, "module instances", context, diags);
+  checkRepetition({ count, forEach, enabled }, context, diags);
   const reserved = hasLifecycle ? ["locals", "provider"] : ["lifecycle", "locals", "provider"];
-  reportReservedBlocks(
-    content.blocks,
-    reserved,
-    "module",
-    context.dialect.productName,
-    withFeatureNotes("module", context, diags),
-  );
+  reportReservedBlocks(content.blocks, reserved, "module", withFeatureNotes("module", context, diags));
   const passed = providers && decodePassedProviders(providers, context, diags);
   return {
     name,
     range: block.headerRange,
-    body: withEscapeBlock(remain, content.blocks, "module input variables", "module", diags),
+    body: withEscapeBlock(remain, content.blocks, "module", diags),
     ...(source && { source, hasOwnVersion: version !== undefined }),
     ...(version && { version }),
     ...(ignoreNestedDeprecations !== undefined && { ignoreNestedDeprecations }),
@@ -84,7 +78,7 @@ const lifecycleSchema = { attributes: [{ name: "enabled" }], blocks: [] };
 function decodeEnabled(blocks: readonly Block[], diags: DiagnosticSink): Attribute | undefined {
   const message = {
     summary: "Duplicate lifecycle block",
-    detail: (first: string) => `This resource already has a lifecycle block at ${first}.`,
+    detail: (first: string) => `There is another lifecycle block at ${first}. Merge the two.`,
   };
   const block = singleBlock(blocks, "lifecycle", message, diags);
   return block && contentOf(block.body, lifecycleSchema, diags).attributes.get("enabled");
@@ -110,7 +104,7 @@ export function decodePassedProviders(
     diags.add({
       severity: "error",
       summary: "Duplicate provider address",
-      detail: `A provider configuration was already passed to ${name} at ${formatRange(previous.range)}. Each child provider configuration can be assigned only once.`,
+      detail: `${name} is assigned twice, first at ${formatRange(previous.range)}. Remove one of the entries.`,
       subject: value.range,
     });
   }

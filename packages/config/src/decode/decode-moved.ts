@@ -29,7 +29,8 @@ export function decodeMoved(block: Block, context: DecodeContext, diags: Diagnos
     problems.add({
       severity: "error",
       summary: 'Invalid "moved" addresses',
-      detail: 'The "from" and "to" addresses must either both refer to resources or both refer to modules.',
+      detail:
+        'A resource cannot move to a module, nor a module to a resource. Give "from" and "to" addresses of the same kind.',
       subject: block.headerRange,
     });
   }
@@ -67,7 +68,7 @@ function notMovable(argument: "from" | "to", block: Block) {
   return {
     severity: "error",
     summary: 'Invalid "moved" address',
-    detail: `The resource referenced by the "${argument}" attribute is not allowed to be moved.`,
+    detail: `"${argument}" names a kind of resource that is not kept between runs, so there is nothing to move. Remove this block.`,
     subject: block.headerRange,
   } as const;
 }

@@ -93,7 +93,7 @@ function decodePreconditions(found: readonly Block[], context: DecodeContext, di
     diags.add({
       severity: "error",
       summary: "Postconditions are not allowed",
-      detail: "Output values can only have preconditions, not postconditions.",
+      detail: "An output is checked before it is evaluated. Change this block to a precondition.",
       subject: block.typeRange,
     });
   }
@@ -111,8 +111,7 @@ function decodeDeprecated(
   diags.add({
     severity: "error",
     summary: "Invalid `deprecated` attribute",
-    detail:
-      'The "deprecated" argument must not be empty, and should provide instructions on how to migrate away from usage of this deprecated output value.',
+    detail: 'The message is empty. Say what to use in place of this output, or remove "deprecated".',
     ...(attribute && { subject: attribute.expression.range }),
   });
   return undefined;

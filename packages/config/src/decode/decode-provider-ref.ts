@@ -3,7 +3,7 @@ import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { type Expression, type Traversal, traversalOf } from "@landform/hcl";
 import type { ProviderRef } from "../module.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { expressionInJson, quotedText, unquoteReference } from "./quoted-reference.js";
 
 const summary = "Invalid provider configuration reference";
@@ -25,11 +25,11 @@ export function decodeProviderRef(
     expression.kind === "index" && hasFeature(context.dialect, "providerInstanceKeys")
       ? expression.collection
       : expression;
-  const unquoted = unquoteReference(named, "reference", context, diags);
+  const unquoted = unquoteReference(named, "reference", diags);
   const traversal = traversalOf(unquoted);
   const longest = hasFeature(context.dialect, "providerInstanceKeys") && computedKey === undefined ? 2 : 1;
   if (traversal === undefined || traversal.steps.length > longest) {
-    diags.add(notAReference(unquoted, argument, context));
+    diags.add(notAReference(unquoted, argument));
     return undefined;
   }
   if (!checkLocalName(traversal.root, traversal.rootRange, diags)) return undefined;
@@ -47,7 +47,7 @@ function readSteps(
   const noKey = keyStep?.kind === "index" || keyStep === undefined ? undefined : keyStep;
   const wrong = misplaced ?? noKey;
   if (wrong !== undefined) {
-    const detail = "Provider name must either stand alone or be followed by a period and then a configuration alias.";
+    const detail = "Write NAME or NAME.ALIAS, as in aws.west.";
     diags.add({ severity: "error", summary, detail, subject: wrong.range });
     return undefined;
   }
@@ -56,8 +56,7 @@ function readSteps(
     keyStep?.kind === "index" ? { kind: "literal", value: keyStep.key, range: traversal.range } : undefined;
   const key = computedKey ?? literalKey;
   if (alias === undefined && key !== undefined) {
-    const detail =
-      "Provider assignment requires an alias when specifying an instance key, in the form of provider.name[instance_key]";
+    const detail = "Only a provider configuration with an alias has instances. Write NAME.ALIAS[KEY].";
     diags.add({ severity: "error", summary, detail, subject: traversal.range });
     return undefined;
   }
@@ -76,17 +75,16 @@ export function checkLocalName(name: string, subject: SourceRange, diags: Diagno
   if (normalised === name) return true;
   const detail =
     typeof normalised === "string"
-      ? `Provider names must be normalized. Replace "${name}" with "${normalised}" to fix this error.`
-      : `${name} is an invalid provider local name: ${normalised.message}`;
+      ? `Write "${name}" as "${normalised}": a provider's local name is in lowercase, normalized Unicode.`
+      : `"${name}" cannot name a provider: ${normalised.message}.`;
   diags.add({ severity: "error", summary: "Invalid provider local name", detail, subject });
   return false;
 }
 
-function notAReference(expression: Expression, argument: string, context: DecodeContext) {
-  const withKey = isTofu(context) ? " and optional instance key" : "";
+function notAReference(expression: Expression, argument: string) {
   const detail =
     quotedText(expression) === undefined
-      ? `The ${argument} argument requires a provider type name, optionally followed by a period and then a configuration alias${withKey}.`
-      : "A provider configuration reference must not be given in quotes.";
+      ? `"${argument}" takes a provider configuration, written NAME or NAME.ALIAS, as in aws.west.`
+      : "This is a reference, not a string. Remove the quotes.";
   return { severity: "error", summary, detail, subject: expression.range } as const;
 }

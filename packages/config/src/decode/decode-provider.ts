@@ -43,11 +43,10 @@ export function decodeProvider(block: Block, context: DecodeContext, diags: Diag
   const name = block.labels[0] ?? "";
   if (!checkLocalName(name, block.headerRange, diags)) return undefined;
   const { attributes, blocks } = content;
-  const product = context.dialect.productName;
   const aliasAttribute = attributes.get("alias");
   const alias = decodeString(aliasAttribute, context, diags);
   if (aliasAttribute !== undefined && !isValidIdentifier(alias ?? "")) {
-    const detail = `An alias must be a valid name. ${badNameDetail}`;
+    const detail = `The alias is not a valid name. ${badNameDetail}`;
     diags.add({ severity: "error", summary: "Invalid provider configuration alias", detail });
   }
   const version = attributes.get("version");
@@ -55,14 +54,14 @@ export function decodeProvider(block: Block, context: DecodeContext, diags: Diag
     diags.add({
       severity: "warning",
       summary: "Version constraints inside provider configuration blocks are deprecated",
-      detail: `${product} 0.13 and earlier allowed provider version constraints inside the provider configuration block, but that is now deprecated and will be removed in a future version of ${product}. To silence this warning, move the provider version constraint into the required_providers block.`,
+      detail: 'Move "version" to this provider\'s entry in the required_providers block.',
       subject: version.expression.range,
     });
   }
   const versionConstraint = version && providerRequirement(decodeVersionRequirement(version, diags), diags);
   const forEach = hasFeature(context.dialect, "providerForEach") ? attributes.get("for_each")?.expression : undefined;
   if (forEach !== undefined && alias === undefined) {
-    const detail = "The for_each argument is allowed only for provider configurations with an alias.";
+    const detail = 'A default provider configuration has exactly one instance. Add an "alias", or remove for_each.';
     diags.add({ severity: "error", summary: 'Alias required when using "for_each"', detail, subject: forEach.range });
   }
   const reserved = hasFeature(context.dialect, "providerForEach")
@@ -74,15 +73,15 @@ export function decodeProvider(block: Block, context: DecodeContext, diags: Diag
     refused.add({
       severity: "error",
       summary: "Reserved argument name in provider block",
-      detail: `The provider argument name "${attribute.name}" is reserved for use by ${product} in a future version.`,
+      detail: `"${attribute.name}" is reserved in provider blocks. Remove it, or put it in a _ { ... } block if it is the provider's own argument.`,
       subject: attribute.nameRange,
       extra: { kind: "unexpectedName", name: attribute.name },
     });
   }
-  reportReservedBlocks(blocks, ["lifecycle", "locals"], "provider", product, diags);
+  reportReservedBlocks(blocks, ["lifecycle", "locals"], "provider", diags);
   return {
     name,
-    body: withEscapeBlock(remain, blocks, "provider-specific", "provider", diags),
+    body: withEscapeBlock(remain, blocks, "provider", diags),
     range: block.headerRange,
     nameRange: block.labelRanges[0] ?? block.typeRange,
     ...(alias !== undefined && { alias }),

@@ -12,7 +12,7 @@ import {
   traversalsIn,
 } from "@landform/hcl";
 import type { ProvisionerConfig } from "../module.js";
-import { type DecodeContext, isTofu } from "./decode-context.js";
+import type { DecodeContext } from "./decode-context.js";
 import { unquoteReference } from "./quoted-reference.js";
 import { reportReservedBlocks, singleBlock, withEscapeBlock } from "./special-blocks.js";
 
@@ -38,35 +38,26 @@ export function decodeProvisioner(
     diags.add({
       severity: "error",
       summary: `The "${type}" provisioner has been removed`,
-      detail: isTofu(context)
-        ? `The "${type}" provisioner is deprecated and has been removed from OpenTofu.`
-        : `The "${type}" provisioner was deprecated in Terraform 0.13.4 has been removed from Terraform. Visit https://learn.hashicorp.com/collections/terraform/provision for alternatives to using provisioners that are a better fit for the Terraform workflow.`,
+      detail: `There is no "${type}" provisioner any more. Run the tool with remote-exec or local-exec, or from the machine's startup script.`,
       subject: block.labelRanges[0] ?? block.typeRange,
     });
     return undefined;
   }
-  const when = decodeWhen(content.attributes.get("when"), context, diags);
+  const when = decodeWhen(content.attributes.get("when"), diags);
   if (when === "destroy") checkDestroyReferences(remain, context, diags);
-  const onFailure = decodeOnFailure(content.attributes.get("on_failure"), context, diags);
+  const onFailure = decodeOnFailure(content.attributes.get("on_failure"), diags);
   const message = {
     summary: "Duplicate connection block",
-    detail: (first: string) => `This provisioner already has a connection block at ${first}.`,
+    detail: (first: string) => `There is another connection block at ${first}. Merge the two.`,
   };
   const connection = singleBlock(content.blocks, "connection", message, diags);
   if (connection !== undefined && when === "destroy") checkDestroyReferences(connection.body, context, diags);
-  reportReservedBlocks(content.blocks, ["lifecycle"], "provisioner", context.dialect.productName, diags);
+  reportReservedBlocks(content.blocks, ["lifecycle"], "provisioner", diags);
   return {
     type,
     when,
     onFailure,
-    // Terraform has a spelling mistake here, which others search for.
-    body: withEscapeBlock(
-      remain,
-      content.blocks,
-      isTofu(context) ? "provisioner-type-specific" : "provisioner-typpe-specific",
-      "provisioner",
-      diags,
-    ),
+    body: withEscapeBlock(remain, content.blocks, "provisioner", diags),
     ...(connection && { connection }),
     range: block.headerRange,
   };
@@ -77,21 +68,21 @@ export function checkConnectionReferences(connection: Block, context: DecodeCont
   checkDestroyReferences(connection.body, context, diags);
 }
 
-function decodeWhen(attribute: Attribute | undefined, context: DecodeContext, diags: DiagnosticSink) {
+function decodeWhen(attribute: Attribute | undefined, diags: DiagnosticSink) {
   if (attribute === undefined) return "create";
-  const expression = unquoteReference(attribute.expression, "keyword", context, diags);
+  const expression = unquoteReference(attribute.expression, "keyword", diags);
   const keyword = keywordOf(expression);
   if (keyword === "create" || keyword === "destroy") return keyword;
-  const detail = 'The "when" argument requires one of the following keywords: create or destroy.';
+  const detail = 'Set "when" to create or destroy, without quotes.';
   diags.add({ severity: "error", summary: 'Invalid "when" keyword', detail, subject: expression.range });
   return "create";
 }
 
-function decodeOnFailure(attribute: Attribute | undefined, context: DecodeContext, diags: DiagnosticSink) {
+function decodeOnFailure(attribute: Attribute | undefined, diags: DiagnosticSink) {
   if (attribute === undefined) return "fail";
-  const keyword = keywordOf(unquoteReference(attribute.expression, "keyword", context, diags));
+  const keyword = keywordOf(unquoteReference(attribute.expression, "keyword", diags));
   if (keyword === "continue" || keyword === "fail") return keyword;
-  const detail = 'The "on_failure" argument requires one of the following keywords: continue or fail.';
+  const detail = "Set on_failure to continue or fail, without quotes.";
   const subject = attribute.expression.range;
   diags.add({ severity: "error", summary: 'Invalid "on_failure" keyword', detail, subject });
   return "fail";
@@ -105,7 +96,7 @@ function checkDestroyReferences(body: Body, context: DecodeContext, diags: Diagn
         severity: "error",
         summary: "Invalid reference from destroy provisioner",
         detail:
-          "Destroy-time provisioners and their connection configurations may only reference attributes of the related resource, via 'self', 'count.index', or 'each.key'.\n\nReferences to other resources during the destroy phase can cause dependency cycles and interact poorly with create_before_destroy.",
+          "Other objects may be gone when a destroy provisioner runs, so it can use only self, count.index and each.key. Store the value in an attribute of this resource, and read it through self.",
         subject: attribute.expression.range,
       });
     }

@@ -57,7 +57,7 @@ export function decodeRemoved(block: Block, context: DecodeContext, diags: Diagn
 function decodeDestroy(blocks: readonly Block[], context: DecodeContext, diags: DiagnosticSink): boolean | undefined {
   const message = {
     summary: "Duplicate lifecycle block",
-    detail: (first: string) => `The removed block already has a lifecycle block at ${first}.`,
+    detail: (first: string) => `There is another lifecycle block at ${first}. Merge the two.`,
   };
   const lifecycles = hasFeature(context.dialect, "removedConnections")
     ? blocks.filter((block) => block.type === "lifecycle")
@@ -78,14 +78,15 @@ function decodeConnection(
 ): Block | undefined {
   const message = {
     summary: "Duplicate connection block",
-    detail: (first: string) => `This "removed" block already has a connection block at ${first}.`,
+    detail: (first: string) => `There is another connection block at ${first}. Merge the two.`,
   };
   const connection = singleBlock(blocks, "connection", message, diags);
   if (connection === undefined || mayBeProvisioned(from, context)) return connection;
   diags.add({
     severity: "error",
     summary: "Invalid connection block",
-    detail: "Provisioner connection configuration is valid only when a removed block targets a managed resource.",
+    detail:
+      "This removed block does not name a managed resource, so there is nothing to connect to. Remove the connection block.",
     subject: connection.headerRange,
   });
   return undefined;
@@ -115,21 +116,20 @@ function checkProvisioner(
 ): boolean {
   const isWrongTarget = !mayBeProvisioned(from, context);
   if (isWrongTarget && hasFeature(context.dialect, "removedProvisionerTargetErrors")) {
-    const detail = "Provisioners are valid only when a removed block targets a managed resource.";
+    const detail =
+      "Provisioners run for resources, but this removed block does not name one. Remove the provisioner, or write a removed block for each resource.";
     diags.add({ severity: "error", summary: "Invalid provisioner block", detail, subject: block.headerRange });
     return false;
   }
   if (provisioner.when !== "destroy") {
     const summary = isTofu(context) ? 'Invalid "removed.provisioner" block' : "Invalid provisioner block";
-    const detail = isTofu(context)
-      ? '"removed" blocks can only contain destroy provisioners. "removed.provisioner.when = destroy" expected'
-      : 'Only destroy-time provisioners are valid in "removed" blocks. To declare a destroy-time provisioner, use:\n    when = destroy';
+    const detail = "A removed resource is never created, so this provisioner would not run. Add when = destroy.";
     diags.add({ severity: "error", summary, detail, subject: block.headerRange });
     return false;
   }
   if (!isWrongTarget) return from !== undefined;
   const detail =
-    '"removed" blocks containing "provisioner"s can only target resources. Found one block that is targeting a module';
+    "Provisioners run for resources, but this removed block does not name one. Remove the provisioner, or write a removed block for each resource.";
   diags.add({ severity: "error", summary: 'Invalid "removed" block', detail, subject: removed.headerRange });
   return false;
 }
@@ -146,7 +146,7 @@ function warnAboutDestroy(
       severity: "warning",
       summary: "Missing lifecycle from the removed block",
       detail:
-        "It is recommended for each 'removed' block configured to have also the 'lifecycle' block defined. By not specifying if the resource should be destroyed or not, could lead to unwanted behavior.",
+        "This block does not say whether the object is destroyed or only forgotten. Add lifecycle { destroy = true } or lifecycle { destroy = false }.",
       subject: block.headerRange,
     });
   } else if (!destroy && provisioners.length > 0) {
@@ -154,7 +154,7 @@ function warnAboutDestroy(
       severity: "warning",
       summary: "Removed block provisioners will not be executed",
       detail:
-        "The 'removed' block has marked the resource to be forgotten and not destroyed. Therefore, the provisioners configured for it will not be executed.",
+        "The object is only forgotten, so its destroy provisioners do not run. Set destroy = true in the lifecycle block, or remove them.",
       subject: block.headerRange,
     });
   }

@@ -42,18 +42,18 @@ function checkReferences(references: readonly Reference[], expression: Expressio
       if (subject.attribute === "key") continue;
       report(
         "Invalid each reference in replace_triggered_by expression",
-        "Only each.key may be used in replace_triggered_by.",
+        'Of "each", only each.key is available here. Use it to select an instance of a resource.',
       );
     } else if (subject.kind === "count") {
       if (subject.attribute === "index") continue;
       report(
         "Invalid count reference in replace_triggered_by expression",
-        "Only count.index may be used in replace_triggered_by.",
+        'Of "count", only count.index is available here. Use it to select an instance of a resource.',
       );
     } else {
       report(
         "Invalid reference in replace_triggered_by expression",
-        "Only resources, count.index, and each.key may be used in replace_triggered_by.",
+        "replace_triggered_by watches managed resources, indexed by count.index or each.key if needed. To watch another value, put it in the input of a terraform_data resource and list that.",
       );
     }
   }

@@ -65,7 +65,7 @@ function decodeEntry(
     diags.add({
       severity: "error",
       summary: "Invalid required_providers object",
-      detail: "required_providers entries must be strings or objects.",
+      detail: 'Write the entry as NAME = { source = "NAMESPACE/TYPE", version = "~> 1.0" }.',
       subject: expression.range,
     });
     return undefined;
@@ -112,7 +112,7 @@ function decodeObjectEntry(
         severity: "error",
         summary: "Invalid required_providers object",
         detail:
-          'required_providers objects can only contain "version", "source" and "configuration_aliases" attributes. To configure a provider, use a "provider" block.',
+          "An entry takes source, version and configuration_aliases. Settings such as a region go in a provider block.",
         subject: key.range,
       });
       break;
@@ -143,7 +143,7 @@ function keyName(key: Expression, diags: DiagnosticSink): string | undefined {
   diags.add({
     severity: "error",
     summary: "Invalid Attribute",
-    detail: "Invalid attribute value for provider requirement: a string is required.",
+    detail: "Write this as a literal string.",
     subject: key.range,
   });
   return undefined;
@@ -153,14 +153,19 @@ function decodeVersion(value: Expression, attribute: Attribute, diags: Diagnosti
   const summary = "Invalid version constraint";
   const text = constantString(value);
   if (text === undefined) {
-    diags.add({ severity: "error", summary, detail: "Version must be specified as a string.", subject: value.range });
+    diags.add({
+      severity: "error",
+      summary,
+      detail: 'Write the version as a literal string, such as "~> 1.2".',
+      subject: value.range,
+    });
     return undefined;
   }
   const constraints = parseConstraints(text);
   if (constraints !== undefined) {
     return providerRequirement({ constraint: text, constraints, range: attribute.range }, diags);
   }
-  const detail = "This string does not use correct version constraint syntax.";
+  const detail = 'This is not a version constraint. Write one such as "1.2.3", "~> 1.2" or ">= 1.2, < 2.0".';
   diags.add({ severity: "error", summary, detail, subject: value.range });
   return undefined;
 }
@@ -168,7 +173,7 @@ function decodeVersion(value: Expression, attribute: Attribute, diags: Diagnosti
 function decodeSource(value: Expression, context: DecodeContext, diags: DiagnosticSink) {
   const text = constantString(value);
   if (text === undefined) {
-    const detail = "Source must be specified as a string.";
+    const detail = 'Write the source as a literal string, such as "hashicorp/aws".';
     diags.add({ severity: "error", summary: "Invalid source", detail, subject: value.range });
     return undefined;
   }
@@ -186,13 +191,12 @@ function decodeAliases(value: Expression, localName: string, diags: DiagnosticSi
     if (traversal === undefined) continue;
     const [step] = traversal.steps;
     if (step !== undefined && step.kind !== "attribute") {
-      const detail =
-        "Configuration aliases can only contain references to local provider configuration names in the format of provider.alias";
+      const detail = `Write each element as ${localName}.ALIAS.`;
       diags.add({ severity: "error", summary, detail, subject: value.range });
       continue;
     }
     if (traversal.root !== localName) {
-      const detail = `Configuration aliases must be prefixed with the provider name. Expected "${localName}", but found "${traversal.root}".`;
+      const detail = `This entry declares aliases of "${localName}", not of "${traversal.root}". Write ${localName}.ALIAS.`;
       diags.add({ severity: "error", summary, detail, subject: value.range });
       continue;
     }

@@ -27,13 +27,12 @@ const readOnlySchema: BodySchema = { attributes: metaArguments, blocks: commonBl
 
 /** What messages call the parts of a block, by its mode. */
 const words = {
-  managed: { block: "resource", type: "resource type name", name: "resource name", instances: "resources" },
-  data: { block: "data", type: "data source name", name: "data resource name", instances: "data sources" },
+  managed: { block: "resource", type: "resource type name", name: "resource name" },
+  data: { block: "data", type: "data source name", name: "data resource name" },
   ephemeral: {
     block: "ephemeral",
     type: "ephemeral resource type name",
     name: "ephemeral resource name",
-    instances: "ephemeral resources",
   },
 } as const;
 
@@ -54,20 +53,19 @@ export function decodeResource(
   checkNames(block, address, context, diags);
   const count = content.attributes.get("count");
   const forEach = content.attributes.get("for_each");
-  const { instances } = words[mode];
   if (!hasFeature(context.dialect, "enabledCountsAsRepetition"))
-    checkRepetition({ count, forEach, enabled: undefined }, instances, context, diags);
+    checkRepetition({ count, forEach, enabled: undefined }, context, diags);
   const common = commonArguments(content, context, diags);
   const lifecycle = decodeLifecycleOf(content, address, context, diags);
   if (hasFeature(context.dialect, "enabledCountsAsRepetition")) {
-    checkRepetition({ count, forEach, enabled: lifecycle.enabledAttribute }, instances, context, diags);
+    checkRepetition({ count, forEach, enabled: lifecycle.enabledAttribute }, context, diags);
   }
-  reportReservedBlocks(content.blocks, ["locals"], words[mode].block, context.dialect.productName, diags);
+  reportReservedBlocks(content.blocks, ["locals"], words[mode].block, diags);
   if (mode === "ephemeral") reportManagedBlocks(content, diags);
   const container = mode === "data" ? "data" : "resource";
   return {
     address,
-    body: withEscapeBlock(remain, content.blocks, "resource-type-specific", container, diags),
+    body: withEscapeBlock(remain, content.blocks, container, diags),
     range: block.headerRange,
     typeRange: block.labelRanges[0] ?? block.typeRange,
     lifecycle: lifecycle.block,
@@ -88,14 +86,14 @@ export function decodeNestedData(
   const { content, remain } = partialContentOf(block.body, readOnlySchema, diags);
   const address = addressOf(block, "data");
   checkNames(block, address, context, diags);
-  for (const name of ["count", "for_each"]) reportNestedRepetition(content.attributes.get(name), context, diags);
+  for (const name of ["count", "for_each"]) reportNestedRepetition(content.attributes.get(name), diags);
   reportNestedLifecycle(content, diags);
   // What it would have meant is looked at all the same.
   decodeLifecycleOf(content, address, context, diags);
-  reportReservedBlocks(content.blocks, ["locals"], "data", context.dialect.productName, diags);
+  reportReservedBlocks(content.blocks, ["locals"], "data", diags);
   return {
     address,
-    body: withEscapeBlock(remain, content.blocks, "resource-type-specific", "data", diags),
+    body: withEscapeBlock(remain, content.blocks, "data", diags),
     range: block.headerRange,
     typeRange: block.labelRanges[0] ?? block.typeRange,
     lifecycle: {},
@@ -134,7 +132,7 @@ function decodeLifecycleOf(
   const noun = address.mode === "ephemeral" && isTofu(context) ? "ephemeral resource" : "resource";
   const message = {
     summary: "Duplicate lifecycle block",
-    detail: (first: string) => `This ${noun} already has a lifecycle block at ${first}.`,
+    detail: (first: string) => `This ${noun} has another lifecycle block at ${first}. Merge the two.`,
   };
   const block = singleBlock(content.blocks, "lifecycle", message, diags);
   return block === undefined ? { block: {} } : decodeLifecycle(block, address, context, diags);
@@ -143,7 +141,7 @@ function decodeLifecycleOf(
 function managedBlocks(content: BodyContent, context: DecodeContext, diags: DiagnosticSink) {
   const message = {
     summary: "Duplicate connection block",
-    detail: (first: string) => `This resource already has a connection block at ${first}.`,
+    detail: (first: string) => `There is another connection block at ${first}. Merge the two.`,
   };
   const connection = singleBlock(content.blocks, "connection", message, diags);
   const provisioners: ProvisionerConfig[] = [];
@@ -163,17 +161,15 @@ function reportManagedBlocks(content: BodyContent, diags: DiagnosticSink): void 
     diags.add({
       severity: "error",
       summary: "Invalid configuration block for ephemeral resource",
-      detail: `The block type "${block.type}" cannot be used in ephemeral resources. This is meant to be used strictly in "resource" blocks.`,
+      detail: `Only a "resource" block can have a ${block.type} block. Remove it.`,
       subject: block.headerRange,
     });
   }
 }
 
-function reportNestedRepetition(attribute: Attribute | undefined, context: DecodeContext, diags: DiagnosticSink): void {
+function reportNestedRepetition(attribute: Attribute | undefined, diags: DiagnosticSink): void {
   if (attribute === undefined) return;
-  const detail = isTofu(context)
-    ? `The "${attribute.name}" meta-argument is not supported within nested data blocks.`
-    : 'The "count" and "for_each" meta-arguments are not supported within nested data blocks.';
+  const detail = `A data block inside a check has one instance. Remove ${attribute.name}, or move the data block out of the check.`;
   diags.add({
     severity: "error",
     summary: `Invalid "${attribute.name}" attribute`,

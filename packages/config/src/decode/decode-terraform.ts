@@ -47,8 +47,7 @@ const tofuSchema: BodySchema = { attributes, blocks: [...blocks, { type: "encryp
 /** Decode a `terraform` block. Version requirements are read apart, before anything else (`version-requirements.ts`). */
 export function decodeTerraform(block: Block, context: DecodeContext, diags: DiagnosticSink): TerraformBlock {
   const content = contentOf(block.body, schemaFor(context), withFeatureNotes("terraform", context, diags));
-  if (hasFeature(context.dialect, "languageEditions"))
-    checkLanguage(content.attributes.get("language"), context, diags);
+  if (hasFeature(context.dialect, "languageEditions")) checkLanguage(content.attributes.get("language"), diags);
   const backends: BackendConfig[] = [];
   const clouds: CloudConfig[] = [];
   const encryptions: EncryptionConfig[] = [];
@@ -119,25 +118,23 @@ function checkProviderMeta(block: Block, diags: DiagnosticSink): boolean {
 }
 
 /** Terraform's own language edition. OpenTofu leaves these arguments to Terraform. */
-function checkLanguage(attribute: Attribute | undefined, context: DecodeContext, diags: DiagnosticSink): void {
+function checkLanguage(attribute: Attribute | undefined, diags: DiagnosticSink): void {
   if (attribute === undefined) return;
-  const { version } = context.dialect;
   const keyword = keywordOf(attribute.expression);
   if (keyword === "TF2021") return;
   if (keyword === undefined) {
     diags.add({
       severity: "error",
       summary: "Invalid language edition",
-      detail: `The language argument expects a bare language edition keyword. Terraform ${version} supports only language edition TF2021, which is the default.`,
+      detail: "The edition is a keyword without quotes. Write language = TF2021, or remove the argument.",
       subject: startRange(attribute.expression),
     });
     return;
   }
-  const age = keyword > "TF2021" ? "newer" : "different";
   diags.add({
     severity: "error",
     summary: "Unsupported language edition",
-    detail: `Terraform v${version} only supports language edition TF2021. This module requires a ${age} version of Terraform CLI.`,
+    detail: `The module asks for edition ${keyword}, but this dialect has only TF2021. Use a version of the module that is written for it.`,
     subject: attribute.expression.range,
   });
 }

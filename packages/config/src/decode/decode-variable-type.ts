@@ -20,7 +20,7 @@ export function decodeVariableType(
 ): VariableType {
   const quoted = quotedText(expression);
   if (quoted !== undefined) {
-    reportQuotedType(quoted, expression, context, diags);
+    reportQuotedType(quoted, expression, diags);
     return { constraint: dynamic, parsing: quoted === "string" ? "literal" : "expression" };
   }
   const keyword = keywordOf(expression);
@@ -35,19 +35,18 @@ export function decodeVariableType(
 }
 
 const replacements: ReadonlyMap<string, string> = new Map([
-  ["string", ""],
-  ["list", " and write list(string) instead to explicitly indicate that the list elements are strings"],
-  ["map", " and write map(string) instead to explicitly indicate that the map elements are strings"],
+  ["string", "string"],
+  ["list", "list(string)"],
+  ["map", "map(string)"],
 ]);
 
-function reportQuotedType(quoted: string, expression: Expression, context: DecodeContext, diags: DiagnosticSink): void {
-  const product = context.dialect.productName;
+function reportQuotedType(quoted: string, expression: Expression, diags: DiagnosticSink): void {
   const replacement = replacements.get(quoted);
   if (replacement === undefined) {
     diags.add({
       severity: "error",
       summary: "Invalid legacy variable type hint",
-      detail: "To provide a full type expression, remove the surrounding quotes and give the type expression directly.",
+      detail: "A type is not a string. Write it without quotes, as in type = list(string).",
       subject: expression.range,
     });
     return;
@@ -55,7 +54,7 @@ function reportQuotedType(quoted: string, expression: Expression, context: Decod
   diags.add({
     severity: "error",
     summary: "Invalid quoted type constraints",
-    detail: `${product} 0.11 and earlier required type constraints to be given in quotes, but that form is now deprecated and will be removed in a future version of ${product}. Remove the quotes around "${quoted}"${replacement}.`,
+    detail: `A type is not a string. Write type = ${replacement}.`,
     subject: expression.range,
   });
 }

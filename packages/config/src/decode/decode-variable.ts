@@ -1,5 +1,12 @@
 import { parseReference } from "@landform/addrs";
-import { dynamic, dynamicUnknown, formatPath, isConversionError, type Value } from "@landform/cty";
+import {
+  conversionErrorMessage,
+  dynamic,
+  dynamicUnknown,
+  formatPath,
+  isConversionError,
+  type Value,
+} from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted, type SourceRange } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import {
@@ -14,7 +21,6 @@ import {
 } from "@landform/hcl";
 import { discardedAttributes } from "@landform/lang";
 import type { CheckRule } from "../check-rule.js";
-import { conversionMessage } from "../evaluate/conversion-message.js";
 import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import { decodeRuleParts } from "./decode-check-rule.js";
 import type { DecodeContext } from "./decode-context.js";
@@ -91,7 +97,7 @@ export function decodeVariable(block: Block, context: DecodeContext, diags: Diag
 }
 
 function constConflict(argument: string, { headerRange: subject }: Block): Diagnostic {
-  const detail = `A variable that is marked as "const" cannot also be marked as "${argument}".`;
+  const detail = `"const" and "${argument}" exclude each other. Remove one of them.`;
   return { severity: "error", summary: `Const variable cannot be ${argument}`, detail, subject };
 }
 
@@ -102,7 +108,7 @@ function checkNotReserved(block: Block, context: DecodeContext, diags: Diagnosti
   diags.add({
     severity: "error",
     summary: "Invalid variable name",
-    detail: `The variable name "${name}" is reserved due to its special meaning inside module blocks.`,
+    detail: `A caller could not set "${name}", because module blocks use that name themselves. Rename the variable.`,
     subject: block.labelRanges[0] ?? block.headerRange,
   });
 }
@@ -119,8 +125,7 @@ function decodeDeprecated(
   diags.add({
     severity: "error",
     summary: "Invalid `deprecated` value",
-    detail:
-      'The "deprecated" argument must not be empty, and should provide instructions on how to migrate away from usage of this deprecated variable.',
+    detail: 'The message is empty. Say what to use in place of this variable, or remove "deprecated".',
     subject: block.labelRanges[0] ?? block.headerRange,
   });
   return undefined;
@@ -142,12 +147,13 @@ function decodeDefault(
   if (hasFeature(context.dialect, "discardedAttributeWarnings") && type !== undefined)
     warnAboutDiscarded(attribute, type, diags);
   if (isConversionError(converted)) {
-    const detail = `This default value is not compatible with the variable's type constraint: ${conversionMessage(converted, context)}.`;
+    const detail = `The default does not fit the declared type: ${conversionErrorMessage(converted)}.`;
     diags.add({ severity: "error", summary, detail, subject });
     return dynamicUnknown;
   }
   if (!nullable && converted.kind === "null") {
-    const detail = "A null default value is not valid when nullable=false.";
+    const detail =
+      "The variable has nullable = false, but its default is null. Change the default, or remove it to make the variable required.";
     diags.add({ severity: "error", summary, detail, subject });
   }
   return converted;
@@ -156,12 +162,12 @@ function decodeDefault(
 function warnAboutDiscarded(attribute: Attribute, { constraint }: VariableType, diags: DiagnosticSink): void {
   for (const { name, path, nameRange, objectRange, type } of discardedAttributes(attribute.expression, constraint)) {
     const suggested = nearbyName(name, type.attributes);
-    const suggestion = suggested === undefined ? "" : ` Did you mean to set attribute ${quoted(suggested)} instead?`;
+    const suggestion = suggested === undefined ? "" : ` Did you mean ${quoted(suggested)}?`;
     const object = path.length === 0 ? "The object type for this variable" : `The object type for ${formatPath(path)}`;
     diags.add({
       severity: "warning",
       summary: "Object attribute is ignored",
-      detail: `${object} does not include an attribute named ${quoted(name)}, so this definition is unused.${suggestion}`,
+      detail: `${object} has no attribute ${quoted(name)}, so this value is dropped.${suggestion}`,
       subject: nameRange,
       context: objectRange,
     });
@@ -179,7 +185,7 @@ function decodeValidation(
   diags.add({
     severity: "error",
     summary: "Invalid variable validation condition",
-    detail: `The condition for variable "${variable}" must refer to var.${variable} in order to test incoming values.`,
+    detail: `This condition does not use var.${variable}, so it cannot validate it. Refer to the variable in the condition.`,
     subject: condition.range,
   });
   return rule;

@@ -1,8 +1,17 @@
-import { asBool, asString, bool, convert, isConversionError, string, type Type, type Value } from "@landform/cty";
+import {
+  asBool,
+  asString,
+  bool,
+  conversionErrorMessage,
+  convert,
+  isConversionError,
+  string,
+  type Type,
+  type Value,
+} from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { type Attribute, type Expression, evaluate, startRange } from "@landform/hcl";
-import { conversionMessage } from "../evaluate/conversion-message.js";
 import type { DecodeContext } from "./decode-context.js";
 
 /** A constant bool argument; `undefined` when it is absent or, as `diags` then tells, not one. */
@@ -36,19 +45,13 @@ function decodeConstant(
   problems.addTo(diags);
   // OpenTofu leaves it at the first problem; Terraform goes on with the unknown that stands for the result.
   if (problems.hasErrors && hasFeature(context.dialect, "literalsStopAtErrors")) return undefined;
-  return constantOf(value, type, expression, context, diags);
+  return constantOf(value, type, expression, diags);
 }
 
 /** `value` as a known, unmarked constant of `type`; reported at `expression` when it can't be one. */
-export function constantOf(
-  value: Value,
-  type: Type,
-  expression: Expression,
-  context: DecodeContext,
-  diags: DiagnosticSink,
-): Value | undefined {
+export function constantOf(value: Value, type: Type, expression: Expression, diags: DiagnosticSink): Value | undefined {
   const converted = convert(value, type);
-  const reason = isConversionError(converted) ? conversionMessage(converted, context) : reasonAgainst(converted);
+  const reason = isConversionError(converted) ? conversionErrorMessage(converted) : reasonAgainst(converted);
   if (reason === undefined && !isConversionError(converted)) return converted;
   diags.add({
     severity: "error",

@@ -10,18 +10,16 @@ import { type DecodeContext, isTofu } from "./decode-context.js";
 export function unquoteReference(
   expression: Expression,
   noun: "reference" | "keyword",
-  context: DecodeContext,
   diags: DiagnosticSink,
 ): Expression {
   const text = quotedText(expression);
   if (text === undefined) return expression;
   const traversal = parseTraversal(text, expression.range.filename, afterQuote(expression));
   for (const diagnostic of traversal.diagnostics) diags.add(diagnostic);
-  const product = context.dialect.productName;
   diags.add({
     severity: "warning",
     summary: `Quoted ${noun}s are deprecated`,
-    detail: `In this context, ${noun}s are expected literally rather than in quotes. ${product} 0.11 and earlier required quotes, but quoted ${noun}s are now deprecated and will be removed in a future version of ${product}. Remove the quotes surrounding this ${noun} to silence this warning.`,
+    detail: `This ${noun} is written as a string, a form left over from Terraform 0.11. Remove the quotes.`,
     subject: expression.range,
   });
   if (traversal.value === undefined) return expression;
@@ -50,7 +48,7 @@ export function expressionInJson(
     const { summary, detail } = isTofu(context)
       ? {
           summary: "Expected string expression",
-          detail: `This value must be a string, but got ${typeNames[json.kind]}.`,
+          detail: `Write the expression in a JSON string, not as ${typeNames[json.kind]}.`,
         }
       : { summary: "Invalid reference expression", detail: "A single reference string is required." };
     diags.add({ severity: "error", summary, detail, subject: json.range });

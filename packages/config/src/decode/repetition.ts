@@ -1,4 +1,4 @@
-import { type DiagnosticSink, rangeBetween, type SourceRange } from "@landform/diagnostics";
+import { type DiagnosticSink, rangeBetween } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import type { Attribute } from "@landform/hcl";
 import type { DecodeContext } from "./decode-context.js";
@@ -10,37 +10,22 @@ export interface RepetitionArguments {
   readonly forEach: Attribute | undefined;
 }
 
-/** Report more than one of `given`. `instances` is what they make, such as "resources". */
-export function checkRepetition(
-  given: RepetitionArguments,
-  instances: string,
-  context: DecodeContext,
-  diags: DiagnosticSink,
-): void {
+/** Report more than one of `given`. */
+export function checkRepetition(given: RepetitionArguments, context: DecodeContext, diags: DiagnosticSink): void {
   const { count, enabled, forEach } = given;
   const attributes = [count, enabled, forEach].filter((attribute) => attribute !== undefined);
   if (attributes.length < 2) return;
   const names = listOf(attributes.map((attribute) => `"${attribute.name}"`));
-  if (hasFeature(context.dialect, "enabledCountsAsRepetition")) {
-    const only = instances === "module instances" ? "Only one should" : "Only one may";
-    diags.add({
-      severity: "error",
-      summary: `Invalid combination of ${names}`,
-      detail: `The ${names} meta-arguments are mutually-exclusive. ${only} be used to be explicit about the number of ${instances} to be created.`,
-      subject: attributes.map((attribute) => attribute.nameRange).reduce(rangeBetween),
-    });
-    return;
-  }
+  const ranges = attributes.map((attribute) => attribute.nameRange);
+  const subject = hasFeature(context.dialect, "enabledCountsAsRepetition")
+    ? ranges.reduce(rangeBetween)
+    : forEach?.nameRange;
   diags.add({
     severity: "error",
     summary: `Invalid combination of ${names}`,
-    detail: `The ${names} meta-arguments are mutually-exclusive, only one should be used to be explicit about the number of resources to be created.`,
-    ...subjectOf(forEach),
+    detail: `${names} each decide how many instances there are. Keep one, and put any condition into its expression.`,
+    ...(subject && { subject }),
   });
-}
-
-function subjectOf(attribute: Attribute | undefined): { subject?: SourceRange } {
-  return attribute === undefined ? {} : { subject: attribute.nameRange };
 }
 
 function listOf(names: readonly string[]): string {

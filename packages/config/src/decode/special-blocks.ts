@@ -3,12 +3,11 @@ import { type Block, type Body, mergeBodies } from "@landform/hcl";
 
 /**
  * The arguments of a block: what its meta-arguments leave over, with those in the `_` block, where names that are
- * meta-arguments otherwise can be given. `meaning` and `container` are for the message about a second one.
+ * meta-arguments otherwise can be given. `container` is for the message about a second one.
  */
 export function withEscapeBlock(
   remain: Body,
   blocks: readonly Block[],
-  meaning: string,
   container: string,
   diags: DiagnosticSink,
 ): Body {
@@ -19,7 +18,7 @@ export function withEscapeBlock(
     diags.add({
       severity: "error",
       summary: "Duplicate escaping block",
-      detail: `The special block type "_" can be used to force particular arguments to be interpreted as ${meaning} rather than as meta-arguments, but each ${container} block can have only one such block. The first escaping block was at ${formatRange(first.headerRange)}.`,
+      detail: `This ${container} block has another "_" block at ${formatRange(first.headerRange)}. Merge the two.`,
       subject: other.headerRange,
     });
   }
@@ -48,7 +47,6 @@ export function reportReservedBlocks(
   blocks: readonly Block[],
   reserved: readonly string[],
   container: string,
-  productName: string,
   diags: DiagnosticSink,
 ): void {
   for (const block of blocks) {
@@ -56,7 +54,7 @@ export function reportReservedBlocks(
     diags.add({
       severity: "error",
       summary: `Reserved block type name in ${container} block`,
-      detail: `The block type name "${block.type}" is reserved for use by ${productName} in a future version.`,
+      detail: `"${block.type}" is reserved and cannot be a block type here. Remove the block.`,
       subject: block.typeRange,
       extra: { kind: "unexpectedName", name: block.type },
     });

@@ -22,14 +22,13 @@ export function versionRequirementOf(
   const summary = "Invalid version constraint";
   for (const mark of ["sensitive", "ephemeral"]) {
     if (!value.marks.has(mark)) continue;
-    const kind = mark === "sensitive" ? "Sensitive" : "Ephemeral";
-    const detail = `${kind} values, or values derived from ${mark} values, cannot be used as ${attribute.name} arguments.`;
+    const detail = `${attribute.name} is printed and stored, so it cannot come from a value that is ${mark}.`;
     diags.add({ severity: "error", summary, detail, subject });
     return undefined;
   }
   const text = convert(value, string);
   if (isConversionError(text)) {
-    const detail = `A string value is required for ${attribute.name}.`;
+    const detail = `Write ${attribute.name} as a string, such as "~> 1.2".`;
     diags.add({ severity: "error", summary, detail, subject });
     return undefined;
   }
@@ -37,7 +36,7 @@ export function versionRequirementOf(
   const constraint = asString(text);
   const constraints = parseConstraints(constraint);
   if (constraints !== undefined) return { constraint, constraints, range: attribute.range };
-  const detail = "This string does not use correct version constraint syntax.";
+  const detail = 'This is not a version constraint. Write one such as "1.2.3", "~> 1.2" or ">= 1.2, < 2.0".';
   diags.add({ severity: "error", summary, detail, subject });
   return undefined;
 }

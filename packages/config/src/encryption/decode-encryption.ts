@@ -120,7 +120,7 @@ function decodeRemoteStates(
 
 function onlyBlock([first, second]: readonly Block[], diags: DiagnosticSink): Block | undefined {
   if (first !== undefined && second !== undefined) {
-    const detail = `Only one ${first.type} block is allowed. Another was defined at ${formatRange(first.headerRange)}.`;
+    const detail = `There is another ${first.type} block at ${formatRange(first.headerRange)}. Merge the two.`;
     diags.add({
       severity: "error",
       summary: `Duplicate ${first.type} block`,
@@ -164,7 +164,7 @@ function checkWords(kind: string, type: string, name: string, diags: DiagnosticS
     diags.add({
       severity: "error",
       summary: `The provided ${kind} ${part} is invalid`,
-      detail: `The supplied ${kind} ${part} (${text}) does not match the required form of ${word.source}.`,
+      detail: `"${text}" cannot be the ${part} of a ${kind}. Choose one that matches ${word.source}.`,
     });
   }
 }

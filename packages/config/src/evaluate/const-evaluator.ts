@@ -1,6 +1,7 @@
 import { formatModule } from "@landform/addrs";
 import {
   asString,
+  conversionErrorMessage,
   convert,
   dynamicUnknown,
   falseValue,
@@ -35,7 +36,6 @@ import { referencesIn } from "@landform/lang";
 import { prepareInputValue } from "../inputs/prepare-input-value.js";
 import { directoryFromRoot } from "../load/directory-from-root.js";
 import type { VariableConfig } from "../variable.js";
-import { conversionMessage } from "./conversion-message.js";
 import type { CallEvaluator, StaticModule, StaticSurroundings } from "./static-evaluator.js";
 import { undeclaredLocal, undeclaredVariable } from "./undeclared-value.js";
 
@@ -88,17 +88,20 @@ export class ConstEvaluator implements CallEvaluator {
     const references = referencesIn(expression, diags, this.#surroundings);
     const forbidden = references.find(({ subject }) => !["variable", "local", "path"].includes(subject.kind));
     if (forbidden !== undefined) {
-      const detail = `The module ${name} can only reference constant input variables and local values.`;
+      const detail = `A module's ${name} is needed during init, before any resource exists. Build it from const variables and local values.`;
       return fail(`Invalid module ${name}`, detail, forbidden.range);
     }
     const value = this.#evaluate(expression, diags);
     if (value === undefined) return undefined;
     const text = convert(value, string);
     if (isConversionError(text)) {
-      return fail("Incorrect value type", `Invalid expression value: ${conversionMessage(text, this.#surroundings)}.`);
+      return fail("Incorrect value type", `Invalid expression value: ${conversionErrorMessage(text)}.`);
     }
     if (text.kind !== "unknown") return text;
-    return fail(`Unknown module ${name}`, "Only literal values and const variables can be evaluated during init.");
+    return fail(
+      `Unknown module ${name}`,
+      `The module's ${name} is not known during init. Build it from literals and variables with const = true.`,
+    );
   }
 
   inputsFromCall(callName: string, body: Body): StaticModule["inputs"] {
@@ -129,7 +132,7 @@ export class ConstEvaluator implements CallEvaluator {
       const message = this.#evaluate(errorMessage, diags);
       const isShown = message?.kind === "known" && message.type.kind === "string" && message.marks.size === 0;
       const text = isShown ? asString(message).trim() : "Failed to evaluate condition error message.";
-      const detail = `${text}\n\nThis was checked by the validation rule at ${formatRange(range)}.`;
+      const detail = `${text}\n\nThe rule is at ${formatRange(range)}.`;
       diags.add(expressionError({ summary: "Invalid value for variable", detail, subject }, condition, this.#scope));
     }
   }
@@ -186,6 +189,7 @@ function tooDeep(subject: SourceRange): Diagnostic {
 }
 
 function notConstant(subject: SourceRange): Diagnostic {
-  const detail = "Only a constant value can be passed into a constant module variable.";
+  const detail =
+    "The variable has const = true, but this value is not known during init. Build it from literals and other const variables.";
   return { severity: "error", summary: "Const variables must be known", detail, subject };
 }

@@ -1,10 +1,10 @@
 import { type ConversionError, conversionErrorMessage } from "@landform/cty";
-import { type Dialect, languageOf } from "@landform/dialect";
+import type { Dialect } from "@landform/dialect";
 
-/** Why a value can't be converted, as the dialect says it. */
+/** The same as `conversionErrorMessage`. `_context` is ignored: all dialects say the same. */
 export function conversionMessage(
   error: ConversionError,
-  { dialect }: { readonly dialect: Pick<Dialect, "name" | "version"> },
+  _context?: { readonly dialect: Pick<Dialect, "name" | "version"> },
 ): string {
-  return conversionErrorMessage(error, languageOf(dialect) === "terraform" ? "short" : "long");
+  return conversionErrorMessage(error);
 }

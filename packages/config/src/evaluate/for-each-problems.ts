@@ -26,11 +26,11 @@ export function forEachProblemsInTofu(value: Value, rules: ForEachRules): readon
   if (isUnknown && rules.unknown !== undefined) {
     problems.push({ detail: rules.unknown(value.type), extra: { kind: "expression", causedByUnknown: true } });
   }
-  if (value.kind === "null") problems.push({ detail: unsuitable('the given "for_each" argument value is null.') });
+  if (value.kind === "null") problems.push({ detail: nullValue });
   // Validation does not see that a variable is sensitive, as its value is not known.
   const seesSecrets = value.kind !== "unknown" || rules.unknown !== undefined;
-  if (seesSecrets && value.marks.has("sensitive")) problems.push(confidential("Sensitive"));
-  if (value.marks.has("ephemeral")) problems.push(confidential("Ephemeral"));
+  if (seesSecrets && value.marks.has("sensitive")) problems.push(confidential("sensitive"));
+  if (value.marks.has("ephemeral")) problems.push(confidential("ephemeral"));
   if (typeProblem !== undefined) problems.push(typeProblem);
   else if (hasNullElement(value)) problems.push({ detail: nullElements });
   return problems;
@@ -39,11 +39,10 @@ export function forEachProblemsInTofu(value: Value, rules: ForEachRules): readon
 /** Terraform tells the first thing that is wrong. */
 export function forEachProblemInTerraform(value: Value, { unknown }: ForEachRules): ForEachProblem | undefined {
   const { type, kind } = value;
-  if (value.marks.has("sensitive")) return confidential("Sensitive");
-  if (value.marks.has("ephemeral")) return { ...confidential("Ephemeral"), detail: ephemeralKeysInTerraform };
+  if (value.marks.has("sensitive")) return confidential("sensitive");
+  if (value.marks.has("ephemeral")) return confidential("ephemeral");
   if (kind === "null") {
-    const detail = unsuitable('the given "for_each" argument value is null. A map, or set of strings is allowed.');
-    return { detail };
+    return { detail: nullValue };
   }
   const isSet = type.kind === "set";
   const wrongType = isSet ? undefined : problemOfType(type, {});
@@ -54,9 +53,7 @@ export function forEachProblemInTerraform(value: Value, { unknown }: ForEachRule
   if (!isSet || elementsOf(value).next().done === true) return undefined;
   const summary = "Invalid for_each set argument";
   if (type.element.kind !== "string") {
-    const got = friendlyName(type.element);
-    const why = `"for_each" supports maps and sets of strings, but you have provided a set containing type ${got}.`;
-    return { summary, detail: unsuitable(why) };
+    return { summary, detail: notStrings(type.element) };
   }
   return hasNullElement(value) ? { summary, detail: nullElements } : undefined;
 }
@@ -70,22 +67,22 @@ function problemOfType(type: Type, { allowTuple }: ForEachRules): ForEachProblem
     case "set": {
       const { element } = type;
       if (element.kind === "string" || element.kind === "dynamic") return undefined;
-      const why = `"for_each" supports sets of strings, but you have provided a set containing type ${friendlyName(element)}.`;
-      return { detail: unsuitable(why) };
+      return { detail: notStrings(element) };
     }
     default: {
       if (type.kind === "tuple" && allowTuple === true) return undefined;
-      const allowed = allowTuple === true ? "map, set of strings, or a tuple" : "map, or set of strings";
-      const why = `the "for_each" argument must be a ${allowed}, and you have provided a value of type ${friendlyName(type)}.`;
-      return { detail: unsuitable(why) };
+      const advice =
+        type.kind === "list" || type.kind === "tuple"
+          ? " Convert it with toset(...), or build a map with a for expression."
+          : "";
+      return { detail: `for_each takes a map or a set of strings, but this is a ${friendlyName(type)}.${advice}` };
     }
   }
 }
 
-function confidential(kind: "Sensitive" | "Ephemeral"): ForEachProblem {
-  const mark = kind.toLowerCase();
+function confidential(mark: "sensitive" | "ephemeral"): ForEachProblem {
   return {
-    detail: `${kind} values, or values derived from ${mark} values, cannot be used as for_each arguments. If used, the ${mark} value could be exposed as a resource instance key.`,
+    detail: `This value is ${mark}, but the keys of for_each are printed and stored in addresses. Use keys that are not ${mark}, and look the values up by key.`,
     extra: { kind: "expression", causedBySensitive: true },
   };
 }
@@ -101,11 +98,10 @@ function hasNullElement(value: Value): boolean {
   return false;
 }
 
-function unsuitable(why: string): string {
-  return `The given "for_each" argument value is unsuitable: ${why}`;
+function notStrings(element: Type): string {
+  return `The elements of a set become instance keys, so they must be strings, not ${friendlyName(element)}. Build a map, as in { for x in set : KEY => x }.`;
 }
 
-const nullElements = unsuitable('"for_each" sets must not contain null values.');
-
-const ephemeralKeysInTerraform =
-  'The given "for_each" value is derived from an ephemeral value, which means that Terraform cannot persist it between plan/apply rounds. Use only non-ephemeral values to specify a resource\'s instance keys.';
+const nullValue = "for_each is null. For no instances, use {}.";
+const nullElements =
+  "The set has a null element, which cannot be an instance key. Filter it out, for example with compact.";

@@ -1,5 +1,12 @@
 import { formatModule, formatReference, type Module as ModulePath, type Reference } from "@landform/addrs";
-import { dynamicUnknown, isConversionError, stringValue, type Value, withMark } from "@landform/cty";
+import {
+  conversionErrorMessage,
+  dynamicUnknown,
+  isConversionError,
+  stringValue,
+  type Value,
+  withMark,
+} from "@landform/cty";
 import {
   type Diagnostic,
   DiagnosticList,
@@ -29,7 +36,6 @@ import { withStaticValueNotes } from "../decode/unsupported-features.js";
 import { directoryFromRoot } from "../load/directory-from-root.js";
 import type { LocalConfig } from "../module.js";
 import type { VariableConfig } from "../variable.js";
-import { conversionMessage } from "./conversion-message.js";
 import { convertToConstraint } from "./convert-to-constraint.js";
 import { forEachProblemsInTofu } from "./for-each-problems.js";
 
@@ -126,7 +132,8 @@ export class StaticEvaluator implements CallEvaluator {
   checkForEach(forEach: Expression, subject: string, diags: DiagnosticSink): void {
     const frame: Frame = { subject: this.inModule(subject), range: forEach.range };
     const value = this.#evaluate(forEach, frame, diags);
-    const unknown = () => 'The "for_each" value includes keys or set values that cannot be determined until apply.';
+    const unknown = () =>
+      "The keys of this for_each are not known before planning. Build them from variables and local values.";
     for (const { detail, extra } of value === undefined ? [] : forEachProblemsInTofu(value, { unknown })) {
       const summary = "Invalid for_each argument";
       const problem = { summary, detail, subject: forEach.range, ...(extra && { extra }) };
@@ -223,7 +230,7 @@ export class StaticEvaluator implements CallEvaluator {
       return undefined;
     }
     if (variable.constant === false) {
-      const detail = `The variable "${name}" cannot be used in a static context, because it is declared as "const = false".`;
+      const detail = `This value is needed before planning, but var.${name} has const = false. Remove that argument, or use another variable.`;
       diags.add({ severity: "error", summary: "Unable to use variable in static context", detail, subject: range });
       return undefined;
     }
@@ -237,14 +244,14 @@ export class StaticEvaluator implements CallEvaluator {
   #prepare(variable: VariableConfig, given: Value, diags: DiagnosticSink): Value | undefined {
     const converted = convertToConstraint(given, variable);
     if (isConversionError(converted)) {
-      const reason = conversionMessage({ ...converted, path: [] }, this.#surroundings);
-      const detail = `The given value is not suitable for var.${variable.name} declared at ${formatRange(variable.range)}: ${reason}.`;
+      const reason = conversionErrorMessage({ ...converted, path: [] });
+      const detail = `The value of var.${variable.name} does not fit the type declared at ${formatRange(variable.range)}: ${reason}.`;
       diags.add({ severity: "error", summary: "Invalid value for input variable", detail });
       return undefined;
     }
     if (converted.kind === "null" && !variable.nullable && variable.default !== undefined) return variable.default;
     if (converted.kind === "null" && !variable.nullable) {
-      const detail = `The given value is not suitable for var.${variable.name} defined at ${formatRange(variable.range)}: required variable may not be set to null.`;
+      const detail = `var.${variable.name} is null, but it has nullable = false and no default. Give it a value.`;
       diags.add({ severity: "error", summary: "Required variable not set", detail, subject: variable.range });
       return undefined;
     }
@@ -275,7 +282,7 @@ export class StaticEvaluator implements CallEvaluator {
   #explain(name: string, frame: Frame, problems: DiagnosticList, diags: DiagnosticSink): void {
     problems.addTo(diags);
     if (!problems.hasErrors || (problems.items.length > longestChain && frame.outer !== undefined)) return;
-    const detail = `${frame.subject} depends on ${this.inModule(name)} which is not available`;
+    const detail = `${frame.subject} needs ${this.inModule(name)}, which has no value. Fix the error about that first.`;
     diags.add({ severity: "error", summary: "Unable to compute static value", detail, subject: frame.range });
   }
 
@@ -285,7 +292,7 @@ export class StaticEvaluator implements CallEvaluator {
     if (name === "root") return stringValue(".");
     if (name === "cwd") return stringValue(workingDirectory);
     const suggestion = didYouMean(name, ["cwd", "module", "root"]);
-    const detail = `The "path" object does not have an attribute named "${name}".${suggestion}`;
+    const detail = `There is no path.${name}.${suggestion || " Use path.module, path.root or path.cwd."}`;
     diags.add({ severity: "error", summary: 'Invalid "path" attribute', detail, subject });
     return dynamicUnknown;
   }
@@ -297,8 +304,8 @@ export class StaticEvaluator implements CallEvaluator {
       severity: "error",
       summary: isApplying ? "Invalid attribute in static context" : 'Invalid "terraform" attribute',
       detail: isApplying
-        ? "The applying attribute can not be used during static evaluation and is only valid in the plan and apply phases of execution"
-        : `The "terraform" object does not have an attribute named "${name}". The only supported attribute is terraform.workspace, the name of the currently-selected workspace.`,
+        ? "This value is needed before planning, when terraform.applying has no value yet. Remove the reference."
+        : `There is no terraform.${name}. For the name of the workspace, use terraform.workspace.`,
       subject,
     });
     return dynamicUnknown;
@@ -325,7 +332,7 @@ function checkAvailable(reference: Reference, frame: Frame, diags: DiagnosticSin
   diags.add({
     severity: "error",
     summary: summaries[kind] ?? "Dynamic value in static context",
-    detail: `Unable to use ${formatReference({ ...reference, remaining: [] })} in static context, which is required by ${frame.subject}`,
+    detail: `${frame.subject} is needed before planning, when ${formatReference({ ...reference, remaining: [] })} has no value yet. Use variables and local values.`,
     subject: reference.range,
   });
 }

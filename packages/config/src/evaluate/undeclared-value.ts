@@ -7,13 +7,12 @@ export function undeclaredVariable(
   name: string,
   subject: SourceRange,
 ): Diagnostic {
-  const suggestion =
-    didYouMean(name, variables) || ` This variable can be declared with a variable "${name}" {} block.`;
-  const detail = `An input variable with the name "${name}" has not been declared.${suggestion}`;
+  const suggestion = didYouMean(name, variables) || ` Declare it with variable "${name}" {}.`;
+  const detail = `This module has no variable "${name}".${suggestion}`;
   return { severity: "error", summary: "Reference to undeclared input variable", detail, subject };
 }
 
 export function undeclaredLocal({ locals }: Pick<Module, "locals">, name: string, subject: SourceRange): Diagnostic {
-  const detail = `A local value with the name "${name}" has not been declared.${didYouMean(name, locals)}`;
+  const detail = `This module has no local value "${name}".${didYouMean(name, locals) || " Define it in a locals block."}`;
   return { severity: "error", summary: "Reference to undeclared local value", detail, subject };
 }

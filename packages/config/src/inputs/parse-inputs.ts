@@ -1,6 +1,6 @@
 import { dynamicNull, stringValue, type Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
-import { evaluate, parseExpression } from "@landform/hcl";
+import { didYouMean, evaluate, parseExpression } from "@landform/hcl";
 import type { VariableConfig } from "../variable.js";
 import type { InputValue, RawInput } from "./input-value.js";
 
@@ -36,7 +36,7 @@ export function missingInput(variable: VariableConfig): Diagnostic {
   return {
     severity: "error",
     summary: "No value for required variable",
-    detail: `The root module input variable ${quoted(variable.name)} is not set, and has no default value. Use a -var or -var-file command line argument to provide a value for this variable.`,
+    detail: `The root module input variable ${quoted(variable.name)} is not set, and has no default. Set it with -var, in a .tfvars file, or in TF_VAR_${variable.name}.`,
     subject: variable.range,
   };
 }
@@ -72,19 +72,19 @@ function reportUndeclared(
   for (const [name, raw] of given) {
     if (variables.has(name) || raw.source === "environment") continue;
     if (raw.kind === "text") {
-      const detail = `A variable named ${quoted(name)} was assigned on the command line, but the root module does not declare a variable of that name. To use this value, add a "variable" block to the configuration.`;
+      const detail = `-var sets ${quoted(name)}, but the root module has no such variable.${didYouMean(name, variables) || " Declare it, or remove the option."}`;
       diags.add({ severity: "error", summary: "Value for undeclared variable", detail });
       continue;
     }
     if (failsToEvaluate(raw)) continue;
     inFiles++;
     if (inFiles > maxUndeclaredWarnings) continue;
-    const detail = `The root module does not declare a variable named ${quoted(name)} but a value was found in file ${quoted(raw.expression.range.filename)}. If you meant to use this value, add a "variable" block to the configuration.\n\nTo silence these warnings, use TF_VAR_... environment variables to provide certain "global" settings to all configurations in your organization. To reduce the verbosity of these warnings, use the -compact-warnings option.`;
+    const detail = `${quoted(raw.expression.range.filename)} sets ${quoted(name)}, but the root module has no such variable, so the value is ignored.${didYouMean(name, variables) || " Declare it, or remove it from the file."}`;
     diags.add({ severity: "warning", summary: "Value for undeclared variable", detail });
   }
   if (inFiles <= maxUndeclaredWarnings) return;
   const extra = inFiles - maxUndeclaredWarnings;
-  const detail = `In addition to the other similar warnings shown, ${extra} other variable(s) defined without being declared.`;
+  const detail = `Values for ${extra} more undeclared ${extra === 1 ? "variable" : "variables"} are ignored too.`;
   diags.add({ severity: "warning", summary: "Values for undeclared variables", detail });
 }
 

@@ -1,7 +1,14 @@
-import { containsMark, convert, isConversionError, unknownValue, type Value, withMark } from "@landform/cty";
+import {
+  containsMark,
+  conversionErrorMessage,
+  convert,
+  isConversionError,
+  unknownValue,
+  type Value,
+  withMark,
+} from "@landform/cty";
 import { type DiagnosticSink, formatRange, quoted, type SourceRange } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { conversionMessage } from "../evaluate/conversion-message.js";
 import { convertToConstraint } from "../evaluate/convert-to-constraint.js";
 import type { VariableConfig } from "../variable.js";
 import type { InputValue } from "./input-value.js";
@@ -22,7 +29,7 @@ export function prepareInputValue(
   context: InputContext,
   diags: DiagnosticSink,
 ): Value {
-  const fallback = variable.default && convertDefault(variable, variable.default, context, diags);
+  const fallback = variable.default && convertDefault(variable, variable.default, diags);
   if (fallback === "unsuitable") return unknownValue(variable.type);
   if (given === undefined) return fallback ?? reportMissing(variable, diags);
   if (!variable.ephemeral && containsMark(given.value, "ephemeral")) {
@@ -30,7 +37,7 @@ export function prepareInputValue(
   }
   const converted = convertToConstraint(given.value, variable);
   if (isConversionError(converted)) {
-    const reason = conversionMessage({ ...converted, path: [] }, context);
+    const reason = conversionErrorMessage({ ...converted, path: [] });
     diags.add(unsuitable(variable, given, reason, context));
     return unknownValue(variable.type);
   }
@@ -42,16 +49,11 @@ export function prepareInputValue(
  * Defaults are what their types want since they were read. The reference converts them once more, and where a type has
  * `any` in it, that can fail: `[]` beside `[{}]`, with an optional attribute of any type.
  */
-function convertDefault(
-  variable: VariableConfig,
-  value: Value,
-  context: InputContext,
-  diags: DiagnosticSink,
-): Value | "unsuitable" {
+function convertDefault(variable: VariableConfig, value: Value, diags: DiagnosticSink): Value | "unsuitable" {
   const converted = convert(value, variable.constraint);
   if (!isConversionError(converted)) return converted;
-  const reason = conversionMessage({ ...converted, path: [] }, context);
-  const detail = `The default value for variable ${quoted(variable.name)} is incompatible with its type constraint: ${reason}.`;
+  const reason = conversionErrorMessage({ ...converted, path: [] });
+  const detail = `The default of variable ${quoted(variable.name)} does not fit its type: ${reason}.`;
   const summary = "Invalid default value for module argument";
   diags.add({ severity: "error", summary, detail, subject: variable.range });
   return "unsuitable";
@@ -64,7 +66,7 @@ export function markInput(variable: VariableConfig, value: Value): Value {
 }
 
 function reportMissing(variable: VariableConfig, diags: DiagnosticSink): Value {
-  const detail = `The variable ${quoted(variable.name)} is required, but is not set.`;
+  const detail = `Variable ${quoted(variable.name)} has no default. Give it a value.`;
   diags.add({ severity: "error", summary: "Required variable not set", detail, subject: variable.range });
   return unknownValue(variable.type);
 }
@@ -79,9 +81,7 @@ function reportEphemeral(
   diags.add({
     severity: "error",
     summary: isTerraform ? "Ephemeral value not allowed" : "Variable does not allow ephemeral value",
-    detail: isTerraform
-      ? "This input variable is not declared as accepting a ephemeral values, so it cannot be set to a result derived from an ephemeral value."
-      : `The value used for the variable ${quoted(variable.name)} is ephemeral, but it is not configured to allow one.`,
+    detail: `This value is ephemeral, but variable ${quoted(variable.name)} could store it. Add ephemeral = true to the variable, or pass another value.`,
     subject: given.range ?? variable.range,
   });
   return unknownValue(variable.type);
@@ -93,17 +93,17 @@ function unsuitable(variable: VariableConfig, given: InputValue, reason: string,
   const { address } = context;
   const declared = variable.range;
   if (outside !== undefined) {
-    const detail = `Unsuitable value for ${address} ${outside}: ${reason}.`;
+    const detail = `The value of ${address}, ${outside}, does not fit its type: ${reason}.`;
     return { severity: "error", summary, detail, subject: declared } as const;
   }
   const isTerraform = context.dialect.name === "terraform";
   const valueRange = given.range ?? declared;
   const secret = variable.ephemeral ? "ephemeral" : variable.sensitive ? "sensitive" : undefined;
   if (secret !== undefined && (isTerraform ? variable.sensitive : true)) {
-    const detail = `The given value is not suitable for ${address}, which is ${secret}: ${reason}. Invalid value defined at ${formatRange(valueRange)}.`;
+    const detail = `The ${secret} value at ${formatRange(valueRange)} does not fit the type of ${address}: ${reason}.`;
     return { severity: "error", summary, detail, subject: declared } as const;
   }
-  const detail = `The given value is not suitable for ${address} declared at ${formatRange(declared)}: ${reason}.`;
+  const detail = `The value of ${address} does not fit the type declared at ${formatRange(declared)}: ${reason}.`;
   return { severity: "error", summary, detail, subject: isTerraform ? valueRange : declared } as const;
 }
 
@@ -112,12 +112,12 @@ function reportNull(variable: VariableConfig, given: InputValue, context: InputC
   const declared: SourceRange = variable.range;
   const problem =
     outside === undefined
-      ? `The given value is not suitable for ${context.address} defined at ${formatRange(declared)}`
-      : `Unsuitable value for ${context.address} ${outside}`;
+      ? `${context.address}, declared at ${formatRange(declared)},`
+      : `${context.address}, ${outside},`;
   diags.add({
     severity: "error",
     summary: "Required variable not set",
-    detail: `${problem}: required variable may not be set to null.`,
+    detail: `${problem} is null, but it has nullable = false and no default. Give it a value.`,
     subject: outside === undefined ? (given.range ?? declared) : declared,
   });
   return unknownValue(variable.type);
@@ -132,7 +132,7 @@ function sourceOutside(variable: VariableConfig, given: InputValue): string | un
     case "command-line":
       return `set using -var="${variable.name}=..."`;
     case "environment":
-      return `set using the TF_VAR_${variable.name} environment variable`;
+      return `set in TF_VAR_${variable.name}`;
     case "prompt":
       return "set using an interactive prompt";
     case "caller":

@@ -1,4 +1,4 @@
-import { DiagnosticList, type DiagnosticSink, quoted } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import { type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import { decodeText } from "@landform/system";
 import { parseFile } from "../load/parse-file.js";
@@ -46,7 +46,7 @@ function reportDeclarations(body: Body, filename: string, diags: DiagnosticSink)
     diags.add({
       severity: "error",
       summary: "Variable declaration in .tfvars file",
-      detail: `A .tfvars file is used to assign values to variables that have already been declared in .tf files, not to declare new variables. To declare variable ${quoted(name)}, place this block in one of your .tf files, such as variables.tf.\n\nTo set a value for this variable in ${filename}, use the definition syntax instead:\n    ${name} = <value>`,
+      detail: `${filename} can only set variables. Move this block to a .tf file, and write here:\n    ${name} = VALUE`,
       subject: block.typeRange,
     });
   }

@@ -23,18 +23,17 @@ export function resolveInstalledModules(
   { dialect }: Pick<DecodeContext, "dialect">,
 ): (request: InstalledModuleRequest, diags: DiagnosticSink) => ResolvedModule | undefined {
   const byKey = new Map([...installed].map((module) => [module.key, module]));
-  const remedy = `Run "${dialect.name} init" to install all modules required by this configuration.`;
+  const remedy = `Run "${dialect.name} init" to install it.`;
   return ({ path, call }, diags) => {
     const module = byKey.get(path.join("."));
     if (module === undefined) {
-      const detail = `This module is not yet installed. ${remedy}`;
+      const detail = `The code of this module has not been downloaded. ${remedy}`;
       diags.add({ severity: "error", summary: "Module not installed", detail, subject: call.range });
       return undefined;
     }
     const source = call.sourceAddress && formatModuleSource(call.sourceAddress);
     if (source !== undefined && source !== module.source) {
-      const change = dialect.name === "terraform" ? "" : ` from "${module.source}" to "${source}"`;
-      const detail = `The source address was changed${change} since this module was installed. ${remedy}`;
+      const detail = `This module was installed from another source. ${remedy}`;
       diags.add({ severity: "error", summary: "Module source has changed", detail, subject: call.sourceRange });
       return undefined;
     }
@@ -45,7 +44,7 @@ export function resolveInstalledModules(
       (version === undefined || !satisfies(version, versionConstraint.constraints))
     ) {
       const which = module.version === undefined ? "" : ` (${module.version})`;
-      const detail = `The version requirements have changed since this module was installed and the installed version${which} is no longer acceptable. ${remedy}`;
+      const detail = `The installed version${which} of this module does not meet its version constraint. ${remedy}`;
       const summary = "Module version requirements have changed";
       diags.add({ severity: "error", summary, detail, subject: call.sourceRange });
       return undefined;

@@ -107,7 +107,7 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
   // Terraform 1.11 looks at providers although something is wrong with called modules.
   const mayCheckProviders = hasFeature(options.dialect, "moduleSourceVariables") ? !diags.hasErrors : rootIsFine;
   if (mayCheckProviders) validateProviderConfigs(root.node, loader.context, diags);
-  if (!diags.hasErrors) checkImportProviders(root.node, loader.context, diags);
+  if (!diags.hasErrors) checkImportProviders(root.node, diags);
   if (!diags.hasErrors && !hasFeature(loader.context.dialect, "incompatibleModuleHidesErrors"))
     checkRequiredVersions(root.node, loader.context, diags);
   const versions = new DiagnosticList();
@@ -173,7 +173,7 @@ class TreeLoader {
     const queryFiles = this.#options.queryFiles === true && hasFeature(this.context.dialect, "queries");
     const draft = await this.#loadDirectory(rootDirectory, diags, queryFiles);
     if (draft !== undefined) return draft;
-    const detail = `Module directory ${rootDirectory} does not exist or cannot be read.`;
+    const detail = `Cannot list the files in ${rootDirectory}. Check the path and its permissions.`;
     diags.add({ severity: "error", summary: "Failed to read module directory", detail });
     return emptyDraft();
   }
@@ -243,7 +243,7 @@ class TreeLoader {
     const draft = await this.#loadDirectory(resolved.directory, diags);
     if (draft === undefined) {
       const command = `${isTofu(this.context) ? "tofu" : "terraform"} init`;
-      const detail = `This module's local cache directory ${resolved.directory} could not be read. Run "${command}" to install all modules required by this configuration.`;
+      const detail = `Cannot list this module's files in ${resolved.directory}. Run "${command}" to install it.`;
       diags.add({ severity: "error", summary: "Module not installed", detail, subject: call.range });
       return undefined;
     }
@@ -299,13 +299,14 @@ function checkChild(node: ModuleNode, context: DecodeContext, diags: DiagnosticS
     diags.add({
       severity: "warning",
       summary: "Backend configuration ignored",
-      detail: `Any selected backend applies to the entire configuration, so ${context.dialect.productName} expects provider configurations only in the root module.\n\nThis is a warning rather than an error because it's sometimes convenient to temporarily call a root module as a child module for testing purposes, but this backend configuration block will have no effect.`,
+      detail:
+        "Only the root module decides where state is stored, so this block has no effect. Remove it, unless the module is also run on its own.",
       subject: backend.range,
     });
   }
   const [first] = imports;
   if (first === undefined || hasFeature(context.dialect, "importsInModules")) return;
-  const detail = `An import block was detected in "${formatModule(node.path)}". Import blocks are only allowed in the root module.`;
+  const detail = `This import block is in ${formatModule(node.path)}. Move it to the root module, and start its "to" address with the module's path.`;
   const note = featureNote("importsInModules", "import blocks in called modules", context.dialect);
   diags.add({ severity: "error", summary: "Invalid import configuration", detail, note, subject: first.range });
 }

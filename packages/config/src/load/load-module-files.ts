@@ -76,7 +76,7 @@ async function readFile(path: string, files: ConfigFiles, context: DecodeContext
   const problems = new DiagnosticList();
   const bytes = await files.read(path);
   if (bytes === undefined) {
-    const detail = `The file "${path}" could not be read.`;
+    const detail = `Cannot read "${path}". Check its permissions and, if it is a link, its target.`;
     problems.add({ severity: "error", summary: "Failed to read file", detail });
     return { decoded: undefined, syntaxProblems: [], problems };
   }

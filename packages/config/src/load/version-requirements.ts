@@ -63,12 +63,11 @@ export function incompatibilities(
 ): readonly Diagnostic[] {
   const problems = new DiagnosticList();
   for (const requirement of requirements) {
-    if (reportPrerelease(requirement, context.dialect.productName, problems) || isMet(requirement, context.dialect))
-      continue;
+    if (reportPrerelease(requirement, problems) || isMet(requirement, context.dialect)) continue;
     problems.add({
       severity: "error",
       summary: "Incompatible module",
-      detail: `This module is not compatible with OpenTofu v${context.dialect.version}.\n\nTo proceed, either choose another supported OpenTofu version or update this version constraint. ${normalReasons}`,
+      detail: `landform runs as OpenTofu ${context.dialect.version}, which this constraint excludes. ${versionAdvice}`,
       subject: requirement.range,
       extra: { kind: "requiredVersion", isIncompatible: true },
     });
@@ -80,10 +79,11 @@ export function incompatibilities(
 export function checkRequiredVersions(node: ModuleNode, context: DecodeContext, diags: DiagnosticSink): void {
   for (const requirement of node.module.requiredVersions) {
     const { productName, version } = context.dialect;
-    if (reportPrerelease(requirement, productName.toLowerCase(), diags) || isMet(requirement, context.dialect))
-      continue;
+    if (reportPrerelease(requirement, diags) || isMet(requirement, context.dialect)) continue;
     const what =
-      node.call === undefined ? "This configuration" : `Module ${formatModule(node.path)} (from ${node.call.source})`;
+      node.call === undefined
+        ? "This constraint"
+        : `The constraint of ${formatModule(node.path)} (from ${node.call.source})`;
     const note = dialectAdvice(
       context.dialect,
       (other) => other.name === context.dialect.name && isMet(requirement, other),
@@ -91,7 +91,7 @@ export function checkRequiredVersions(node: ModuleNode, context: DecodeContext, 
     diags.add({
       severity: "error",
       summary: `Unsupported ${productName} Core version`,
-      detail: `${what} does not support ${productName} version ${version}. To proceed, either choose another supported ${productName} version or update this version constraint. ${normalReasons}`,
+      detail: `${what} excludes ${productName} ${version}, the version that landform runs as. ${versionAdvice}`,
       subject: requirement.range,
       extra: { kind: "requiredVersion", isIncompatible: false },
       ...(note !== undefined && { note }),
@@ -100,22 +100,21 @@ export function checkRequiredVersions(node: ModuleNode, context: DecodeContext, 
   for (const child of node.children.values()) checkRequiredVersions(child, context, diags);
 }
 
-const normalReasons =
-  "Version constraints are normally set for good reason, so updating the constraint may lead to other errors or unexpected behavior.";
+const versionAdvice = "Widen the constraint if the code works with this version, or select another -dialect.";
 
 function isMet(requirement: VersionRequirement, dialect: Dialect): boolean {
   const version = parseVersion(dialect.version);
   return version !== undefined && satisfies(version, requirement.constraints);
 }
 
-function reportPrerelease(requirement: VersionRequirement, product: string, diags: DiagnosticSink): boolean {
+function reportPrerelease(requirement: VersionRequirement, diags: DiagnosticSink): boolean {
   const index = requirement.constraints.findIndex((constraint) => constraint.version.prerelease !== "");
   if (index < 0) return false;
   const written = requirement.constraint.split(",")[index] ?? requirement.constraint;
   diags.add({
     severity: "error",
     summary: "Invalid required_version constraint",
-    detail: `Prerelease version constraints are not supported: ${written}. Remove the prerelease information from the constraint. Prerelease versions of ${product} will match constraints using their version core only.`,
+    detail: `${written} names a prerelease, but only MAJOR.MINOR.PATCH is compared. Remove the part from "-" on.`,
     subject: requirement.range,
   });
   return true;

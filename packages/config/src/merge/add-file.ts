@@ -43,34 +43,24 @@ interface Named {
 }
 interface DuplicateWords {
   readonly summary: string;
-  readonly subject: string;
-  readonly verb: "declared" | "defined";
-  readonly rule: string;
+  readonly noun: string;
 }
 
 const variableWords: DuplicateWords = {
   summary: "Duplicate variable declaration",
-  subject: "A variable",
-  verb: "declared",
-  rule: "Variable names must be unique within a module.",
+  noun: "variable",
 };
 const localWords: DuplicateWords = {
   summary: "Duplicate local value definition",
-  subject: "A local value",
-  verb: "defined",
-  rule: "Local value names must be unique within a module.",
+  noun: "local value",
 };
 const outputWords: DuplicateWords = {
   summary: "Duplicate output definition",
-  subject: "An output",
-  verb: "defined",
-  rule: "Output names must be unique within a module.",
+  noun: "output",
 };
 const moduleCallWords: DuplicateWords = {
   summary: "Duplicate module call",
-  subject: "A module call",
-  verb: "defined",
-  rule: "Module calls must have unique names within a module.",
+  noun: "module call",
 };
 
 function addNamed<Block extends Named>(
@@ -85,7 +75,7 @@ function addNamed<Block extends Named>(
       diags.add({
         severity: "error",
         summary: words.summary,
-        detail: `${words.subject} named "${block.name}" was already ${words.verb} at ${formatRange(existing.range)}. ${words.rule}`,
+        detail: `The name "${block.name}" is taken by the ${words.noun} at ${formatRange(existing.range)}. Rename one of them.`,
         subject: block.range,
       });
     }
@@ -103,8 +93,8 @@ function addProvider(draft: ModuleDraft, provider: ProviderBlock, diags: Diagnos
   const at = formatRange(existing.range);
   const detail =
     existing.alias === undefined
-      ? `A default (non-aliased) provider configuration for "${existing.name}" was already given at ${at}. If multiple configurations are required, set the "alias" argument for alternative configurations.`
-      : `A provider configuration for "${existing.name}" with alias "${existing.alias}" was already given at ${at}. Each configuration for the same provider must have a distinct alias.`;
+      ? `Provider "${existing.name}" already has a default configuration at ${at}. Merge the two blocks, or give one an "alias".`
+      : `${existing.name}.${existing.alias} is already configured at ${at}. Change one of the aliases.`;
   diags.add({ severity: "error", summary: "Duplicate provider configuration", detail, subject: provider.range });
 }
 
@@ -132,12 +122,10 @@ function addResource(
   const { noun } = modeWords[resource.address.mode];
   const block = isTofu(context) ? modeWords[resource.address.mode].block : blockTypes[resource.address.mode];
   const { type, name } = resource.address;
-  const names = resource.list === undefined ? "Resource names" : "List names";
-  const where = resource.checkName === undefined ? "" : ", including within check blocks";
   diags.add({
     severity: "error",
     summary: `Duplicate ${block} "${type}" configuration`,
-    detail: `A ${type} ${noun} named "${name}" was already declared at ${formatRange(existing.range)}. ${names} must be unique per type in each module${where}.`,
+    detail: `The name "${name}" is taken by the ${type} ${noun} at ${formatRange(existing.range)}. Rename one of them.`,
     subject: resource.range,
   });
   return false;
@@ -153,7 +141,7 @@ function addCheck(draft: ModuleDraft, check: CheckBlock, context: DecodeContext,
   diags.add({
     severity: "error",
     summary: `Duplicate check "${check.name}" configuration`,
-    detail: `A check block named "${check.name}" was already declared at ${formatRange(existing.range)}. Check blocks must be unique within each module.`,
+    detail: `The name "${check.name}" is taken by the check at ${formatRange(existing.range)}. Rename one of them.`,
     subject: check.range,
   });
 }
@@ -171,7 +159,7 @@ function addImport(draft: ModuleDraft, block: ImportBlock, context: DecodeContex
   diags.add({
     severity: "error",
     summary: `Duplicate import configuration for ${quoted(target)}`,
-    detail: `An import block for the resource ${quoted(target)} was already declared at ${formatRange(existing.range)}. A resource can have only one import block.`,
+    detail: `The block at ${formatRange(existing.range)} imports to ${target} too. Remove one, or change its "to" address.`,
     subject: isTofu(context) ? block.range : block.to.range,
   });
 }
@@ -185,7 +173,7 @@ function addTerraform(draft: ModuleDraft, block: TerraformBlock, context: Decode
     const what = hasFeature(context.dialect, "stateStoreWording")
       ? "'backend' configuration block"
       : "backend configuration";
-    const detail = `A module may have only one ${what}. The backend was previously configured at ${formatRange(draft.backend.range)}.`;
+    const detail = `There is another backend block at ${formatRange(draft.backend.range)}. Remove one of them.`;
     diags.add({ severity: "error", summary: `Duplicate ${what}`, detail, subject: backend.range });
   }
   for (const cloud of block.clouds) {
@@ -198,13 +186,13 @@ function addTerraform(draft: ModuleDraft, block: TerraformBlock, context: Decode
       draft.encryption = encryption;
       continue;
     }
-    const detail = `A module may have only one encryption configuration. Encryption was previously configured at ${formatRange(draft.encryption.range)}.`;
+    const detail = `There is another encryption block at ${formatRange(draft.encryption.range)}. Merge the two.`;
     diags.add({ severity: "error", summary: "Duplicate encryption configuration", detail, subject: encryption.range });
   }
   for (const meta of block.providerMetas) {
     const existing = draft.providerMetas.get(meta.localName);
     if (existing !== undefined) {
-      const detail = `A provider_meta block for provider "${meta.localName}" was already declared at ${formatRange(existing.range)}. Providers may only have one provider_meta block per module.`;
+      const detail = `There is another provider_meta block for "${meta.localName}" at ${formatRange(existing.range)}. Merge the two.`;
       diags.add({ severity: "error", summary: "Duplicate provider_meta block", detail, subject: meta.range });
     }
     draft.providerMetas.set(meta.localName, meta);
@@ -223,7 +211,7 @@ export function addRequiredProviders(draft: ModuleDraft, file: DecodedFile, diag
     diags.add({
       severity: "error",
       summary: "Duplicate required providers configuration",
-      detail: `A module may have only one required providers configuration. The required providers were previously configured at ${formatRange(existing.range)}.`,
+      detail: `This module has another required_providers block at ${formatRange(existing.range)}. Move all entries into one of them.`,
       subject: block.range,
     });
   }
@@ -232,16 +220,9 @@ export function addRequiredProviders(draft: ModuleDraft, file: DecodedFile, diag
 /** The words for a second `cloud` block; `first` is where the other one stands. */
 export function duplicateCloud(first: SourceRange, second: SourceRange, context: DecodeContext) {
   const at = formatRange(first);
-  const words = isTofu(context)
-    ? {
-        summary: "Duplicate cloud configurations",
-        detail: `A module may have only one 'cloud' block configuring a cloud backend. A cloud backend was previously configured at ${at}.`,
-      }
-    : {
-        summary: "Duplicate HCP Terraform configurations",
-        detail: `A module may have only one 'cloud' block configuring HCP Terraform or Terraform Enterprise. The 'cloud' block was previously configured at ${at}.`,
-      };
-  return { severity: "error", ...words, subject: second } as const;
+  const summary = isTofu(context) ? "Duplicate cloud configurations" : "Duplicate HCP Terraform configurations";
+  const detail = `There is another cloud block at ${at}. Remove one of them.`;
+  return { severity: "error", summary, detail, subject: second } as const;
 }
 
 function reportBackendAndCloud(
@@ -254,20 +235,14 @@ function reportBackendAndCloud(
   if (added.backends.length === 0 && added.clouds.length === 0) return;
   const cloud = formatRange(draft.cloud.range);
   const backend = formatRange(draft.backend.range);
+  const detail = `The cloud block at ${cloud} and the backend block at ${backend} both say where state is stored. Remove one of them.`;
   if (hasFeature(context.dialect, "stateStoreWording")) {
     const summary = "Conflicting 'cloud' and 'backend' configuration blocks are present";
-    const detail = `A module may declare either one 'cloud' block OR one 'backend' block for configuring state storage. The 'cloud' block is configured at ${cloud}; a 'backend' is configured at ${backend}. Remove the 'backend' block to configure HCP Terraform or Terraform Enterprise.`;
     diags.add({ severity: "error", summary, detail, subject: draft.backend.range });
     return;
   }
-  const words = isTofu(context)
-    ? {
-        summary: "Both a backend and a cloud configuration are present",
-        detail: `A module may declare either one 'cloud' block configuring a cloud backend OR one 'backend' block configuring a state backend. A cloud backend is configured at ${cloud}; a backend is configured at ${backend}. Remove the backend block to configure a cloud backend.`,
-      }
-    : {
-        summary: "Both a backend and cloud configuration are present",
-        detail: `A module may declare either one 'cloud' block OR one 'backend' block configuring a state backend. The 'cloud' block is configured at ${cloud}; a backend is configured at ${backend}. Remove the backend block to configure HCP Terraform or Terraform Enteprise.`,
-      };
-  diags.add({ severity: "error", ...words, subject: draft.backend.range });
+  const summary = isTofu(context)
+    ? "Both a backend and a cloud configuration are present"
+    : "Both a backend and cloud configuration are present";
+  diags.add({ severity: "error", summary, detail, subject: draft.backend.range });
 }

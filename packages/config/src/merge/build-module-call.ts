@@ -49,7 +49,7 @@ function evaluateSource(
   const mark = ["sensitive", "ephemeral"].find((each) => value?.marks.has(each));
   if (mark === undefined) return value;
   const kind = mark === "sensitive" ? "Sensitive" : "Ephemeral";
-  const detail = `${kind} values, or values derived from ${mark} values, cannot be used as ${evaluator.inModule(subject)}.`;
+  const detail = `${evaluator.inModule(subject)} is printed and stored, so it cannot come from a value that is ${mark}.`;
   diags.add({ severity: "error", summary: `${kind} value not allowed`, detail, subject: attribute.expression.range });
   return undefined;
 }
@@ -61,7 +61,7 @@ function buildSource(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): { readonly text: string; readonly address: ModuleSource | undefined } | undefined {
-  const constant = constantOf(value, string, expression, context, diags);
+  const constant = constantOf(value, string, expression, diags);
   if (constant === undefined) return undefined;
   const text = asString(constant);
   const parse = hasVersion ? parseRegistrySource : parseModuleSource;
@@ -78,12 +78,11 @@ export function sourceProblem(
   subject: SourceRange,
   context: DecodeContext,
 ) {
-  const product = context.dialect.productName;
   if (hasVersion) {
     return {
       severity: "error",
       summary: "Invalid registry module source address",
-      detail: `Failed to parse module registry address: ${error.message}.\n\n${product} assumed that you intended a module registry source address because you also set the argument "version", which applies only to registry modules.`,
+      detail: `"version" works only with a registry module, but this source is not one: ${error.message}. Correct the source, or remove "version". A Git source selects its version with ?ref=.`,
       subject,
     } as const;
   }
@@ -92,9 +91,9 @@ export function sourceProblem(
   if (path === undefined) {
     const message =
       context.dialect.name === "terraform" ? error.message.replace("source string", "source address") : error.message;
-    const detail = `Failed to parse module source address: ${message}.`;
+    const detail = `The module's source is invalid: ${message}.`;
     return { severity: "error", summary, detail, subject } as const;
   }
-  const detail = `${product} failed to determine your intended installation method for remote module package ${quoted(path)}.\n\nIf you intended this as a path relative to the current module, use "./${path}" instead. The "./" prefix indicates that the address is a relative filesystem path.`;
+  const detail = `${quoted(path)} is not a registry address, a URL or a local path. For a directory beside this module, write "./${path}".`;
   return { severity: "error", summary, detail, subject } as const;
 }

@@ -11,7 +11,7 @@ export function addAction({ actions }: ModuleDraft, action: ActionBlock, diags: 
     actions.set(formatAction(action), action);
     return;
   }
-  const detail = `An action named "${action.name}" was already declared at ${formatRange(existing.range)}. Resource names must be unique per type in each module.`;
+  const detail = `The name "${action.name}" is taken by the action at ${formatRange(existing.range)}. Rename one of them.`;
   diags.add({
     severity: "error",
     summary: `Duplicate action "${action.type}" configuration`,
@@ -24,7 +24,7 @@ export function addAction({ actions }: ModuleDraft, action: ActionBlock, diags: 
 export function overrideAction({ actions }: ModuleDraft, override: ActionBlock, diags: DiagnosticSink): void {
   const base = actions.get(formatAction(override));
   if (base === undefined) {
-    const detail = `There is no action named "${override.name}". An override file can only override a resource block defined in a primary configuration file.`;
+    const detail = `This override matches no action "${override.name}". Correct the name, or move the block out of the override file.`;
     diags.add({ severity: "error", summary: "Missing resource to override", detail, subject: override.range });
     return;
   }

@@ -26,7 +26,7 @@ export function overrideFile(
   for (const provider of file.providers) overrideProvider(draft, provider, diags);
   for (const variable of file.variables) {
     const base = baseOf(draft.variables, variable, missingVariable, diags);
-    if (base !== undefined) draft.variables.set(base.name, overrideVariable(base, variable, context, diags));
+    if (base !== undefined) draft.variables.set(base.name, overrideVariable(base, variable, diags));
   }
   for (const local of file.locals) {
     const base = baseOf(draft.locals, local, missingLocal, diags);
@@ -55,27 +55,22 @@ export function overrideRequiredProviders(draft: ModuleDraft, file: DecodedFile)
 interface MissingWords {
   readonly summary: string;
   readonly noun: string;
-  readonly rule: string;
 }
 const missingVariable: MissingWords = {
   summary: "Missing base variable declaration to override",
   noun: "variable",
-  rule: "An override file can only override a variable that was already declared in a primary configuration file.",
 };
 const missingLocal: MissingWords = {
   summary: "Missing base local value definition to override",
   noun: "local value",
-  rule: "An override file can only override a local value that was already defined in a primary configuration file.",
 };
 const missingOutput: MissingWords = {
   summary: "Missing base output definition to override",
   noun: "output",
-  rule: "An override file can only override an output that was already defined in a primary configuration file.",
 };
 const missingModuleCall: MissingWords = {
   summary: "Missing module call to override",
   noun: "module call",
-  rule: "An override file can only override a module call that was defined in a primary configuration file.",
 };
 
 function baseOf<Block extends { readonly name: string; readonly range: SourceRange }>(
@@ -86,7 +81,7 @@ function baseOf<Block extends { readonly name: string; readonly range: SourceRan
 ): Block | undefined {
   const base = known.get(override.name);
   if (base !== undefined) return base;
-  const detail = `There is no ${words.noun} named "${override.name}". ${words.rule}`;
+  const detail = `This override matches no ${words.noun} "${override.name}". Correct the name, or move it out of the override file.`;
   diags.add({ severity: "error", summary: words.summary, detail, subject: override.range });
   return undefined;
 }
@@ -94,7 +89,7 @@ function baseOf<Block extends { readonly name: string; readonly range: SourceRan
 function overrideTerraform(draft: ModuleDraft, file: DecodedFile, context: DecodeContext, diags: DiagnosticSink): void {
   const [backend, secondBackend] = file.terraform.flatMap((block) => block.backends);
   if (secondBackend !== undefined && backend !== undefined) {
-    const detail = `Each override file may have only one backend configuration. A backend was previously configured at ${formatRange(backend.range)}.`;
+    const detail = `This file has another backend block at ${formatRange(backend.range)}. Remove one of them.`;
     diags.add({ severity: "error", summary: "Duplicate backend configuration", detail, subject: secondBackend.range });
   } else if (backend !== undefined) {
     draft.backend = backend;
@@ -109,7 +104,7 @@ function overrideTerraform(draft: ModuleDraft, file: DecodedFile, context: Decod
   }
   const [encryption, secondEncryption] = file.terraform.flatMap((block) => block.encryptions);
   if (secondEncryption !== undefined && encryption !== undefined) {
-    const detail = `Each override file may have only one encryption configuration. Encryption was previously configured at ${formatRange(encryption.range)}.`;
+    const detail = `This file has another encryption block at ${formatRange(encryption.range)}. Merge the two.`;
     const summary = "Duplicate encryption configuration";
     diags.add({ severity: "error", summary, detail, subject: secondEncryption.range });
   } else if (encryption !== undefined) {
@@ -130,7 +125,7 @@ function overrideProvider(draft: ModuleDraft, provider: ProviderBlock, diags: Di
     diags.add({
       severity: "error",
       summary: "Missing base provider configuration for override",
-      detail: `There is no ${provider.name} provider configuration with the alias "${provider.alias}". An override file can only override an aliased provider configuration that was already defined in a primary configuration file.`,
+      detail: `This override matches no provider configuration ${provider.name}.${provider.alias}. Correct the alias, or move the block out of the override file.`,
       subject: provider.range,
     });
   }
@@ -149,12 +144,11 @@ function overrideModuleCall(base: ModuleCallBlock, override: ModuleCallBlock, di
 }
 
 const missingResourceWords = {
-  managed: { summary: "Missing resource to override", noun: "resource", block: "a resource block" },
-  data: { summary: "Missing data resource to override", noun: "data resource", block: "a data block" },
+  managed: { summary: "Missing resource to override", noun: "resource" },
+  data: { summary: "Missing data resource to override", noun: "data resource" },
   ephemeral: {
     summary: "Missing ephemeral resource to override",
     noun: "ephemeral resource",
-    block: "an ephemeral block",
   },
 } as const;
 
@@ -171,8 +165,8 @@ function overrideResource(
     invariant(mode !== "list", "override files have no list blocks");
     // Terraform looks at overrides of neither ephemeral resources nor `removed` blocks.
     if (mode === "ephemeral" && !hasFeature(context.dialect, "ephemeralOverrides")) return;
-    const { summary, noun, block } = missingResourceWords[mode];
-    const detail = `There is no ${type} ${noun} named "${name}". An override file can only override ${block} defined in a primary configuration file.`;
+    const { summary, noun } = missingResourceWords[mode];
+    const detail = `This override matches no ${type} ${noun} "${name}". Correct the name, or move the block out of the override file.`;
     diags.add({ severity: "error", summary, detail, subject: override.range });
     return;
   }
@@ -195,7 +189,7 @@ function overrideLifecycle(base: LifecycleBlock, override: LifecycleBlock): Life
 function reportDependsOn(dependsOn: readonly Reference[] | undefined, diags: DiagnosticSink): void {
   const first = dependsOn?.[0];
   if (first === undefined) return;
-  const detail = "The depends_on argument may not be overridden.";
+  const detail = "An override file cannot change depends_on. Edit the original block.";
   diags.add({ severity: "error", summary: "Unsupported override", detail, subject: first.range });
 }
 
@@ -212,7 +206,7 @@ function reportStatements(file: DecodedFile, context: DecodeContext, diags: Diag
   ];
   for (const { found, name, noun } of statements) {
     for (const { block } of found) {
-      const detail = `${noun} can appear only in normal files, not in override files.`;
+      const detail = `${noun} cannot be overridden. Move this block out of the override file.`;
       diags.add({ severity: "error", summary: `Cannot override '${name}' blocks`, detail, subject: block.headerRange });
     }
   }

@@ -1,17 +1,10 @@
-import { convert, isConversionError } from "@landform/cty";
+import { conversionErrorMessage, convert, isConversionError } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import type { DecodeContext } from "../decode/decode-context.js";
 import type { VariableBlock } from "../decode/decode-variable.js";
 import type { VariableType } from "../decode/decode-variable-type.js";
-import { conversionMessage } from "../evaluate/conversion-message.js";
 
 /** Change a variable as an override file says, and fit its default to its type again. */
-export function overrideVariable(
-  base: VariableBlock,
-  override: VariableBlock,
-  context: DecodeContext,
-  diags: DiagnosticSink,
-): VariableBlock {
+export function overrideVariable(base: VariableBlock, override: VariableBlock, diags: DiagnosticSink): VariableBlock {
   const { range: _range, validations: _validations, type, ...changes } = override;
   const merged: VariableBlock = { ...base, ...changes, ...(type && { type: overrideType(base.type, type) }) };
   const summary = "Invalid default value for variable";
@@ -19,12 +12,13 @@ export function overrideVariable(
   if (merged.default === undefined) return merged;
   const converted = merged.type === undefined ? merged.default : convert(merged.default, merged.type.constraint);
   if (isConversionError(converted)) {
-    const detail = `${reasonFor(override)}: ${conversionMessage(converted, context)}.`;
+    const detail = `${reasonFor(override)}: ${conversionErrorMessage(converted)}.`;
     diags.add({ severity: "error", summary, detail, subject });
     return merged;
   }
   if (merged.nullable === false && converted.kind === "null") {
-    const detail = "A null default value is not valid when nullable=false.";
+    const detail =
+      "The variable has nullable = false, but its default is null. Change the default, or remove it to make the variable required.";
     diags.add({ severity: "error", summary, detail, subject });
   }
   return { ...merged, default: converted };
@@ -37,10 +31,10 @@ function overrideType(base: VariableType | undefined, { constraint, parsing }: V
 
 function reasonFor(override: VariableBlock): string {
   if (override.type !== undefined && override.default === undefined) {
-    return "Overriding this variable's type constraint has made its default value invalid";
+    return "The original default does not fit the type that the override sets";
   }
   if (override.type === undefined && override.default !== undefined) {
-    return "The overridden default value for this variable is not compatible with the variable's type constraint";
+    return "The default that the override sets does not fit the variable's type";
   }
-  return "This variable's default value is not compatible with its type constraint";
+  return "The default does not fit the declared type";
 }

@@ -21,21 +21,21 @@ export function checkChildConfigs(
     diags.add({
       severity: "error",
       summary: `Module is incompatible with ${listed}`,
-      detail: `The module at ${formatModule(node.path)} is a legacy module which contains its own local provider configurations, and so calls to it may not use the ${choice} arguments.\n\nIf you also control the module "${source}", consider updating this module to instead expect provider configurations to be passed by its caller.`,
+      detail: `${formatModule(node.path)} has provider blocks of its own, so it cannot be called with ${choice}. Move those blocks from "${source}" to the root module, and pass them in with "providers".`,
       subject: repetition,
     });
   }
   for (const name of configured.keys()) {
     const passed = passedIn.get(name);
     if (passed === undefined) continue;
-    const detail = `The configuration of ${providers.text} has its own local configuration for ${name}, and so it cannot accept an overridden configuration provided by ${providers.parentText}.`;
+    const detail = `${providers.text} configures ${name} itself, so ${providers.parentText} cannot pass it in. Remove this entry, or the module's provider block.`;
     const summary = "Cannot override provider configuration";
     diags.add({ severity: "error", summary, detail, subject: passed.inChild.nameRange });
   }
   for (const [name, provider] of aliases) {
     if (configured.has(name) || passedIn.has(name)) continue;
     const shown = formatProviderForDisplay(provider, context.dialect.registryHost);
-    const detail = `The child module requires an additional configuration for provider ${shown}, with the local name "${name}".\n\nRefer to the module's documentation to understand the intended purpose of this additional provider configuration, and then add an entry for ${name} in the "providers" meta-argument in the module block to choose which provider configuration the module should use for that purpose.`;
+    const detail = `The module lists ${name} (provider ${shown}) in configuration_aliases, but this call does not pass it. Add providers = { ${name} = ... } to the module block.`;
     const subject = node.call?.range;
     const summary = "Missing required provider configuration";
     diags.add({ severity: "error", summary, detail, ...(subject && { subject }) });

@@ -27,7 +27,7 @@ export function checkLocalNames(providers: ModuleProviders, context: DecodeConte
       continue;
     }
     const shown = formatProviderForDisplay(required.source, context.dialect.registryHost);
-    const detail = `Provider ${shown} with the local name "${required.localName}" was previously required as "${previous}". A provider can only be required once within required_providers.`;
+    const detail = `${shown} is required twice, as "${previous}" and as "${required.localName}". Keep one entry, and use aliases for several configurations.`;
     diags.add({ severity: "warning", summary, detail, subject: required.range });
   }
   const fineTypes = new Set<string>();
@@ -50,7 +50,7 @@ function warnIfConfiguredByOtherName(
   if (formatProvider(source) !== formatProvider(implied) || localName === source.type) return;
   if (![...module.providerConfigs.values()].some((config) => config.name === source.type)) return;
   const shown = formatProviderForDisplay(source, context.dialect.registryHost);
-  const detail = `Provider ${shown} with the local name "${localName}" was implicitly required via a configuration block as "${source.type}". The provider configuration block name must match the name used in required_providers.`;
+  const detail = `required_providers calls ${shown} "${localName}", but a provider block calls it "${source.type}". Use one name in both places.`;
   diags.add({ severity: "warning", summary, detail, subject: range });
 }
 
@@ -64,12 +64,12 @@ function impliedNameProblem(
   if (providers.localNames.has(localName)) return undefined;
   const part = parseProviderPart(localName);
   if (typeof part !== "string") {
-    const detail = `"${localName}" is an invalid implied provider local name: ${part.message}`;
+    const detail = `The resource type implies a provider named "${localName}", which is not a valid name: ${part.message}.`;
     return { severity: "error", summary: "Invalid provider local name", detail, subject: resource.range };
   }
   const implied = formatProvider(impliedProvider(localName, context.dialect.registryHost));
   const listed = localNameOf.get(implied);
   if (listed === undefined) return undefined;
-  const detail = `Provider "${implied}" was implicitly required via resource "${formatResource(resource)}", but listed in required_providers as "${listed}". Either the local name in required_providers must match the resource name, or the "${listed}" provider must be assigned within the resource block.`;
+  const detail = `${formatResource(resource)} implies the local name "${localName}", but required_providers calls ${implied} "${listed}". Add provider = ${listed} to the resource, or rename the entry.`;
   return { severity: "warning", summary, detail, subject: resource.range };
 }

@@ -1,6 +1,6 @@
 import { formatLocalProviderConfig, formatProviderForDisplay, type Provider, providersEqual } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type DecodeContext, isTofu } from "../decode/decode-context.js";
+import type { DecodeContext } from "../decode/decode-context.js";
 import type { PassedProvider } from "../module.js";
 import { defaultProvider, type ModuleProviders, providerOf } from "./module-providers.js";
 
@@ -35,8 +35,8 @@ function reportUndeclared(
   const shown = formatProviderForDisplay(expected, context.dialect.registryHost);
   const isDefault = providersEqual(expected, defaultProvider(expected.type, context));
   const detail = isDefault
-    ? `There is no explicit declaration for local provider name "${name}" in ${providers.text}, so ${context.dialect.productName} is assuming you mean to pass a configuration for "${shown}".\n\nIf you also control the child module, add a required_providers entry named "${name}" with the source address "${shown}".`
-    : `The child module does not declare any provider requirement with the local name "${name}".\n\nIf you also control the child module, you can add a required_providers entry named "${name}" with the source address "${shown}" to accept this provider configuration.`;
+    ? `${providers.text} does not list "${name}" in required_providers, so it is taken to be ${shown}. Add ${name} = { source = "${shown}" } there.`
+    : `${providers.text} does not list "${name}" in required_providers, so it cannot receive this configuration. Add ${name} = { source = "${shown}" } there.`;
   const severity = isDefault ? "warning" : "error";
   diags.add({ severity, summary: "Reference to undefined provider", detail, subject: passed.inChild.nameRange });
 }
@@ -54,12 +54,11 @@ function reportMismatch(
   const otherName = [...providers.localNames].find(([, provider]) => providersEqual(provider, given))?.[0];
   const summary = "Provider type mismatch";
   if (otherName !== undefined) {
-    const [assigned, represented] = isTofu(context) ? [expected, given] : [given, expected];
-    const detail = `The assigned configuration is for provider "${show(assigned)}", but local name "${inChild.localName}" in ${providers.parentText} represents "${show(represented)}".\n\nTo pass this configuration to the child module, use the local name "${otherName}" instead.`;
+    const detail = `The module expects ${show(expected)} as "${inChild.localName}", but this configuration is for ${show(given)}. The module calls that provider "${otherName}", so assign it to that name.`;
     diags.add({ severity: "error", summary, detail, subject: inChild.nameRange });
     return;
   }
   const child = formatLocalProviderConfig(inChild);
-  const detail = `The local name "${formatLocalProviderConfig(inParent)}" in ${providers.parentText} represents provider "${show(given)}", but "${child}" in ${providers.text} represents "${show(expected)}".\n\nEach provider has its own distinct configuration schema and provider types, so this module's "${child}" can be assigned only a configuration for ${show(expected)}, which is not required by ${providers.text}.`;
+  const detail = `${providers.text} expects ${show(expected)} as "${child}", but "${formatLocalProviderConfig(inParent)}" in ${providers.parentText} is ${show(given)}. Give both required_providers entries the same source, or pass another configuration.`;
   diags.add({ severity: "error", summary, detail, subject: inParent.nameRange });
 }

@@ -12,14 +12,14 @@ export function checkPassedOn(providers: ModuleProviders, context: DecodeContext
       const isConfigured = providers.configured.has(name);
       const shown = formatProviderForDisplay(defaultProvider(name, context), context.dialect.registryHost);
       if (!isConfigured && !providers.localNames.has(name)) {
-        const detail = `There is no explicit declaration for local provider name "${name}" in ${providers.text}, so ${context.dialect.productName} is assuming you mean to pass a configuration for provider "${shown}".\n\nTo clarify your intent and silence this warning, add to ${providers.parentText} a required_providers entry named "${name}" with source = "${shown}", or a different source address if appropriate.`;
+        const detail = `${providers.text} does not list "${name}" in required_providers, so it is taken to be ${shown}. Add an entry with its source.`;
         const summary = "Reference to undefined provider";
         diags.add({ severity: "warning", summary, detail, subject: inParent.nameRange });
         continue;
       }
       const parentCall = providers.node.call;
       if (parentCall === undefined || isConfigured || providers.passedIn.has(name)) continue;
-      const detail = `The configuration for ${providers.text} expects to inherit a configuration for provider ${shown} with local name "${name}", but ${providers.parentText} doesn't pass a configuration under that name.\n\nTo satisfy this requirement, add an entry for "${name}" to the "providers" argument in the module "${parentCall.name}" block.`;
+      const detail = `${providers.text} passes on "${name}" (provider ${shown}), but does not receive it from ${providers.parentText}. Add ${name} to "providers" in module "${parentCall.name}".`;
       const summary = "Missing required provider configuration";
       diags.add({ severity: "warning", summary, detail, subject: parentCall.range });
     }

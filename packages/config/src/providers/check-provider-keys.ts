@@ -17,7 +17,8 @@ export function checkProviderKeys(providers: ModuleProviders, context: DecodeCon
         diags.add({
           severity: "error",
           summary: "Invalid module provider configuration",
-          detail: "Instance keys are not allowed on the left side of a provider configuration assignment.",
+          detail:
+            "The name on the left is the child module's and has no instances. Put the key on the right, as in aws = aws.by_region[each.key].",
           subject: inChild.key.range,
         });
       }
@@ -49,18 +50,17 @@ function checkKey(
     diags.add({ severity: "error", summary: `Invalid ${user} provider configuration`, detail, subject });
   if (ref.key === undefined) {
     if (!isInstanced) return;
-    const detail =
-      "A reference to a provider configuration which uses for_each requires an instance key. Passing a collection of provider instances into a child module is not allowed.";
+    const detail = `${name} uses for_each. Select one of its instances, as in ${name}[each.key].`;
     report(detail, ref.nameRange);
   } else if (ref.alias === undefined) {
     const detail =
-      "An instance key can be specified only for a provider configuration which has an alias and uses for_each.";
+      "A default provider configuration has no instances. Remove the key, or refer to an alias that uses for_each.";
     report(detail, ref.key.range);
   } else if (!isInstanced && !providers.configured.has(name)) {
-    const detail = `This module doesn't declare a provider "${ref.localName}" block with alias = "${ref.alias}", which is required for use with for_each.`;
+    const detail = `A key needs a provider block with for_each in this module, and there is none for ${name}. Add one, or remove the key.`;
     report(detail, ref.nameRange);
   } else if (!isInstanced) {
-    report("An instance key can be specified only for a provider configuration that uses for_each.", ref.key.range);
+    report(`${name} does not use for_each. Remove the key.`, ref.key.range);
   }
 }
 
@@ -79,7 +79,7 @@ function warnAboutSameForEach(
   diags.add({
     severity: "warning",
     summary: `Provider configuration for_each matches ${user}`,
-    detail: `This provider configuration uses the same for_each expression as a ${user}, which means that subsequent removal of elements from this collection would cause a planning error.\n\nOpenTofu relies on a provider instance to destroy resource instances that are associated with it, and so the provider instance must outlive all of its resource instances by at least one plan/apply round. For removal of instances to succeed in future you must structure the configuration so that the provider block's for_each expression can produce a superset of the instances of the resources associated with the provider configuration. Refer to the OpenTofu documentation for specific suggestions.\n\nTo destroy this object before removing the provider configuration, consider first performing a targeted destroy:\n    tofu apply -destroy -target=${target}`,
+    detail: `A ${user} and its provider use the same for_each. Removing an element would remove the provider instance that is needed to destroy its objects.\n\nLet the provider's collection keep an element for one more apply than the ${user}'s, or destroy the objects first:\n    tofu apply -destroy -target=${target}`,
     subject: forEach.range,
   });
 }

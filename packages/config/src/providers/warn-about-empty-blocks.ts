@@ -12,8 +12,7 @@ export function warnAboutEmptyBlocks(providers: ModuleProviders, context: Decode
     const [first] = blocks
       .map(([, config]) => config.range)
       .sort((a, b) => compareText(formatRange(a), formatRange(b)));
-    const product = context.dialect.productName;
-    const detail = `Earlier versions of ${product} used empty provider blocks ("proxy provider configurations") for child modules to declare their need to be passed a provider configuration by their callers. That approach was ambiguous and is now deprecated.\n\nIf you control this module, you can migrate to the new declaration syntax by removing all of the empty provider "${localName}" blocks and then adding or updating an entry like the following to the required_providers block of ${providers.text}:\n${entryText(localName, provider, blocks, context)}`;
+    const detail = `A module does not need an empty provider block to receive a configuration. Delete the empty "${localName}" blocks in ${providers.text}, and put this in its required_providers:\n${entryText(localName, provider, blocks, context)}`;
     const summary = "Redundant empty provider block";
     diags.add({ severity: "warning", summary, detail, ...(first && { subject: first }) });
   }

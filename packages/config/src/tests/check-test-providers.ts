@@ -105,7 +105,7 @@ class FileCheck {
   #compare(given: Provider, expected: Provider, mismatch: Mismatch): void {
     if (providersEqual(given, expected)) return;
     const { start, configName, moduleName, subject } = mismatch;
-    const detail = `${start} represents provider "${formatProvider(given)}", but "${moduleName}" in the root module represents "${formatProvider(expected)}".\n\nThis means the provider definition for "${configName}" within ${this.#given.name}, or other provider definitions with the same name, have been referenced by multiple run blocks and assigned to different provider types.`;
+    const detail = `${start} is ${formatProvider(given)}, but "${moduleName}" in the root module is ${formatProvider(expected)}. Make "${configName}" stand for one provider in all runs of ${this.#given.name}, or use two names.`;
     this.#given.diags.add({ severity: "error", summary, detail, subject });
   }
 }

@@ -60,7 +60,7 @@ function decode(block: Block, context: DecodeContext, diags: DiagnosticSink): Mo
   const alias = decodeAlias(content.attributes.get("alias"), context, diags);
   const forEach = content.attributes.get("for_each")?.expression;
   if (forEach !== undefined && alias === undefined) {
-    const detail = "The for_each argument is allowed only for provider configurations with an alias.";
+    const detail = 'A default provider configuration has exactly one instance. Add an "alias", or remove for_each.';
     diags.add({ severity: "error", summary: 'Alias required when using "for_each"', detail, subject: forEach.range });
   }
   const source = decodeString(content.attributes.get("source"), context, diags);
@@ -86,7 +86,7 @@ function decodeAlias(
   diags.add({
     severity: "error",
     summary: "Invalid mock provider configuration alias",
-    detail: `An alias must be a valid name. ${badNameDetail}`,
+    detail: `The alias is not a valid name. ${badNameDetail}`,
     subject: attribute.expression.range,
   });
   return alias;
@@ -158,7 +158,7 @@ function repeatedInTofu(type: string, subject: string, provider: Block) {
   return {
     severity: "error",
     summary: `Duplicated \`${type}\` block`,
-    detail: `${subject} is already defined in \`mock_provider\` block.`,
+    detail: `${subject} occurs twice in this mock_provider block. Remove one.`,
     subject: provider.headerRange,
   } as const;
 }

@@ -140,7 +140,7 @@ function decodeTofuModuleTarget(
   const endpoint = traversal && parseRemoveEndpoint(traversal, diags, dialect);
   if (endpoint === undefined) return undefined;
   if (endpoint.kind === "module") return endpoint.module.map((name) => ({ name, key: undefined }));
-  const detail = 'A module address must begin with "module.".';
+  const detail = "This is not a module address. Write module.NAME.";
   diags.add({ severity: "error", summary: "Invalid module address", detail, subject: expression.range });
   return undefined;
 }
@@ -183,7 +183,7 @@ export function decodePhase(attribute: Attribute | undefined, diags: DiagnosticS
   if (attribute === undefined) return undefined;
   const keyword = keywordOf(attribute.expression);
   if (keyword === "plan" || keyword === "apply") return keyword;
-  const detail = "The override_during attribute must be a value of plan or apply.";
+  const detail = "Set override_during to plan or apply, without quotes.";
   diags.add({ severity: "error", summary: "Invalid override_during value", detail, subject: attribute.range });
   return undefined;
 }
@@ -226,7 +226,7 @@ function decodeTargetAddress(block: Block, attribute: Attribute | undefined, dia
 }
 
 function missingTarget({ type, headerRange: subject }: Block) {
-  const detail = `${type} blocks must specify a target address.`;
+  const detail = `Add "target" to say what this ${type} block replaces.`;
   return { severity: "error", summary: "Missing target attribute", detail, subject } as const;
 }
 
@@ -242,7 +242,7 @@ function decodeTarget(expression: Expression, diags: DiagnosticSink): OverrideTa
   if (steps === undefined) return undefined;
   const target = readTarget(steps);
   if (target !== undefined) return target;
-  const detail = "A resource address is required here.";
+  const detail = "This is not a resource address. Write TYPE.NAME.";
   diags.add({ severity: "error", summary: "Invalid address", detail, subject: expression.range });
   return undefined;
 }

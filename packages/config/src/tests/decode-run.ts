@@ -84,7 +84,7 @@ function decodeCommand(attribute: Attribute | undefined, diags: DiagnosticSink):
   diags.add({
     severity: "error",
     summary: 'Invalid "command" keyword',
-    detail: 'The "command" argument requires one of the following keywords without quotes: apply or plan.',
+    detail: 'Set "command" to plan or apply, without quotes.',
     ...(attribute && { subject: attribute.expression.range }),
   });
   return "apply";
@@ -107,7 +107,7 @@ function decodeExpectFailures(
   problems: DiagnosticSink,
 ): readonly Reference[] {
   const references: Reference[] = [];
-  for (const traversal of decodeTraversals(attribute, context, diags)) {
+  for (const traversal of decodeTraversals(attribute, diags)) {
     const reference = parseReference(traversal, problems, { dialect: context.dialect, inTest: true });
     if (reference === undefined) continue;
     if (checkableKinds.has(reference.subject.kind)) {
@@ -117,7 +117,7 @@ function decodeExpectFailures(
     problems.add({
       severity: "error",
       summary: "Invalid `expect_failures` reference",
-      detail: `You cannot expect failures from ${formatReferenceable(reference.subject)}. You can only expect failures from checkable objects such as input variables, output values, check blocks, managed resources and data sources.`,
+      detail: `${formatReferenceable(reference.subject)} has no conditions that could fail. List a variable, output, resource, data source or check.`,
       subject: reference.range,
     });
   }
@@ -132,14 +132,10 @@ const checkableKinds: ReadonlySet<Reference["subject"]["kind"]> = new Set([
   "resourceInstance",
 ]);
 
-function decodeTraversals(
-  attribute: Attribute | undefined,
-  context: DecodeContext,
-  diags: DiagnosticSink,
-): readonly Traversal[] {
+function decodeTraversals(attribute: Attribute | undefined, diags: DiagnosticSink): readonly Traversal[] {
   const elements = attribute === undefined ? [] : (asStaticList(attribute.expression, diags) ?? []);
   return elements
-    .map((element) => asTraversal(unquoteReference(element, "reference", context, diags), diags))
+    .map((element) => asTraversal(unquoteReference(element, "reference", diags), diags))
     .filter((traversal) => traversal !== undefined);
 }
 
@@ -153,7 +149,7 @@ function decodeOptions(found: readonly Block[], context: DecodeContext, diags: D
   const [block, ...others] = found.filter((each) => each.type === "plan_options");
   if (block === undefined) return defaultOptions;
   for (const other of others) {
-    const detail = `This run block already has a plan_options block defined at ${formatRange(block.headerRange)}.`;
+    const detail = `There is another plan_options block at ${formatRange(block.headerRange)}. Merge the two.`;
     diags.add({ severity: "error", summary: 'Multiple "plan_options" blocks', detail, subject: other.headerRange });
   }
   const content = contentOf(block.body, optionsSchema, diags);
@@ -164,15 +160,15 @@ function decodeOptions(found: readonly Block[], context: DecodeContext, diags: D
     diags.add({
       severity: "error",
       summary: "Incompatible plan options",
-      detail: 'The "refresh" option cannot be set to false when running a test in "refresh-only" mode.',
+      detail: "A refresh-only run without refreshing would do nothing. Remove refresh = false, or change the mode.",
       subject: refreshAttribute.range,
     });
   }
   return {
     mode,
     refresh,
-    replace: decodeTraversals(content.attributes.get("replace"), context, diags),
-    target: decodeTraversals(content.attributes.get("target"), context, diags),
+    replace: decodeTraversals(content.attributes.get("replace"), diags),
+    target: decodeTraversals(content.attributes.get("target"), diags),
   };
 }
 
@@ -182,7 +178,7 @@ function decodeMode(attribute: Attribute | undefined, diags: DiagnosticSink): Te
   diags.add({
     severity: "error",
     summary: 'Invalid "mode" keyword',
-    detail: 'The "mode" argument requires one of the following keywords without quotes: normal or refresh-only',
+    detail: 'Set "mode" to normal or refresh-only, without quotes.',
     ...(attribute && { subject: attribute.expression.range }),
   });
   return "normal";
@@ -198,7 +194,7 @@ function decodeModule(
   const [block, ...others] = found.filter((each) => each.type === "module");
   if (block === undefined) return undefined;
   for (const other of hasFeature(context.dialect, "repeatedRunModuleErrors") ? others : []) {
-    const detail = `This run block already has a module block defined at ${formatRange(block.headerRange)}.`;
+    const detail = `A run tests one module, and this one's is set at ${formatRange(block.headerRange)}. Use a separate run for each.`;
     diags.add({ severity: "error", summary: 'Multiple "module" blocks', detail, subject: other.headerRange });
   }
   const content = contentOf(block.body, moduleSchema, diags);
@@ -206,7 +202,8 @@ function decodeModule(
   const versionConstraint = version && decodeVersionRequirement(version, diags);
   const source = content.attributes.get("source");
   if (source === undefined) {
-    const detail = "You must specify a source attribute when executing alternate modules during test executions.";
+    const detail =
+      'The block does not say which module to run. Add "source", or remove the block to test the root module.';
     const summary = 'Missing "source" attribute for module block';
     diags.add({ severity: "error", summary, detail, subject: block.headerRange });
     return undefined;

@@ -67,7 +67,7 @@ function checkVariableNames(blocks: readonly Block[], diags: DiagnosticSink): vo
     const first = seen.get(name);
     seen.set(name, first ?? subject);
     if (first === undefined) continue;
-    const detail = `This test file already has a variable named ${name} defined at ${formatRange(first)}.`;
+    const detail = `The name ${name} is taken by the variable at ${formatRange(first)}. Rename one of them.`;
     diags.add({ severity: "error", summary: 'Duplicate "variable" block names', detail, subject });
   }
 }
@@ -78,7 +78,7 @@ function decodeTestSettings(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): Pick<TestRun, "parallel"> {
-  const detail = (first: string) => `This test file already has a "test" block defined at ${first}.`;
+  const detail = (first: string) => `There is another test block at ${first}. Merge the two.`;
   const block = singleBlock(blocks, "test", { summary: 'Multiple "test" blocks', detail }, diags);
   if (block === undefined) return {};
   const { attributes } = contentOf(block.body, { attributes: [{ name: "parallel" }], blocks: [] }, diags);
@@ -102,7 +102,7 @@ function decodeRuns(blocks: readonly Block[], context: DecodeContext, diags: Dia
 }
 
 function duplicateRun({ name }: TestRun, { headerRange: subject }: Block, { headerRange: first }: Block): Diagnostic {
-  const detail = `This test file already has a run named ${name} block defined at ${formatRange(first)}.`;
+  const detail = `The name ${name} is taken by the run at ${formatRange(first)}. Rename one of them.`;
   return { severity: "error", summary: 'Duplicate "run" block names', detail, subject };
 }
 
@@ -136,11 +136,11 @@ function nameOf(provider: ProviderConfig | MockProvider | undefined): string | u
 }
 
 function repeatedProvider(name: string, { headerRange: subject }: Block, first: SourceRange): Diagnostic {
-  const detail = `A provider for ${name} is already defined at ${formatRange(first)}.`;
+  const detail = `${name} is already configured at ${formatRange(first)}. Remove one block, or give it another alias.`;
   return { severity: "error", summary: "Duplicate provider block", detail, subject };
 }
 
 function repeatedMockInTofu(name: string, { headerRange: subject }: Block): Diagnostic {
-  const detail = `It is not allowed to have multiple \`mock_provider\` blocks with the same address: \`${name}\`.`;
+  const detail = `${name} is mocked twice. Remove one block, or give it another alias.`;
   return { severity: "error", summary: "Duplicated `mock_provider` block", detail, subject };
 }

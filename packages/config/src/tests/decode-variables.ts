@@ -10,7 +10,7 @@ export function decodeVariables(
   const [first, ...others] = blocks.filter((block) => block.type === "variables");
   if (first === undefined) return new Map();
   for (const other of others) {
-    const detail = `This ${container} already has a variables block defined at ${formatRange(first.headerRange)}.`;
+    const detail = `This ${container} has another variables block at ${formatRange(first.headerRange)}. Merge the two.`;
     diags.add({ severity: "error", summary: 'Multiple "variables" blocks', detail, subject: other.headerRange });
   }
   const attributes = justAttributes(first.body, diags);

@@ -28,7 +28,7 @@ export async function withMockData(
   const directory = cleanPath(`${module}/${source}`);
   const names = await files.list(directory);
   if (names === undefined) {
-    const detail = `Mock data directory ${source} does not exist or cannot be read.`;
+    const detail = `Cannot list the mock files in ${source}. Check "source", which is relative to the module under test.`;
     diags.add({ severity: "error", summary: "Failed to read mock data directory", detail, subject: provider.range });
     return provider;
   }
@@ -37,7 +37,11 @@ export async function withMockData(
     const path = cleanPath(`${directory}/${name}`);
     const bytes = await files.read(path);
     if (bytes === undefined) {
-      diags.add({ severity: "error", summary: "Failed to read file", detail: `The file "${path}" could not be read.` });
+      diags.add({
+        severity: "error",
+        summary: "Failed to read file",
+        detail: `Cannot read "${path}". Check its permissions and, if it is a link, its target.`,
+      });
       continue;
     }
     const { value: body, diagnostics, source } = parseFile(bytes, path);
@@ -71,6 +75,6 @@ function defaultsOfTwoFiles(defaults: MockDefaults, first: MockDefaults) {
 }
 
 function overrideOfTwoFiles(override: OverrideResource, first: OverrideResource) {
-  const detail = `An override block for ${overrideKey(override)} already exists at ${formatRange(first.blockRange)}.`;
+  const detail = `${overrideKey(override)} is also overridden at ${formatRange(first.blockRange)}. Merge the two blocks.`;
   return { severity: "error", summary: "Duplicate override block", detail, subject: override.blockRange } as const;
 }

@@ -78,7 +78,7 @@ async function loadOne(
   const path = cleanPath(`${directory}/${name}`);
   const bytes = await files.read(path);
   if (bytes === undefined) {
-    const detail = `The file "${path}" could not be read.`;
+    const detail = `Cannot read "${path}". Check its permissions and, if it is a link, its target.`;
     diags.add({ severity: "error", summary: "Failed to read file", detail });
     return { value: undefined, diagnostics: diags.items };
   }

@@ -21,20 +21,20 @@ export function reportRepeatedOverrides(
 /** In the words of Terraform. */
 export function repeatedOverride(override: Override, first: Override) {
   const block = overrideBlock(override);
-  const detail = `An ${block} block targeting ${overrideKey(override)} has already been defined at ${formatRange(first.blockRange)}.`;
+  const detail = `${overrideKey(override)} is also overridden at ${formatRange(first.blockRange)}. Merge the two blocks.`;
   return { severity: "error", summary: `Duplicate ${block} block`, detail, subject: override.blockRange } as const;
 }
 
 function repeatedOverrideInTofu(override: Override) {
   const block = overrideBlock(override);
-  const detail = `It is not allowed to have multiple \`${block}\` blocks with the same target: \`${overrideKey(override)}\`.`;
+  const detail = `${overrideKey(override)} is overridden twice. Merge the two blocks.`;
   return { severity: "error", summary: `Duplicated \`${block}\` block`, detail, subject: override.range } as const;
 }
 
 /** In the words of Terraform. */
 export function repeatedDefaults(defaults: MockDefaults, first: MockDefaults) {
   const block = mockBlock(defaults);
-  const detail = `A ${block} block for ${defaults.type} has already been defined at ${formatRange(first.range)}.`;
+  const detail = `${defaults.type} is also mocked at ${formatRange(first.range)}. Merge the two blocks.`;
   return { severity: "error", summary: `Duplicate ${block} block`, detail, subject: defaults.typeRange } as const;
 }
 

@@ -116,7 +116,7 @@ function convertToSequence(value: KnownValue, wanted: ListType | SetType): Value
   if (isError(alike)) return within(indexStep(elements.length - 1), alike);
   const common = commonType(alike);
   return common === undefined
-    ? conversionError(`element types must all match for conversion to ${wanted.kind}`)
+    ? conversionError(`the elements have no common type, which a ${wanted.kind} needs`)
     : wrap(common, alike);
 }
 
@@ -141,7 +141,7 @@ function convertToMap(value: KnownValue, wanted: MapType): Value | ConversionErr
   const common = commonType(alike);
   if (common !== undefined) return mapValue(common, new Map(alike.map((each, index) => [keys[index] ?? "", each])));
   const parts = type.kind === "object" ? "attribute" : "element";
-  return conversionError(`${parts} types must all match for conversion to map`);
+  return conversionError(`the ${parts}s have no common type, which a map needs`);
 }
 
 /** What the elements of a tuple or attributes of an object are to become, one by one. */
@@ -162,7 +162,7 @@ function unified(
   safety: Safety,
   stepTo: (index: number) => PathStep,
 ): readonly Value[] | ConversionError {
-  const noCommonType = conversionError("cannot find a common base type for all elements");
+  const noCommonType = conversionError("the elements have no common type");
   const type = unify(
     values.map((value) => value.type),
     safety,
@@ -227,13 +227,12 @@ function objectFromMap(
   for (const [name, type] of wanted.attributes) {
     const element = given.get(name);
     if (element === undefined) {
-      if (!wanted.optional.has(name))
-        return conversionError(`map has no element for required attribute ${quoted(name)}`);
+      if (!wanted.optional.has(name)) return conversionError(`the map lacks the required attribute ${quoted(name)}`);
       attributes.set(name, missing(type));
       continue;
     }
     if (!canConvert(elementType, type)) {
-      return mismatchError(elementType, type, `map element type is incompatible with attribute ${quoted(name)}: `);
+      return mismatchError(elementType, type, `the map's elements do not fit attribute ${quoted(name)}: `);
     }
     const converted = convertTo(element, type);
     if (converted.kind === "conversionError") return within(indexStep(name), converted);

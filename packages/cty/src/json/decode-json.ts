@@ -169,7 +169,7 @@ function decodeDynamic(node: JsonNode): Value | JsonError {
   for (const { name, item } of node.members) {
     if (name === "type") {
       const decoded = typeFromJson(plainJson(item));
-      if (isTypeJsonError(decoded)) return jsonError(`failed to decode type for dynamic value: ${decoded.message}`);
+      if (isTypeJsonError(decoded)) return jsonError(`invalid "type" of a dynamic value: ${decoded.message}`);
       type = decoded;
     } else if (name === "value") {
       content = item;

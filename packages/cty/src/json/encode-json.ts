@@ -28,7 +28,7 @@ interface Output {
 }
 
 function write(output: Output, value: Value, type: Type): JsonError | undefined {
-  if (value.marks.size > 0) return jsonError("value has marks, so it cannot be serialized as JSON");
+  if (value.marks.size > 0) return jsonError("a sensitive or ephemeral value cannot be encoded");
   if (value.kind === "unknown") return jsonError("value is not known");
   if (type.kind === "dynamic" && value.type.kind !== "dynamic") return writeDynamic(output, value);
   if (value.kind === "null") {

@@ -131,7 +131,7 @@ function collectionFromJson(make: (element: Type) => Type, length: number, conte
 function tupleFromJson(content: unknown): Type | TypeJsonError {
   // The reference writes null for some empty tuples.
   if (content !== null && !Array.isArray(content)) {
-    return typeJsonError(`json: cannot unmarshal ${jsonKind(content)} into Go value of type []cty.Type`);
+    return typeJsonError(`a tuple's element types are an array, not ${jsonKind(content)}`);
   }
   const elements: Type[] = [];
   for (const each of content ?? []) {
@@ -144,7 +144,7 @@ function tupleFromJson(content: unknown): Type | TypeJsonError {
 
 function objectFromJson(content: unknown, optional: unknown): Type | TypeJsonError {
   if (content !== null && !isRecord(content)) {
-    return typeJsonError(`json: cannot unmarshal ${jsonKind(content)} into Go value of type map[string]cty.Type`);
+    return typeJsonError(`an object's attribute types are an object, not ${jsonKind(content)}`);
   }
   const attributes = new Map<string, Type>();
   for (const [name, each] of Object.entries(content ?? {})) {

@@ -147,13 +147,13 @@ function decodeObject(reader: MsgpackReader, type: ObjectType, mayBePartial: boo
 }
 
 function attributesMissing(wanted: number, given: number): MsgpackError {
-  return msgpackError(`an object with ${wanted} attributes is required (${given} given)`);
+  return msgpackError(`the object has ${given} attributes, but its type has ${wanted}`);
 }
 
 function decodeDynamic(reader: MsgpackReader, code: number): Value | MsgpackError {
   const length = reader.arrayLength();
   if (length === undefined) return msgpackError(`msgpack: invalid code=${code.toString(16)} decoding array length`);
-  if (length !== 2) return msgpackError("dynamic value array must have exactly two elements");
+  if (length !== 2) return msgpackError("a dynamic value is a pair of type and value");
   const typeJson = reader.string();
   if (typeJson === undefined) return msgpackError("unexpected EOF");
   const tree = parseJsonTree(typeJson);

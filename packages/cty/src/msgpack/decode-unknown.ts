@@ -16,7 +16,7 @@ const longestBody = 1024;
  */
 export function decodeUnknown(reader: MsgpackReader, type: Type): Value | MsgpackError {
   const header = reader.extensionHeader();
-  if (header === undefined) return msgpackError("extension code is required for unknown value");
+  if (header === undefined) return msgpackError("an unknown value has no extension header");
   const isPlain = header.length <= 1;
   if (!isPlain && header.type !== refinedUnknown) {
     const code = header.type.toString(16).padStart(2, "0");
@@ -74,18 +74,18 @@ function decodeEntry(reader: MsgpackReader, key: number, type: Type): Refinement
 }
 
 function decodePrefix(reader: MsgpackReader, type: Type): Refinement | MsgpackError {
-  if (type.kind !== "string") return bodyError("string prefix refinement for non-string type");
+  if (type.kind !== "string") return bodyError("only a string can have a prefix");
   const bytes = reader.string(true);
   return bytes === undefined ? bodyError("string prefix refinement is not string") : { stringPrefix: bytes };
 }
 
 function decodeBound(reader: MsgpackReader, type: Type, side: "numberMin" | "numberMax"): Refinement | MsgpackError {
-  if (type.kind !== "number") return bodyError("numeric bound refinement for non-number type");
+  if (type.kind !== "number") return bodyError("only a number can have bounds");
   const length = reader.arrayLength();
   const value = length === 2 ? readAnyNumber(reader) : undefined;
   const inclusive = value === undefined ? undefined : reader.bool();
   if (value === undefined || inclusive === undefined) {
-    return bodyError("length bound refinement must be [number, bool] array");
+    return bodyError("a bound is a pair of number and bool");
   }
   return isInfinite(value) ? {} : { [side]: { value, inclusive } satisfies NumberBound };
 }
@@ -98,10 +98,10 @@ function readAnyNumber(reader: MsgpackReader): NumberBound["value"] | undefined 
 
 function decodeLength(reader: MsgpackReader, type: Type, side: "lengthMin" | "lengthMax"): Refinement | MsgpackError {
   if (type.kind !== "list" && type.kind !== "set" && type.kind !== "map") {
-    return bodyError("length lower bound refinement for non-collection type");
+    return bodyError("only a collection can have a length");
   }
   const length = readInteger(reader);
-  if (length === undefined) return bodyError("length bound refinement must be integer or [integer, bool] array");
+  if (length === undefined) return bodyError("a length is a whole number");
   return { [side]: length };
 }
 

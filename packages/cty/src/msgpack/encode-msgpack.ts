@@ -34,7 +34,7 @@ export function encodeMsgpack(value: Value, type: Type): Uint8Array | MsgpackErr
 }
 
 function write(writer: MsgpackWriter, value: Value, type: Type): MsgpackError | undefined {
-  if (value.marks.size > 0) return msgpackError("value has marks, so it cannot be serialized");
+  if (value.marks.size > 0) return msgpackError("a sensitive or ephemeral value cannot be encoded");
   if (type.kind === "dynamic" && value.type.kind !== "dynamic") return writeDynamic(writer, value);
   switch (value.kind) {
     case "unknown":
@@ -71,7 +71,7 @@ function writeKnown(writer: MsgpackWriter, value: KnownValue, type: Type): Msgpa
     case "object":
       return writeEntries(writer, value, (name) => type.attributes.get(name));
     case "capsule":
-      return msgpackError("capsule types not supported for msgpack encoding");
+      return msgpackError("a capsule value cannot be encoded");
     case "dynamic":
       return msgpackError("cannot msgpack-serialize dynamic");
     default:

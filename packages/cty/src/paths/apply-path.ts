@@ -31,7 +31,7 @@ export function applyPath(value: Value, path: Path): Value | PathError {
 }
 
 function applyAttribute(value: Value, name: string): Value | PathError {
-  if (value.kind === "null") return pathError("cannot access attributes on a null value");
+  if (value.kind === "null") return pathError("a null value has no attributes");
   if (value.type.kind !== "object") return pathError("not an object type");
   const type = value.type.attributes.get(name);
   if (type === undefined) return pathError(`object has no attribute ${quoted(name)}`);
@@ -50,13 +50,13 @@ function applyIndex(value: Value, key: Value): Value | PathError {
     const elementType = type.kind === "list" ? type.element : type.elements[plain];
     if (value.kind === "unknown" && elementType !== undefined) return unknownValue(elementType);
     const child = value.kind === "known" && isElements(value.raw) ? value.raw[plain] : undefined;
-    return child ?? pathError("value does not have given index key");
+    return child ?? pathError("no element has this key");
   }
   if (plain === undefined) return pathError("key value not number or string");
   if (type.kind !== "map") return pathError("not a map type");
   if (value.kind === "unknown") return unknownValue(type.element);
   const child = isEntries(value.raw) ? value.raw.get(plain) : undefined;
-  return child ?? pathError("value does not have given index key");
+  return child ?? pathError("no element has this key");
 }
 
 function applySetElement(value: Value, key: Value): Value | PathError {
@@ -67,5 +67,5 @@ function applySetElement(value: Value, key: Value): Value | PathError {
     if (equal === true) return element;
     if (equal === undefined) isCertain = false;
   }
-  return isCertain ? pathError("set does not contain the requested element") : unknownValue(value.type.element);
+  return isCertain ? pathError("the element is not in the set") : unknownValue(value.type.element);
 }

@@ -58,7 +58,7 @@ export function asTraversal(expression: Expression, diags: DiagnosticSink): Trav
   const found = traversalOf(expression);
   if (found === undefined) {
     const needed =
-      "A single static variable reference is required: only attribute access and indexing with constant keys. No calculations, function calls, template expressions, etc are allowed here.";
+      "Write a plain reference here, such as aws_instance.web or var.names[0]. It is not evaluated, so it cannot use quotes, functions, operators or computed keys.";
     reportNotStatic(needed, expression.range, diags);
   }
   return found;
@@ -91,7 +91,7 @@ export function staticCall(expression: Expression): StaticCall | undefined {
 
 /** Like `staticCall`, but reports an error for any other expression. */
 export function asStaticCall(expression: Expression, diags: DiagnosticSink): StaticCall | undefined {
-  return orReported(staticCall(expression), "A static function call is required.", expression, diags);
+  return orReported(staticCall(expression), "Write the call here directly. It cannot be computed.", expression, diags);
 }
 
 /** The element expressions of a tuple constructor. */
@@ -112,7 +112,12 @@ export function staticList(expression: Expression): readonly Expression[] | unde
 
 /** Like `staticList`, but reports an error for any other expression. */
 export function asStaticList(expression: Expression, diags: DiagnosticSink): readonly Expression[] | undefined {
-  return orReported(staticList(expression), "A static list expression is required.", expression, diags);
+  return orReported(
+    staticList(expression),
+    "Write the list here in brackets, as in [a, b]. It cannot be computed.",
+    expression,
+    diags,
+  );
 }
 
 /** The items of an object constructor. */
@@ -136,7 +141,12 @@ export function staticMap(expression: Expression): readonly StaticItem[] | undef
 
 /** Like `staticMap`, but reports an error for any other expression. */
 export function asStaticMap(expression: Expression, diags: DiagnosticSink): readonly StaticItem[] | undefined {
-  return orReported(staticMap(expression), "A static map expression is required.", expression, diags);
+  return orReported(
+    staticMap(expression),
+    "Write the map here in braces, as in { a = b }. It cannot be computed.",
+    expression,
+    diags,
+  );
 }
 
 function orReported<T>(

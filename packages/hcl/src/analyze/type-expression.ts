@@ -43,7 +43,7 @@ export function parseTypeConstraint(expression: Expression, diags: DiagnosticSin
   const call = staticCall(expression);
   if (call !== undefined) return parseConstructor(call, expression, diags, scope);
   const detail =
-    "A type specification is either a primitive type keyword (bool, number, string) or a complex type constructor call, like list(string).";
+    "This is not a type. Write string, number, bool, any, or a form such as list(string) or object({ name = string }).";
   return refuse(detail, expression.range, diags);
 }
 
@@ -55,15 +55,18 @@ const keywordTypes: ReadonlyMap<string, Type> = new Map([
 ]);
 
 const constructorNeeds: ReadonlyMap<string, string> = new Map([
-  ["list", "The list type constructor requires one argument specifying the element type."],
-  ["set", "The set type constructor requires one argument specifying the element type."],
-  ["map", "The map type constructor requires one argument specifying the element type."],
-  ["object", "The object type constructor requires one argument specifying the attribute types and values as a map."],
-  ["tuple", "The tuple type constructor requires one argument specifying the element types as a list."],
+  ["list", "Give list one element type, as in list(string)."],
+  ["set", "Give set one element type, as in set(string)."],
+  ["map", "Give map one element type, as in map(string)."],
+  ["object", "Give object its attributes in braces, as in object({ name = string })."],
+  ["tuple", "Give tuple its element types in brackets, as in tuple([string, number])."],
 ]);
 
 function aboutKeyword(keyword: string): string {
-  return constructorNeeds.get(keyword) ?? `The keyword ${quoted(keyword)} is not a valid type specification.`;
+  return (
+    constructorNeeds.get(keyword) ??
+    `${quoted(keyword)} is not a type. Use string, number, bool, any, or a form such as list(string).`
+  );
 }
 
 function refuse(detail: string, subject: SourceRange, diags: DiagnosticSink, context?: SourceRange): TypeConstraint {
@@ -84,18 +87,23 @@ function parseConstructor(
 ): TypeConstraint {
   const { name, args, argsRange } = call;
   if (name === "any") {
-    return refuse(`Type constraint keyword ${quoted(name)} does not expect arguments.`, argsRange, diags);
+    return refuse(`The type ${name} takes no arguments. Remove the parentheses.`, argsRange, diags);
   }
   if (keywordTypes.has(name)) {
-    return refuse(`Primitive type keyword ${quoted(name)} does not expect arguments.`, argsRange, diags);
+    return refuse(`The type ${name} takes no arguments. Remove the parentheses.`, argsRange, diags);
   }
   if (name === "optional") {
-    const detail = `Keyword ${quoted(name)} is valid only as a modifier for object type attributes.`;
+    const detail =
+      "optional() marks an attribute of an object type, as in object({ name = optional(string) }). To make a variable optional, give it a default.";
     return refuse(detail, call.nameRange, diags);
   }
   const needs = constructorNeeds.get(name);
   if (needs === undefined) {
-    return refuse(`Keyword ${quoted(name)} is not a valid type constructor.`, expression.range, diags);
+    return refuse(
+      `${quoted(name)} is not a kind of type. Use list, set, map, object or tuple.`,
+      expression.range,
+      diags,
+    );
   }
   const [argument, ...extra] = args;
   if (argument === undefined || extra.length > 0) {
@@ -134,7 +142,12 @@ function parseTupleType(
 ): TypeConstraint {
   const elements = staticList(argument);
   if (elements === undefined) {
-    return refuse("Tuple type constructor requires a list of element types.", argument.range, diags, expression.range);
+    return refuse(
+      "Give tuple its element types in brackets, as in tuple([string, number]).",
+      argument.range,
+      diags,
+      expression.range,
+    );
   }
   const constraints = elements.map((element) => parseTypeConstraint(element, diags, scope));
   const type = tupleOf(constraints.map((constraint) => constraint.type));
@@ -149,17 +162,21 @@ function parseObjectType(
 ): TypeConstraint {
   const items = staticMap(argument);
   if (items === undefined) {
-    const detail =
-      "Object type constructor requires a map whose keys are attribute names and whose values are the corresponding attribute types.";
+    const detail = "Give object its attributes in braces, as in object({ name = string }).";
     return refuse(detail, argument.range, diags, expression.range);
   }
   const attributes = new Map<string, AttributeConstraint>();
   for (const { key, value } of items) {
     const name = keywordOf(key);
     if (name === undefined) {
-      reportInvalid("Object constructor map keys must be attribute names.", key.range, diags, expression.range);
+      reportInvalid(
+        "Write the attribute's name without quotes or expressions, as in object({ name = string }).",
+        key.range,
+        diags,
+        expression.range,
+      );
     } else if (attributes.has(name)) {
-      reportInvalid("Object constructor map keys must be unique.", key.range, diags, expression.range);
+      reportInvalid(`The attribute ${quoted(name)} is declared twice. Remove one.`, key.range, diags, expression.range);
     } else {
       const attribute = parseAttribute(value, diags, scope);
       if (attribute !== undefined) attributes.set(name, attribute);
@@ -188,13 +205,12 @@ function parseAttribute(
   if (call?.name !== "optional") return { ...parseTypeConstraint(expression, diags, scope), optional: false };
   const [typeExpression, defaultExpression, extra] = call.args;
   if (typeExpression === undefined) {
-    const detail = "Optional attribute modifier requires the attribute type as its argument.";
+    const detail = "Give optional the attribute's type, as in optional(string).";
     reportInvalid(detail, call.argsRange, diags, expression.range);
     return undefined;
   }
   if (extra !== undefined) {
-    const detail =
-      "Optional attribute modifier expects at most two arguments: the attribute type, and a default value.";
+    const detail = "optional has too many arguments. Write optional(TYPE) or optional(TYPE, DEFAULT).";
     reportInvalid(detail, call.argsRange, diags, expression.range);
     return { ...parseTypeConstraint(typeExpression, diags, scope), optional: false };
   }
@@ -210,7 +226,7 @@ function parseAttribute(
   diags.add({
     severity: "error",
     summary: "Invalid default value for optional attribute",
-    detail: `This default value is not compatible with the attribute's type constraint: ${conversionMessage(value, scope)}.`,
+    detail: `The default does not fit the attribute's type: ${conversionMessage(value)}.`,
     subject: defaultExpression.range,
   });
   return { ...constraint, optional: true };

@@ -64,7 +64,7 @@ function iteratorNameOf(attribute: Attribute | undefined, rule: BlockRule, diags
   diags.add({
     severity: "error",
     summary: "Invalid dynamic iterator name",
-    detail: "Dynamic iterator must be a single variable name.",
+    detail: "Write a plain name, as in iterator = rule.",
     subject: traversal.range,
   });
   return undefined;
@@ -82,9 +82,11 @@ function evaluateForEach(expression: Expression, scope: Scope | undefined, diags
   };
   if (value.type.kind !== "dynamic" && !isIterableType(value.type)) {
     const name = friendlyName(value.type);
-    return refuse(`Cannot use a ${name} value in for_each. An iterable collection is required.`);
+    return refuse(
+      `A dynamic block repeats over a list, set or map, but this is a ${name}. For a single block, wrap the value in [ ].`,
+    );
   }
-  return value.kind === "null" ? refuse("Cannot use a null value in for_each.") : value;
+  return value.kind === "null" ? refuse("for_each is null. To generate no blocks, use [].") : value;
 }
 
 function labelExpressions(
@@ -111,8 +113,7 @@ function theContent(blocks: readonly Block[], missingItemRange: SourceRange, dia
     diags.add({
       severity: "error",
       summary: "Missing dynamic content block",
-      detail:
-        'A dynamic block must have a nested block of type "content" to describe the body of each generated block.',
+      detail: "Put the arguments of the generated blocks into content { ... }.",
       subject: missingItemRange,
     });
     return undefined;
@@ -121,7 +122,7 @@ function theContent(blocks: readonly Block[], missingItemRange: SourceRange, dia
   diags.add({
     severity: "error",
     summary: "Extraneous dynamic content block",
-    detail: "Only one nested content block is allowed for each dynamic block.",
+    detail: "This dynamic block has a content block already. Merge the two.",
     subject: extra.headerRange,
   });
   return undefined;
@@ -158,14 +159,14 @@ function evaluateLabel(expression: Expression, scope: Scope, diags: DiagnosticSi
     return undefined;
   };
   if (isConversionError(value)) {
-    return refuse(`Cannot use this value as a dynamic block label: ${conversionMessage(value, scope)}.`);
+    return refuse(`A label is a string: ${conversionMessage(value)}.`);
   }
-  if (value.kind === "null") return refuse("Cannot use a null value as a dynamic block label.");
+  if (value.kind === "null") return refuse("This label is null. Give it a string.");
   if (value.kind === "unknown") {
-    return refuse("This value is not yet known. Dynamic block labels must be immediately-known values.");
+    return refuse("This label is not known until apply. Use a value that is known when planning.");
   }
   if (value.marks.size > 0) {
-    return refuse("This value has dynamic marks that make it unsuitable for use as a block label.");
+    return refuse("Labels are shown and stored, so this one cannot be sensitive or ephemeral.");
   }
   return asString(value);
 }

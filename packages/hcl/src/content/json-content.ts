@@ -19,7 +19,7 @@ export function contentOfJson(body: JsonBody, schema: BodySchema, diags: Diagnos
     diags.add({
       severity: "error",
       summary: "Extraneous JSON object property",
-      detail: `No argument or block type is named ${quoted(name)}.${didYouMean(name, names)}`,
+      detail: `This block takes no property ${quoted(name)}.${didYouMean(name, names)}`,
       subject: nameRange,
       extra: { kind: "unexpectedName", name },
       context: nameRange,
@@ -60,7 +60,7 @@ function addAttribute(member: JsonMember, attributes: Map<string, Attribute>, di
   diags.add({
     severity: "error",
     summary: "Duplicate argument",
-    detail: `The argument ${quoted(member.name)} was already set at ${formatRange(existing.range)}.`,
+    detail: `${quoted(member.name)} is also set at ${formatRange(existing.range)}. Remove one of the two.`,
     subject: member.nameRange,
     context: member.nameRange,
   });
@@ -90,7 +90,7 @@ function withoutMembers(node: JsonNode, isTaken: (name: string) => boolean): Jso
 export function jsonAttributes({ node }: JsonBody, diags: DiagnosticSink): ReadonlyMap<string, Attribute> {
   const attributes = new Map<string, Attribute>();
   if (node.kind !== "object") {
-    const detail = "A JSON object is required here, setting the arguments for this block.";
+    const detail = "Write this block's arguments as a JSON object.";
     reportWrongType(node, detail, diags);
     return attributes;
   }
@@ -104,7 +104,7 @@ export function jsonAttributes({ node }: JsonBody, diags: DiagnosticSink): Reado
     diags.add({
       severity: "error",
       summary: "Duplicate attribute definition",
-      detail: `The argument ${quoted(member.name)} was already set at ${formatRange(existing.range)}.`,
+      detail: `${quoted(member.name)} is also set at ${formatRange(existing.range)}. Remove one of the two.`,
       subject: member.nameRange,
     });
   }
@@ -131,7 +131,7 @@ function unpackBlocks(node: JsonNode, unpacking: Unpacking, labels: readonly Jso
     diags.add({
       severity: "error",
       summary: "Missing block label",
-      detail: `At least one object property is required, whose name represents the ${rule.type} block's ${labelName}.`,
+      detail: `The ${rule.type} block has no ${labelName}. Add a property with that name, as in {"NAME": {...}}.`,
       subject: startOfNode(node),
     });
   }
@@ -154,7 +154,7 @@ function unpackBodies(node: JsonNode, unpacking: Unpacking, labels: readonly Jso
       return;
     default: {
       const type = quoted(unpacking.rule.type);
-      const detail = `Either a JSON object or a JSON array is required, representing the contents of one or more ${type} blocks.`;
+      const detail = `Write a ${type} block as a JSON object, or several as an array of objects.`;
       reportWrongType(node, detail, unpacking.diags);
     }
   }
@@ -186,16 +186,13 @@ interface ShapeWords {
 }
 
 const bodyWords: ShapeWords = {
-  eitherNeeded: "Either a JSON object or JSON array of objects is required here, to define arguments and child blocks.",
-  objectNeeded: "A JSON object is required here, to define arguments and child blocks.",
+  eitherNeeded: "Write the block's content as a JSON object, or as an array of objects.",
+  objectNeeded: "Write the block's content as a JSON object.",
 };
 
 function labelWords(labelName: string): ShapeWords {
-  const purpose = `to specify ${labelName} labels for this block.`;
-  return {
-    eitherNeeded: `Either a JSON object or JSON array of objects is required here, ${purpose}`,
-    objectNeeded: `A JSON object is required here, ${purpose}`,
-  };
+  const form = `Write a JSON object whose keys are the blocks' ${labelName} labels`;
+  return { eitherNeeded: `${form}, or an array of such objects.`, objectNeeded: `${form}.` };
 }
 
 /** The properties of an object, or of all objects of an array in their order. */

@@ -73,7 +73,7 @@ function mergeAttributes(
       diags.add({
         severity: "error",
         summary: "Duplicate argument",
-        detail: `Argument ${quoted(name)} was already set at ${formatRange(existing.nameRange)}`,
+        detail: `${quoted(name)} is also set at ${formatRange(existing.nameRange)}. Remove one of the two.`,
         subject: attribute.nameRange,
       });
     }

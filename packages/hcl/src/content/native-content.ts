@@ -126,15 +126,15 @@ function hasRightLabels(block: Block, { type, labels }: BlockRule, diags: Diagno
   if (extra !== undefined) {
     const detail =
       labels.length === 0
-        ? `No labels are expected for ${type} blocks.`
-        : `Only ${labels.length} labels (${labels.join(", ")}) are expected for ${type} blocks.`;
+        ? `This block takes no labels. Write ${type} { ... }.`
+        : `There are too many labels. Write ${type} "${labels.join('" "').toUpperCase()}" { ... }.`;
     diags.add({ severity: "error", summary: `Extraneous label for ${type}`, detail, subject: extra, context });
     return false;
   }
   diags.add({
     severity: "error",
     summary: `Missing ${labels[block.labels.length] ?? ""} for ${type}`,
-    detail: `All ${type} blocks must have ${labels.length} labels (${labels.join(", ")}).`,
+    detail: `A label is missing. Write ${type} "${labels.join('" "').toUpperCase()}" { ... }.`,
     subject: block.openBraceRange,
     context,
   });
@@ -148,7 +148,7 @@ function reportUnsupportedAttribute(
   diags: DiagnosticSink,
 ): void {
   const isBlock = schema.blocks.some((rule) => rule.type === name);
-  const asBlock = isBlock ? ` Did you mean to define a block of type ${quoted(name)}?` : "";
+  const asBlock = isBlock ? ` It is a block: write ${name} { ... } without "=".` : "";
   diags.add({
     severity: "error",
     summary: "Unsupported argument",
@@ -161,9 +161,7 @@ function reportUnsupportedAttribute(
 function reportUnsupportedBlock({ type, typeRange }: Block, schema: BodySchema, diags: DiagnosticSink): void {
   const types = schema.blocks.map((rule) => rule.type);
   const isAttribute = schema.attributes.some((rule) => rule.name === type);
-  const asAttribute = isAttribute
-    ? ` Did you mean to define argument ${quoted(type)}? If so, use the equals sign to assign it a value.`
-    : "";
+  const asAttribute = isAttribute ? ` It is an argument: write ${type} = ... with "=".` : "";
   diags.add({
     severity: "error",
     summary: "Unsupported block type",
@@ -179,7 +177,7 @@ export function nativeAttributes(body: PlainBody, diags: DiagnosticSink): Readon
     diags.add({
       severity: "error",
       summary: `Unexpected ${quoted(example.type)} block`,
-      detail: "Blocks are not allowed here.",
+      detail: 'Only arguments can be here. For an object, add "=" before the "{".',
       subject: example.typeRange,
     });
   }

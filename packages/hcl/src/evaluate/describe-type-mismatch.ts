@@ -17,15 +17,15 @@ export function describeTypeMismatch(whenTrue: Type, whenFalse: Type): string {
   }
   const [trueName, falseName] = [friendlyName(whenTrue), friendlyName(whenFalse)];
   return trueName === falseName
-    ? "At least one deeply-nested attribute or element is not compatible across both the 'true' and the 'false' value"
-    : `The 'true' value is ${trueName}, but the 'false' value is ${falseName}`;
+    ? "Their nested types differ"
+    : `The first is ${trueName} and the second is ${falseName}`;
 }
 
 function describeObjectMismatch(whenTrue: ObjectType, whenFalse: ObjectType): string | undefined {
   for (const [name, type] of whenTrue.attributes) {
     const other = whenFalse.attributes.get(name);
     if (other === undefined) {
-      return `The 'true' value includes object attribute ${quoted(name)}, which is absent in the 'false' value`;
+      return `Only the first has the attribute ${quoted(name)}`;
     }
     if (!typesEqual(type, other)) {
       return `Type mismatch for object attribute ${quoted(name)}: ${describeTypeMismatch(type, other)}`;
@@ -33,7 +33,7 @@ function describeObjectMismatch(whenTrue: ObjectType, whenFalse: ObjectType): st
   }
   for (const name of whenFalse.attributes.keys()) {
     if (whenTrue.attributes.has(name)) continue;
-    return `The 'false' value includes object attribute ${quoted(name)}, which is absent in the 'true' value`;
+    return `Only the second has the attribute ${quoted(name)}`;
   }
   return undefined;
 }
@@ -41,7 +41,7 @@ function describeObjectMismatch(whenTrue: ObjectType, whenFalse: ObjectType): st
 function describeTupleMismatch(whenTrue: TupleType, whenFalse: TupleType): string | undefined {
   const [trueLength, falseLength] = [whenTrue.elements.length, whenFalse.elements.length];
   if (trueLength !== falseLength) {
-    return `The 'true' tuple has length ${trueLength}, but the 'false' tuple has length ${falseLength}`;
+    return `The first tuple's length is ${trueLength} and the second's is ${falseLength}`;
   }
   for (const [index, type] of whenTrue.elements.entries()) {
     const other = whenFalse.elements[index];

@@ -77,7 +77,7 @@ function argumentsOf(call: Call): readonly Expression[] | undefined {
   if (call.diags.errorCount > errorsBefore) return undefined;
   const { kind } = value.type;
   if (kind !== "dynamic" && kind !== "tuple" && kind !== "list" && kind !== "set") {
-    reportExpanding(call, last, "must be of a tuple, list, or set type");
+    reportExpanding(call, last, "must be a list, set or tuple");
     return undefined;
   }
   if (value.kind === "null") {
@@ -92,7 +92,7 @@ function argumentsOf(call: Call): readonly Expression[] | undefined {
 }
 
 function reportExpanding(call: Call, argument: Expression, reason: string): void {
-  const detail = `The expanding argument (indicated by ...) ${reason}.`;
+  const detail = `The argument before "..." ${reason}.`;
   report(call, "Invalid expanding argument value", detail, argument.range, argument);
 }
 
@@ -102,13 +102,13 @@ function hasRightCount(call: Call, args: readonly Expression[]): boolean {
   const missing = callee.parameters[args.length];
   if (missing !== undefined) {
     const atLeast = callee.variadic === undefined ? "" : " at least";
-    const detail = `Function ${quoted(expression.name)} expects${atLeast} ${wanted} argument(s). Missing value for ${quoted(missing.name)}.`;
+    const detail = `The call to ${expression.name} lacks ${quoted(missing.name)}. It takes${atLeast} ${wanted} ${wanted === 1 ? "argument" : "arguments"}.`;
     report(call, "Not enough function arguments", detail, expression.closeParenRange, expression);
     return false;
   }
   const extra = args[wanted];
   if (callee.variadic === undefined && extra !== undefined) {
-    const detail = `Function ${quoted(expression.name)} expects only ${wanted} argument(s).`;
+    const detail = `${expression.name} takes ${wanted} ${wanted === 1 ? "argument" : "arguments"}. Remove the others.`;
     report(call, "Too many function arguments", detail, startRange(extra), expression);
     return false;
   }
@@ -128,7 +128,7 @@ function argumentValue(call: Call, argument: Expression, parameter: Parameter | 
   if (value.type === parameter.type || parameter.type.kind === "dynamic") return value;
   const converted = convert(value, parameter.type);
   if (!isConversionError(converted)) return converted;
-  reportArgument(call, argument, parameter, conversionMessage(converted, call.scope));
+  reportArgument(call, argument, parameter, conversionMessage(converted));
   return unknownValue(parameter.type);
 }
 

@@ -44,7 +44,7 @@ export function evaluateConditional(
     const mismatch = describeTypeMismatch(whenTrue.type, whenFalse.type);
     report(
       "Inconsistent conditional result types",
-      `The true and false result expressions must have consistent types. ${mismatch}.`,
+      `The two results of this conditional have no common type. ${mismatch}.`,
       rangeBetween(expression.whenTrue.range, expression.whenFalse.range),
       expression,
     );
@@ -55,7 +55,7 @@ export function evaluateConditional(
     case "null":
       report(
         "Null condition",
-        "The condition value is null. Conditions must either be true or false.",
+        "The condition is null, not true or false. Compare it, as in x != null, or give it a default with coalesce.",
         expression.condition.range,
         expression.condition,
       );
@@ -63,7 +63,7 @@ export function evaluateConditional(
     case "invalid":
       report(
         "Incorrect condition type",
-        "The condition expression must be of type bool.",
+        'The condition is not true or false. Write a comparison, such as x != "" or length(x) > 0.',
         expression.condition.range,
         expression.condition,
       );
@@ -74,7 +74,7 @@ export function evaluateConditional(
   const result = convert(taken ? whenTrue : whenFalse, type);
   if (!isConversionError(result)) return withMarks(result, marks);
   const about = taken ? expression.whenTrue : expression.whenFalse;
-  const detail = `The ${taken} result value has the wrong type: ${conversionMessage(result, scope)}.`;
+  const detail = `The result for ${taken} does not fit the type of the other: ${conversionMessage(result)}.`;
   report("Inconsistent conditional result types", detail, about.range, about);
   return withMarks(unknownValue(type), marks);
 }

@@ -59,14 +59,14 @@ export function evaluateFor(expression: ForExpression, scope: Scope | undefined,
 function isIterable(collection: Value, loop: Loop): boolean {
   const about = loop.expression.collection;
   if (collection.kind === "null") {
-    const detail = "A null value cannot be used as the collection in a 'for' expression.";
+    const detail = "The collection is null. Use an empty one in its place, as in x == null ? [] : x.";
     report(loop, "Iteration over null value", detail, about, loop.scope);
     return false;
   }
   if (collection.type.kind === "dynamic") return false;
   if (isIterableType(collection.type)) return true;
   const name = friendlyName(collection.type);
-  const detail = `A value of type ${name} cannot be used as the collection in a 'for' expression.`;
+  const detail = `"for" needs a list, set, map or object, but this is a ${name}.`;
   report(loop, "Iteration over non-iterable value", detail, about, loop.scope);
   return false;
 }
@@ -79,12 +79,18 @@ function tryCondition(loop: Loop): Marks | undefined {
   const errorsBefore = loop.diags.errorCount;
   const value = evaluateNode(condition, scope, loop.diags);
   if (value.kind === "null") {
-    report(loop, "Condition is null", "The value of the 'if' clause must not be null.", condition, loop.scope);
+    report(
+      loop,
+      "Condition is null",
+      'The condition after "if" is null. Make it true or false for every element.',
+      condition,
+      loop.scope,
+    );
     return undefined;
   }
   const converted = convert(value, bool);
   if (isConversionError(converted)) {
-    const detail = `The 'if' clause value is invalid: ${conversionMessage(converted, loop.scope)}.`;
+    const detail = `The condition after "if" is not true or false: ${conversionMessage(converted)}.`;
     report(loop, "Invalid 'for' condition", detail, condition, loop.scope);
     return undefined;
   }
@@ -118,7 +124,7 @@ function toObject(loop: Loop, elements: Elements, keyExpression: Expression): Va
     if (loop.expression.grouping) {
       addToGroup(groups, key, result);
     } else if (results.has(key)) {
-      const detail = `Two different items produced the key ${quoted(key)} in this 'for' expression. If duplicates are expected, use the ellipsis (...) after the value expression to enable grouping by key.`;
+      const detail = `The key ${quoted(key)} occurs more than once. Make the keys unique, or write "..." after the value to collect a list for each key.`;
       report(loop, "Duplicate object key", detail, keyExpression, scope);
     } else {
       results.set(key, result);
@@ -140,7 +146,13 @@ function isIncluded(loop: Loop, scope: Scope): boolean {
   if (condition === undefined) return true;
   const value = evaluateNode(condition, scope, loop.diags);
   if (value.kind === "null") {
-    reportOnce(loop, "Invalid 'for' condition", "The value of the 'if' clause must not be null.", condition, scope);
+    reportOnce(
+      loop,
+      "Invalid 'for' condition",
+      'The condition after "if" is null. Make it true or false for every element.',
+      condition,
+      scope,
+    );
     return false;
   }
   loop.marks = unionMarks(loop.marks, value.marks);
@@ -151,7 +163,7 @@ function isIncluded(loop: Loop, scope: Scope): boolean {
   }
   const converted = convert(value, bool);
   if (isConversionError(converted)) {
-    const detail = `The 'if' clause value is invalid: ${conversionMessage(converted, scope)}.`;
+    const detail = `The condition after "if" is not true or false: ${conversionMessage(converted)}.`;
     reportOnce(loop, "Invalid 'for' condition", detail, condition, scope);
     return false;
   }
@@ -165,7 +177,7 @@ function isIncluded(loop: Loop, scope: Scope): boolean {
 function keyOf(loop: Loop, expression: Expression, scope: Scope): string | undefined {
   const key = evaluateNode(expression, scope, loop.diags);
   if (key.kind === "null") {
-    const detail = "Key expression in 'for' expression must not produce a null value.";
+    const detail = 'The key is null for one of the elements. Filter those out with "if".';
     reportOnce(loop, "Invalid object key", detail, expression, scope);
     return undefined;
   }
@@ -176,7 +188,7 @@ function keyOf(loop: Loop, expression: Expression, scope: Scope): string | undef
   }
   const converted = convert(key, string);
   if (isConversionError(converted)) {
-    const detail = `The key expression produced an invalid result: ${conversionMessage(converted, scope)}.`;
+    const detail = `A key is a string: ${conversionMessage(converted)}.`;
     reportOnce(loop, "Invalid object key", detail, expression, scope);
     return undefined;
   }

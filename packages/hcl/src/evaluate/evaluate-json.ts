@@ -101,7 +101,7 @@ function reportDuplicate(
     return other?.kind === "known" && asString(other) === name;
   });
   const subject = node.members[index]?.nameRange ?? node.range;
-  const detail = `An attribute named ${quoted(name)} was already defined at ${formatRange(earlier?.nameRange ?? subject)}.`;
+  const detail = `The key ${quoted(name)} is also at ${formatRange(earlier?.nameRange ?? subject)}. Remove one.`;
   const problem = { summary: "Duplicate object attribute", detail, subject };
   diags.add(expressionError(problem, { kind: "json", json: node, range: node.range }, scope));
 }
@@ -116,8 +116,8 @@ function evaluateName(
   const name = convert(key, string);
   if (name.kind === "known" || name.kind === "unknown") return name;
   const detail = isConversionError(name)
-    ? `Cannot use this expression as an object key: ${conversionMessage(name, scope)}.`
-    : "Cannot use null value as an object key.";
+    ? `A key is a string: ${conversionMessage(name)}.`
+    : "The key is null. Give it a string.";
   const problem = { summary: "Invalid object key expression", detail, subject: member.nameRange };
   const about: JsonNode = member.value;
   diags.add(expressionError(problem, { kind: "json", json: about, range: about.range }, scope));

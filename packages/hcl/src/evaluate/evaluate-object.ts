@@ -54,7 +54,7 @@ function evaluateKey(key: ObjectKey, scope: Scope | undefined, diags: Evaluation
       severity: "error",
       summary: "Ambiguous attribute key",
       detail:
-        "If this expression is intended to be a reference, wrap it in parentheses. If it's instead intended as a literal name containing periods, wrap it in quotes to create a string literal.",
+        'A key with dots can be read in two ways. Write (a.b) to use the value of a reference, or "a.b" for the text itself.',
       subject: key.range,
     });
     return undefined;
@@ -70,7 +70,7 @@ function keyName(key: Value, item: ObjectItem, scope: Scope | undefined, diags: 
   if (key.kind === "null") {
     const problem = {
       summary: "Null value as key",
-      detail: "Can't use a null value as a key.",
+      detail: "The key is null. Give it a string.",
       subject: item.value.range,
     };
     diags.add(expressionError(problem, expression, scope));
@@ -78,7 +78,7 @@ function keyName(key: Value, item: ObjectItem, scope: Scope | undefined, diags: 
   }
   const converted = convert(withoutMarks(key).value, string);
   if (isConversionError(converted)) {
-    const detail = `Can't use this value as a key: ${conversionMessage(converted, scope)}.`;
+    const detail = `A key is a string: ${conversionMessage(converted)}.`;
     diags.add(expressionError({ summary: "Incorrect key type", detail, subject: range }, expression, scope));
     return undefined;
   }

@@ -95,7 +95,7 @@ function convertOperand(
   if (value.type === type) return value;
   const converted = convert(value, type);
   if (!isConversionError(converted)) return converted;
-  const detail = `Unsuitable value for ${side} operand: ${conversionMessage(converted, scope)}.`;
+  const detail = `Unsuitable value for ${side} operand: ${conversionMessage(converted)}.`;
   const problem = { summary: "Invalid operand", detail, subject: operand.range, context: whole.range };
   diags.add(expressionError(problem, operand, scope));
   return undefined;

@@ -107,7 +107,7 @@ function unknownName(traversal: Traversal, seesNames: boolean, scope: Scope | un
   if (!seesNames) {
     return {
       summary: "Variables not allowed",
-      detail: "Variables may not be used here.",
+      detail: "This value is read before references can be resolved. Write a literal, and put text in quotes.",
       subject,
       extra: { kind: "variablesNotAllowed" },
     };

@@ -90,7 +90,7 @@ function splatOfSequence(node: Splat, source: Value, scope: Scope | undefined, d
   if (source.kind === "null") {
     const problem = {
       summary: "Splat of null value",
-      detail: "Splat expressions (with the * symbol) cannot be applied to null sequences.",
+      detail: "The list or set before the * is null. Use an empty one in its place.",
       subject: node.sourceRange,
       context: rangeBetween(node.sourceRange, node.markerRange),
     };
@@ -120,8 +120,7 @@ function splatOfElements(node: Splat, source: KnownValue, scope: Scope | undefin
   diags.add({
     severity: "error",
     summary: "Invalid nested splat expressions",
-    detail:
-      "The second level of splat expression produced elements of different types, so it isn't possible to construct a valid list to represent the top-level result.\n\nConsider using a for expression instead, to produce a tuple-typed result which can therefore have non-homogenous element types.",
+    detail: 'The nested splats give elements of different types, which one list cannot hold. Use a "for" expression.',
     subject: node.each.range,
     context: node.owner.range,
   });

@@ -72,11 +72,13 @@ function toText(
     return undefined;
   };
   if (value.kind === "null") {
-    return refuse("The expression result is null. Cannot include a null value in a string template.");
+    return refuse('This value is null, so it has no text. Give it a fallback, as in x == null ? "" : x.');
   }
   const text = convert(value, string);
   if (!isConversionError(text)) return asString(text);
-  return refuse(`Cannot include the given value in a string template: ${conversionMessage(text, scope)}.`);
+  return refuse(
+    `This value has no text form: ${conversionMessage(text)}. Select a part of it, or use jsonencode or join.`,
+  );
 }
 
 const invalidInterpolation = "Invalid template interpolation value";
@@ -130,10 +132,10 @@ function joinable(
     return undefined;
   };
   if (result.kind === "null") {
-    return refuse("An iteration result is null. Cannot include a null value in a string template.");
+    return refuse("One pass of the loop gives null, which has no text. Filter such elements out.");
   }
   const text = convert(result, string);
   if (!isConversionError(text)) return text;
-  const reason = conversionMessage(text, scope);
-  return refuse(`Cannot include one of the interpolation results into the string template: ${reason}.`);
+  const reason = conversionMessage(text);
+  return refuse(`One pass of the loop gives a value without a text form: ${reason}.`);
 }

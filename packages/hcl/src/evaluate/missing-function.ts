@@ -17,7 +17,10 @@ export function reportMissingFunction(
   };
   const tables = [...scopesFrom(scope)].flatMap(({ functions }) => functions ?? []);
   if (tables.length === 0) {
-    const words = { summary: "Function calls not allowed", detail: "Functions may not be called here." };
+    const words = {
+      summary: "Function calls not allowed",
+      detail: "This value is read before functions are available. Write a literal.",
+    };
     report(words, expression.range);
     return;
   }
@@ -40,5 +43,5 @@ function whyMissing(name: string, names: readonly string[]): string {
   const baseName = name.slice(namespace.length);
   const nearest = nearestName(baseName, inNamespace);
   const suggestion = nearest === undefined ? "" : ` Did you mean ${namespace}${nearest}?`;
-  return `There is no function named ${quoted(baseName)} in namespace ${namespace}.${suggestion}`;
+  return `${namespace} has no function ${quoted(baseName)}.${suggestion}`;
 }

@@ -60,11 +60,11 @@ export const binaryOperations: Readonly<Record<BinaryOperator, BinaryOperation>>
   ">=": { operand: number, result: bool, apply: comparison(greaterThanOrEqual, (order) => order >= 0) },
   "<": { operand: number, result: bool, apply: comparison(lessThan, (order) => order < 0) },
   "<=": { operand: number, result: bool, apply: comparison(lessThanOrEqual, (order) => order <= 0) },
-  "+": arithmetic(addNumbers, "can't compute sum of opposing infinities"),
+  "+": arithmetic(addNumbers, "infinity plus negative infinity is undefined"),
   "-": arithmetic(subtractNumbers, "can't subtract infinity from itself"),
   "*": arithmetic(multiplyNumbers, "can't multiply zero by infinity"),
-  "/": arithmetic(divideNumbers, "can't divide zero by zero or infinity by infinity"),
-  "%": arithmetic(remainderOfFinite, "can't use modulo with zero and infinity"),
+  "/": arithmetic(divideNumbers, "0 / 0 and infinity / infinity are undefined"),
+  "%": arithmetic(remainderOfFinite, "the remainder is undefined for these operands"),
 };
 
 export const unaryOperations: Readonly<Record<UnaryExpression["operator"], UnaryOperation>> = {

@@ -37,7 +37,7 @@ export function attributeStep(value: Value, name: string): Value | StepProblem {
   if (value.kind === "null") {
     return stepProblem(
       "Attempt to get attribute from null value",
-      "This value is null, so it does not have any attributes.",
+      `The value before .${name} is null. Test it for null first, or use try with a fallback.`,
     );
   }
   const { type } = value;
@@ -58,7 +58,7 @@ function objectAttribute(object: Value, type: ObjectType, name: string): Value |
   if (element !== undefined) return withMarks(element, object.marks);
   const attribute = type.attributes.get(name);
   if (attribute !== undefined) return unknownLike(object, attribute);
-  return unsupportedAttribute(`This object does not have an attribute named ${quoted(name)}.`);
+  return unsupportedAttribute(`The object has no attribute ${quoted(name)}.`);
 }
 
 /** What is at `key` of a known map or object. */
@@ -70,66 +70,66 @@ function mapElement(map: Value, elementType: Type, key: string): Value | StepPro
   if (map.kind !== "known") return unknownLike(map, elementType);
   const element = entryOf(map, key);
   if (element !== undefined) return withMarks(element, map.marks);
-  return stepProblem("Missing map element", `This map does not have an element with the key ${quoted(key)}.`);
+  return stepProblem(
+    "Missing map element",
+    `The map has no key ${quoted(key)}. For an optional key, use lookup with a default.`,
+  );
 }
 
 function whyNoAttributes(type: Type, name: string): string {
   if (type.kind === "list" && type.element.kind === "object") {
-    const which = type.element.attributes.has(name) ? `attribute ${quoted(name)}` : "an attribute";
-    return `Can't access attributes on a list of objects. Did you mean to access ${which} for a specific element of the list, or across all elements of the list?`;
+    return `This is a list of objects. Write [0].${name} for one element, or [*].${name} for all.`;
   }
   if (type.kind === "set" && type.element.kind === "object") {
-    return "Can't access attributes on a set of objects. Did you mean to access an attribute across all elements of the set?";
+    return `This is a set of objects. Write [*].${name} to get the attribute of every element.`;
   }
   if (type.kind === "string" || type.kind === "number" || type.kind === "bool") {
-    return `Can't access attributes on a primitive-typed value (${friendlyName(type)}).`;
+    return `This is a ${friendlyName(type)}, so it has no attribute ${quoted(name)}.`;
   }
-  return "This value does not have any attributes.";
+  return `Only objects and maps have attributes such as ${quoted(name)}.`;
 }
 
 /** `collection[key]`, as the language does it: the key is converted to what the collection takes. */
 export function indexStep(collection: Value, key: Value, scope: Scope | undefined): Value | StepProblem {
   if (collection.kind === "null") {
-    return stepProblem("Attempt to index null value", "This value is null, so it does not have any indices.");
+    return stepProblem(
+      "Attempt to index null value",
+      "The value before the brackets is null. Test it for null first, or use try with a fallback.",
+    );
   }
-  if (key.kind === "null") return invalidIndex("Can't use a null value as an indexing key.");
+  if (key.kind === "null") return invalidIndex("The key in brackets is null. Give it a string or a number.");
   const { type } = collection;
   if (type.kind === "dynamic" || key.type.kind === "dynamic") return unknownLike(collection, dynamicUnknown.type);
   switch (type.kind) {
     case "list":
     case "tuple":
-      return sequenceElement(collection, key, scope);
+      return sequenceElement(collection, key);
     case "map":
-      return withKey(key, { kind: "string" }, scope, (name) => elementAt(collection, name) ?? invalidIndex(noSuchKey));
+      return withKey(key, { kind: "string" }, (name) => elementAt(collection, name) ?? invalidIndex(noSuchKey));
     case "object":
       return objectElement(collection, type, key, scope);
     case "set":
       return invalidIndex(
-        "Elements of a set are identified only by their value and don't have any separate index or key to select with, so it's only possible to perform operations across all elements of the set.",
+        'A set has no order and no keys. Use a "for" expression, one(...) for its only element, or tolist(...) to index it.',
       );
     default:
-      return invalidIndex("This value does not have any indices.");
+      return invalidIndex("Only lists, tuples, maps and objects can be indexed.");
   }
 }
 
-const noSuchKey = "The given key does not identify an element in this collection value.";
+const noSuchKey = "No element has this key.";
 
 function noElement(reason: string): StepProblem {
-  return invalidIndex(`The given key does not identify an element in this collection value: ${reason}.`);
+  return invalidIndex(`No element has this key: ${reason}.`);
 }
 
-function withKey(
-  key: Value,
-  type: Type,
-  scope: Scope | undefined,
-  use: (key: Value) => Value | StepProblem,
-): Value | StepProblem {
+function withKey(key: Value, type: Type, use: (key: Value) => Value | StepProblem): Value | StepProblem {
   const converted = convert(key, type);
-  return isConversionError(converted) ? noElement(conversionMessage(converted, scope)) : use(converted);
+  return isConversionError(converted) ? noElement(conversionMessage(converted)) : use(converted);
 }
 
-function sequenceElement(sequence: Value, key: Value, scope: Scope | undefined): Value | StepProblem {
-  return withKey(key, { kind: "number" }, scope, (position) => {
+function sequenceElement(sequence: Value, key: Value): Value | StepProblem {
+  return withKey(key, { kind: "number" }, (position) => {
     return elementAt(sequence, position) ?? whyNoPosition(sequence, position);
   });
 }
@@ -150,27 +150,22 @@ function whyNoPosition(sequence: Value, position: Value): StepProblem {
   if (position.kind !== "known" || isUnknownList) return invalidIndex(noSuchKey);
   const number = asNumber(position);
   if (!isInteger(number)) {
-    return noElement("indexing a sequence requires a whole number, but the given index has a fractional part");
+    return noElement("the index is not a whole number");
   }
-  if (compareNumbers(number, 0) < 0) return noElement("a negative number is not a valid index for a sequence");
+  if (compareNumbers(number, 0) < 0) return noElement("the index is negative");
   const length = sequence.type.kind === "tuple" ? sequence.type.elements.length : lengthOf(sequence);
-  // As in the reference, a position further out gets only the general message.
-  if (sequence.marks.size > 0 || compareNumbers(number, length) > 0) return invalidIndex(noSuchKey);
-  return noElement(
-    length === 0
-      ? "the collection has no elements"
-      : "the given index is greater than or equal to the length of the collection",
-  );
+  // The length of a marked sequence is as secret as its elements.
+  if (sequence.marks.size > 0) return invalidIndex(noSuchKey);
+  return noElement(length === 0 ? "the collection has no elements" : `the last index is ${length - 1}`);
 }
 
 function objectElement(object: Value, type: ObjectType, key: Value, scope: Scope | undefined): Value | StepProblem {
-  return withKey(key, { kind: "string" }, scope, (name) => {
+  return withKey(key, { kind: "string" }, (name) => {
     const isLeftForLater = object.kind === "unknown" && ignoresTypeOfUnknownObjects(scope);
     if (name.kind !== "known" || isLeftForLater) return unknownLike(object, dynamicUnknown.type);
     const attribute = asString(name);
     if (type.attributes.has(attribute)) return attributeStep(object, attribute);
-    const hint =
-      key.type.kind === "number" ? " An object only supports looking up attributes by name, not by numeric index." : "";
+    const hint = key.type.kind === "number" ? " This is an object, so select an attribute by its name." : "";
     return invalidIndex(`${noSuchKey}${hint}`);
   });
 }

@@ -30,7 +30,7 @@ export function parseJson(source: string | Uint8Array, filename: string): WithDi
   diags.add({
     severity: "error",
     summary: "Root value must be object",
-    detail: "The root value in a JSON-based configuration must be either a JSON object or a JSON array of objects.",
+    detail: 'The file must hold a JSON object, such as {"resource": {...}}, or an array of objects.',
     subject: startOfNode(node),
   });
   const range = { filename, start: startOfFile, end: startOfFile };
@@ -66,7 +66,12 @@ function parseText(
   const node = parseValue(parser);
   const next = parser.tokens.peek();
   if (diags.items.length === 0 && next.kind !== "end") {
-    report(parser, "Extraneous data after value", "Extra characters appear after the JSON value.", next.range);
+    report(
+      parser,
+      "Extraneous data after value",
+      "The JSON value ends before this point. Remove the rest, or check for an extra closing brace.",
+      next.range,
+    );
   }
   return { node, diags };
 }
@@ -80,7 +85,7 @@ interface Parser {
 /** Deeper values are refused, so that nobody who walks one recursively runs out of stack. */
 const deepestNesting = 500;
 
-const whatStartsValue = "A JSON value must start with a brace, a bracket, a number, a string, or a keyword.";
+const whatStartsValue = "Write an object, an array, a quoted string, a number, true, false or null.";
 
 function parseValue(parser: Parser): JsonNode {
   const token = parser.tokens.peek();
@@ -103,7 +108,7 @@ function parseValue(parser: Parser): JsonNode {
       report(parser, "Missing array element value", whatStartsValue, token.range);
       return invalid;
     case "end":
-      report(parser, "Missing value", "The JSON data ends prematurely.", token.range);
+      report(parser, "Missing value", "The text ends where a value should be.", token.range);
       return invalid;
     default:
       report(parser, "Invalid start of value", whatStartsValue, token.range);
@@ -137,7 +142,7 @@ function parseObject(parser: Parser): JsonNode | undefined {
     if (next.kind !== ",") return refuseAfterMember(parser, open);
     const comma = tokens.read();
     if (tokens.peek().kind === "}") {
-      const detail = "JSON does not permit a trailing comma after the final property in an object.";
+      const detail = "Remove this comma. JSON has commas only between items.";
       return report(parser, "Trailing comma in object", detail, comma.range);
     }
   }
@@ -149,7 +154,7 @@ function parseObject(parser: Parser): JsonNode | undefined {
 function parseMember(parser: Parser): JsonMember | undefined {
   const name = parseValue(parser);
   if (name.kind !== "string") {
-    const detail = "A JSON object property name must be a string";
+    const detail = "Put the property's name in double quotes.";
     return report(parser, "Invalid object property name", detail, startOfNode(name));
   }
   const colon = parser.tokens.read();
@@ -160,13 +165,10 @@ function parseMember(parser: Parser): JsonMember | undefined {
 function refuseColon(parser: Parser, found: JsonToken): undefined {
   skipToClosing(parser, found, "{", "}");
   if (found.kind === "}" || found.kind === ",") {
-    const detail = "A JSON object attribute must have a value, introduced by a colon.";
+    const detail = 'This property has no value. Write "NAME": VALUE.';
     return report(parser, "Missing object value", detail, found.range);
   }
-  const detail =
-    found.kind === "="
-      ? "JSON uses a colon as its name/value delimiter, not an equals sign."
-      : "A colon must appear between an object property's name and its value.";
+  const detail = found.kind === "=" ? 'Replace "=" with ":".' : 'Add ":" after the property\'s name.';
   return report(parser, "Missing property value colon", detail, found.range);
 }
 
@@ -174,15 +176,15 @@ function refuseAfterMember(parser: Parser, open: JsonToken): undefined {
   const { tokens } = parser;
   switch (tokens.peek().kind) {
     case "end":
-      return report(parser, "Unclosed object", "No closing brace was found for this JSON object.", open.range);
+      return report(parser, "Unclosed object", 'This "{" has no matching "}".', open.range);
     case "]": {
       tokens.read();
-      const detail = "A JSON object must be closed with a brace, not a bracket.";
+      const detail = 'The object is closed with "]". Replace it with "}".';
       return report(parser, "Mismatched braces", detail, tokens.peek().range);
     }
     default: {
       skipToClosing(parser, tokens.read(), "{", "}");
-      const detail = "A comma must appear between each property definition in an object.";
+      const detail = "Add a comma between the properties.";
       return report(parser, "Missing attribute seperator comma", detail, tokens.peek().range);
     }
   }
@@ -199,7 +201,7 @@ function parseArray(parser: Parser): JsonNode | undefined {
     if (next.kind !== ",") return refuseAfterElement(parser, open);
     const comma = tokens.read();
     if (tokens.peek().kind === "]") {
-      const detail = "JSON does not permit a trailing comma after the final value in an array.";
+      const detail = "Remove this comma. JSON has commas only between items.";
       return report(parser, "Trailing comma in array", detail, comma.range);
     }
   }
@@ -214,13 +216,18 @@ function refuseAfterElement(parser: Parser, open: JsonToken): undefined {
   const next = tokens.peek().range;
   switch (found.kind) {
     case ":":
-      return report(parser, "Invalid array value", "A colon is not used to introduce values in a JSON array.", next);
+      return report(
+        parser,
+        "Invalid array value",
+        'An array has no names. Replace ":" with a comma, or use an object.',
+        next,
+      );
     case "end":
-      return report(parser, "Unclosed object", "No closing bracket was found for this JSON array.", open.range);
+      return report(parser, "Unclosed object", 'This "[" has no matching "]".', open.range);
     case "}":
-      return report(parser, "Mismatched brackets", "A JSON array must be closed with a bracket, not a brace.", next);
+      return report(parser, "Mismatched brackets", 'The array is closed with "}". Replace it with "]".', next);
     default: {
-      const detail = "A comma must appear between each value in an array.";
+      const detail = "Add a comma between the elements.";
       return report(parser, "Missing attribute seperator comma", detail, next);
     }
   }
@@ -240,7 +247,12 @@ const jsonNumber = /^-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?$/;
 function parseNumberToken(parser: Parser): JsonNode | undefined {
   const { text, range } = parser.tokens.read();
   if (jsonNumber.test(text) && parseNumber(text) !== undefined) return { kind: "number", text, range };
-  return report(parser, "Invalid JSON number", "There is a syntax error in the given JSON number.", range);
+  return report(
+    parser,
+    "Invalid JSON number",
+    "Write a number such as 12, -0.5 or 1e6, with no leading zeros, or put it in quotes.",
+    range,
+  );
 }
 
 function parseString(parser: Parser): JsonNode | undefined {
@@ -253,7 +265,8 @@ function parseString(parser: Parser): JsonNode | undefined {
   parser.diags.add({
     severity: "error",
     summary: "Invalid JSON string",
-    detail: "There is a syntax error in the given JSON string.",
+    detail:
+      "The string is not closed, or has a control character or an unknown escape. Write a backslash as \\\\ and a line break as \\n.",
     subject: { filename: range.filename, start, end },
     context: range,
   });
@@ -272,8 +285,8 @@ function parseKeyword(parser: Parser): JsonNode | undefined {
       return { kind: "null", range };
   }
   const detail = notInJson.has(text)
-    ? `The JavaScript identifier ${quoted(text)} cannot be used in JSON.`
-    : `${quoted(text)} is not a valid JSON keyword.${didYouMean(text, ["false", "true", "null"])}`;
+    ? `JSON has no ${text}. Write null, a number or a string.`
+    : `${quoted(text)} needs quotes, unless it is true, false or null.${didYouMean(text, ["false", "true", "null"])}`;
   return report(parser, "Invalid JSON keyword", detail, range);
 }
 

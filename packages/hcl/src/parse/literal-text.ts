@@ -76,21 +76,22 @@ interface Resolved {
 }
 
 function unknownEscape(selector: string): Resolved {
-  return { text: selector, problem: `The symbol ${quoted(selector)} is not a valid escape sequence selector.` };
+  return {
+    text: selector,
+    problem: `A backslash cannot be followed by ${quoted(selector)}. Write \\\\ for a literal backslash.`,
+  };
 }
 
 function resolveUnicode(sequence: string): Resolved {
   const isShort = sequence[1] === "u";
   if (sequence.length !== (isShort ? 6 : 10)) {
-    const needed = isShort
-      ? "\\u escape sequence must be followed by four"
-      : "\\U escape sequence must be followed by eight";
-    return { text: sequence, problem: `The ${needed} hexadecimal digits.` };
+    const needed = isShort ? "\\u needs four" : "\\U needs eight";
+    return { text: sequence, problem: `${needed} hexadecimal digits. Write \\\\ for a literal backslash.` };
   }
   const point = Number.parseInt(sequence.slice(2), 16);
   if (point > 0x10ffff || (point >= 0xd800 && point <= 0xdfff)) {
     const hex = point.toString(16).padStart(4, "0");
-    return { text: sequence, problem: `Cannot encode character U+${hex} in UTF-8.` };
+    return { text: sequence, problem: `U+${hex} is not a Unicode character.` };
   }
   return { text: String.fromCodePoint(point) };
 }

@@ -77,12 +77,9 @@ function reportMissingBrace(cursor: Cursor, typeToken: number): void {
   const report = (detail: string): void =>
     cursor.error("Invalid block definition", detail, cursor.range(found), cursor.rangeOver(typeToken, found));
   if (kind === T.equal)
-    report('The equals sign "=" indicates an argument definition, and must not be used when defining a block.');
-  else if (kind === T.newline)
-    report(
-      'A block definition must have block content delimited by "{" and "}", starting on the same line as the block header.',
-    );
-  else if (!cursor.recovering) report('Either a quoted string block label or an opening brace ("{") is expected here.');
+    report('A block takes no "=" after its labels. Remove it, or remove the labels to set an argument.');
+  else if (kind === T.newline) report('The block\'s "{" is missing. Put it at the end of this line.');
+  else if (!cursor.recovering) report('A block\'s type is followed by its labels in quotes, then by "{".');
 }
 
 /** The body behind the opening brace, up to the closing one. Undefined, after a report, if there is none to speak of. */
@@ -113,31 +110,27 @@ function reportSingleAttributeEnd(cursor: Cursor, typeToken: number, openBrace: 
     case T.comma:
       cursor.error(
         invalid,
-        "Single-line block syntax can include only one argument definition. To define multiple arguments, use the multi-line block syntax with one argument definition per line.",
+        "A block on one line holds one argument. Put each argument on its own line, without commas.",
         found,
       );
       break;
     case T.newline:
       cursor.error(
         invalid,
-        "An argument definition on the same line as its containing block creates a single-line block definition, which must also be closed on the same line. Place the block's closing brace immediately after the argument definition.",
+        'This block starts on one line but does not end there. Add a line break after its "{".',
         found,
       );
       break;
     case T.endOfFile:
       cursor.unexpected(
         "Unclosed configuration block",
-        "There is no closing brace for this block before the end of the file. This may be caused by incorrect brace nesting elsewhere in this file.",
+        'This block\'s "{" has no matching "}". The brace may be missing from a block inside it.',
         cursor.range(openBrace),
         cursor.rangeOver(typeToken, openBrace),
       );
       break;
     default:
-      cursor.unexpected(
-        invalid,
-        "A single-line block definition must end with a closing brace immediately after its single argument definition.",
-        found,
-      );
+      cursor.unexpected(invalid, 'Close the block with "}" here, or put each argument on its own line.', found);
   }
 }
 
@@ -150,7 +143,7 @@ function readBlockEnd(cursor: Cursor, typeToken: number): void {
   const found = cursor.next();
   cursor.unexpected(
     "Missing newline after block definition",
-    "A block definition must end with a newline.",
+    'Start a new line after the block\'s "}".',
     cursor.range(found),
     cursor.rangeOver(typeToken, found),
   );

@@ -11,8 +11,8 @@ import { parseExpressionAt } from "./parse-expression.js";
 import { skipItem, skipPast } from "./recover.js";
 
 const itemRequired = "Argument or block definition required";
-const itemRequiredDetail = "An argument or block definition is required here.";
-const equalsHint = 'To set an argument, use the equals sign "=" to introduce the argument value.';
+const itemRequiredDetail = "Each line here starts an argument (NAME = VALUE) or a block (TYPE { ... }).";
+const equalsHint = 'If this is an argument, add "=" after its name.';
 
 /** Parse a body up to and including `end`, which is the brace that closes its block, or the end of the file. */
 export function parseBody(cursor: Cursor, end: TokenKind): NativeBody {
@@ -56,12 +56,12 @@ function reportNoItem(cursor: Cursor, bodyStart: SourceRange): SourceRange {
   const range = cursor.range(cursor.read());
   switch (kind) {
     case T.openQuote:
-      cursor.unexpected("Invalid argument name", "Argument names must not be quoted.", range);
+      cursor.unexpected("Invalid argument name", "Remove the quotes around the argument's name.", range);
       break;
     case T.endOfFile:
       cursor.unexpected(
         "Unclosed configuration block",
-        "There is no closing brace for this block before the end of the file. This may be caused by incorrect brace nesting elsewhere in this file.",
+        'This block\'s "{" has no matching "}". The brace may be missing from a block inside it.',
         bodyStart,
       );
       break;
@@ -81,7 +81,7 @@ function parseItem(cursor: Cursor, attributes: Map<string, Attribute>, blocks: B
       else
         cursor.error(
           "Attribute redefined",
-          `The argument "${attribute.name}" was already set at ${formatRange(existing.nameRange)}. Each argument may be set only once.`,
+          `"${attribute.name}" is also set at ${formatRange(existing.nameRange)}. Remove one of the two.`,
           attribute.nameRange,
         );
       break;
@@ -120,13 +120,13 @@ function readAttributeEnd(cursor: Cursor, nameToken: number): void {
     return;
   }
   const found = cursor.next();
-  const mustEnd = "An argument definition must end with a newline.";
+  const mustEnd = "The value ends before this point. Start a new line, or check for a missing operator or quote.";
   const range = cursor.range(found);
   const context = cursor.rangeOver(nameToken, found);
   if (kind === T.comma)
     cursor.unexpected(
       "Unexpected comma after argument",
-      `Argument definitions must be separated by newlines, not commas. ${mustEnd}`,
+      "Remove the comma, and put each argument on its own line.",
       range,
       context,
     );
@@ -155,7 +155,7 @@ export function parseSingleAttribute(cursor: Cursor): NativeBody | undefined {
       skipItem(cursor);
       cursor.error(
         "Argument definition required",
-        `A single-line block definition can contain only a single argument. If you meant to define argument "${cursor.tokens.text(name)}", use an equals sign to assign it a value. To define a nested block, place it on a line of its own within its parent block.`,
+        `Add "=" after "${cursor.tokens.text(name)}" if it is an argument. If it is a nested block, move it to its own line.`,
         cursor.rangeOver(name, next),
       );
       return undefined;

@@ -17,7 +17,7 @@ export function parseCall(cursor: Cursor, firstName: number): Expression {
     if (!isName)
       return lostCall(cursor, firstName, lastName, {
         summary: "Missing function name",
-        detail: "Function scope resolution symbol :: must be followed by a function name in this scope.",
+        detail: 'A name must follow "::", as in provider::aws::arn_parse(...).',
       });
     name += `::${cursor.tokens.text(lastName)}`;
     openKind = cursor.peek();
@@ -26,7 +26,7 @@ export function parseCall(cursor: Cursor, firstName: number): Expression {
   if (openKind !== T.openParen)
     return lostCall(cursor, firstName, open, {
       summary: "Missing open parenthesis",
-      detail: "Function selector must be followed by an open parenthesis to begin the function call.",
+      detail: 'A name with "::" is a function. Add its arguments in parentheses.',
     });
 
   const newlines = cursor.countNewlines(false);
@@ -83,14 +83,14 @@ function parseArguments(cursor: Cursor, firstName: number, open: number): Argume
       case T.endOfFile:
         cursor.error(
           "Unterminated function call",
-          "There is no closing parenthesis for this function call before the end of the file. This may be caused by incorrect parenthesis nesting elsewhere in this file.",
+          'This call\'s "(" has no matching ")".',
           cursor.rangeOver(firstName, open),
         );
         return end(skipPast(cursor, T.closeParen));
       default:
         cursor.error(
           "Missing argument separator",
-          "A comma is required to separate each function argument from the next.",
+          'Add a comma before the next argument, or ")" to end the call.',
           cursor.range(separator),
           cursor.rangeOver(firstName, separator),
         );
@@ -103,7 +103,7 @@ function readEndOfExpansion(cursor: Cursor, firstName: number, ellipsis: number)
   if (cursor.peek() === T.closeParen) return cursor.read();
   cursor.unexpected(
     "Missing closing parenthesis",
-    "An expanded function argument (with ...) must be immediately followed by closing parentheses.",
+    'Only the last argument can be expanded. Put ")" right after "...".',
     cursor.range(ellipsis),
     cursor.rangeOver(firstName, ellipsis),
   );

@@ -40,15 +40,11 @@ function parseElements(cursor: Cursor, open: number): Expression {
 function reportMissingComma(cursor: Cursor, open: number): void {
   const found = cursor.next();
   if (cursor.peek() === T.endOfFile)
-    cursor.unexpected(
-      "Unterminated tuple constructor expression",
-      "There is no corresponding closing bracket before the end of the file. This may be caused by incorrect bracket nesting elsewhere in this file.",
-      cursor.range(open),
-    );
+    cursor.unexpected("Unterminated tuple constructor expression", 'This "[" has no matching "]".', cursor.range(open));
   else
     cursor.unexpected(
       "Missing item separator",
-      "Expected a comma to mark the beginning of the next item.",
+      'Add a comma before the next element, or "]" to end the list.',
       cursor.range(found),
       cursor.rangeOver(open, found),
     );
@@ -132,12 +128,11 @@ function reportMissingValue(cursor: Cursor, open: number): void {
     return;
   }
   const found = cursor.next();
-  const noSeparator = 'Expected an equals sign ("=") to mark the beginning of the attribute value.';
-  const quotesHint =
-    "If you intended to given an attribute name containing periods or spaces, write the name in quotes to create a string literal.";
+  const noSeparator = 'Add "=" between the key and its value.';
+  const quotesHint = "A key with spaces or dots needs quotes.";
   const [summary, detail] =
     kind === T.newline || kind === T.comma
-      ? ["Missing attribute value", 'Expected an attribute value, introduced by an equals sign ("=").']
+      ? ["Missing attribute value", "This key has no value. Write KEY = VALUE."]
       : ["Missing key/value separator", kind === T.identifier ? `${noSeparator} ${quotesHint}` : noSeparator];
   cursor.unexpected(summary, detail, cursor.range(found), cursor.rangeOver(open, found));
 }
@@ -150,7 +145,7 @@ function reportMissingItemEnd(cursor: Cursor, open: number): void {
   const found = cursor.next();
   cursor.unexpected(
     "Missing attribute separator",
-    "Expected a newline or comma to mark the beginning of the next attribute.",
+    'Add a comma or a line break before the next key, or "}" to end the object.',
     cursor.range(found),
     cursor.rangeOver(open, found),
   );
@@ -159,7 +154,7 @@ function reportMissingItemEnd(cursor: Cursor, open: number): void {
 function reportUnterminated(cursor: Cursor, open: number): void {
   cursor.unexpected(
     "Unterminated object constructor expression",
-    "There is no corresponding closing brace before the end of the file. This may be caused by incorrect brace nesting elsewhere in this file.",
+    'This object\'s "{" has no matching "}".',
     cursor.range(open),
   );
 }

@@ -16,7 +16,7 @@ export function parseDirective(cursor: Cursor, opener: number): Directive | unde
   if (cursor.peek() !== T.identifier) {
     cursor.unexpected(
       "Invalid template directive",
-      'A template directive keyword ("if", "for", etc) is expected at the beginning of a %{ sequence.',
+      '"%{" starts a directive: if, else, endif, for or endfor. For the literal text, write "%%{".',
       cursor.range(token),
       cursor.rangeOver(opener, token),
     );
@@ -40,7 +40,7 @@ export function parseDirective(cursor: Cursor, opener: number): Directive | unde
     default:
       cursor.unexpected(
         "Invalid template control keyword",
-        `${quoted(keyword)} is not a valid template control keyword.${didYouMean(keyword, keywords)}`,
+        `There is no directive ${quoted(keyword)}.${didYouMean(keyword, keywords) || ' For the literal text "%{", write "%%{".'}`,
         cursor.range(token),
         cursor.rangeOver(opener, token),
       );
@@ -54,16 +54,17 @@ function parseForDirective(cursor: Cursor, opener: number): ForPart | undefined 
   const refuse = (detail: string): undefined => {
     cursor.unexpected("Invalid 'for' directive", detail, cursor.range(cursor.next()));
   };
-  if (cursor.peek() !== T.identifier) return refuse("For directive requires variable name after 'for'.");
+  if (cursor.peek() !== T.identifier) return refuse("Name the loop variable, as in %{ for x in list }.");
   let valueName = cursor.tokens.text(cursor.read());
   let keyName: string | undefined;
   if (cursor.peek() === T.comma) {
     cursor.read();
-    if (cursor.peek() !== T.identifier) return refuse("For directive requires value variable name after comma.");
+    if (cursor.peek() !== T.identifier)
+      return refuse("Name a second variable after the comma, as in %{ for k, v in map }.");
     keyName = valueName;
     valueName = cursor.tokens.text(cursor.read());
   }
-  if (!cursor.isKeyword("in")) return refuse("For directive requires 'in' keyword after names.");
+  if (!cursor.isKeyword("in")) return refuse('Add "in" after the loop variables, as in %{ for x in list }.');
   cursor.read();
   const collection = parseExpressionAt(cursor);
   return { kind: "for", keyName, valueName, collection, range: cursor.rangeOver(opener, cursor.next()) };

@@ -47,7 +47,7 @@ function parseConditional(cursor: Cursor): Expression {
     const found = cursor.next();
     cursor.error(
       "Missing false expression in conditional",
-      "The conditional operator (...?...:...) requires a false expression, delimited by a colon.",
+      'The ":" and the second result are missing. Write CONDITION ? A : B, in parentheses if it spans lines.',
       cursor.range(found),
       cursor.rangeOver(start, found),
     );
@@ -147,15 +147,11 @@ function parseTerm(cursor: Cursor): Expression {
 function missingTerm(cursor: Cursor): Expression {
   const range = cursor.range(cursor.next());
   if (cursor.peek() === T.endOfFile)
-    cursor.unexpected(
-      "Missing expression",
-      "Expected the start of an expression, but found the end of the file.",
-      range,
-    );
+    cursor.unexpected("Missing expression", "The file ends where a value should be.", range);
   else
     cursor.unexpected(
       "Invalid expression",
-      "Expected the start of an expression, but found an invalid expression token.",
+      "A value is missing here. To continue an expression on the next line, put it in parentheses.",
       range,
     );
   cursor.recovering = true;
@@ -176,7 +172,7 @@ function parseParentheses(cursor: Cursor): Expression {
     const found = cursor.next();
     cursor.error(
       "Unbalanced parentheses",
-      "Expected a closing parenthesis to terminate the expression.",
+      'Add the ")" that matches the earlier "(".',
       cursor.range(found),
       cursor.rangeOver(open, found),
     );
@@ -209,6 +205,10 @@ function parseName(cursor: Cursor): Expression {
 export function numberOf(cursor: Cursor, token: number): Value {
   const value = parseNumber(cursor.tokens.text(token));
   if (value !== undefined) return numberValue(value);
-  cursor.error("Invalid number literal", "Failed to recognize the value of this number literal.", cursor.range(token));
+  cursor.error(
+    "Invalid number literal",
+    "This is not a number such as 12, 0.5 or 1e6. Put text, such as a version or an IP address, in quotes.",
+    cursor.range(token),
+  );
   return unknownValue(number);
 }

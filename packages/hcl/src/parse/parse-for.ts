@@ -16,22 +16,24 @@ export function parseFor(cursor: Cursor, open: number, closer: TokenKind): Expre
     return lost();
   };
 
-  if (cursor.peek() !== T.identifier) return refuse("For expression requires variable name after 'for'.");
+  if (cursor.peek() !== T.identifier) return refuse("Name the loop variable, as in [for x in list : x].");
   let valueName = cursor.tokens.text(cursor.read());
   let keyName: string | undefined;
   if (cursor.peek() === T.comma) {
     cursor.read();
-    if (cursor.peek() !== T.identifier) return refuse("For expression requires value variable name after comma.");
+    if (cursor.peek() !== T.identifier)
+      return refuse("Name a second variable after the comma, as in [for k, v in map : v].");
     keyName = valueName;
     valueName = cursor.tokens.text(cursor.read());
   }
-  if (!cursor.isKeyword("in")) return refuse("For expression requires the 'in' keyword after its name declarations.");
+  if (!cursor.isKeyword("in")) return refuse('Add "in" after the loop variables, as in [for x in list : x].');
   cursor.read();
 
   const before = cursor.mark();
   const collection = parseExpressionAt(cursor);
   if (cursor.lostSince(before)) return lost();
-  if (cursor.peek() !== T.colon) return refuse("For expression requires a colon after the collection expression.");
+  if (cursor.peek() !== T.colon)
+    return refuse('Add ":" and the result after the collection, as in [for x in list : x].');
   cursor.read();
 
   const result = parseResult(cursor);
@@ -89,7 +91,7 @@ function parseResult(cursor: Cursor): Result | undefined {
 
 function readEnd(cursor: Cursor, open: number, closer: TokenKind): number {
   if (cursor.peek() === closer) return cursor.read();
-  reportHere(cursor, open, "Extra characters after the end of the 'for' expression.");
+  reportHere(cursor, open, 'Only an "if" condition or the closing bracket can follow the result.');
   return skipPast(cursor, closer);
 }
 
@@ -97,15 +99,20 @@ function checkResult(cursor: Cursor, result: Result, makesObject: boolean, conte
   const { key, value, ellipsis } = result;
   if (makesObject) {
     if (key === undefined)
-      cursor.error(summary, "Key expression is required when building an object.", value.range, context);
+      cursor.error(
+        summary,
+        "Braces build an object, which needs KEY => VALUE. For a list, use [ ].",
+        value.range,
+        context,
+      );
     return;
   }
   if (key !== undefined)
-    cursor.error(summary, "Key expression is not valid when building a tuple.", key.range, context);
+    cursor.error(summary, "Brackets build a list, which has no keys. For KEY => VALUE, use { }.", key.range, context);
   if (ellipsis !== undefined)
     cursor.error(
       summary,
-      "Grouping ellipsis (...) cannot be used when building a tuple.",
+      '"..." groups values by key, so it needs { for ... : KEY => VALUE... }.',
       cursor.range(ellipsis),
       context,
     );

@@ -30,7 +30,7 @@ export function parseLabel(cursor: Cursor): Label {
           cursor,
           open,
           token,
-          `Template sequences are not allowed in this string. To include a literal "${sign}", double it (as "${sign}${sign}") to escape it.`,
+          `This string is not evaluated, so it cannot use ${sign}{...}. For the literal text, write ${sign}${sign}{.`,
         );
         // Whoever reads the label in spite of the error shall see that something stood here.
         text += `${sign}{ ... }`;
@@ -40,13 +40,13 @@ export function parseLabel(cursor: Cursor): Label {
       case T.endOfFile:
         cursor.error(
           "Unterminated string literal",
-          "Unable to find the closing quote mark before the end of the file.",
+          "The file ends inside this string. Add the closing quote.",
           cursor.range(token),
           cursor.rangeOver(open, token),
         );
         return { text, range: cursor.rangeOver(open, token) };
       default:
-        reportInvalid(cursor, open, token, "This item is not valid in a string literal.");
+        reportInvalid(cursor, open, token, "Only plain text can be in this string. Check its closing quote.");
         skipPast(cursor, T.closeQuote);
         return { text, range: cursor.rangeOver(open, token) };
     }

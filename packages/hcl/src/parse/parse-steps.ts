@@ -71,7 +71,11 @@ function parseDot(cursor: Cursor): Step | "dropped" {
     case T.star:
       return parseAttributeSplat(cursor, dot);
     default:
-      cursor.error("Invalid attribute name", "An attribute name is required after a dot.", cursor.range(cursor.next()));
+      cursor.error(
+        "Invalid attribute name",
+        "Add a name after the dot, or remove the dot.",
+        cursor.range(cursor.next()),
+      );
       cursor.recovering = true;
       return { kind: "lost", range: cursor.range(dot) };
   }
@@ -87,10 +91,9 @@ function parseAfterDot(cursor: Cursor, dot: number, star?: number): TraversalSte
   const point = text.indexOf(".");
   if (point < 0) return { kind: "index", key: numberOf(cursor, token), range };
   const instead = `[${text.slice(0, point)}][${text.slice(point + 1)}]`;
-  const syntax = star === undefined ? "syntax instead" : "syntax with a full splat expression [*] instead";
   cursor.error(
     "Invalid legacy index syntax",
-    `When using the legacy index syntax, chaining two indexes together is not permitted. Use the proper index ${syntax}, like ${instead}.`,
+    `Two indexes after dots read as a decimal number. Write ${star === undefined ? "" : "[*]"}${instead}.`,
     cursor.range(star ?? token),
   );
   return { kind: "index", key: dynamicUnknown, range };
@@ -116,10 +119,10 @@ function reportBadSplatStep(cursor: Cursor, star: number): void {
   if (cursor.peek() === T.star)
     cursor.unexpected(
       "Nested splat expression not allowed",
-      "A splat expression (*) cannot be used inside another attribute-only splat expression.",
+      ".* cannot be nested. Write [*] for each of them.",
       cursor.range(cursor.next()),
     );
-  else cursor.unexpected("Invalid attribute name", "An attribute name is required after a dot.", cursor.range(star));
+  else cursor.unexpected("Invalid attribute name", "Add a name after the dot, or remove the dot.", cursor.range(star));
   cursor.recovering = true;
 }
 
@@ -134,7 +137,7 @@ function parseFullSplat(cursor: Cursor, open: number): Step | "dropped" {
   const close = readClose(
     cursor,
     "Missing close bracket on splat index",
-    'The star for a full splat operator must be immediately followed by a closing bracket ("]").',
+    'Add "]" after the star: a splat is written [*].',
   );
   if (!enter(cursor)) return "dropped";
   const steps = parseStepList(cursor).map(splatStep);
@@ -172,7 +175,7 @@ function parseIndex(cursor: Cursor, open: number): Step {
   const key = parseExpressionAt(cursor);
   const close = cursor.lostSince(before)
     ? skipPast(cursor, T.closeBracket)
-    : readClose(cursor, "Missing close bracket on index", 'The index operator must end with a closing bracket ("]").');
+    : readClose(cursor, "Missing close bracket on index", 'Add "]" after the key.');
   cursor.countNewlines(newlines);
   const range = cursor.rangeOver(open, close);
   const literal = literalKey(key);

@@ -12,7 +12,11 @@ import { parseLabel } from "./parse-label.js";
  */
 export function parseWholeTraversal(cursor: Cursor, allowSplat: boolean): Traversal | undefined {
   if (cursor.peek() !== T.identifier) {
-    cursor.error("Variable name required", "Must begin with a variable name.", cursor.range(cursor.next()));
+    cursor.error(
+      "Variable name required",
+      "An address starts with a name, as in aws_instance.web.",
+      cursor.range(cursor.next()),
+    );
     return undefined;
   }
   const rootToken = cursor.read();
@@ -34,7 +38,7 @@ function parseStep(cursor: Cursor, root: number, allowSplat: boolean): Traversal
     case T.openBracket:
       return parseBracket(cursor, root, allowSplat);
     default:
-      return refuse(cursor, root, "Invalid character", "Expected an attribute access or an index operator.");
+      return refuse(cursor, root, "Invalid character", "Only .NAME or [KEY] can follow here.");
   }
 }
 
@@ -52,8 +56,8 @@ function parseName(cursor: Cursor, root: number): TraversalStep | undefined {
       root,
       "Attribute name required",
       cursor.peek() === T.star
-        ? "Splat expressions (.*) may not be used here."
-        : "Dot must be followed by attribute name.",
+        ? "A splat cannot be part of this address. Name one instance, or leave the splat out."
+        : "Add a name after the dot, or remove the dot.",
     );
   const token = cursor.read();
   return { kind: "attribute", name: cursor.tokens.text(token), range: cursor.rangeOver(dot, token) };
@@ -68,7 +72,12 @@ function parseBracket(cursor: Cursor, root: number, allowSplat: boolean): Traver
       return indexStep(cursor, open, stringValue(parseLabel(cursor).text));
     case T.star:
       if (!allowSplat)
-        return refuse(cursor, root, "Attribute name required", "Splat expressions ([*]) may not be used here.");
+        return refuse(
+          cursor,
+          root,
+          "Attribute name required",
+          "A splat cannot be part of this address. Name one instance, or leave the splat out.",
+        );
       cursor.read();
       return { kind: "splat", range: cursor.rangeOver(open, readClose(cursor, open)) };
     default:
@@ -76,7 +85,7 @@ function parseBracket(cursor: Cursor, root: number, allowSplat: boolean): Traver
         cursor,
         root,
         "Index value required",
-        "Index brackets must contain either a literal number or a literal string.",
+        'Put a number or a quoted string in the brackets, as in [0] or ["a"]. In a shell, put the whole address in single quotes.',
       );
   }
 }
@@ -91,7 +100,7 @@ function readClose(cursor: Cursor, open: number): number {
   if (!isClosed)
     cursor.error(
       "Unclosed index brackets",
-      "Index key must be followed by a closing bracket.",
+      'Add "]" after the key.',
       cursor.range(close),
       cursor.rangeOver(open, close),
     );

@@ -51,7 +51,7 @@ export function parseExpression(
   if (cursor.peek() !== TokenKind.endOfFile)
     cursor.unexpected(
       "Extra characters after expression",
-      "An expression was successfully parsed, but extra characters were found after it.",
+      "The expression ends before this point. Remove the rest, or check for a missing operator or quote.",
       cursor.range(cursor.next()),
     );
   return { value, diagnostics: cursor.diagnostics };

@@ -51,7 +51,7 @@ export class TemplateReader {
           const subject = cursor.range(token);
           cursor.unexpected(
             "Unterminated template string",
-            "No closing marker was found for the string.",
+            "This string is not closed. Add its closing quote, or the heredoc's marker on a line of its own.",
             subject,
             span(this.#start, subject),
           );
@@ -115,30 +115,25 @@ interface EndProblem {
 function directiveProblem(keyword: string): EndProblem {
   return {
     summary: `Extra characters in ${keyword} marker`,
-    detail: "Expected a closing brace to end the sequence, but found extra characters.",
+    detail: `The ${keyword} directive ends before this point. Add "}".`,
     at: "token",
   };
 }
 
 function interpolationProblem(found: TokenKind, templateEnd: TokenKind): EndProblem {
   if (found === T.endOfFile) return unclosed("file");
-  if (found === T.colon)
-    return extraCharacters(
-      `Template interpolation doesn't expect a colon at this location. Did you intend this to be a literal sequence to be processed as part of another language? If so, you can ${escapeHint}`,
-    );
+  if (found === T.colon) return extraCharacters(`The expression in \${...} ends before this colon. ${escapeHint}`);
   if (templateEnd === T.closeQuote && (found === T.closeQuote || found === T.openQuote))
     return unclosed("quoted template");
-  return extraCharacters(
-    `Expected a closing brace to end the interpolation expression, but found extra characters.\n\nThis can happen when you include interpolation syntax for another language, such as shell scripting, but forget to escape the interpolation start token. If this is an embedded sequence for another language, ${escapeHint}`,
-  );
+  return extraCharacters(`The expression in \${...} ends before this point, but there is no "}". ${escapeHint}`);
 }
 
-const escapeHint = 'escape it by starting with "$${" instead of just "${".';
+const escapeHint = 'If the text is meant for another language, such as a shell, write "$${" for "${".';
 
 function unclosed(place: string): EndProblem {
   return {
     summary: "Unclosed template interpolation sequence",
-    detail: `There is no closing brace for this interpolation sequence before the end of the ${place}. This might be caused by incorrect nesting inside the given expression.`,
+    detail: `This "\${" has no matching "}" before the ${place} ends.`,
     at: "template",
   };
 }

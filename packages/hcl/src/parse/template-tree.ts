@@ -122,28 +122,24 @@ function wrongEndDetail(open: Open, end: EndPart): string {
   const at = formatRange(open.directive.range);
   if (open.kind === "if")
     return end.kind === "else"
-      ? `Already in the else clause for the if started at ${at}.`
-      : `Expecting an endif directive for the if started at ${at}.`;
+      ? `The "if" at ${at} has an "else" already. Remove one, or nest another "if".`
+      : `Close the "if" at ${at} with %{ endif } first.`;
   return end.kind === "else"
-    ? "An else clause is not expected for a for directive."
-    : `Expecting an endfor directive corresponding to the for directive at ${at}.`;
+    ? 'A "for" has no "else". Close it with %{ endfor } first.'
+    : `Close the "for" at ${at} with %{ endfor } first.`;
 }
 
 function reportUnbalanced(cursor: Cursor, end: EndPart): void {
   cursor.error(
     `Unexpected ${end.kind} directive`,
-    "The control directives within this template are unbalanced.",
+    `This ${end.kind} belongs to no open "if" or "for". Remove it, or add the directive that it belongs to.`,
     end.range,
   );
 }
 
 function reportMissingEnd(cursor: Cursor, open: Open, endRange: SourceRange): void {
   const at = formatRange(open.directive.range);
-  cursor.error(
-    "Unexpected end of template",
-    `The ${open.kind} directive at ${at} is missing its corresponding end${open.kind} directive.`,
-    endRange,
-  );
+  cursor.error("Unexpected end of template", `Close the "${open.kind}" at ${at} with %{ end${open.kind} }.`, endRange);
 }
 
 function conditional(open: OpenIf, end: EndPart): Expression {

@@ -41,20 +41,20 @@ function problemOf(kind: TokenKind, text: string): TokenProblem {
       return bitwise("");
     case T.backtick:
       return invalidCharacter(
-        'The "`" character is not valid. To create a multi-line string, use the "heredoc" syntax, like "<<EOT".',
+        "Backticks do not quote strings. Use double quotes, or <<EOT ... EOT for several lines.",
         openingQuotes,
       );
     case T.apostrophe:
-      return invalidCharacter('Single quotes are not valid. Use double quotes (") to enclose strings.', openingQuotes);
+      return invalidCharacter("Strings take double quotes. Replace ' with \".", openingQuotes);
     case T.semicolon:
       return invalidCharacter(
-        'The ";" character is not valid. Use newlines to separate arguments and blocks, and commas to separate items in collection values.',
+        'Replace ";" with a line break between arguments, or with a comma between elements.',
         once,
       );
     case T.brokenEncoding:
       return {
         summary: "Invalid character encoding",
-        detail: "All input files must be UTF-8 encoded. Ensure that UTF-8 encoding is selected in your editor.",
+        detail: "These bytes are not UTF-8. Save the file as UTF-8.",
         limitKey: "encoding",
         tell: once,
       };
@@ -62,17 +62,14 @@ function problemOf(kind: TokenKind, text: string): TokenProblem {
       return {
         summary: "Invalid multi-line string",
         detail:
-          'Quoted strings may not be split over multiple lines. To produce a multi-line string, either use the \\n escape to represent a newline character or use the "heredoc" multi-line template syntax.',
+          "The line ends inside a quoted string. Add the closing quote, or write several lines with \\n or <<EOT ... EOT.",
         limitKey: "newline",
         tell: always,
       };
     default:
       return text === "\u201c" || text === "\u201d"
-        ? invalidCharacter(
-            '"Curly quotes" are not valid here. These can sometimes be inadvertently introduced when sharing code via documents or discussion forums. It might help to replace the character with a "straight quote".',
-            always,
-          )
-        : invalidCharacter("This character is not used within the language.", always);
+        ? invalidCharacter('This is a typographic quote, as word processors insert. Replace it with ".', always)
+        : invalidCharacter("This character can only be in a string or a comment. Remove it.", always);
   }
 }
 

@@ -37,7 +37,7 @@ import { argument, defineFunction } from "./define.js";
 const notUpheld = argumentError(0, "assumption was not upheld");
 
 function valueParameter(type: Type): Parameter {
-  const description = "The value to make the assumption about.";
+  const description = "The value that is checked and returned.";
   return { name: "value", type, description, allowNull: true, allowUnknown: true, allowDynamic: true };
 }
 
@@ -82,8 +82,8 @@ function agree(a: string, b: string): boolean {
 
 export const assumenotnull = assume("Assumes that a value will not be null.", dynamic, [], (value) => {
   if (value.type.kind !== "dynamic") return { notNull: true };
-  const advice = 'consider using the "convert" function to specify a type to assume';
-  return argumentError(0, `given value must have a known type; ${advice}`);
+  const advice = "give it one with convert(...)";
+  return argumentError(0, `the value's type is not known; ${advice}`);
 });
 
 export const assumestringprefix = assume(
@@ -111,7 +111,7 @@ function assumeLength(noun: string, type: CollectionType, bounds: readonly Bound
       const value = argument(args, position);
       const length = numberToFloat64(asNumber(value));
       if (!isInteger(asNumber(value)) || length < 0 || length >= largestLength) {
-        return argumentError(position + 1, `must be a whole number between 0 and ${largestLengthText}`);
+        return argumentError(position + 1, `a length is a whole number from 0 to ${largestLengthText}`);
       }
       if (bound === "min") refinement.lengthMin = length;
       else refinement.lengthMax = length;
@@ -143,7 +143,7 @@ const anyValue: Omit<Parameter, "name"> = {
 export const assumeequal = defineFunction({
   description: "Assumes that a value will be equal to another one, and returns that.",
   parameters: [
-    { ...anyValue, name: "actual_value", description: "The value to make the assumption about." },
+    { ...anyValue, name: "actual_value", description: "The value that is checked and returned." },
     { ...anyValue, name: "expected_value", description: "The value that it is assumed to be." },
   ],
   mayBeNull: true,
@@ -153,10 +153,10 @@ export const assumeequal = defineFunction({
     const actual = convert(argument(args, 0), expected.type);
     if (isConversionError(actual)) {
       const [given, wanted] = [friendlyName(argument(args, 0).type), friendlyName(expected.type)];
-      return argumentError(0, `actual value type ${given} does not match assumed value type ${wanted}`);
+      return argumentError(0, `the value is ${given}, but was assumed to be ${wanted}`);
     }
     if (valuesEqual(actual, expected) === false) {
-      return argumentError(0, "the actual value does not match the assumed value");
+      return argumentError(0, "the value is not what it was assumed to be");
     }
     // What is equal to a value that may be shown may be shown itself; other marks tell where a value comes from.
     const origins = withoutMarksDeepWithPaths(actual).paths.map(({ path, marks }) => ({ path, marks: lasting(marks) }));

@@ -22,7 +22,7 @@ export const coalesce = defineFunction({
     allowDynamic: true,
   },
   returns: (args) =>
-    unifyUnsafe(args.map(({ type }) => type))?.type ?? functionError("all arguments must have the same type"),
+    unifyUnsafe(args.map(({ type }) => type))?.type ?? functionError("the arguments have no common type"),
   call(args, type) {
     for (const value of args) {
       const converted = convert(value, type);
@@ -32,6 +32,6 @@ export const coalesce = defineFunction({
       if (type.kind === "string" && isKnown(converted) && asString(converted) === "") continue;
       return converted;
     }
-    return functionError("no non-null, non-empty-string arguments");
+    return functionError('every argument is null or ""; add a fallback as the last one');
   },
 });

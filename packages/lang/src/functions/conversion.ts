@@ -54,8 +54,8 @@ function reason(value: Value, wanted: Type): string {
   }
   if (type.kind === "string" && isKnown(value)) {
     const failed = `cannot convert ${quoted(asString(value))} to ${wantedName}`;
-    if (wanted.kind === "bool") return `${failed}; only the strings "true" or "false" are allowed`;
-    if (wanted.kind === "number") return `${failed}; given string must be a decimal representation of a number`;
+    if (wanted.kind === "bool") return `${failed}; write "true" or "false"`;
+    if (wanted.kind === "number") return `${failed}; write a decimal number such as "12" or "0.5"`;
   }
   return `cannot convert ${friendlyName(type)} to ${wantedName}`;
 }

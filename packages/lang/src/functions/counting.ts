@@ -38,7 +38,7 @@ export const length = defineFunction({
   returns(args) {
     const { kind } = argument(args, 0).type;
     if (kind !== "number" && kind !== "bool" && kind !== "capsule") return number;
-    return functionError("argument must be a string, a collection type, or a structural type");
+    return functionError("only strings, lists, sets, maps, tuples and objects have a length");
   },
   call(args) {
     const value = argument(args, 0);

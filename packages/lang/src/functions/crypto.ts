@@ -9,7 +9,6 @@ import {
   stringValue,
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/hcl";
 import type { CryptoAccess, HashAlgorithm } from "./crypto-access.js";
 import { argument, defineFunction } from "./define.js";
 import { decodeBase64, encodeBase64 } from "./encoding/base64.js";
@@ -77,9 +76,8 @@ const lowestCost = 4;
 const highestCost = 31;
 const longestPassword = 72;
 
-export function bcryptFunction(crypto: CryptoAccess, dialect: Dialect): CtyFunction {
-  const failure = (reason: string) =>
-    functionError(`error ${dialect !== "tofu" ? "occured" : "occurred"} generating password ${reason}`);
+export function bcryptFunction(crypto: CryptoAccess): CtyFunction {
+  const failure = (reason: string) => functionError(`cannot hash the password: ${reason}`);
   return defineFunction({
     description: "A salted hash of a password, as Unix systems keep it.",
     parameters: [{ ...anyString, description: "The password." }],
@@ -92,12 +90,11 @@ export function bcryptFunction(crypto: CryptoAccess, dialect: Dialect): CtyFunct
     call(args) {
       const cost = args[1] === undefined ? defaultCost : toInteger(args[1]);
       if (isProblem(cost)) return functionError(cost.message);
-      if (args.length > 2) return functionError("bcrypt() takes no more than two arguments");
+      if (args.length > 2) return functionError("too many arguments; write bcrypt(string) or bcrypt(string, cost)");
       const password = asString(argument(args, 0));
-      if (utf8Bytes(password).length > longestPassword) return failure("bcrypt: password length exceeds 72 bytes");
+      if (utf8Bytes(password).length > longestPassword) return failure(`it is longer than ${longestPassword} bytes`);
       if (cost > highestCost) {
-        const allowed = dialect !== "tofu" ? "range (4,31)" : "inclusive range 4..31";
-        return failure(`crypto/bcrypt: cost ${cost} is outside allowed ${allowed}`);
+        return failure(`the cost is ${cost}, but the highest is ${highestCost}`);
       }
       return stringValue(crypto.bcrypt(password, cost < lowestCost ? defaultCost : cost));
     },
@@ -116,7 +113,7 @@ export function rsadecryptFunction(crypto: CryptoAccess): CtyFunction {
       const encoded = asString(argument(args, 0));
       const ciphertext = decodeBase64(encoded);
       if ("kind" in ciphertext) {
-        return argumentError(0, `failed to decode input ${quoted(encoded)}: cipher text must be base64-encoded`);
+        return argumentError(0, `the ciphertext ${quoted(encoded)} is not Base64`);
       }
       const text = crypto.rsaDecrypt(ciphertext, asString(argument(args, 1)));
       if (!("kind" in text)) return stringValue(new TextDecoder("utf-8", { ignoreBOM: true }).decode(text));

@@ -9,7 +9,6 @@ import {
   stringValue,
   unknownValue,
 } from "@landform/cty";
-import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { parseDuration } from "./duration.js";
 import { formatDate } from "./format-date.js";
@@ -48,24 +47,22 @@ export const timeadd = defineFunction({
   },
 });
 
-export function timecmpFunction(dialect: Dialect): CtyFunction {
-  const rules: TimestampRules = { strict: false, repeatsText: dialect === "tofu" };
-  return defineFunction({
-    description: "Compares two timestamps: -1, 0 or 1 where the first is before, equal to or after the second.",
-    parameters: [
-      { name: "timestamp_a", type: string, description: "A timestamp in RFC 3339 syntax." },
-      { name: "timestamp_b", type: string, description: "Another one." },
-    ],
-    returns: number,
-    call(args) {
-      const a = parseTimestamp(asString(argument(args, 0)), rules);
-      if ("kind" in a) return argumentError(0, a.message);
-      const b = parseTimestamp(asString(argument(args, 1)), rules);
-      if ("kind" in b) return argumentError(1, b.message);
-      return intValue(Math.sign(compareTimestamps(a, b)));
-    },
-  });
-}
+const rules: TimestampRules = { strict: false };
+export const timecmpFunction: CtyFunction = defineFunction({
+  description: "Compares two timestamps: -1, 0 or 1 where the first is before, equal to or after the second.",
+  parameters: [
+    { name: "timestamp_a", type: string, description: "A timestamp in RFC 3339 syntax." },
+    { name: "timestamp_b", type: string, description: "Another one." },
+  ],
+  returns: number,
+  call(args) {
+    const a = parseTimestamp(asString(argument(args, 0)), rules);
+    if ("kind" in a) return argumentError(0, a.message);
+    const b = parseTimestamp(asString(argument(args, 1)), rules);
+    if ("kind" in b) return argumentError(1, b.message);
+    return intValue(Math.sign(compareTimestamps(a, b)));
+  },
+});
 
 /** `now` is the clock, in milliseconds since 1970. */
 export function timestampFunction(now: () => number): CtyFunction {

@@ -57,7 +57,10 @@ export const base64decode = defineFunction({
     const bytes = decodeBase64(encoded);
     if ("kind" in bytes) return functionError(`failed to decode base64 data ${redacted(encoded, marks)}`);
     const text = utf8Text(bytes);
-    if (text === undefined) return functionError("the result of decoding the provided string is not valid UTF-8");
+    if (text === undefined)
+      return functionError(
+        "the decoded bytes are not UTF-8 text; keep binary data in Base64, or use textdecodebase64 for another encoding",
+      );
     return withMarks(stringValue(text), marks);
   },
 });
@@ -87,43 +90,42 @@ export const base64gunzip = defineFunction({
   },
 });
 
-export function textencodebase64Function({ dialect, charsets }: FunctionContext): CtyFunction {
+export function textencodebase64Function({ charsets }: FunctionContext): CtyFunction {
   return defineFunction({
     description: "Encodes a string in a character encoding and then in Base64.",
     parameters: [{ ...anyString, name: "string" }, encodingName],
     returns: string,
     call(args) {
       const encoding = findTextEncoding(asString(argument(args, 1)), charsets);
-      if (encoding === undefined) return unsupportedEncoding(asString(argument(args, 1)), dialect);
+      if (encoding === undefined) return unsupportedEncoding(asString(argument(args, 1)));
       const bytes = encoding.encode(asString(argument(args, 0)));
       if (bytes !== undefined) return stringValue(encodeBase64(bytes));
-      return argumentError(0, `the given string contains characters that cannot be represented in ${encoding.name}`);
+      return argumentError(0, `${encoding.name} lacks some of the string's characters`);
     },
   });
 }
 
-export function textdecodebase64Function({ dialect, charsets }: FunctionContext): CtyFunction {
+export function textdecodebase64Function({ charsets }: FunctionContext): CtyFunction {
   return defineFunction({
     description: "Decodes Base64 that holds a string in a character encoding.",
     parameters: [{ ...anyString, name: "source" }, encodingName],
     returns: string,
     call(args) {
       const encoding = findTextEncoding(asString(argument(args, 1)), charsets);
-      if (encoding === undefined) return unsupportedEncoding(asString(argument(args, 1)), dialect);
+      if (encoding === undefined) return unsupportedEncoding(asString(argument(args, 1)));
       const bytes = decodeBase64(asString(argument(args, 0)));
       if ("kind" in bytes) {
-        return argumentError(0, `the given value is has an invalid base64 symbol at offset ${bytes.offset}`);
+        return argumentError(0, `the string is not Base64 at offset ${bytes.offset}`);
       }
       const text = encoding.decode(bytes);
       if (!text.includes("\ufffd")) return stringValue(text);
-      return argumentError(0, `the given string contains symbols that are not defined for ${encoding.name}`);
+      return argumentError(0, `the bytes are not valid ${encoding.name}`);
     },
   });
 }
 
-function unsupportedEncoding(name: string, dialect: Dialect) {
-  const product = dialect !== "tofu" ? "Terraform" : "OpenTofu";
-  return argumentError(1, `${quoted(name)} is not a supported IANA encoding name or alias in this ${product} version`);
+function unsupportedEncoding(name: string) {
+  return argumentError(1, `unknown encoding ${quoted(name)}; use an IANA name such as "UTF-16LE" or "ISO-8859-1"`);
 }
 
 export const urlencode = defineFunction({
@@ -213,10 +215,7 @@ function typeOfJsonStart(prefix: string): ReturnType<CtyFunction["returnType"]> 
   if (character === '"') return string;
   if ("tf".includes(character)) return { kind: "bool" };
   if (/[-.0-9]/.test(character)) return { kind: "number" };
-  return argumentError(
-    0,
-    `a JSON document cannot begin with the character ${quoted(character).replace(/^"|"$/g, "'")}`,
-  );
+  return argumentError(0, `the text is not JSON: it starts with ${quoted(character)}`);
 }
 
 export const csvdecode = defineFunction({
@@ -236,7 +235,9 @@ export const csvdecode = defineFunction({
     for (let record = reader.next(); record !== undefined; record = reader.next()) {
       if ("kind" in record) return functionError(`CSV parse error on line ${record.line}: ${record.message}`);
       if (record.length !== header.length) {
-        return functionError(`CSV parse error on line ${reader.recordLine}: wrong number of fields`);
+        return functionError(
+          `CSV line ${reader.recordLine} has ${record.length} fields, but the header has ${header.length}`,
+        );
       }
       const values = new Map<string, Value>();
       for (const { name, position } of columns) values.set(name, stringValue(record[position] ?? ""));

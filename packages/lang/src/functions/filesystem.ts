@@ -80,8 +80,7 @@ export function filebase64Function(context: FileContext): CtyFunction {
 }
 
 export function notUtf8(path: string, marks: Marks): string {
-  const others =
-    "use the filebase64 function to obtain the Base64 encoded contents or the other file functions (e.g. filemd5, filesha256) to obtain file hashing results instead";
+  const others = "read a binary file with filebase64, or hash it with filesha256";
   return `contents of ${redacted(path, marks)} are not valid UTF-8; ${others}`;
 }
 
@@ -116,7 +115,7 @@ export function readForHumans(context: FileContext, path: string, marks: Marks):
   if (!bytes.isMissing)
     return bytes.message.startsWith("read ") ? `failed to read file: ${bytes.message}` : bytes.message;
   const advice =
-    "this function works only with files that are distributed as part of the configuration source code, so if this file will be created by a resource in this configuration you must instead obtain this result from an attribute of that resource";
+    "files are read before anything is applied, so if a resource creates this one, use that resource's attributes";
   return `no file exists at ${redacted(path, marks)}; ${advice}`;
 }
 
@@ -152,9 +151,9 @@ export function fileHashFunction(
 
 const notFiles: Readonly<Record<Exclude<FileKind, "file">, string>> = {
   directory: "is a directory, not a file",
-  device: "is a device node, not a regular file",
-  pipe: "is a named pipe, not a regular file",
-  socket: "is a unix domain socket, not a regular file",
+  device: "is a device, not a file",
+  pipe: "is a pipe, not a file",
+  socket: "is a socket, not a file",
   other: "is not a regular file",
 };
 

@@ -28,7 +28,7 @@ export const flatten = defineFunction({
     if (!isSequence(list.type)) {
       // The reference does not look at the type before all is known.
       if (!isWhollyKnown(list)) return withMarks(dynamicUnknown, deepMarksOf(list));
-      return functionError("can only flatten lists, sets and tuples");
+      return functionError("the argument is not a list, set or tuple");
     }
     const flat: FlatElements = { elements: [], marks: noMarks, isKnown: true };
     addFlat(list, flat);

@@ -20,11 +20,11 @@ interface DateVerb {
 
 const verbs: Readonly<Record<string, DateVerb>> = {
   Y: {
-    rule: 'year must either be "YY" or "YYYY"',
+    rule: "for the year, write YY or YYYY",
     format: { 2: ({ year }) => pad2(year % 100), 4: ({ year }) => padYear(year) },
   },
   M: {
-    rule: 'month must be "M", "MM", "MMM", or "MMMM"',
+    rule: "for the month, write M, MM, MMM or MMMM",
     format: {
       1: ({ month }) => String(month),
       2: ({ month }) => pad2(month),
@@ -32,22 +32,22 @@ const verbs: Readonly<Record<string, DateVerb>> = {
       4: ({ month }) => months[month - 1] ?? "",
     },
   },
-  D: { rule: 'day of month must either be "D" or "DD"', format: shortAndPadded(({ day }) => day) },
+  D: { rule: "for the day, write D or DD", format: shortAndPadded(({ day }) => day) },
   E: {
-    rule: 'day of week must either be "EEE" or "EEEE"',
+    rule: "for the weekday, write EEE or EEEE",
     format: {
       3: ({ weekday }) => (weekdays[weekday] ?? "").slice(0, 3),
       4: ({ weekday }) => weekdays[weekday] ?? "",
     },
   },
-  h: { rule: '24-hour must either be "h" or "hh"', format: shortAndPadded(({ hour }) => hour) },
-  H: { rule: '12-hour must either be "H" or "HH"', format: shortAndPadded(({ hour }) => hour % 12 || 12) },
+  h: { rule: "for the hour from 0 to 23, write h or hh", format: shortAndPadded(({ hour }) => hour) },
+  H: { rule: "for the hour from 1 to 12, write H or HH", format: shortAndPadded(({ hour }) => hour % 12 || 12) },
   A: { rule: 'must be "AA"', format: { 2: ({ hour }) => (hour < 12 ? "AM" : "PM") } },
   a: { rule: 'must be "aa"', format: { 2: ({ hour }) => (hour < 12 ? "am" : "pm") } },
-  m: { rule: 'minute must either be "m" or "mm"', format: shortAndPadded(({ minute }) => minute) },
-  s: { rule: 'second must either be "s" or "ss"', format: shortAndPadded(({ second }) => second) },
+  m: { rule: "for the minute, write m or mm", format: shortAndPadded(({ minute }) => minute) },
+  s: { rule: "for the second, write s or ss", format: shortAndPadded(({ second }) => second) },
   Z: {
-    rule: "timezone must be Z, ZZZZ, or ZZZZZ",
+    rule: "for the time zone, write Z, ZZZZ or ZZZZZ",
     format: {
       1: (_, timestamp) => formatOffset(timestamp, ":", "Z"),
       3: (_, timestamp) => formatOffset(timestamp, "", "UTC"),

@@ -22,7 +22,6 @@ import {
   type Value,
   valueToJson,
 } from "@landform/cty";
-import type { Dialect } from "@landform/hcl";
 import { isError } from "./define.js";
 import { type FormatFlags, formatFloat, formatGeneral, formatInteger } from "./format-number.js";
 
@@ -44,7 +43,7 @@ const verbStart = /%[0#\-+ ]*(?:[1-9]\d*)?(?:\.\d*)?(?:\[(?:[1-9](?:\d*(?:\])?)?
  * The text of `format` with each verb replaced by an argument. All arguments must be wholly known. The syntax is that of
  * the reference's `format` function, a small part of Go's.
  */
-export function formatText(format: string, args: readonly Value[], dialect: Dialect): string | FunctionError {
+export function formatText(format: string, args: readonly Value[]): string | FunctionError {
   let result = "";
   let position = 0;
   let nextArgument = 1;
@@ -62,7 +61,7 @@ export function formatText(format: string, args: readonly Value[], dialect: Dial
     const verb = parseVerb(format, percent, nextArgument);
     if (isError(verb)) return verb;
     highest = Math.max(highest, verb.argument);
-    const formatted = formatVerb(verb, args, format, dialect);
+    const formatted = formatVerb(verb, args, format);
     if (isError(formatted)) return formatted;
     result += formatted;
     nextArgument = verb.argument + 1;
@@ -106,7 +105,7 @@ function syntaxError(format: string, start: number): FunctionError {
   return functionError(`unrecognized format character ${quoteCharacter(character)} at offset ${offset}`);
 }
 
-function formatVerb(verb: Verb, args: readonly Value[], format: string, dialect: Dialect): string | FunctionError {
+function formatVerb(verb: Verb, args: readonly Value[], format: string): string | FunctionError {
   const value = args[verb.argument - 1];
   const offset = () => utf8Length(format.slice(0, verb.start));
   if (value === undefined) {
@@ -118,9 +117,7 @@ function formatVerb(verb: Verb, args: readonly Value[], format: string, dialect:
   if (isNull(value) && verb.letter !== "v") return unsupported("null value cannot be formatted");
   const converted = (type: Type): Value | FunctionError => {
     const result = convert(value, type);
-    return isConversionError(result)
-      ? unsupported(conversionErrorMessage(result, dialect === "terraform" ? "short" : "long"))
-      : result;
+    return isConversionError(result) ? unsupported(conversionErrorMessage(result)) : result;
   };
   switch (verb.letter) {
     case "v":

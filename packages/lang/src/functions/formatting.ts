@@ -56,7 +56,7 @@ export function formatFunction(dialect: Dialect): CtyFunction {
         const verb = format.indexOf("%");
         return unknownValue(string, verb > 0 ? { notNull: true, stringPrefix: safePrefix(format.slice(0, verb)) } : {});
       }
-      const text = formatText(format, values, dialect);
+      const text = formatText(format, values);
       return typeof text === "string" ? stringValue(text) : text;
     },
   });
@@ -78,7 +78,7 @@ export function formatlistFunction(dialect: Dialect): CtyFunction {
       const texts: Value[] = [];
       let totalLength = 0;
       for (let row = 0; row < (length ?? 1); row++) {
-        const text = formatRow(format, rowOf(values, columns, row), dialect);
+        const text = formatRow(format, rowOf(values, columns, row));
         if (isError(text)) {
           return values.length === 0 ? text : functionError(`error on format iteration ${row}: ${text.message}`);
         }
@@ -123,8 +123,8 @@ function rowOf(
   return values.map((value, index) => columns[index]?.[row] ?? value);
 }
 
-function formatRow(format: string, values: readonly Value[], dialect: Dialect): Value | FunctionError {
+function formatRow(format: string, values: readonly Value[]): Value | FunctionError {
   if (!values.every(isWhollyKnown)) return unknownValue(string, { notNull: true });
-  const text = formatText(format, values, dialect);
+  const text = formatText(format, values);
   return typeof text === "string" ? stringValue(text) : text;
 }

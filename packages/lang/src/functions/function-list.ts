@@ -85,7 +85,7 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   coalesce,
   coalescelist: search.coalescelist,
   compact: list.compact,
-  concat: ({ dialect }) => concatFunction(dialect),
+  concat: concatFunction,
   contains: search.contains,
   distinct: list.distinct,
   element: ({ dialect }) => list.elementFunction(dialect),
@@ -93,9 +93,9 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   index: search.index,
   keys: mapping.keys,
   length: counting.length,
-  list: ({ dialect }) => retired("list", dialect),
+  list: retired("list"),
   lookup: keepingMarks(mapping.lookup),
-  map: ({ dialect }) => retired("map", dialect),
+  map: retired("map"),
   matchkeys: search.matchkeys,
   merge: mapping.merge,
   one: search.one,
@@ -105,7 +105,7 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   setsubtract: sets.setsubtract,
   setunion: sets.setunion,
   slice: list.slice,
-  transpose: ({ dialect }) => mapping.transposeFunction(dialect),
+  transpose: mapping.transposeFunction,
   values: mapping.values,
   zipmap: mapping.zipmap,
   // encodings
@@ -123,7 +123,7 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   // hashes and identifiers
   base64sha256: stringHash("sha256", "Base64", crypto.base64Hash),
   base64sha512: stringHash("sha512", "Base64", crypto.base64Hash),
-  bcrypt: impure(withCrypto((access, { dialect }) => crypto.bcryptFunction(access, dialect))),
+  bcrypt: impure(withCrypto(crypto.bcryptFunction)),
   filebase64sha256: fileHash("sha256", "Base64", crypto.base64Hash),
   filebase64sha512: fileHash("sha512", "Base64", crypto.base64Hash),
   filemd5: fileHash("md5", "hexadecimal", crypto.hexHash),
@@ -149,7 +149,7 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   // dates
   formatdate: datetime.formatdate,
   timeadd: datetime.timeadd,
-  timecmp: ({ dialect }) => datetime.timecmpFunction(dialect),
+  timecmp: datetime.timecmpFunction,
   timestamp: impure(({ now = Date.now }) => datetime.timestampFunction(now)),
   // networks
   cidrhost: network.cidrhost,
@@ -180,6 +180,6 @@ export const tofuFunctions: Readonly<Record<string, FunctionEntry>> = {
 
 /** Functions of releases later than those that we report to be: they can be called, but are not listed. */
 export const upcomingFunctions: Readonly<Record<string, FunctionEntry>> = {
-  convert: ({ dialect }) => lazy.convertFunction(dialect),
+  convert: lazy.convertFunction,
 };
 export const upcomingTofuFunctions: Readonly<Record<string, FunctionEntry>> = { ...assume };

@@ -20,7 +20,6 @@ import {
 import { type Diagnostic, DiagnosticList, formatRange } from "@landform/diagnostics";
 import {
   applyTypeDefaults,
-  type Dialect,
   evaluate,
   expressionClosureOf,
   expressionClosureType,
@@ -48,7 +47,7 @@ export const tryFunction: CtyFunction = defineFunction({
       failures.push(...diags.items.filter(({ severity }) => severity === "error"));
     }
     const list = failures.map(failureLine).join("");
-    return functionError(`no expression succeeded:\n${list}\nAt least one expression must produce a successful result`);
+    return functionError(`every argument failed:\n${list}\nAdd a fallback, such as null, as the last argument`);
   },
 });
 
@@ -78,36 +77,33 @@ export const can: CtyFunction = defineFunction({
   },
 });
 
-export function convertFunction(dialect: Dialect): CtyFunction {
-  return defineFunction({
-    description: "Converts a value to a type.",
-    parameters: [
-      {
-        name: "value",
-        type: dynamic,
-        description: "The value to convert.",
-        allowNull: true,
-        allowUnknown: true,
-        allowDynamic: true,
-      },
-      { name: "type", type: expressionClosureType, description: "A type, written as for a variable." },
-    ],
-    mayBeNull: true,
-    returns: dynamic,
-    call(args) {
-      const diags = new DiagnosticList();
-      const { type, defaults } = parseTypeConstraint(expressionClosureOf(argument(args, 1)).expression, diags);
-      const [problem] = diags.items;
-      if (problem !== undefined) return argumentError(1, problem.detail.replace(/\.$/, ""));
-      const given = argument(args, 0);
-      const value = defaults === undefined || isNull(given) ? given : applyTypeDefaults(given, defaults);
-      const converted = convert(value, type);
-      if (!isConversionError(converted)) return converted;
-      const wording = dialect === "terraform" ? "short" : "long";
-      return argumentError(0, conversionErrorMessage({ ...converted, path: [] }, wording));
+export const convertFunction: CtyFunction = defineFunction({
+  description: "Converts a value to a type.",
+  parameters: [
+    {
+      name: "value",
+      type: dynamic,
+      description: "The value to convert.",
+      allowNull: true,
+      allowUnknown: true,
+      allowDynamic: true,
     },
-  });
-}
+    { name: "type", type: expressionClosureType, description: "A type, written as for a variable." },
+  ],
+  mayBeNull: true,
+  returns: dynamic,
+  call(args) {
+    const diags = new DiagnosticList();
+    const { type, defaults } = parseTypeConstraint(expressionClosureOf(argument(args, 1)).expression, diags);
+    const [problem] = diags.items;
+    if (problem !== undefined) return argumentError(1, problem.detail.replace(/\.$/, ""));
+    const given = argument(args, 0);
+    const value = defaults === undefined || isNull(given) ? given : applyTypeDefaults(given, defaults);
+    const converted = convert(value, type);
+    if (!isConversionError(converted)) return converted;
+    return argumentError(0, conversionErrorMessage({ ...converted, path: [] }));
+  },
+});
 
 /** What `type` returns: the type is in the capsule. The value is marked "type" too; only the console shows it. */
 export const typeCapsule: CapsuleType = { kind: "capsule", name: "type" };

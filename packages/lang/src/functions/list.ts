@@ -115,8 +115,8 @@ export function elementFunction(dialect: Dialect): CtyFunction {
   });
 }
 
-const emptyList = functionError("cannot use element function with an empty list");
-const negativeIndex = functionError("cannot use element function with a negative index");
+const emptyList = functionError("the list is empty, so there is no element to select");
+const negativeIndex = functionError("the index is negative; for the last element, use length(list) - 1");
 
 /** `undefined` where there is no element at all. */
 function wrapIndex(index: bigint, length: number): number | undefined {
@@ -132,7 +132,7 @@ export const reverse = defineFunction({
     const { type } = argument(args, 0);
     if (type.kind === "tuple") return tupleOf(type.elements.toReversed());
     if (type.kind === "list" || type.kind === "set") return listOf(type.element);
-    return argumentError(0, `can only reverse list or tuple values, not ${friendlyName(type)}`);
+    return argumentError(0, `only lists and tuples can be reversed, not ${friendlyName(type)}`);
   },
   call(args, type) {
     const list = argument(args, 0);
@@ -151,10 +151,10 @@ export const slice = defineFunction({
   returns(args) {
     const { type } = argument(args, 0);
     if (type.kind === "set") {
-      const advice = "explicitly convert to a list if the ordering of the result is not important";
-      return argumentError(0, `cannot slice a set, because its elements do not have indices; ${advice}`);
+      const advice = "convert it with tolist or sort first";
+      return argumentError(0, `a set has no order; ${advice}`);
     }
-    if (type.kind !== "list" && type.kind !== "tuple") return argumentError(0, "must be a list or tuple value");
+    if (type.kind !== "list" && type.kind !== "tuple") return argumentError(0, "this is not a list or tuple");
     const bounds = sliceBounds(args);
     if (isError(bounds)) return bounds;
     const { start, end } = bounds;
@@ -179,16 +179,16 @@ function sliceBounds(args: readonly Value[]): { start?: number; end?: number } |
     if (!isKnown(value)) return undefined;
     const integer = toInteger(value);
     if (isProblem(integer)) return argumentError(index, `invalid ${name} index: ${integer.message}`);
-    if (integer < 0) return argumentError(index, `${name} index must not be less than zero`);
+    if (integer < 0) return argumentError(index, `the ${name} index is negative`);
     if (integer <= length) return integer;
-    return argumentError(index, `${name} index must not be greater than the length of the list`);
+    return argumentError(index, `the ${name} index is past the end of the list`);
   };
   const start = bound(1, "start");
   if (typeof start === "object") return start;
   const end = bound(2, "end");
   if (typeof end === "object") return end;
   if (start !== undefined && end !== undefined && start > end) {
-    return argumentError(1, "start index must not be greater than end index");
+    return argumentError(1, "the start index is after the end index");
   }
   return { ...(start === undefined ? {} : { start }), ...(end === undefined ? {} : { end }) };
 }

@@ -40,7 +40,6 @@ import {
   withMarks,
 } from "@landform/cty";
 import { addToGroup, quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { redacted } from "./redact.js";
 import { elementType } from "./sequence-types.js";
@@ -73,7 +72,7 @@ export const values = defineFunction({
     const { type } = argument(args, 0);
     if (type.kind === "map") return listOf(type.element);
     if (type.kind === "object") return tupleOf([...type.attributes.values()]);
-    return functionError("values() requires a map as the first argument");
+    return functionError("the argument is not a map or object");
   },
   call(args, type) {
     const map = argument(args, 0);
@@ -113,15 +112,15 @@ export const lookup = defineFunction({
 });
 
 function lookupType(args: readonly Value[]): Type | FunctionError {
-  if (args.length > 3) return functionError(`lookup() takes two or three arguments, got ${args.length}`);
+  if (args.length > 3) return functionError("too many arguments; write lookup(map, key, default)");
   const { type } = argument(args, 0);
   const key = argument(args, 1);
   const fallback = args[2];
   if (type.kind === "map") {
     if (fallback === undefined || !isConversionError(convert(fallback, type.element))) return type.element;
-    return argumentError(2, "the default value must have the same type as the map elements");
+    return argumentError(2, "the default does not fit the type of the map's elements");
   }
-  if (type.kind !== "object") return argumentError(0, "lookup() requires a map as the first argument");
+  if (type.kind !== "object") return argumentError(0, "this is not a map or object");
   if (!isKnown(key)) return dynamic;
   const name = asString(key);
   return (
@@ -158,7 +157,9 @@ export const merge = defineFunction({
 });
 
 function notMergeable(type: Type): FunctionError {
-  return functionError(`arguments must be maps or objects, got ${quoted(friendlyName(type))}`);
+  return functionError(
+    `only maps and objects can be merged, not ${friendlyName(type)}; to merge a list of maps, write merge(list...)`,
+  );
 }
 
 /** Maps or objects of one type stay what they are; otherwise the result is an object. */
@@ -187,9 +188,9 @@ function mergedType(args: readonly Value[]): Type | FunctionError {
   return objectOf(attributes);
 }
 
-const nullKey = (position: number) => functionError(`keys list has null value at index ${position}`);
+const nullKey = (position: number) => functionError(`the key at index ${position} is null`);
 const lengthsDiffer = (keyCount: number, valueCount: number) =>
-  functionError(`number of keys (${keyCount}) does not match number of values (${valueCount})`);
+  functionError(`the lists differ in length: ${keyCount} for the keys and ${valueCount} for the values`);
 
 export const zipmap = defineFunction({
   description: "Makes a map of a list of keys and a list of elements.",
@@ -206,7 +207,7 @@ export const zipmap = defineFunction({
     const keyList = argument(args, 0);
     const { type } = argument(args, 1);
     if (type.kind === "list") return mapOf(type.element);
-    if (type.kind !== "tuple") return functionError("values argument must be a list or tuple value");
+    if (type.kind !== "tuple") return functionError("the values are not a list or tuple");
     if (!isWhollyKnown(keyList)) return dynamic;
     if (lengthOf(keyList) !== type.elements.length) return lengthsDiffer(lengthOf(keyList), type.elements.length);
     const attributes = new Map<string, Type>();
@@ -233,32 +234,27 @@ export const zipmap = defineFunction({
   },
 });
 
-export function transposeFunction(dialect: Dialect): CtyFunction {
-  return defineFunction({
-    description: "Swaps the keys and the elements of a map of lists of strings.",
-    parameters: [{ name: "values", type: mapOf(listOf(string)), description: "A map of lists of strings." }],
-    returns: mapOf(listOf(string)),
-    call(args, type) {
-      const map = argument(args, 0);
-      if (!isWhollyKnown(map)) return unknownValue(type);
-      const keysOf = new Map<string, Value[]>();
-      for (const [key, list] of asMap(map)) {
-        if (!isKnown(list)) return nullInside(dialect, "list", [key]);
-        for (const [position, element] of asList(list).entries()) {
-          if (!isKnown(element)) return nullInside(dialect, "string", [key, position]);
-          const name = asString(element);
-          addToGroup(keysOf, name, stringValue(key));
-        }
+export const transposeFunction: CtyFunction = defineFunction({
+  description: "Swaps the keys and the elements of a map of lists of strings.",
+  parameters: [{ name: "values", type: mapOf(listOf(string)), description: "A map of lists of strings." }],
+  returns: mapOf(listOf(string)),
+  call(args, type) {
+    const map = argument(args, 0);
+    if (!isWhollyKnown(map)) return unknownValue(type);
+    const keysOf = new Map<string, Value[]>();
+    for (const [key, list] of asMap(map)) {
+      if (!isKnown(list)) return nullInside("list", [key]);
+      for (const [position, element] of asList(list).entries()) {
+        if (!isKnown(element)) return nullInside("string", [key, position]);
+        const name = asString(element);
+        addToGroup(keysOf, name, stringValue(key));
       }
-      const lists = [...keysOf].map(([name, names]): [string, Value] => [name, listValue(string, names)]);
-      return mapValue(listOf(string), new Map(lists));
-    },
-  });
-}
+    }
+    const lists = [...keysOf].map(([name, names]): [string, Value] => [name, listValue(string, names)]);
+    return mapValue(listOf(string), new Map(lists));
+  },
+});
 
-function nullInside(dialect: Dialect, what: "list" | "string", steps: readonly (string | number)[]): FunctionError {
-  if (dialect === "tofu") return argumentError(0, `cannot use null ${what} for ${formatPath(steps.map(indexStep))}`);
-  return functionError(
-    what === "list" ? "input must not contain null list" : "input list must not contain null string",
-  );
+function nullInside(what: "list" | "string", steps: readonly (string | number)[]): FunctionError {
+  return argumentError(0, `the ${what} at ${formatPath(steps.map(indexStep))} is null`);
 }

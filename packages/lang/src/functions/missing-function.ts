@@ -11,13 +11,13 @@ function explainForTerraform(name: string): MissingFunction {
   const [namespace = "", provider = "", ...rest] = name.split("::");
   const summary = "Unknown provider function";
   if (namespace !== "provider") {
-    const rule = 'Provider function calls must use the "provider::" namespace prefix.';
+    const rule = "Write provider::NAME::FUNCTION.";
     return { summary, detail: `The function namespace ${quoted(namespace)} is not valid. ${rule}` };
   }
   if (rest.length === 0) {
-    return { summary, detail: 'The function call must include the provider name after the "provider::" prefix.' };
+    return { summary, detail: "A name is missing. Write provider::NAME::FUNCTION." };
   }
-  const advice = `Ensure that provider name ${quoted(provider)} is declared in this module's required_providers block, and that this provider offers a function named ${quoted(rest.at(-1) ?? "")}.`;
+  const advice = `Check the spelling, and that required_providers in this module has an entry ${quoted(provider)}.`;
   return { summary, detail: `There is no function named ${quoted(name)}. ${advice}` };
 }
 
@@ -33,11 +33,11 @@ function explainForTofu(name: string): MissingFunction {
   if (namespace !== "provider") {
     return {
       summary: "Unknown function namespace",
-      detail: `Function ${quoted(name)} does not exist within a valid namespace (provider,core)`,
+      detail: `${quoted(name)} has an unknown prefix. Use provider:: or core::.`,
     };
   }
   if (rest.length === 0 || rest.length > 2) {
-    const form = "provider::<name>::<function> or provider::<name>::<alias>::<function>";
+    const form = "provider::NAME::FUNCTION or provider::NAME::ALIAS::FUNCTION";
     return {
       summary: "Unable to parse provider function",
       detail: `invalid provider function ${quoted(name)}: expected ${form}`,
@@ -45,6 +45,6 @@ function explainForTofu(name: string): MissingFunction {
   }
   return {
     summary: "Unknown function provider",
-    detail: `Provider ${quoted(provider)} does not exist within the required_providers of this module`,
+    detail: `Add ${quoted(provider)} to required_providers in this module to call its functions.`,
   };
 }

@@ -47,7 +47,7 @@ export const cidrhost = defineFunction({
     const last = (1n << BigInt(address.bits - length)) - 1n;
     const number = host < 0n ? last + host + 1n : host;
     if ((host < 0n ? -host - 1n : BigInt.asIntN(64, host)) > last) {
-      return functionError(`prefix of ${length} does not accommodate a host numbered ${number}`);
+      return functionError(`a /${length} network has no host number ${number}`);
     }
     return addressValue(insertNumber(address, number, asIpv4(address) === undefined ? 128 : 32));
   },
@@ -85,11 +85,13 @@ export const cidrsubnet = defineFunction({
     const { address, length } = prefix;
     const newLength = length + newBits;
     if (newLength > address.bits) {
-      return functionError(`insufficient address space to extend prefix of ${length} by ${newBits}`);
+      return functionError(
+        `/${length} plus ${newBits} new bits is longer than the ${address.bits} bits of the address`,
+      );
     }
     if (newLength < 0) return functionError(`cannot shorten prefix of ${length} by ${-newBits}`);
     if (BigInt.asUintN(64, subnet < 0n ? -subnet : subnet) > largestSubnet(newBits)) {
-      return functionError(`prefix extension of ${newBits} does not accommodate a subnet numbered ${subnet}`);
+      return functionError(`subnet number ${subnet} does not fit in ${newBits} new bits`);
     }
     const network = insertNumber(address, subnet, newLength);
     return network === undefined ? tooLarge : stringValue(formatIpPrefix({ address: network, length: newLength }));
@@ -126,7 +128,7 @@ function consecutiveSubnets(prefix: IpPrefix, lengths: readonly Value[]): readon
     const subnet = subnetFrom(prefix, next, prefix.length + newBits);
     if (typeof subnet === "string") {
       const after = subnets.at(-1) ?? subnet;
-      const wanted = `a subnet with a prefix of ${prefix.length + newBits} bits after ${after}`;
+      const wanted = `a /${prefix.length + newBits} after ${after}`;
       return argumentError(index + 1, `not enough remaining address space for ${wanted}`);
     }
     subnets.push(formatIpPrefix(subnet));
@@ -136,11 +138,11 @@ function consecutiveSubnets(prefix: IpPrefix, lengths: readonly Value[]): readon
 }
 
 function lengthProblem({ address, length }: IpPrefix, newBits: number): string | undefined {
-  if (newBits < 1) return "must extend prefix by at least one bit";
-  if (newBits > 32) return "may not extend prefix by more than 32 bits";
+  if (newBits < 1) return "a subnet needs 1 or more new bits";
+  if (newBits > 32) return "a subnet can add at most 32 bits";
   if (length + newBits <= address.bits) return undefined;
   const family = address.bits === 32 ? "IPv4" : "IPv6";
-  return `would extend prefix to ${length + newBits} bits, which is too long for an ${family} address`;
+  return `${family} has no /${length + newBits} networks; use fewer new bits`;
 }
 
 /**

@@ -17,7 +17,7 @@ export interface NumberProblem {
 
 const smallestInteger = -(2n ** 63n);
 const largestInteger = 2n ** 63n - 1n;
-const notWhole = problem(`value must be a whole number, between ${smallestInteger} and ${largestInteger}`);
+const notWhole = problem("this is not a whole number that fits in 64 bits");
 const anyWhole = problem("value must be a whole number");
 const largestFloat = BigInt(Number.MAX_VALUE);
 const notFloat = problem(`value must be between -${largestFloat}.000000 and ${largestFloat}.000000 inclusive`);

@@ -132,12 +132,12 @@ export const parseint = defineFunction({
   returns(args) {
     const { type } = argument(args, 0);
     if (type.kind === "string") return number;
-    return argumentError(0, `first argument must be a string, not ${friendlyName(type)}`);
+    return argumentError(0, `the digits must be in a string, not ${friendlyName(type)}`);
   },
   call(args) {
     const base = toInteger(argument(args, 1));
     if (isProblem(base)) return argumentError(1, base.message);
-    if (base < 2 || base > 62) return argumentError(1, "base must be a whole number between 2 and 62 inclusive");
+    if (base < 2 || base > 62) return argumentError(1, "use a base from 2 to 62");
     const digits = asString(argument(args, 0));
     const integer = parseInteger(digits, base);
     if (integer === undefined) return argumentError(0, `cannot parse ${quoted(digits)} as a base ${base} integer`);
@@ -167,7 +167,7 @@ function joinDigits(digits: readonly bigint[], base: bigint): bigint {
   return joinDigits(pairs, base * base);
 }
 
-const notNumbers = argumentError(0, "argument must be list, set, or tuple of number values");
+const notNumbers = argumentError(0, "every element must be a number");
 
 export const sum = defineFunction({
   description: "The sum of the numbers in a list, set or tuple.",
@@ -178,7 +178,7 @@ export const sum = defineFunction({
     if (!canIterate(list)) return argumentError(0, "cannot sum noniterable");
     if (lengthOf(list) === 0) return argumentError(0, "cannot sum an empty list");
     if (list.type.kind === "map" || list.type.kind === "object") {
-      return argumentError(0, `argument must be list, set, or tuple. Received ${friendlyName(list.type)}`);
+      return argumentError(0, `only a list, set or tuple can be summed, not ${friendlyName(list.type)}`);
     }
     if (!isWhollyKnown(list)) return unknownValue(number);
     const result = addAll(asList(list));
@@ -193,7 +193,7 @@ function addAll(values: readonly Value[]): CtyNumber | FunctionError {
     if (converted === undefined || converted.kind === "conversionError" || !isKnown(converted)) return notNumbers;
     const next: CtyNumber | undefined =
       total === undefined ? asNumber(converted) : addNumbers(total, asNumber(converted));
-    if (next === undefined) return functionError("can't compute sum of opposing infinities");
+    if (next === undefined) return functionError("infinity plus negative infinity is undefined");
     total = next;
   }
   return total ?? notNumbers;

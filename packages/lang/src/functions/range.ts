@@ -30,20 +30,20 @@ export const range = defineFunction({
   returns: listOf(number),
   call(args) {
     const bounds = boundsOf(args.map(asNumber));
-    if (bounds === undefined) return functionError("must have one, two, or three arguments");
+    if (bounds === undefined) return functionError("write range(end), range(start, end) or range(start, end, step)");
     const { start, end, step } = bounds;
     const isDown = signOf(step) < 0;
     const isBefore = (value: CtyNumber) => (isDown ? compareNumbers(value, end) > 0 : compareNumbers(value, end) < 0);
     if (isDown && compareNumbers(end, start) > 0) {
-      return argumentError(1, "end must be less than start when step is negative");
+      return argumentError(1, "a negative step counts down, but the end is above the start");
     }
     if (!isDown && compareNumbers(end, start) < 0) {
-      return argumentError(1, "end must be greater than start when step is positive");
+      return argumentError(1, "a positive step counts up, but the end is below the start");
     }
     const values: Value[] = [];
     for (let next: CtyNumber | undefined = start; next !== undefined && isBefore(next); next = addNumbers(next, step)) {
       if (values.length >= maxLength) {
-        const advice = "either decrease the difference between start and end or use a smaller step";
+        const advice = "use a shorter range or a larger step";
         return functionError(`more than ${maxLength} values were generated; ${advice}`);
       }
       values.push(numberValue(next));

@@ -43,7 +43,7 @@ function resultType(pattern: string): Type | FunctionError {
   if (groupNames.length === 0) return string;
   if (groupNames.every((name) => name === "")) return tupleOf(groupNames.map(() => string));
   if (groupNames.includes("")) {
-    return argumentError(0, "invalid regexp pattern: cannot mix both named and unnamed capture groups");
+    return argumentError(0, "the pattern has named and unnamed groups; name them all, or write (?:...) for the others");
   }
   return objectOf(new Map(groupNames.map((name) => [name, string])));
 }
@@ -57,7 +57,8 @@ export const regex: CtyFunction = defineFunction({
     if (pattern === undefined) return dynamicUnknown;
     const text = asString(argument(args, 1));
     const match = firstMatch(pattern, text);
-    if (match === undefined) return functionError("pattern did not match any part of the given string");
+    if (match === undefined)
+      return functionError("the pattern does not match; use regexall or try if that is expected");
     return matchValue(pattern, text, match, type);
   },
 });

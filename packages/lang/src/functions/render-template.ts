@@ -56,7 +56,7 @@ export interface RenderOptions {
 /** The value of `template` with `vars`, a map or object. Errors blame argument 1, the variables, where they are at fault. */
 export function renderTemplate(template: Template, vars: Value, options: RenderOptions): Value | FunctionError {
   if (vars.type.kind !== "map" && vars.type.kind !== "object") {
-    return argumentError(1, "invalid vars value: must be a map");
+    return argumentError(1, "this is not a map or object");
   }
   if (!isKnown(vars)) return dynamicUnknown;
   const variables = asMap(vars);
@@ -73,7 +73,7 @@ export function renderTemplate(template: Template, vars: Value, options: RenderO
 function nameProblem(variables: ReadonlyMap<string, Value>): string | undefined {
   for (const name of variables.keys()) {
     if (isValidIdentifier(name)) continue;
-    const rule = "must start with a letter, followed by zero or more letters, digits, and underscores";
+    const rule = 'use letters, digits and "_", and begin with a letter';
     return `invalid template variable name ${quoted(name)}: ${rule}`;
   }
   return undefined;

@@ -1,16 +1,14 @@
 import { type CtyFunction, dynamic, functionError } from "@landform/cty";
-import type { Dialect } from "@landform/hcl";
 import { defineFunction } from "./define.js";
 
 const replacements = {
-  list: "use tolist([ ... ]) syntax to write a literal list",
-  map: "use tomap({ ... }) syntax to write a literal map",
+  list: "write [a, b] or tolist([a, b])",
+  map: "write { a = b } or tomap({ a = b })",
 };
 
 /** A function of old releases, of which only advice is left. */
-export function retired(name: "list" | "map", dialect: Dialect): CtyFunction {
-  const state = dialect !== "tofu" ? "is no longer available" : "is not available in OpenTofu";
-  const message = `the "${name}" function was deprecated in Terraform v0.12 and ${state}; ${replacements[name]}`;
+export function retired(name: "list" | "map"): CtyFunction {
+  const message = `${name}() no longer exists; ${replacements[name]}`;
   return defineFunction({
     description: "Not available any more.",
     variadic: {

@@ -33,7 +33,7 @@ import { ValueIndex } from "./value-index.js";
 const anyList: Parameter = { name: "list", type: listOf(dynamic), description: "A list." };
 const anySequence: Parameter = { name: "list", type: dynamic, description: "A list or tuple." };
 
-const notOne = argumentError(0, "must be a list, set, or tuple value with either zero or one elements");
+const notOne = argumentError(0, "one() needs a list, set or tuple with at most one element");
 
 export const one = defineFunction({
   description: "The only element of a list, or null where it is empty.",
@@ -69,7 +69,7 @@ export const contains = ({ dialect }: FunctionContext) =>
     returns: bool,
     call(args) {
       const list = argument(args, 0);
-      if (!isSequence(list.type)) return functionError("argument must be list, tuple, or set");
+      if (!isSequence(list.type)) return functionError("the first argument is not a list, set or tuple");
       const wanted = argument(args, 1);
       let mayContain = false;
       for (const element of asList(list)) {
@@ -88,7 +88,7 @@ export const index = defineFunction({
   call(args) {
     const list = argument(args, 0);
     if (list.type.kind !== "list" && list.type.kind !== "tuple")
-      return functionError("argument must be a list or tuple");
+      return functionError("the first argument is not a list or tuple");
     const elements = asList(list);
     if (elements.length === 0) return functionError("cannot search an empty list");
     const wanted = argument(args, 1);
@@ -116,7 +116,7 @@ export const coalescelist = defineFunction({
     for (const value of args) {
       if (value.kind === "unknown") return dynamic;
       if (value.type.kind !== "list" && value.type.kind !== "tuple") {
-        return functionError("coalescelist arguments must be lists or tuples");
+        return functionError("every argument must be a list or tuple");
       }
     }
     return dynamic;
@@ -140,19 +140,19 @@ export const matchkeys = defineFunction({
   returns(args) {
     const keysType = unifyUnsafe([argument(args, 1).type, argument(args, 2).type]);
     return keysType === undefined
-      ? functionError("keys and searchset must be of the same type")
+      ? functionError('"keys" and "searchset" have no common type')
       : argument(args, 0).type;
   },
   call(args, type) {
     const values = argument(args, 0);
     if (lengthOf(values) !== lengthOf(argument(args, 1))) {
-      return functionError("length of keys and values should be equal");
+      return functionError('"keys" and "values" differ in length');
     }
     const keysType = unifyUnsafe([argument(args, 1).type, argument(args, 2).type])?.type ?? dynamic;
     const keys = convert(argument(args, 1), keysType);
     const wanted = convert(argument(args, 2), keysType);
     if (isConversionError(keys) || isConversionError(wanted)) {
-      return functionError("keys and searchset must be of the same type");
+      return functionError('"keys" and "searchset" have no common type');
     }
     const none = listValue(elementType(type), []);
     if (lengthOf(wanted) === 0) return none;

@@ -100,7 +100,7 @@ function setOperation(
   });
 }
 
-const incompatible = functionError("given sets must all have compatible element types");
+const incompatible = functionError("the elements of the sets have no common type");
 
 /** Empty sets of no certain type fit all others. */
 function commonSetType(args: readonly Value[]): Type | FunctionError {
@@ -144,14 +144,14 @@ export const setproduct = defineFunction({
   },
 });
 
-const sameTypeNeeded = "all elements must be of the same type";
+const sameTypeNeeded = "the elements have no common type";
 
 function productType(args: readonly Value[]): Type | FunctionError {
   if (args.length < 2) return functionError("at least two arguments are required");
   const types: Type[] = [];
   for (const [index, { type }] of args.entries()) {
     if (type.kind !== "set" && type.kind !== "list" && type.kind !== "tuple") {
-      return argumentError(index, "a set or a list is required");
+      return argumentError(index, "this is not a list or set");
     }
     const element =
       type.kind !== "tuple" ? type.element : type.elements.length === 0 ? dynamic : unifyUnsafe(type.elements)?.type;

@@ -175,7 +175,7 @@ export const join = defineFunction({
       for (const [index, element] of asList(list).entries()) {
         if (isNull(element)) {
           const where = lists.length > 1 ? `element ${index} of list ${listIndex + 1}` : `element ${index}`;
-          return argumentError(listIndex + 1, `${where} is null; cannot concatenate null values`);
+          return argumentError(listIndex + 1, `${where} is null; remove nulls with compact first`);
         }
         parts.push(asString(element));
       }
@@ -200,7 +200,7 @@ export const sort = defineFunction({
     }
     const elements = asList(list);
     const nullIndex = elements.findIndex(isNull);
-    if (nullIndex >= 0) return functionError(`given list element ${nullIndex} is null; a null string cannot be sorted`);
+    if (nullIndex >= 0) return functionError(`element ${nullIndex} is null; remove nulls with compact first`);
     return listValue(string, elements.toSorted(byText));
   },
 });

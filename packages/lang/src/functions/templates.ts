@@ -35,7 +35,8 @@ function refused(name: string, firstParameter: string): CtyFunction {
     description: "Not available inside templates.",
     parameters: [{ name: firstParameter, type: string }, varsParameter],
     returns: dynamic,
-    call: () => functionError(`cannot recursively call ${name} from inside another template function`),
+    call: () =>
+      functionError(`a template cannot call ${name}; render the inner template first and pass it as a variable`),
   });
 }
 

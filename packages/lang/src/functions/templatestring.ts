@@ -67,7 +67,7 @@ function templatestringOfReference(context: StringTemplateContext): CtyFunction 
       if (problem !== undefined && diags.hasErrors) return argumentError(0, problem.detail.replace(/\.$/, ""));
       if (text.kind === "unknown") return unknownValue(string);
       if (!isKnown(text) || text.type.kind !== "string") {
-        return argumentError(0, "invalid template value: a string is required");
+        return argumentError(0, "the template is not a string");
       }
       return renderReferenced(context, asString(text), text.marks, argument(args, 1));
     },
@@ -96,18 +96,14 @@ function renderReferenced(
 
 /** What is wrong with an expression that is no reference to a template. */
 function describeMisuse(expression: Expression): string | undefined {
-  const purpose = "templatestring is only for rendering templates retrieved dynamically from elsewhere";
+  const purpose = "the template must be a reference to a string, such as local.template";
   switch (expression.kind) {
     case "templateWrap":
-      return `${purpose}; to treat the inner expression as template syntax, write the reference expression directly without any template interpolation syntax`;
+      return `${purpose}; remove the "\${" and "}" around it`;
     case "template":
-      return expression.parts.every((part) => part.kind === "literal" && part.value.type.kind === "string")
-        ? `${purpose}, and so does not support providing a literal template; consider using a template string expression instead`
-        : `${purpose}; to render an inline template, consider using a plain template string expression`;
+      return `${purpose}; a string written here is rendered without templatestring`;
     default:
-      return isReference(expression)
-        ? undefined
-        : "must be a direct reference to a single string from elsewhere, containing valid Terraform template syntax";
+      return isReference(expression) ? undefined : purpose;
   }
 }
 

@@ -79,14 +79,8 @@ async function applyChange<S extends SchemaDefinition, Client>(
 }
 
 function noState(isNew: boolean): string {
-  const words =
-    `The Terraform Provider unexpectedly returned no resource state after having no errors in the resource ` +
-    `${isNew ? "creation" : "update"}. This is always an issue in the Terraform Provider and should be reported to ` +
-    "the provider developers.";
-  if (!isNew) return words;
-  return (
-    `${words}\n\nThe resource may have been successfully created, but Terraform is not tracking it. Applying the ` +
-    "configuration again with no other action may result in duplicate resource errors. Import the resource if the " +
-    "resource was actually created and Terraform should be tracking it."
-  );
+  const bug = `The provider's ${isNew ? "create" : "update"} returned neither an object nor an error. Report this to its authors.`;
+  return isNew
+    ? `${bug} The object may exist without being in the state, so look for it and import it before you apply again.`
+    : bug;
 }

@@ -21,7 +21,7 @@ export async function importResource<S extends SchemaDefinition, Client>(
   if (hook === undefined)
     report.error(
       "Resource Import Not Implemented",
-      "This resource does not support import. Please contact the provider developer for additional information.",
+      "Objects of this resource type cannot be imported. Create the object with apply, or read it with a data source.",
     );
   const store = new PrivateStore(noBytes);
   const { id = "" } = request;

@@ -36,10 +36,7 @@ function readStored<S extends SchemaDefinition>(model: Model<S>, raw: RawState, 
 function unreadable(problem: string) {
   return [
     "Unable to Read Previously Saved State for UpgradeResourceState",
-    "There was an error reading the saved resource state using the current resource schema.\n\n" +
-      "If this resource state was last refreshed with Terraform CLI 0.11 and earlier, it must be refreshed or applied " +
-      "with an older provider version first. If you manually modified the resource state, you will need to manually " +
-      "modify it to match the current resource schema. Otherwise, please report this to the provider developer:\n\n" +
+    `The stored object does not fit the resource type's schema: ${problem}\n\nIf the state was edited by hand, undo the edit. Otherwise use the provider version that wrote it, and report this to the provider's authors.` +
       problem,
   ] as const;
 }
@@ -55,9 +52,7 @@ async function upgrade<S extends SchemaDefinition>(
   if (hook === undefined)
     return error(
       "Unable to Upgrade Resource State",
-      "This resource was implemented without an UpgradeState() method, however Terraform was expecting an " +
-        `implementation for version ${version} upgrade.\n\nThis is always an issue with the Terraform Provider and ` +
-        "should be reported to the provider developer.",
+      `The stored object has schema version ${version}, and the provider has no upgrade from it. Use the provider version that wrote it, and report this to the provider's authors.`,
     );
   const result = await report.run(`Could not upgrade ${type}`, () =>
     hook({ ...parseStored(rawState), error, warning }),

@@ -46,9 +46,7 @@ export const float32Type: ValueType<number> = {
   type: number,
   check: (value) => {
     const given = asNumber(value);
-    return hasFloat32(numberToFloat64(given))
-      ? undefined
-      : `${shownNumber(given)} cannot be represented as a 32-bit floating point.`;
+    return hasFloat32(numberToFloat64(given)) ? undefined : `${shownNumber(given)} does not fit in a 32-bit float.`;
   },
   decode: (value) => Math.fround(numberToFloat64(asNumber(value))),
   encode: (input) =>
@@ -122,7 +120,7 @@ function checkWhole(value: Value, least: bigint, greatest: bigint, bits: number)
   const shown = shownNumber(given);
   if (!isInteger(given)) return `${shown} is not an integer.`;
   const whole = numberToBigInt(given);
-  return whole < least || whole > greatest ? `${shown} cannot be represented as a ${bits}-bit integer.` : undefined;
+  return whole < least || whole > greatest ? `${shown} does not fit in ${bits} bits.` : undefined;
 }
 
 function shownNumber(given: Parameters<typeof formatNumberBriefly>[0]): string {

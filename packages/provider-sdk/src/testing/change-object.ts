@@ -90,7 +90,7 @@ export async function applyChange(provider: Provider, change: Change): Promise<T
       {
         severity: "error",
         summary: "Provider returned invalid result object after apply",
-        detail: "All values must be known after apply.",
+        detail: "The result of apply still has unknown values.",
       },
     ]);
   return testObject(type, response.newState, response.private);

@@ -77,25 +77,14 @@ function validateAttribute(attribute: Attribute, value: Value, place: Place, val
     report.add("warning", "Attribute Deprecated", deprecated, pathTo(place));
 }
 
-const readOnly =
-  "Cannot set value for this attribute as the provider has marked it as read-only. " +
-  "Remove the configuration line setting the value.\n\n" +
-  "Refer to the provider documentation or contact the provider developers for additional information about " +
-  "configurable and read-only attributes that are supported.";
+const readOnly = "The provider computes this attribute, so it cannot be set. Remove it from the configuration.";
 
 function missing(path: Path): string {
-  return (
-    `Must set a configuration value for the ${describePath(path)} attribute as the provider has marked it as ` +
-    "required.\n\nRefer to the provider documentation or contact the provider developers for additional " +
-    "information about configurable attributes that are required."
-  );
+  return `${describePath(path)} is required. Give it a value that is not null.`;
 }
 
 function readError(problem: string): string {
-  return (
-    "An unexpected error was encountered trying to convert an attribute value from the configuration. This is " +
-    `always an error in the provider. Please report the following to the provider developer:\n\nError: ${problem}`
-  );
+  return `The provider cannot read this value: ${problem}`;
 }
 
 function runValidators(member: Attribute | Block, value: Value, place: Place, { config, report }: Validation): void {

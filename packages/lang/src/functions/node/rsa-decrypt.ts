@@ -28,7 +28,7 @@ const undecryptable: RsaProblem = {
 
 function parsePrivateKey(pem: string): KeyObject | RsaProblem {
   const block = /-----BEGIN ([^\n]*?)-----[ \t]*\r?\n([\s\S]*?)-----END \1-----/.exec(pem);
-  if (block === null) return keyProblem("invalid private key: ssh: no key found");
+  if (block === null) return keyProblem("the private key is not in PEM format");
   const [text, type = "", body = ""] = block;
   if (/^Proc-Type:.*ENCRYPTED/m.test(body)) return keyProblem(passphraseNeeded);
   try {
@@ -37,12 +37,12 @@ function parsePrivateKey(pem: string): KeyObject | RsaProblem {
     if ("kind" in key) return key;
     return key.asymmetricKeyType === "rsa" ? key : keyProblem("invalid private key type");
   } catch (error) {
-    if (error instanceof Error) return keyProblem("invalid ASN1 data in the given private key");
+    if (error instanceof Error) return keyProblem("the private key is damaged: it is not valid ASN.1");
     throw error;
   }
 }
 
-const passphraseNeeded = "invalid private key: ssh: this private key is passphrase protected";
+const passphraseNeeded = "the private key has a passphrase; decrypt it first";
 
 function privateKey(type: string, text: string, body: string): KeyObject | RsaProblem | undefined {
   switch (type) {
