@@ -18,14 +18,14 @@ describe("normaliseHostname", () => {
   });
 
   it.each([
-    ["", "empty string is not a valid hostname"],
-    ["a..b", "hostname contains empty label (two consecutive periods)"],
-    [".com", "hostname contains empty label (two consecutive periods)"],
+    ["", "the hostname is empty"],
+    ["a..b", "the hostname has two dots in a row"],
+    [".com", "the hostname has two dots in a row"],
     ["ab--c.com", 'idna: invalid label "ab--c"'],
     ["-a.com", 'idna: invalid label "-a"'],
     ["a-.com", 'idna: invalid label "a-"'],
     ["a_b.com", "idna: disallowed rune U+005F"],
-    ["https://a.com", "need just a hostname and optional port number, not a full URL"],
+    ["https://a.com", "this is a URL; write only HOST or HOST:PORT"],
     ["a.com:70000", "port number is greater than 65535"],
   ])("%s is refused", (given, message) => {
     expect(normaliseHostname(given)).toEqual({ kind: "hostnameError", message });

@@ -33,27 +33,27 @@ describe("parseReference", () => {
   });
 
   it.each([
-    ["var", 'The "var" object cannot be accessed directly. Instead, access one of its attributes.'],
-    ['var["a"]', 'The "var" object does not support this operation.'],
+    ["var", "\"var\" is a prefix, not a value. Write var.NAME."],
+    ['var["a"]', "\"var\" cannot be indexed. Write var.NAME."],
     [
       "data.x",
-      'The "data" object must be followed by two attribute names: the data source type and the resource name.',
+      "The reference is incomplete. Write data.TYPE.NAME.",
     ],
     [
       "aws_instance",
-      "A reference to a resource type must be followed by at least one attribute access, specifying the resource name.",
+      "This looks like a reference to a resource type, but the name is missing. Write TYPE.NAME, or add quotes if you meant a string.",
     ],
     [
       "data.x[0].y",
-      "A reference to a data source must be followed by at least one attribute access, specifying the resource name.",
+      "This looks like a reference to a data source, but the name is missing. Write TYPE.NAME, or add quotes if you meant a string.",
     ],
     [
       "aws_instance.web[1.5]",
-      "Invalid index for resource instance: value must be a whole number, between -9223372036854775808 and 9223372036854775807.",
+      "Invalid index for resource instance: a numeric key must be a whole number that fits in 64 bits.",
     ],
     [
       "template.x",
-      'The symbol name "template" is reserved for use in a future OpenTofu version. If you are using a provider that already uses this as a resource type name, add the prefix "resource." to force interpretation as a resource type name.',
+      "\"template\" is a reserved word. For a resource of that type, write resource.template.NAME.",
     ],
   ])("refuses %s", (text, detail) => {
     expect(parsed(text)).toEqual({ reference: undefined, problems: [detail] });

@@ -18,10 +18,10 @@ describe("parseTarget", () => {
   });
 
   it.each([
-    ["aws_instance", "Resource specification must include a resource type and name."],
-    ["module", 'Prefix "module." must be followed by a module name.'],
-    ["aws_instance.web.id", "Resource instance key must be given in square brackets."],
-    ["aws_instance.web[0].id", "Unexpected extra operators after address."],
+    ["aws_instance", "The address is incomplete. Write TYPE.NAME, as in aws_instance.web."],
+    ["module", "The module's name is missing. Write module.NAME."],
+    ["aws_instance.web.id", "Only an instance key, such as [0] or [\\\"a\\\"], can follow the resource's name."],
+    ["aws_instance.web[0].id", "The address ends at the name or its key. Remove the rest."],
     ["aws_instance[0].web", "A resource name is required."],
   ])("refuses %s", (text, detail) => {
     const diags = new DiagnosticList();

@@ -79,16 +79,16 @@ describe("provider version constraints", () => {
   });
 
   it.each([
-    ["v1.0", 'invalid specification "v1.0": a "v" prefix should not be used when specifying versions'],
+    ["v1.0", "invalid specification \"v1.0\": write the version without the leading \"v\""],
     [
       "1.*",
-      'invalid specification "1.*": can\'t use wildcard for minor number; omit segments that should be unconstrained',
+      "invalid specification \"1.*\": the minor number cannot be a wildcard; use \"~>\", as in \"~> 1.2\"",
     ],
     ["=> 1", 'invalid specification "=> 1": invalid constraint operator "=>"; did you mean ">="?'],
     ["1.0 2.0", 'missing comma after "1.0"'],
     [
       "1.2.3.4",
-      'invalid specification "1.2.3.4": too many numbered portions; only three are allowed (major, minor, patch)',
+      "invalid specification \"1.2.3.4\": a version has at most three numbers, as in 1.2.3",
     ],
   ])("refuses %s", (constraints, message) => {
     expect(parseProviderConstraints(constraints)).toEqual({ kind: "constraintError", message });

@@ -186,7 +186,7 @@ describe("decodeBody", () => {
     ],
     [
       "single {\n  size = 1\n}\nsingle {\n  size = 2\n}",
-      'main.tf:4,1-7: Duplicate single block; Only one block of type "single" is allowed. Previous definition was at main.tf:1,1-7.',
+      "main.tf:4,1-7: Duplicate single block; There is another single block at main.tf:1,1-7. Merge the two.",
     ],
     [
       "list {\n  size = 1\n}\nlist {\n  size = 1\n}\nlist {\n  size = 1\n}",
@@ -194,7 +194,7 @@ describe("decodeBody", () => {
     ],
     [
       'keyed "a" {\n  size = 1\n}\nkeyed "a" {\n  size = 1\n}',
-      'main.tf:4,1-10: Duplicate keyed block; A block for keyed "a" was already defined. The keyed labels must be unique.',
+      "main.tf:4,1-10: Duplicate keyed block; Two keyed blocks have the label \"a\". Rename one of them.",
     ],
     [
       "nested_attribute = [{ b = 1 }]",

@@ -71,18 +71,18 @@ describe("checkSteps", () => {
     { source: "x.disk[0].size", want: [] },
     {
       source: "x.nam",
-      want: ['This object has no argument, nested block, or exported attribute named "nam". Did you mean "name"?'],
+      want: ["The schema has no attribute or block \"nam\". Did you mean \"name\"?"],
     },
     {
       source: "x.disk.size",
       want: [
-        'Block type "disk" is represented by a list of objects, so it must be indexed using a numeric key, like .disk[0].',
+        "The disk blocks form a list. Write .disk[0] for the first, or .disk[*] for all.",
       ],
     },
-    { source: "x.name.first", want: ["Can't access attributes on a primitive-typed value (string)."] },
+    { source: "x.name.first", want: ["This is a string, so it has no attribute \\\"first\\\"."] },
     {
       source: 'x["name"]',
-      want: ['Only attribute access is allowed here. Did you mean to access attribute "name" using the dot operator?'],
+      want: ["This object cannot be indexed. Write .name in place of the brackets."],
     },
   ])("$source", ({ source, want }) => {
     const diags = new DiagnosticList();

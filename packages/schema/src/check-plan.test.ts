@@ -33,8 +33,8 @@ describe("assertPlanValid", () => {
       config: { given: "a", secret: "s" },
       planned: { given: "b", secret: "t" },
       want: [
-        '.given: planned value cty.StringVal("b") does not match config value cty.StringVal("a")',
-        ".secret: sensitive planned value does not match config value",
+        ".given: the plan has cty.StringVal(\"b\"), not the configured cty.StringVal(\"a\")",
+        ".secret: the plan has a sensitive value that is not the configured one",
       ],
     },
     {
@@ -44,8 +44,8 @@ describe("assertPlanValid", () => {
       config: { given: "a", either: "c" },
       planned: { given: "b", either: unknownText },
       want: [
-        '.either: planned value cty.UnknownVal(cty.String) does not match config value cty.StringVal("c") nor prior value cty.StringVal("p")',
-        '.given: planned value cty.StringVal("b") does not match config value cty.StringVal("a") nor prior value cty.StringVal("p")',
+        ".either: the plan has cty.UnknownVal(cty.String), not the configured cty.StringVal(\"c\") nor prior value cty.StringVal(\"p\")",
+        ".given: the plan has cty.StringVal(\"b\"), not the configured cty.StringVal(\"a\") nor prior value cty.StringVal(\"p\")",
       ],
     },
     {
@@ -71,8 +71,8 @@ describe("assertPlanValid", () => {
       config: { rule: [{ given: "a" }], keyed: { a: {}, b: {} } },
       planned: { rule: [], keyed: { a: {} } },
       want: [
-        ".keyed: block count in plan (1) disagrees with count in config (2)",
-        ".rule: block count in plan (0) disagrees with count in config (1)",
+        ".keyed: the number of blocks is 1 in the plan, but 2 in the configuration",
+        ".rule: the number of blocks is 0 in the plan, but 1 in the configuration",
       ],
     },
     {
@@ -86,10 +86,10 @@ describe("assertPlanValid", () => {
       planned: { rule: [{ given: "b" }], keyed: { a: { given: "c" }, z: {} }, one: null },
       want: [
         '.keyed["a"].given: planned value cty.StringVal("c") for a non-computed attribute',
-        '.keyed: block key "z" from plan is not present in config',
-        '.keyed: block key "b" from config is not present in plan',
-        ".one: planned for absence but config wants existence",
-        '.rule[0].given: planned value cty.StringVal("b") does not match config value cty.StringVal("a")',
+        ".keyed: the key \"z\" is in the plan, but not configured",
+        ".keyed: the key \"b\" is configured, but missing from the plan",
+        ".one: is configured, but missing from the plan",
+        ".rule[0].given: the plan has cty.StringVal(\"b\"), not the configured cty.StringVal(\"a\")",
       ],
     },
     {
@@ -115,10 +115,10 @@ describe("assertPlanValid", () => {
         set: [{ given: "s" }, { given: "t" }],
       },
       want: [
-        '.map: map key "j" from plan is not present in config',
-        '.map: map key "k" from config is not present in plan',
-        '.one.given: planned value cty.StringVal("y") does not match config value cty.StringVal("x")',
-        ".set: count in plan (cty.NumberIntVal(2)) disagrees with count in config (cty.NumberIntVal(1))",
+        ".map: the key \"j\" is in the plan, but not configured",
+        ".map: the key \"k\" is configured, but missing from the plan",
+        ".one.given: the plan has cty.StringVal(\"y\"), not the configured cty.StringVal(\"x\")",
+        ".set: the number of elements is 2 in the plan, but cty.NumberIntVal(1) in the configuration",
       ],
     },
   ])("$name", ({ block, prior = null, config, planned, want }) => {
@@ -132,8 +132,8 @@ describe("assertPlanValid", () => {
     const blocks = listOf(impliedType(blockOf({ given })));
     const planned = objectValue({ rule: nullValue(blocks), more: unknownValue(blocks) });
     expect(messages(block, config, planned)).toEqual([
-      ".more: attribute representing nested block must not be unknown itself; set nested attribute values to unknown instead",
-      ".rule: attribute representing a list of nested blocks must be empty to indicate no blocks, not null",
+      ".more: a block cannot be unknown, only the attributes in it",
+      ".rule: the list of blocks is null; with no blocks it must be empty",
     ]);
   });
 
@@ -149,7 +149,7 @@ describe("assertPlanValid", () => {
   it("wants what config wants to be there", () => {
     const block = blockOf({ given });
     const absent = nullValue(impliedType(block));
-    expect(messages(block, objectOf(block, {}), absent)).toEqual(["planned for absence but config wants existence"]);
+    expect(messages(block, objectOf(block, {}), absent)).toEqual(["is configured, but missing from the plan"]);
     expect(messages(block, absent, objectOf(block, {}))).toEqual(["planned for existence but config wants absence"]);
     expect(
       messages(

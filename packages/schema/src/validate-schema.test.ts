@@ -31,8 +31,8 @@ describe("validateSchema", () => {
         ]),
       },
       want: [
-        "x: name defined as both attribute and child block type",
-        "Y: name may contain only lowercase letters, digits and underscores",
+        "x: an attribute and a block have this name",
+        "Y: a name consists of a-z, 0-9 and \\\"_\\\"",
       ],
     },
     {
@@ -47,13 +47,13 @@ describe("validateSchema", () => {
         "a: MinItems and MaxItems must match in NestingSingle mode",
         "b: MinItems and MaxItems cannot be used in NestingGroup mode",
         "c: MinItems and MaxItems must both be 0 in NestingMap mode",
-        "d.e: MinItems must be less than or equal to MaxItems in NestingSet mode",
+        "d.e: MinItems is above MaxItems",
       ],
     },
     {
       name: "dynamic in a set",
       block: blockOf({ a: nested("set", { x: { type: dynamic, optional: true } }) }),
-      want: ["a: NestingSet blocks may not contain attributes of cty.DynamicPseudoType"],
+      want: ["a: a set cannot hold attributes of dynamic type"],
     },
   ])("$name", ({ block, want }) => {
     expect(validateSchema(block)).toEqual(want);

@@ -67,8 +67,8 @@ describe("const", () => {
   it("must be known before planning", async () => {
     const { diagnostics } = await loadText({ "main.tf": call, "m/main.tf": child("true") });
     expect(diagnostics.map(({ summary, detail }) => `${summary}: ${detail}`)).toEqual([
-      "Dynamic value in static context: Unable to use a.b in static context, which is required by module.m:var.x",
-      "Unable to compute static value: module.m: depends on module.m:var.x which is not available",
+      "Dynamic value in static context: module.m:var.x is needed before planning, when a.b has no value yet. Use variables and local values.",
+      "Unable to compute static value: module.m: needs module.m:var.x, which has no value. Fix the error about that first.",
     ]);
     expect(
       (await loadText({ "main.tf": call.replace("a.b.id", "1"), "m/main.tf": child("true") })).diagnostics,

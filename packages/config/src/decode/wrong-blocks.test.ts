@@ -19,7 +19,7 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
     files: { "main.tf": 'variable "a" {\n  validation {\n    condition = local.b\n  }\n}' },
     want: [
       'main.tf:2,14-14: error: Missing required argument; The argument "error_message" is required, but no definition was found.',
-      'main.tf:3,17-24: error: Invalid variable validation condition; The condition for variable "a" must refer to var.a in order to test incoming values.',
+      "main.tf:3,17-24: error: Invalid variable validation condition; This condition does not use var.a, so it cannot validate it. Refer to the variable in the condition.",
     ],
   },
   {
@@ -38,17 +38,17 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
       "override.tf": 'variable "a" {\n  nullable = false\n  default  = null\n}',
     },
     want: [
-      "override.tf:3,14-18: error: Invalid default value for variable; A null default value is not valid when nullable=false.",
-      "override.tf:1,1-13: error: Invalid default value for variable; A null default value is not valid when nullable=false.",
+      "override.tf:3,14-18: error: Invalid default value for variable; The variable has nullable = false, but its default is null. Change the default, or remove it to make the variable required.",
+      "override.tf:1,1-13: error: Invalid default value for variable; The variable has nullable = false, but its default is null. Change the default, or remove it to make the variable required.",
     ],
   },
   {
     name: "a lifecycle in a check, and what is wrong in it",
     files: { "main.tf": nested("    lifecycle {\n      prevent_destroy = true\n      foo = 1\n    }") },
     want: [
-      'main.tf:4,5-14: error: Invalid lifecycle block; Nested data blocks do not support "lifecycle" blocks as the lifecycle is managed by the containing block.',
+      "main.tf:4,5-14: error: Invalid lifecycle block; A data block inside a check cannot have a lifecycle block. Put its conditions into the check's assert blocks.",
       'main.tf:6,7-10: error: Unsupported argument; An argument named "foo" is not expected here.',
-      'main.tf:5,7-22: error: Invalid data resource lifecycle argument; The lifecycle argument "prevent_destroy" is defined only for managed resources ("resource" blocks), and is not valid for data resources.',
+      "main.tf:5,7-22: error: Invalid data resource lifecycle argument; prevent_destroy applies only to objects that a \"resource\" block manages. Remove it.",
     ],
   },
   {
@@ -66,14 +66,14 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
     },
     want: [
       'main.tf:1,9-9: error: Missing required argument; The argument "from" is required, but no definition was found.',
-      "main.tf:2,3-13: error: Invalid connection block; Provisioner connection configuration is valid only when a removed block targets a managed resource.",
-      "main.tf:3,3-27: error: Invalid provisioner block; Provisioners are valid only when a removed block targets a managed resource.",
+      "main.tf:2,3-13: error: Invalid connection block; This removed block does not name a managed resource, so there is nothing to connect to. Remove the connection block.",
+      "main.tf:3,3-27: error: Invalid provisioner block; Provisioners run for resources, but this removed block does not name one. Remove the provisioner, or write a removed block for each resource.",
     ],
   },
   {
     name: "required providers with a block in it, which then are none",
     files: { "main.tf": "terraform {\n  required_providers {\n    a {}\n  }\n  required_providers {}\n}" },
-    want: ['main.tf:3,5-6: error: Unexpected "a" block; Blocks are not allowed here.'],
+    want: ["main.tf:3,5-6: error: Unexpected \"a\" block; Only arguments can be here. For an object, add \"=\" before the \"{\"."],
   },
   {
     name: "a removed module with a provisioner that is not for destroying",
@@ -82,7 +82,7 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
         'removed {\n  from = module.m\n  lifecycle {\n    destroy = true\n  }\n  provisioner "local-exec" {\n    command = "x"\n  }\n}',
     },
     want: [
-      "main.tf:6,3-27: error: Invalid provisioner block; Provisioners are valid only when a removed block targets a managed resource.",
+      "main.tf:6,3-27: error: Invalid provisioner block; Provisioners run for resources, but this removed block does not name one. Remove the provisioner, or write a removed block for each resource.",
     ],
   },
   {
@@ -95,7 +95,7 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
     files: { "main.tf": 'resource "a" "b" {\n  provider = "x.y.z"\n}' },
     want: [
       expect.stringContaining("main.tf:2,14-21: warning: Quoted references are deprecated"),
-      "main.tf:2,14-21: error: Invalid provider configuration reference; The provider argument requires a provider type name, optionally followed by a period and then a configuration alias.",
+      "main.tf:2,14-21: error: Invalid provider configuration reference; \\\"provider\\\" takes a provider configuration, written NAME or NAME.ALIAS, as in aws.west.",
     ],
   },
   {
@@ -108,7 +108,7 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
   ...["ephemeral.a.b", "resource.a.b", "a.b.c.d"].map((from) => ({
     name: `a removed block for ${from}`,
     files: { "main.tf": `removed {\n  from = ${from}\n}` },
-    want: [expect.stringContaining("Resource instance keys not allowed; Resource address must be a resource")],
+    want: [expect.stringContaining("main.tf:2,21-23: error: Resource instance keys not allowed; This address applies to all instances of the resource. Remove what follows its name.")],
   })),
 ];
 

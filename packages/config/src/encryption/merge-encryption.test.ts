@@ -47,7 +47,7 @@ describe("parseEncryption", () => {
     { text: "x = 1", want: ['Unsupported argument: An argument named "x" is not expected here.'] },
     {
       text: "state {}\nstate {}",
-      want: ["Duplicate state block: Only one state block is allowed. Another was defined at TF_ENCRYPTION:1,1-6."],
+      want: ["Duplicate state block: There is another state block at TF_ENCRYPTION:1,1-6. Merge the two."],
     },
     {
       text: 'key_provider "a" "b" {}\nkey_provider "a" "b" {}',
@@ -59,7 +59,7 @@ describe("parseEncryption", () => {
     {
       text: 'method "a b" "c" {}',
       want: [
-        "The provided encryption method type is invalid: The supplied encryption method type (a b) does not match the required form of ^([a-zA-Z_0-9-]+)$.",
+        "The provided encryption method type is invalid: \\\"a b\\\" cannot be the type of a encryption method. Choose one that matches ^([a-zA-Z_0-9-]+)$.",
       ],
     },
   ])("refuses $text", ({ text, want }) => expect(problems(text)).toEqual(want));

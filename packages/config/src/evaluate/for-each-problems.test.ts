@@ -55,7 +55,7 @@ describe("what is wrong with a value for for_each", () => {
         tofu: fine
         terraform: fine
       empty set of numbers
-        tofu: supports sets of strings, but you have provided a set containing type number.
+        tofu: The elements of a set become instance keys, so they must be strings, not number. Build a map, as in { for x in set : KEY => x }.
         terraform: fine
       map
         tofu: fine
@@ -64,49 +64,49 @@ describe("what is wrong with a value for for_each", () => {
         tofu: fine
         terraform: fine
       set of numbers
-        tofu: supports sets of strings, but you have provided a set containing type number.
-        terraform: set: supports maps and sets of strings, but you have provided a set containing type number.
+        tofu: The elements of a set become instance keys, so they must be strings, not number. Build a map, as in { for x in set : KEY => x }.
+        terraform: set: The elements of a set become instance keys, so they must be strings, not number. Build a map, as in { for x in set : KEY => x }.
       set with null
-        tofu: sets must not contain null values.
-        terraform: set: sets must not contain null values.
+        tofu: The set has a null element, which cannot be an instance key. Filter it out, for example with compact.
+        terraform: set: The set has a null element, which cannot be an instance key. Filter it out, for example with compact.
       set of nothing but null
-        tofu: sets must not contain null values.
-        terraform: set: supports maps and sets of strings, but you have provided a set containing type dynamic.
+        tofu: The set has a null element, which cannot be an instance key. Filter it out, for example with compact.
+        terraform: set: The elements of a set become instance keys, so they must be strings, not dynamic. Build a map, as in { for x in set : KEY => x }.
       list
-        tofu: argument must be a map, or set of strings, and you have provided a value of type list of string.
-        terraform: argument must be a map, or set of strings, and you have provided a value of type list of string.
+        tofu: for_each takes a map or a set of strings, but this is a list of string. Convert it with toset(...), or build a map with a for expression.
+        terraform: for_each takes a map or a set of strings, but this is a list of string. Convert it with toset(...), or build a map with a for expression.
       tuple
-        tofu: argument must be a map, or set of strings, and you have provided a value of type tuple.
-        terraform: argument must be a map, or set of strings, and you have provided a value of type tuple.
+        tofu: for_each takes a map or a set of strings, but this is a tuple. Convert it with toset(...), or build a map with a for expression.
+        terraform: for_each takes a map or a set of strings, but this is a tuple. Convert it with toset(...), or build a map with a for expression.
       null
-        tofu: the given "for_each" argument value is null.
-        tofu: argument must be a map, or set of strings, and you have provided a value of type string.
-        terraform: the given "for_each" argument value is null. A map, or set of strings is allowed.
+        tofu: for_each is null. For no instances, use {}.
+        tofu: for_each takes a map or a set of strings, but this is a string.
+        terraform: for_each is null. For no instances, use {}.
       unknown set of numbers
         tofu: later
-        tofu: supports sets of strings, but you have provided a set containing type number.
+        tofu: The elements of a set become instance keys, so they must be strings, not number. Build a map, as in { for x in set : KEY => x }.
         terraform: later
       set with unknown text
         tofu: later
         terraform: later
       unknown number
         tofu: later
-        tofu: argument must be a map, or set of strings, and you have provided a value of type number.
-        terraform: argument must be a map, or set of strings, and you have provided a value of type number.
+        tofu: for_each takes a map or a set of strings, but this is a number.
+        terraform: for_each takes a map or a set of strings, but this is a number.
       unknown
         tofu: later
         terraform: later
       secret set of numbers
-        tofu: Sensitive values, or values derived from sensitive values, cannot be used as for_each arguments. If used, the sensitive value could be exposed as a resource instance key.
-        tofu: supports sets of strings, but you have provided a set containing type number.
-        terraform: Sensitive values, or values derived from sensitive values, cannot be used as for_each arguments. If used, the sensitive value could be exposed as a resource instance key.
+        tofu: This value is sensitive, but the keys of for_each are printed and stored in addresses. Use keys that are not sensitive, and look the values up by key.
+        tofu: The elements of a set become instance keys, so they must be strings, not number. Build a map, as in { for x in set : KEY => x }.
+        terraform: This value is sensitive, but the keys of for_each are printed and stored in addresses. Use keys that are not sensitive, and look the values up by key.
       unknown secret
         tofu: later
-        tofu: Sensitive values, or values derived from sensitive values, cannot be used as for_each arguments. If used, the sensitive value could be exposed as a resource instance key.
-        terraform: Sensitive values, or values derived from sensitive values, cannot be used as for_each arguments. If used, the sensitive value could be exposed as a resource instance key.
+        tofu: This value is sensitive, but the keys of for_each are printed and stored in addresses. Use keys that are not sensitive, and look the values up by key.
+        terraform: This value is sensitive, but the keys of for_each are printed and stored in addresses. Use keys that are not sensitive, and look the values up by key.
       ephemeral map
-        tofu: Ephemeral values, or values derived from ephemeral values, cannot be used as for_each arguments. If used, the ephemeral value could be exposed as a resource instance key.
-        terraform: The given "for_each" value is derived from an ephemeral value, which means that Terraform cannot persist it between plan/apply rounds. Use only non-ephemeral values to specify a resource's instance keys."
+        tofu: This value is ephemeral, but the keys of for_each are printed and stored in addresses. Use keys that are not ephemeral, and look the values up by key.
+        terraform: This value is ephemeral, but the keys of for_each are printed and stored in addresses. Use keys that are not ephemeral, and look the values up by key."
     `);
   });
 
@@ -115,7 +115,7 @@ describe("what is wrong with a value for for_each", () => {
     expect(told("unknown set of numbers")).toEqual([]);
     expect(told("set with unknown text")).toEqual([]);
     expect(told("unknown secret")).toEqual([]);
-    expect(told("unknown number")).toEqual([expect.stringContaining("you have provided a value of type number")]);
+    expect(told("unknown number")).toEqual([expect.stringContaining("for_each takes a map or a set of strings, but this is a number.")]);
     expect(forEachProblemInTerraform(values["unknown set of numbers"] ?? null_, {})).toBeUndefined();
   });
 
@@ -123,7 +123,7 @@ describe("what is wrong with a value for for_each", () => {
     const tuple = tupleValue([stringValue("a")]);
     expect(forEachProblemsInTofu(tuple, { allowTuple: true })).toEqual([]);
     expect(forEachProblemsInTofu(numberValue(1), { allowTuple: true }).map(short)).toEqual([
-      "argument must be a map, set of strings, or a tuple, and you have provided a value of type number.",
+      "for_each takes a map or a set of strings, but this is a number.",
     ]);
   });
 });

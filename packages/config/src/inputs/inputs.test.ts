@@ -90,7 +90,7 @@ variable "v" {
     const diags = new DiagnosticList();
     prepareInputValue(variable, undefined, { address: "var.v", dialect: tofu }, diags);
     expect(diags.items.map(inWords)).toEqual([
-      'main.tf:1,1-13: error: Invalid default value for module argument; The default value for variable "v" is incompatible with its type constraint: element types must all match for conversion to map.',
+      "main.tf:1,1-13: error: Invalid default value for module argument; The default of variable \"v\" does not fit its type: the elements have no common type, which a map needs.",
     ]);
   });
 
@@ -106,8 +106,8 @@ variable "v" {
     expect(given.kind).toBe("unknown");
     prepareInputValue(variable, { value: intValue(1), source: "call" }, context, diags);
     expect(diags.items.map(inWords)).toEqual([
-      "main.tf:2,1-13: error: Invalid value for input variable; Unsuitable value for var.v set using the TF_VAR_v environment variable: object required, but have string.",
-      "main.tf:2,1-13: error: Invalid value for input variable; The given value is not suitable for var.v, which is sensitive: object required, but have number. Invalid value defined at main.tf:2,1-13.",
+      "main.tf:2,1-13: error: Invalid value for input variable; The value of var.v, set in TF_VAR_v, does not fit its type: object required, but have string.",
+      "main.tf:2,1-13: error: Invalid value for input variable; The sensitive value at main.tf:2,1-13 does not fit the type of var.v: object required, but have number.",
     ]);
   });
 });

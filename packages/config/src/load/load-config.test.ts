@@ -160,8 +160,8 @@ module "a" {
     const source = 'locals {\n  s = x_y.z.id\n}\nmodule "a" {\n  source = local.s\n}';
     const { diagnostics } = await loadText({ "main.tf": source });
     expect(diagnostics.map(inWords)).toEqual([
-      "main.tf:2,7-12: error: Dynamic value in static context; Unable to use x_y.z in static context, which is required by local.s",
-      "main.tf:5,12-19: error: Unable to compute static value; module.a.source depends on local.s which is not available",
+      "main.tf:2,7-12: error: Dynamic value in static context; local.s is needed before planning, when x_y.z has no value yet. Use variables and local values.",
+      "main.tf:5,12-19: error: Unable to compute static value; module.a.source needs local.s, which has no value. Fix the error about that first.",
     ]);
   });
 
@@ -183,11 +183,11 @@ module "a" {
   it.each([
     {
       source: 'provider "x" {\n  alias    = "a"\n  for_each = toset([1])\n}',
-      want: 'main.tf:3,14-24: error: Invalid for_each argument; The given "for_each" argument value is unsuitable: "for_each" supports sets of strings, but you have provided a set containing type number.',
+      want: "main.tf:3,14-24: error: Invalid for_each argument; The elements of a set become instance keys, so they must be strings, not number. Build a map, as in { for x in set : KEY => x }.",
     },
     {
       source: 'provider "x" {\n  alias    = "a"\n  for_each = y_z.k\n}',
-      want: "main.tf:3,14-19: error: Dynamic value in static context; Unable to use y_z.k in static context, which is required by provider.x.a.for_each",
+      want: "main.tf:3,14-19: error: Dynamic value in static context; provider.x.a.for_each is needed before planning, when y_z.k has no value yet. Use variables and local values.",
     },
     {
       source: 'module "m" {\n  source = "./m"\n}',
@@ -237,7 +237,7 @@ module "a" {
 
   it("reports a directory that can't be read", async () => {
     expect((await loadText({})).diagnostics.map(inWords)).toEqual([
-      "error: Failed to read module directory; Module directory . does not exist or cannot be read.",
+      "error: Failed to read module directory; Cannot list the files in .. Check the path and its permissions.",
     ]);
   });
 });

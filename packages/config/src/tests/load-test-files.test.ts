@@ -54,7 +54,7 @@ run "first" {
     const files = filesInMemory({ "a.tftest.hcl": 'run "x" {}\nrun "x" {}\n' });
     expect((await loadTestFiles(".", { dialect: tofu, files })).diagnostics).toEqual([]);
     expect((await loadTestFiles(".", { dialect: terraform, files })).diagnostics.map(inWords)).toEqual([
-      'a.tftest.hcl:2,1-8: error: Duplicate "run" block names; This test file already has a run named x block defined at a.tftest.hcl:1,1-8.',
+      "a.tftest.hcl:2,1-8: error: Duplicate \"run\" block names; The name x is taken by the run at a.tftest.hcl:1,1-8. Rename one of them.",
     ]);
   });
 
@@ -157,14 +157,14 @@ override_module {
       name: "a missing directory",
       files: { "a.tftest.hcl": 'mock_provider "a" {\n  source = "no"\n}\n' },
       want: [
-        "a.tftest.hcl:1,1-18: error: Failed to read mock data directory; Mock data directory no does not exist or cannot be read.",
+        "a.tftest.hcl:1,1-18: error: Failed to read mock data directory; Cannot list the mock files in no. Check \\\"source\\\", which is relative to the module under test.",
       ],
     },
     {
       name: "repeats in a file",
       files: { ...mockFiles, "mocks/a.tfmock.hcl": 'mock_data "b" {}\nmock_data "b" {}\n' },
       want: [
-        "mocks/a.tfmock.hcl:2,11-14: error: Duplicate mock_data block; A mock_data block for b has already been defined at mocks/a.tfmock.hcl:1,1-14.",
+        "mocks/a.tfmock.hcl:2,11-14: error: Duplicate mock_data block; b is also mocked at mocks/a.tfmock.hcl:1,1-14. Merge the two blocks.",
       ],
     },
     {
@@ -175,7 +175,7 @@ override_module {
       },
       want: [
         'mocks/z.tfmock.hcl:1,11-14: error: Duplicate mock resource block; A mock_data "b" block already exists at mocks/a.tfmock.hcl:1,1-14.',
-        "mocks/z.tfmock.hcl:2,1-18: error: Duplicate override block; An override block for b.c already exists at mocks/b.tfmock.json:1,23-24.",
+        "mocks/z.tfmock.hcl:2,1-18: error: Duplicate override block; b.c is also overridden at mocks/b.tfmock.json:1,23-24. Merge the two blocks.",
       ],
     },
     {
@@ -185,8 +185,8 @@ override_module {
           'provider "a" {}\nmock_provider "a" {}\noverride_module {\n  target = module.b\n}\noverride_module {\n  target = module.b\n}\n',
       },
       want: [
-        "a.tftest.hcl:2,1-18: error: Duplicate provider block; A provider for a is already defined at a.tftest.hcl:1,10-13.",
-        "a.tftest.hcl:6,1-16: error: Duplicate override_module block; An override_module block targeting module.b has already been defined at a.tftest.hcl:3,1-16.",
+        "a.tftest.hcl:2,1-18: error: Duplicate provider block; a is already configured at a.tftest.hcl:1,10-13. Remove one block, or give it another alias.",
+        "a.tftest.hcl:6,1-16: error: Duplicate override_module block; module.b is also overridden at a.tftest.hcl:3,1-16. Merge the two blocks.",
       ],
     },
   ])("tells of $name", async ({ files, want }) => {

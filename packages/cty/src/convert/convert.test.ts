@@ -102,21 +102,21 @@ describe("convert", () => {
     { from: ["1", "x"], to: listOf(number), want: "[1]: a number is required" },
     { from: { a: ["x"] }, to: objectOf({ a: listOf(number) }), want: ".a[0]: a number is required" },
     { from: mapValue(string, { k: stringValue("x") }), to: mapOf(number), want: '["k"]: a number is required' },
-    { from: mapValue(string, {}), to: objectOf({ a: string }), want: 'map has no element for required attribute "a"' },
+    { from: mapValue(string, {}), to: objectOf({ a: string }), want: "the map lacks the required attribute \"a\"" },
     { from: [{ x: 1 }, 2], to: listOf(dynamic), want: "all list elements must have the same type" },
-    { from: [null, [{}]], to: setOf(setOf(dynamic)), want: "element types must all match for conversion to set" },
-    { from: [[1], [{}]], to: listOf(listOf(dynamic)), want: "[1]: cannot find a common base type for all elements" },
-    { from: [["a"], [1]], to: setOf(listOf(dynamic)), want: "element types must all match for conversion to set" },
+    { from: [null, [{}]], to: setOf(setOf(dynamic)), want: "the elements have no common type, which a set needs" },
+    { from: [[1], [{}]], to: listOf(listOf(dynamic)), want: "[1]: the elements have no common type" },
+    { from: [["a"], [1]], to: setOf(listOf(dynamic)), want: "the elements have no common type, which a set needs" },
     {
       from: { a: { x: 1 }, b: { x: [] } },
       to: mapOf(mapOf(dynamic)),
-      want: "cannot find a common base type for all elements",
+      want: "the elements have no common type",
     },
     { from: { a: [1], b: [1, 2] }, to: mapOf(tupleOf([dynamic])), want: 'element "b": tuple required' },
     {
       from: { a: [1], b: [""] },
       to: mapOf(tupleOf([dynamic])),
-      want: "attribute types must all match for conversion to map",
+      want: "the attributes have no common type, which a map needs",
     },
   ])("%#: $want", ({ from, to, want }) => {
     const result = convert(value(from), to);

@@ -39,7 +39,7 @@ describe("valueToJson", () => {
     {
       plain: [withMark(value(1), "s")],
       type: tupleOf([number]),
-      want: "[0]: value has marks, so it cannot be serialized as JSON",
+      want: "[0]: a sensitive or ephemeral value cannot be encoded",
     },
   ])("%#: $want", ({ plain, type, want }) => {
     const text = valueToJson(value(plain), type);

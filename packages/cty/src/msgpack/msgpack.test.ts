@@ -65,7 +65,7 @@ describe("encodeMsgpack and back", () => {
   it("refuses marks", () => {
     const error = encodeMsgpack(value({ a: [withMark(value(1), "s")] }), objectOf({ a: tupleOf([number]) }));
     expect(error instanceof Uint8Array ? "" : msgpackErrorMessage(error)).toBe(
-      ".a[0]: value has marks, so it cannot be serialized",
+      ".a[0]: a sensitive or ephemeral value cannot be encoded",
     );
   });
 });
@@ -86,7 +86,7 @@ describe("decodeMsgpack", () => {
     {
       bytes: "9180",
       type: listOf(objectOf({ a: string })),
-      want: "[0]: an object with 1 attributes is required (0 given)",
+      want: "[0]: the object has 0 attributes, but its type has 1",
     },
     { bytes: "cb7ff8000000000000", type: number, want: "number is required" },
     { bytes: "a401", type: string, want: "string is required" },

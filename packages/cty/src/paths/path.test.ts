@@ -18,15 +18,15 @@ describe("applyPath", () => {
     { from: mapValue(string, { k: stringValue("v") }), path: [indexStep("k")], want: '"v"' },
     { from: unknownValue(listOf(string)), path: [indexStep(3)], want: "unknown(string)" },
     { from: setValue(string, [stringValue("x")]), path: [{ kind: "index", key: stringValue("x") }], want: '"x"' },
-    { from: null, path: [a], want: "at step 0: cannot access attributes on a null value" },
+    { from: null, path: [a], want: "at step 0: a null value has no attributes" },
     { from: { b: 1 }, path: [a], want: 'at step 0: object has no attribute "a"' },
     { from: { a: 1 }, path: [a, a], want: "at step 1: not an object type" },
-    { from: [1], path: [indexStep(1)], want: "at step 0: value does not have given index key" },
+    { from: [1], path: [indexStep(1)], want: "at step 0: no element has this key" },
     { from: { a: 1 }, path: [indexStep("a")], want: "at step 0: not a map type" },
     {
       from: setValue(string, []),
       path: [{ kind: "index", key: stringValue("x") }],
-      want: "at step 0: set does not contain the requested element",
+      want: "at step 0: the element is not in the set",
     },
   ])("%#: $want", ({ from, path, want }) => {
     const found = applyPath(value(from), path);

@@ -42,8 +42,8 @@ describe("traversalOf", () => {
     expect(asTraversal(native("a + b"), diags)).toBeUndefined();
     expect(asStaticList(native("f([])"), diags)).toBeUndefined();
     expect(diags.items.map(showDiagnostic)).toEqual([
-      "Invalid expression; A single static variable reference is required: only attribute access and indexing with constant keys. No calculations, function calls, template expressions, etc are allowed here. (1,1-6)",
-      "Invalid expression; A static list expression is required. (1,1-3)",
+      "Invalid expression; Write a plain reference here, such as aws_instance.web or var.names[0]. It is not evaluated, so it cannot use quotes, functions, operators or computed keys. (1,1-6)",
+      "Invalid expression; Write the list here in brackets, as in [a, b]. It cannot be computed. (1,1-3)",
     ]);
   });
 });

@@ -58,12 +58,12 @@ describe("parseTypeConstraint", () => {
       'object({ a = optional(number, "x") })',
       [
         "object({a=optional(number)})",
-        "Invalid default value for optional attribute; This default value is not compatible with the attribute's type constraint: a number is required. (1,31-34)",
+        "Invalid default value for optional attribute; The default does not fit the attribute's type: a number is required. (1,31-34)",
       ],
     ],
     [
       "object({ a = optional(number, b.c) })",
-      ["object({a=number})", "Variables not allowed; Variables may not be used here. (1,31-32)"],
+      ["object({a=number})", "Variables not allowed; This value is read before references can be resolved. Write a literal, and put text in quotes. (1,31-32)"],
     ],
   ])("%s", (source, want) => {
     const diags = new DiagnosticList();

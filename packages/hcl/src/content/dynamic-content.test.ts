@@ -66,20 +66,20 @@ describe("expandDynamicBlocks", () => {
     ['dynamic "blk" {\n for_each = secret\n content { v = 1 }\n}', ["blk(v=sensitive 1)"]],
     [
       'dynamic "blk" {\n for_each = null\n content {}\n}',
-      ["", "Invalid dynamic for_each value; Cannot use a null value in for_each. (2,13-17)"],
+      ["", "Invalid dynamic for_each value; for_each is null. To generate no blocks, use []. (2,13-17)"],
     ],
     [
       'dynamic "blk" {\n for_each = 5\n content {}\n}',
       [
         "",
-        "Invalid dynamic for_each value; Cannot use a number value in for_each. An iterable collection is required. (2,13-14)",
+        "Invalid dynamic for_each value; A dynamic block repeats over a list, set or map, but this is a number. For a single block, wrap the value in [ ]. (2,13-14)",
       ],
     ],
     [
       'dynamic "blk" {\n for_each = names\n}',
       [
         "",
-        'Missing dynamic content block; A dynamic block must have a nested block of type "content" to describe the body of each generated block. (1,15-15)',
+        "Missing dynamic content block; Put the arguments of the generated blocks into content { ... }. (1,15-15)",
       ],
     ],
     [
@@ -90,8 +90,8 @@ describe("expandDynamicBlocks", () => {
       'dynamic "lab" {\n for_each = names\n labels = [later[0]]\n content {}\n}',
       [
         "",
-        "Invalid dynamic block label; This value is not yet known. Dynamic block labels must be immediately-known values. (3,12-20)",
-        "Invalid dynamic block label; This value is not yet known. Dynamic block labels must be immediately-known values. (3,12-20)",
+        "Invalid dynamic block label; This label is not known until apply. Use a value that is known when planning. (3,12-20)",
+        "Invalid dynamic block label; This label is not known until apply. Use a value that is known when planning. (3,12-20)",
       ],
     ],
     [

@@ -191,7 +191,7 @@ describe("editConfig", () => {
     {
       name: "an expression that would break the file",
       edits: [{ kind: "setAttribute", name: "a", expression: "1\n+ 1" }],
-      want: "Argument or block definition required: An argument or block definition is required here.",
+      want: "Argument or block definition required: Each line here starts an argument (NAME = VALUE) or a block (TYPE { ... }).",
     },
     {
       name: "edits of the same place",

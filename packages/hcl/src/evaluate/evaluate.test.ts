@@ -50,23 +50,23 @@ describe("evaluate", () => {
     ["object.b[n - 5]", ["1"]],
     [
       "object[s]",
-      ["unknown any", "Invalid index; The given key does not identify an element in this collection value. (1,7-10)"],
+      ["unknown any", "Invalid index; No element has this key. (1,7-10)"],
     ],
-    ["object.c", ["unknown any", 'Unsupported attribute; This object does not have an attribute named "c". (1,7-9)']],
+    ["object.c", ["unknown any", "Unsupported attribute; The object has no attribute \"c\". (1,7-9)"]],
     [
       "object.c.d[0]",
-      ["unknown any", 'Unsupported attribute; This object does not have an attribute named "c". (1,7-9)'],
+      ["unknown any", "Unsupported attribute; The object has no attribute \"c\". (1,7-9)"],
     ],
     ["unheard.a", ["unknown any", 'Unknown variable; There is no variable named "unheard". (1,1-8)']],
     ["lst", ["unknown any", 'Unknown variable; There is no variable named "lst". Did you mean "list"? (1,1-4)']],
     [
       "later.a",
-      ["unknown any", "Unsupported attribute; Can't access attributes on a primitive-typed value (string). (1,6-8)"],
+      ["unknown any", "Unsupported attribute; This is a string, so it has no attribute \\\"a\\\". (1,6-8)"],
     ],
     ["anything.a[0].b", ["unknown any"]],
     ["password == s", ["sensitive false"]],
     ["secrets[0]", ['sensitive "p"']],
-    ["list[secret(0)]", ["unknown any", "Function calls not allowed; Functions may not be called here. (1,6-15)"]],
+    ["list[secret(0)]", ["unknown any", "Function calls not allowed; This value is read before functions are available. Write a literal. (1,6-15)"]],
     ["n + 1 == 6 && !(n > 5)", ["true"]],
     ["-n / 2", ["-2.5"]],
     [
@@ -80,7 +80,7 @@ describe("evaluate", () => {
 
   it("allows constants only without a scope", () => {
     expect(evaluated('[1, "a", true]')).toEqual(['[1, "a", true]']);
-    expect(evaluated("a.b")).toEqual(["unknown any", "Variables not allowed; Variables may not be used here. (1,1-2)"]);
+    expect(evaluated("a.b")).toEqual(["unknown any", "Variables not allowed; This value is read before references can be resolved. Write a literal, and put text in quotes. (1,1-2)"]);
   });
 });
 
@@ -100,14 +100,14 @@ describe("conditionals", () => {
       "true ? 1 : []",
       [
         "unknown any",
-        "Inconsistent conditional result types; The true and false result expressions must have consistent types. The 'true' value is number, but the 'false' value is tuple. (1,8-14)",
+        "Inconsistent conditional result types; The two results of this conditional have no common type. The first is number and the second is tuple. (1,8-14)",
       ],
     ],
     [
       "null ? 1 : 2",
       [
         "unknown number",
-        "Null condition; The condition value is null. Conditions must either be true or false. (1,1-5)",
+        "Null condition; The condition is null, not true or false. Compare it, as in x != null, or give it a default with coalesce. (1,1-5)",
       ],
     ],
   ])("%s", (source, want) => {
@@ -129,21 +129,21 @@ describe("for", () => {
       "[for x in later : x]",
       [
         "unknown any",
-        "Iteration over non-iterable value; A value of type string cannot be used as the collection in a 'for' expression. (1,11-16)",
+        "Iteration over non-iterable value; \\\"for\\\" needs a list, set, map or object, but this is a string. (1,11-16)",
       ],
     ],
     [
       "[for x in none : x]",
       [
         "unknown any",
-        "Iteration over null value; A null value cannot be used as the collection in a 'for' expression. (1,11-15)",
+        "Iteration over null value; The collection is null. Use an empty one in its place, as in x == null ? [] : x. (1,11-15)",
       ],
     ],
     [
       '{for x in ["a", "a"] : x => 1}',
       [
         "{a: 1}",
-        "Duplicate object key; Two different items produced the key \"a\" in this 'for' expression. If duplicates are expected, use the ellipsis (...) after the value expression to enable grouping by key. (1,24-25)",
+        "Duplicate object key; The key \"a\" occurs more than once. Make the keys unique, or write \"...\" after the value to collect a list for each key. (1,24-25)",
       ],
     ],
   ])("%s", (source, want) => {
@@ -165,7 +165,7 @@ describe("splat", () => {
       "object.b[*].zz",
       [
         "unknown tuple([any])",
-        "Unsupported attribute; Can't access attributes on a primitive-typed value (number). (1,12-15)",
+        "Unsupported attribute; This is a number, so it has no attribute \\\"zz\\\". (1,12-15)",
       ],
     ],
   ])("%s", (source, want) => {
@@ -185,14 +185,14 @@ describe("templates", () => {
       '"a${none}"',
       [
         '"a"',
-        "Invalid template interpolation value; The expression result is null. Cannot include a null value in a string template. (1,5-9)",
+        "Invalid template interpolation value; This value is null, so it has no text. Give it a fallback, as in x == null ? \\\"\\\" : x. (1,5-9)",
       ],
     ],
     [
       '"a${list}"',
       [
         '"a"',
-        "Invalid template interpolation value; Cannot include the given value in a string template: string required, but have list of string. (1,5-9)",
+        "Invalid template interpolation value; This value has no text form: string required, but have list of string. Select a part of it, or use jsonencode or join. (1,5-9)",
       ],
     ],
   ])("%s", (source, want) => {
@@ -233,7 +233,7 @@ describe("references", () => {
     {
       source: "aws_x.y[tobool(later)].id",
       taken: 1,
-      want: ["aws_x.y", "unknown any", "Function calls not allowed; Functions may not be called here. (1,9-22)"],
+      want: ["aws_x.y", "unknown any", "Function calls not allowed; This value is read before functions are available. Write a literal. (1,9-22)"],
     },
     {
       source: "aws_x.y[password].id",
@@ -241,7 +241,7 @@ describe("references", () => {
       want: [
         "aws_x.y",
         "unknown any",
-        "Invalid index; The given key does not identify an element in this collection value: a number is required. (1,8-18)",
+        "Invalid index; No element has this key: a number is required. (1,8-18)",
       ],
     },
     { source: "aws_x.y[*].id", taken: 1, want: ["aws_x.y", '["i-1"]'] },

@@ -31,36 +31,36 @@ describe("parseConfig", () => {
       source: "a = ]\nb = 2\nc d\ne {\n  f = 1\n",
       tree: "a=?; b=2; c d {}; e {f=1}",
       problems: [
-        "Invalid expression; Expected the start of an expression, but found an invalid expression token. (1,5-6)",
-        'Invalid block definition; A block definition must have block content delimited by "{" and "}", starting on the same line as the block header. (3,4-4,1)',
+        "Invalid expression; A value is missing here. To continue an expression on the next line, put it in parentheses. (1,5-6)",
+        "Invalid block definition; The block's \"{\" is missing. Put it at the end of this line. (3,4-4,1)",
       ],
     },
     {
       source: "a = 1\na = 2\n",
       tree: "a=1",
       problems: [
-        'Attribute redefined; The argument "a" was already set at test.tf:1,1-2. Each argument may be set only once. (2,1-2)',
+        "Attribute redefined; \"a\" is also set at test.tf:1,1-2. Remove one of the two. (2,1-2)",
       ],
     },
     {
       source: "b { c {} }\ng = 3\n",
       tree: "b {}",
       problems: [
-        'Argument definition required; A single-line block definition can contain only a single argument. If you meant to define argument "c", use an equals sign to assign it a value. To define a nested block, place it on a line of its own within its parent block. (1,5-8)',
+        "Argument definition required; Add \"=\" after \"c\" if it is an argument. If it is a nested block, move it to its own line. (1,5-8)",
       ],
     },
     {
       source: "d { e = 1, f = 2 }\ng = 3\n",
       tree: "g=3; d {e=1}",
       problems: [
-        "Invalid single-argument block definition; Single-line block syntax can include only one argument definition. To define multiple arguments, use the multi-line block syntax with one argument definition per line. (1,10-11)",
+        "Invalid single-argument block definition; A block on one line holds one argument. Put each argument on its own line, without commas. (1,10-11)",
       ],
     },
     {
       source: 'b "x${y}" {\n}\n',
       tree: "b x${ ... } {}",
       problems: [
-        'Invalid string literal; Template sequences are not allowed in this string. To include a literal "$", double it (as "$$") to escape it. (1,5-7)',
+        "Invalid string literal; This string is not evaluated, so it cannot use ${...}. For the literal text, write $${. (1,5-7)",
       ],
     },
   ])("goes on after errors in $source", ({ source, tree, problems }) => {
@@ -72,7 +72,7 @@ describe("parseConfig", () => {
   it("points at the brace of a block that is never closed", () => {
     const { diagnostics } = parseConfig("b {\n  a = 1\n", "test.tf");
     expect(diagnostics.map(showDiagnostic)).toEqual([
-      "Unclosed configuration block; There is no closing brace for this block before the end of the file. This may be caused by incorrect brace nesting elsewhere in this file. (1,3-4)",
+      "Unclosed configuration block; This block's \\\"{\\\" has no matching \\\"}\\\". The brace may be missing from a block inside it. (1,3-4)",
     ]);
   });
 

@@ -50,39 +50,39 @@ describe("parseExpression", () => {
   it.each([
     {
       source: "a +",
-      want: ["a", "Missing expression; Expected the start of an expression, but found the end of the file. (1,4-4)"],
+      want: ["a", "Missing expression; The file ends where a value should be. (1,4-4)"],
     },
     {
       source: "(1 2)",
       want: [
         "(parens 1)",
-        "Unbalanced parentheses; Expected a closing parenthesis to terminate the expression. (1,4-5)",
+        "Unbalanced parentheses; Add the \\\")\\\" that matches the earlier \\\"(\\\". (1,4-5)",
       ],
     },
     {
       source: "[1 2] + f(a b)",
-      want: ["[1]", "Missing item separator; Expected a comma to mark the beginning of the next item. (1,4-5)"],
+      want: ["[1]", "Missing item separator; Add a comma before the next element, or \\\"]\\\" to end the list. (1,4-5)"],
     },
     {
       source: 'a.0.1 + "\\q"',
       want: [
         '(+ a[unknown any] (template "q"))',
-        "Invalid legacy index syntax; When using the legacy index syntax, chaining two indexes together is not permitted. Use the proper index syntax instead, like [0][1]. (1,3-6)",
-        'Invalid escape sequence; The symbol "q" is not a valid escape sequence selector. (1,10-12)',
+        "Invalid legacy index syntax; Two indexes after dots read as a decimal number. Write [0][1]. (1,3-6)",
+        "Invalid escape sequence; A backslash cannot be followed by \"q\". Write \\\\\\\\ for a literal backslash. (1,10-12)",
       ],
     },
     {
       source: '"%{ if a }"',
       want: [
         "(template ?)",
-        "Unexpected end of template; The if directive at test.tf:1,2-11 is missing its corresponding endif directive. (1,11-12)",
+        "Unexpected end of template; Close the \\\"if\\\" at test.tf:1,2-11 with %{ endif }. (1,11-12)",
       ],
     },
     {
       source: "1 b",
       want: [
         "1",
-        "Extra characters after expression; An expression was successfully parsed, but extra characters were found after it. (1,3-4)",
+        "Extra characters after expression; The expression ends before this point. Remove the rest, or check for a missing operator or quote. (1,3-4)",
       ],
     },
   ])("reports $source", ({ source, want }) => {
@@ -97,7 +97,7 @@ describe("parseExpression", () => {
       end: { line: 7, column: 15, byte: 104 },
     });
     expect(diagnostics.map(showDiagnostic)).toEqual([
-      "Invalid attribute name; An attribute name is required after a dot. (7,15-15)",
+      "Invalid attribute name; Add a name after the dot, or remove the dot. (7,15-15)",
     ]);
   });
 });

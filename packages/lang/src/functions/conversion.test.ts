@@ -12,13 +12,13 @@ describe("to primitives", () => {
       "tostring([])": '! Invalid value for "v" parameter: cannot convert tuple to string.',
       'tonumber("1.50")': "1.5",
       'tonumber("0x10")':
-        '! Invalid value for "v" parameter: cannot convert "0x10" to number; given string must be a decimal representation of a number.',
+        "! Invalid value for \"v\" parameter: cannot convert \"0x10\" to number; write a decimal number such as \"12\" or \"0.5\".",
       "tonumber(true)": '! Invalid value for "v" parameter: cannot convert bool to number.',
       'tonumber("")':
-        '! Invalid value for "v" parameter: cannot convert "" to number; given string must be a decimal representation of a number.',
+        "! Invalid value for \"v\" parameter: cannot convert \"\" to number; write a decimal number such as \"12\" or \"0.5\".",
       'tobool("true")': "true",
       'tobool("True")':
-        '! Invalid value for "v" parameter: cannot convert "True" to bool; only the strings "true" or "false" are allowed.',
+        "! Invalid value for \"v\" parameter: cannot convert \"True\" to bool; write \"true\" or \"false\".",
       'tobool("1")': "true",
       "tobool(1)": '! Invalid value for "v" parameter: cannot convert number to bool.',
       "tostring(later)": "unknown string",

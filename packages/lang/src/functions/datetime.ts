@@ -47,7 +47,8 @@ export const timeadd = defineFunction({
   },
 });
 
-const rules: TimestampRules = { strict: false };
+const lenient: TimestampRules = { strict: false };
+
 export const timecmpFunction: CtyFunction = defineFunction({
   description: "Compares two timestamps: -1, 0 or 1 where the first is before, equal to or after the second.",
   parameters: [
@@ -56,9 +57,9 @@ export const timecmpFunction: CtyFunction = defineFunction({
   ],
   returns: number,
   call(args) {
-    const a = parseTimestamp(asString(argument(args, 0)), rules);
+    const a = parseTimestamp(asString(argument(args, 0)), lenient);
     if ("kind" in a) return argumentError(0, a.message);
-    const b = parseTimestamp(asString(argument(args, 1)), rules);
+    const b = parseTimestamp(asString(argument(args, 1)), lenient);
     if ("kind" in b) return argumentError(1, b.message);
     return intValue(Math.sign(compareTimestamps(a, b)));
   },

@@ -25,22 +25,22 @@ describe("functionTable", () => {
     {
       expression: "other::upper(1)",
       dialect: "terraform",
-      want: '! The function namespace "other" is not valid. Provider function calls must use the "provider::" namespace prefix.',
+      want: "! The function namespace \"other\" is not valid. Write provider::NAME::FUNCTION.",
     },
     {
       expression: "other::upper(1)",
       dialect: "tofu",
-      want: '! Function "other::upper" does not exist within a valid namespace (provider,core)',
+      want: "! \"other::upper\" has an unknown prefix. Use provider:: or core::.",
     },
     {
       expression: "list(1)",
       dialect: "terraform",
-      want: '! Call to function "list" failed: the "list" function was deprecated in Terraform v0.12 and is no longer available; use tolist([ ... ]) syntax to write a literal list.',
+      want: "! Call to function \"list\" failed: list() no longer exists; write [a, b] or tolist([a, b]).",
     },
     {
       expression: "provider::x::y(1)",
       dialect: "tofu",
-      want: '! Provider "x" does not exist within the required_providers of this module',
+      want: "! Add \"x\" to required_providers in this module to call its functions.",
     },
   ] as const)("$dialect: $expression", ({ expression, dialect, want }) => {
     expect(evaluated(expression, { dialect })).toBe(want);

@@ -23,12 +23,12 @@ describe("terraformProviderFunctions", () => {
     {
       name: "encode_tfvars",
       value: "1",
-      want: "! invalid value to encode: must be an object whose attribute names will become the encoded variable names",
+      want: "! the argument is not an object; write { NAME = VALUE, ... }",
     },
     {
       name: "encode_tfvars",
       value: '{ "a b" = 1 }',
-      want: `! invalid variable name "a b": must be a valid identifier, per Terraform's rules for input variable declarations`,
+      want: "! \"a b\" is not a valid variable name",
     },
   ])("$name($value)", ({ name, value, want }) => {
     expect(called("terraform", name, parsed(value))).toBe(want);
@@ -45,15 +45,15 @@ describe("terraformProviderFunctions", () => {
   it.each([
     {
       text: "a = ",
-      want: "! invalid tfvars syntax: <decode_tfvars argument>:1,5-5: Missing expression; Expected the start of an expression, but found the end of the file.",
+      want: "! the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-5: Missing expression; The file ends where a value should be.",
     },
     {
       text: "a = b",
-      want: '! invalid expression for variable "a": <decode_tfvars argument>:1,5-6: Variables not allowed; Variables may not be used here.',
+      want: "! the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-6: Variables not allowed; This value is read before references can be resolved. Write a literal, and put text in quotes.",
     },
     {
       text: "a {}",
-      want: '! invalid tfvars content: <decode_tfvars argument>:1,1-2: Unexpected "a" block; Blocks are not allowed here.',
+      want: "! the text is not a valid .tfvars file: <decode_tfvars argument>:1,1-2: Unexpected \"a\" block; Only arguments can be here. For an object, add \"=\" before the \"{\".",
     },
   ])("refuses $text", ({ text, want }) => {
     expect(called("terraform", "decode_tfvars", stringValue(text))).toBe(want);

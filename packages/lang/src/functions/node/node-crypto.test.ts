@@ -17,11 +17,11 @@ describe("rsaDecrypt", () => {
   });
 
   it.each([
-    { what: "no key", pem: "x", message: "invalid private key: ssh: no key found" },
+    { what: "no key", pem: "x", message: "the private key is not in PEM format" },
     {
       what: "a key with a passphrase",
       pem: "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\nAAAA\n-----END RSA PRIVATE KEY-----\n",
-      message: "invalid private key: ssh: this private key is passphrase protected",
+      message: "the private key has a passphrase; decrypt it first",
     },
     {
       what: "a key of another kind",
