@@ -25,7 +25,7 @@ it("tells which variable is missing where its value is needed early", async () =
   writeFileSync("main.tofu", 'variable "m" {}\nmodule "a" {\n  source = "./${var.m}"\n}\n');
   const { code, stderr } = await runTofu(["init", "-input=false"], []);
   expect(stderr).toContain("Error: Failed to request input from user for variable var.m");
-  expect(stderr).toContain("module.a.source depends on var.m which is not available");
+  expect(stderr).toContain("module.a.source needs var.m, which has no value");
   expect(stderr).not.toContain("value must be known");
   expect(code).toBe(1);
 });

@@ -99,7 +99,7 @@ function attributeDefinition(attribute: MockAttribute): Attribute {
 const whole: Validator<number> = {
   known(value, { error }) {
     if (Number.isInteger(value)) return;
-    error("Int64 Type Validation Error", `Value %!s(*big.Float=${value}) is not an integer.`);
+    error("Int64 Type Validation Error", `${value} is not an integer.`);
   },
 };
 

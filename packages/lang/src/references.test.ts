@@ -79,7 +79,7 @@ describe("checkSteps", () => {
         "The disk blocks form a list. Write .disk[0] for the first, or .disk[*] for all.",
       ],
     },
-    { source: "x.name.first", want: ["This is a string, so it has no attribute \\\"first\\\"."] },
+    { source: "x.name.first", want: ["This is a string, so it has no attribute \"first\"."] },
     {
       source: 'x["name"]',
       want: ["This object cannot be indexed. Write .name in place of the brackets."],

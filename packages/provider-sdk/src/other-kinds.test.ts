@@ -25,14 +25,14 @@ const definition = defineProvider({
       schema: {
         text: attr.string({ required: true }),
         words: attr.set(types.string, { computed: true }),
-        count: attr.integer({ computed: true }),
+        total: attr.integer({ computed: true }),
       },
       read({ config, error }) {
         if (config.text === "") return error("No text", "There is nothing to read.", "text");
         if (config.text === "nothing") return undefined;
-        if (config.text === "wrong") return { ...config, words: ["a"], count: 1.5 };
+        if (config.text === "wrong") return { ...config, words: ["a"], total: 1.5 };
         const words = config.text.split(" ");
-        return { ...config, words, count: words.length };
+        return { ...config, words, total: words.length };
       },
     }),
   ],
@@ -88,7 +88,7 @@ describe("a data source", () => {
     expect(await tester.readData("x_words", { text: "b a b" })).toEqual({
       text: "b a b",
       words: ["a", "b"],
-      count: 3,
+      total: 3,
     });
   });
 
@@ -97,7 +97,7 @@ describe("a data source", () => {
     { text: "nothing", want: "Missing data: The provider read nothing for x_words." },
     {
       text: "wrong",
-      want: 'Invalid provider result: "count" is not what its schema says: expected an integer, got a number.',
+      want: 'Invalid provider result: "total" is not what its schema says: expected an integer, got a number.',
     },
   ])("says why not: $text", async ({ text, want }) => {
     const tester = await createProviderTester(definition);
@@ -141,7 +141,7 @@ describe("a function", () => {
     { args: ["ab", 10], want: "too long" },
     {
       args: ["ab", 1.5],
-      want: "Unable to convert tftypes to framework type at position 1: Value %!s(*big.Float=1.5) is not an integer.",
+      want: "The provider cannot read argument 2: 1.5 is not an integer.",
     },
     { args: ["ab"], want: "expected 2 arguments, got 1" },
   ])("refuses $args", async ({ args, want }) => {

@@ -118,7 +118,7 @@ describe("assertPlanValid", () => {
         ".map: the key \"j\" is in the plan, but not configured",
         ".map: the key \"k\" is configured, but missing from the plan",
         ".one.given: the plan has cty.StringVal(\"y\"), not the configured cty.StringVal(\"x\")",
-        ".set: the number of elements is 2 in the plan, but cty.NumberIntVal(1) in the configuration",
+        ".set: the number of elements is 2 in the plan, but 1 in the configuration",
       ],
     },
   ])("$name", ({ block, prior = null, config, planned, want }) => {

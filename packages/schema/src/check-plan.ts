@@ -140,7 +140,7 @@ function checkCounts(
   if (config.kind === "known" && sizeOf(planned) === sizeOf(config)) return true;
   // A set with unknown elements may yet lose some of them to equality.
   if (nesting === "set" && couldShrinkTo(planned, config)) return true;
-  const count = config.kind === "known" ? `cty.NumberIntVal(${sizeOf(config)})` : "cty.UnknownVal(cty.Number)";
+  const count = config.kind === "known" ? sizeOf(config) : "unknown";
   problems.push({
     path,
     message: `the number of elements is ${sizeOf(planned)} in the plan, but ${count} in the configuration`,

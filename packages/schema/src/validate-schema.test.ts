@@ -32,7 +32,7 @@ describe("validateSchema", () => {
       },
       want: [
         "x: an attribute and a block have this name",
-        "Y: a name consists of a-z, 0-9 and \\\"_\\\"",
+        "Y: a name consists of a-z, 0-9 and \"_\"",
       ],
     },
     {

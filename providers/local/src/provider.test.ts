@@ -40,14 +40,14 @@ describe("local_file", () => {
     rmSync(path.join(folder, "out.txt"));
     mkdirSync(path.join(folder, "out.txt"));
     await expect(tester.read(object)).rejects.toThrow(
-      "Read local file error: An unexpected error occurred while reading the file\n\n+Original Error: read out.txt: is a directory",
+      "Read local file error: Cannot check whether the file has changed: read out.txt: is a directory",
     );
   });
 
   it("says why its directory can't be made", async () => {
     writeFileSync(path.join(folder, "file"), "");
     await expect((await open()).apply("local_file", { filename: "file/x/y.txt", content: "" })).rejects.toThrow(
-      "An unexpected error occurred while creating file directory\n\n+Original Error: mkdir file",
+      "Cannot create the file's directory: mkdir file",
     );
   });
 });

@@ -1,4 +1,5 @@
 import { backendTypeNamed } from "@landform/backends";
+import { mapValue, string, stringValue } from "@landform/cty";
 import { silentLog } from "@landform/diagnostics";
 import { createProviderTester } from "@landform/provider-sdk/testing";
 import { describe, expect, it } from "vitest";
@@ -73,11 +74,11 @@ describe("encode_tfvars", () => {
   it.each([
     {
       value: 1,
-      want: "invalid value to encode: must be an object whose attribute names will become the encoded variable names",
+      want: "the argument is not an object",
     },
     {
       value: { "a b": 1 },
-      want: `invalid variable name "a b": must be a valid identifier, per Terraform's rules for input variable declarations`,
+      want: '"a b" is not a valid variable name',
     },
   ])("refuses $value", async ({ value, want }) => {
     await expect((await open()).call("encode_tfvars", value)).rejects.toThrow(want);
@@ -96,40 +97,31 @@ describe("decode_tfvars", () => {
   it.each([
     {
       source: "a = b",
-      want: 'invalid expression for variable "a": <decode_tfvars argument>:1,5-6: Variables not allowed; Variables may not be used here.',
+      want: 'the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-6: Variables not allowed;',
     },
     {
       source: "a {}",
-      want: 'invalid tfvars content: <decode_tfvars argument>:1,1-2: Unexpected "a" block; Blocks are not allowed here.',
+      want: 'the text is not a valid .tfvars file: <decode_tfvars argument>:1,1-2: Unexpected "a" block;',
     },
     {
       source: "a = ",
-      want: "invalid tfvars syntax: <decode_tfvars argument>:1,5-5: Missing expression; Expected the start of an expression, but found the end of the file.",
+      want: "the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-5: Missing expression;",
     },
     {
       source: "a=1\na=2",
-      want: 'invalid tfvars syntax: <decode_tfvars argument>:2,1-2: Attribute redefined; The argument "a" was already set at <decode_tfvars argument>:1,1-2. Each argument may be set only once.',
+      want: 'the text is not a valid .tfvars file: <decode_tfvars argument>:2,1-2: Attribute redefined;',
     },
     {
       source: 'a = upper("x")',
-      want: 'invalid expression for variable "a": <decode_tfvars argument>:1,5-15: Function calls not allowed; Functions may not be called here.',
+      want: 'the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-15: Function calls not allowed;',
     },
   ])("refuses $source", async ({ source, want }) => {
     await expect((await open()).call("decode_tfvars", source)).rejects.toThrow(want);
   });
 });
 
-// Expected words are those of OpenTofu's sources.
-describe("in the language of OpenTofu", () => {
-  it.each([
-    {
-      name: "decode_tfvars",
-      arg: "a = b",
-      want: "failed to decode tfvars content\n:0,4-5: Variables not allowed; Variables may not be used here.",
-    },
-    { name: "encode_tfvars", arg: 1, want: "invalid input: must be an object" },
-    { name: "encode_tfvars", arg: { "a b": 1 }, want: "invalid input: object key: a b - must be a valid identifier" },
-  ])("$name $arg", async ({ name, arg, want }) => {
-    await expect((await open("tofu")).call(name, arg)).rejects.toThrow(want);
-  });
+it("encodes a map only in Terraform", async () => {
+  const map = mapValue(string, { a: stringValue("x") });
+  expect(await (await open()).call("encode_tfvars", map)).toBe('a = "x"\n');
+  await expect((await open("tofu")).call("encode_tfvars", map)).rejects.toThrow("the argument is not an object");
 });

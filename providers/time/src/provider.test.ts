@@ -63,7 +63,7 @@ describe("time_sleep", () => {
     const tester = await createProviderTester({ name: "time", version: "0.14.0", open: () => provider });
     const result = tester.apply("time_sleep", { create_duration: "1h" });
     setTimeout(() => void provider.stop(), 20);
-    await expect(result).rejects.toThrow("Create time sleep error: Original Error: context canceled");
+    await expect(result).rejects.toThrow("Create time sleep error: The wait was interrupted.");
   });
 });
 

@@ -129,12 +129,12 @@ function decodeSingleBlock(
 ): Value {
   const [block, extra] = blocksOf(content, type);
   if (extra !== undefined) {
-    const detail = `Only one block of type "${type}" is allowed.`;
+    const detail = `There is more than one "${type}" block.`;
     diags.add({ severity: "error", summary: `Duplicate ${type} block`, detail, subject: extra.headerRange });
   }
   if (block !== undefined) return decode(block.body, nested, scope, diags);
   if (required) {
-    const detail = `A block of type "${type}" is required here.`;
+    const detail = `The "${type}" block is missing.`;
     diags.add({ severity: "error", summary: `Missing ${type} block`, detail, subject: content.missingItemRange });
   }
   return nullValue(impliedType(nested));
@@ -196,7 +196,7 @@ function decodeBlockAttributes(
   const block = blocksOf(content, type)[0];
   if (block === undefined) {
     if (required) {
-      const detail = `A block of type "${type}" is required here.`;
+      const detail = `The "${type}" block is missing.`;
       diags.add({ severity: "error", summary: `Missing ${type} block`, detail, subject: content.missingItemRange });
     }
     return nullValue(mapOf(element));

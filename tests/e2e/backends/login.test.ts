@@ -130,7 +130,7 @@ describe("login", () => {
 
   it.each([
     { name: "bad_host", want: 'The given hostname "bad_host" is not valid: idna: disallowed rune U+005F.\n' },
-    { name: "", want: 'The given hostname "" is not valid: empty string is not a valid hostname.\n' },
+    { name: "", want: 'The given hostname "" is not valid: the hostname is empty.\n' },
     { name: "localhost:1", want: "Error: Service discovery failed for localhost:1\n" },
   ])("cannot reach '$name'", async ({ name, want }) => {
     const { code, stderr } = await runIn(sandbox(), ["login", name]);

@@ -45,7 +45,7 @@ describe("files of targets", () => {
         on bad.txt line 2:
          2: terraform_data.b.id
 
-      Resource instance key must be given in square brackets.
+      Only an instance key, such as [0] or ["a"], can follow the resource's name.
       ",
         "stdout": "",
       }

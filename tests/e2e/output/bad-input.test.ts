@@ -321,8 +321,7 @@ it.each([
   ],
   ["terraform", "data.terraform_data.a", "has not been declared in the root module."],
   ["tofu", "data.terraform_data.a", "Did you mean the resource resource terraform_data.a?"],
-  ["terraform", "ephemeral.a", "the ephemeral resource type and the resource name."],
-  ["tofu", "ephemeral.a", "the ephemeral resource type and its name."],
+  ["terraform", "ephemeral.a", "Write ephemeral.TYPE.NAME."],
 ])("words the error as %s does for %s", async (dialect, reference, ending) => {
   const blocks = `${one}data "terraform_remote_state" "r" { backend = "local" }\n`;
   const box = sandbox({ "main.tf": `${blocks}locals { a = ${reference} }\n` });

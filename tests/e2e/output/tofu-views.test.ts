@@ -132,7 +132,7 @@ it.each([
   { argv: ["-plan"], says: "flag needs an argument: -plan" },
   { argv: ["-plan=main.tf"], says: "plan file (zip: not a valid zip file)" },
   { argv: ["-plan=nope"], says: "(open nope: no such file or directory)" },
-  { argv: ["-json", "-module=nope"], says: "Module directory nope does not exist or cannot be read." },
+  { argv: ["-json", "-module=nope"], says: 'Cannot list the files in "nope".' },
 ])("refuses to show $argv", async ({ argv, says }) => {
   const { code, stderr } = await sandbox(shown).run(["show", "-no-color", ...argv], tofu);
   expect(stderr.replaceAll(/\s+/g, " ")).toContain(says);

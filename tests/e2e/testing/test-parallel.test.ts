@@ -105,6 +105,6 @@ describe("failures in the dialect terraform-1.15", () => {
 
   it("refuses two definitions of a variable", async () => {
     const { stderr } = await tested('variable "v" {}\nvariables { v = 1 }\n');
-    expect(stderr).toContain("already has a variable named v defined at\na.tftest.hcl:2,13-18.");
+    expect(stderr).toContain("The name v is taken by the variable at a.tftest.hcl:2,13-18.");
   });
 });

@@ -45,12 +45,8 @@ export function expressionInJson(
   if (expression.kind !== "json") return expression;
   const { json } = expression;
   if (json.kind !== "string") {
-    const { summary, detail } = isTofu(context)
-      ? {
-          summary: "Expected string expression",
-          detail: `Write the expression in a JSON string, not as ${typeNames[json.kind]}.`,
-        }
-      : { summary: "Invalid reference expression", detail: "A single reference string is required." };
+    const summary = isTofu(context) ? "Expected string expression" : "Invalid reference expression";
+    const detail = 'Write the address as a JSON string, such as "aws_instance.web".';
     diags.add({ severity: "error", summary, detail, subject: json.range });
     return undefined;
   }
@@ -60,16 +56,6 @@ export function expressionInJson(
   problems.addTo(diags);
   return problems.hasErrors ? undefined : parsed.value;
 }
-
-/** What OpenTofu calls JSON values that are no strings. */
-const typeNames = {
-  null: "dynamic",
-  bool: "bool",
-  number: "number",
-  array: "tuple",
-  object: "object",
-  invalid: "dynamic",
-} as const;
 
 function afterQuote(expression: Expression) {
   const { start } = expression.range;

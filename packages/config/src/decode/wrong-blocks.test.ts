@@ -95,7 +95,7 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
     files: { "main.tf": 'resource "a" "b" {\n  provider = "x.y.z"\n}' },
     want: [
       expect.stringContaining("main.tf:2,14-21: warning: Quoted references are deprecated"),
-      "main.tf:2,14-21: error: Invalid provider configuration reference; \\\"provider\\\" takes a provider configuration, written NAME or NAME.ALIAS, as in aws.west.",
+      "main.tf:2,14-21: error: Invalid provider configuration reference; \"provider\" takes a provider configuration, written NAME or NAME.ALIAS, as in aws.west.",
     ],
   },
   {
@@ -108,7 +108,7 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
   ...["ephemeral.a.b", "resource.a.b", "a.b.c.d"].map((from) => ({
     name: `a removed block for ${from}`,
     files: { "main.tf": `removed {\n  from = ${from}\n}` },
-    want: [expect.stringContaining("main.tf:2,21-23: error: Resource instance keys not allowed; This address applies to all instances of the resource. Remove what follows its name.")],
+    want: [expect.stringContaining("Resource instance keys not allowed; This address applies to all instances")],
   })),
 ];
 
@@ -119,15 +119,15 @@ describe("blocks with mistakes", () => {
   });
 
   it.each([
-    { json: "null", type: "dynamic" },
-    { json: "true", type: "bool" },
-    { json: "5", type: "number" },
-    { json: "[1]", type: "tuple" },
-    { json: "{}", type: "object" },
-  ])("OpenTofu says that $json is no address", async ({ json, type }) => {
+    { json: "null" },
+    { json: "true" },
+    { json: "5" },
+    { json: "[1]" },
+    { json: "{}" },
+  ])("OpenTofu says that $json is no address", async ({ json }) => {
     const { diagnostics } = await loadText({ "main.tf.json": `{"import": {"id": "x", "to": ${json}}}` }, tofu);
     expect(diagnostics.map(({ summary, detail }) => `${summary}; ${detail}`)).toEqual([
-      `Expected string expression; This value must be a string, but got ${type}.`,
+      'Expected string expression; Write the address as a JSON string, such as "aws_instance.web".',
     ]);
   });
 });

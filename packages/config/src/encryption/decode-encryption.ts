@@ -164,7 +164,7 @@ function checkWords(kind: string, type: string, name: string, diags: DiagnosticS
     diags.add({
       severity: "error",
       summary: `The provided ${kind} ${part} is invalid`,
-      detail: `"${text}" cannot be the ${part} of a ${kind}. Choose one that matches ${word.source}.`,
+      detail: `"${text}" is not a valid ${kind} ${part}. Choose one that matches ${word.source}.`,
     });
   }
 }

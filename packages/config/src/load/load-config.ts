@@ -173,7 +173,7 @@ class TreeLoader {
     const queryFiles = this.#options.queryFiles === true && hasFeature(this.context.dialect, "queries");
     const draft = await this.#loadDirectory(rootDirectory, diags, queryFiles);
     if (draft !== undefined) return draft;
-    const detail = `Cannot list the files in ${rootDirectory}. Check the path and its permissions.`;
+    const detail = `Cannot list the files in "${rootDirectory}". Check the path and its permissions.`;
     diags.add({ severity: "error", summary: "Failed to read module directory", detail });
     return emptyDraft();
   }

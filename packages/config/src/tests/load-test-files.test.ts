@@ -157,7 +157,7 @@ override_module {
       name: "a missing directory",
       files: { "a.tftest.hcl": 'mock_provider "a" {\n  source = "no"\n}\n' },
       want: [
-        "a.tftest.hcl:1,1-18: error: Failed to read mock data directory; Cannot list the mock files in no. Check \\\"source\\\", which is relative to the module under test.",
+        "a.tftest.hcl:1,1-18: error: Failed to read mock data directory; Cannot list the mock files in no. Check \"source\", which is relative to the module under test.",
       ],
     },
     {

@@ -20,38 +20,38 @@ describe("parseTypeConstraint", () => {
       "object({ a = string, b = optional(number), c = optional(string, 5) })",
       ["object({a=string,b=optional(number),c=optional(string)})"],
     ],
-    ["list", ["any", `${invalid}The list type constructor requires one argument specifying the element type. (1,1-5)`]],
-    ["nope", ["any", `${invalid}The keyword "nope" is not a valid type specification. (1,1-5)`]],
+    ["list", ["any", `${invalid}Give list one element type, as in list(string). (1,1-5)`]],
+    ["nope", ["any", `${invalid}"nope" is not a type. Use string, number, bool, any, or a form such as list(string). (1,1-5)`]],
     [
       "a.b",
       [
         "any",
-        `${invalid}A type specification is either a primitive type keyword (bool, number, string) or a complex type constructor call, like list(string). (1,1-4)`,
+        `${invalid}This is not a type. Write string, number, bool, any, or a form such as list(string) or object({ name = string }). (1,1-4)`,
       ],
     ],
-    ["string(any)", ["any", `${invalid}Primitive type keyword "string" does not expect arguments. (1,7-12)`]],
+    ["string(any)", ["any", `${invalid}The type string takes no arguments. Remove the parentheses. (1,7-12)`]],
     [
       "map(a, b, c)",
-      ["any", `${invalid}The map type constructor requires one argument specifying the element type. (1,8-12)`],
+      ["any", `${invalid}Give map one element type, as in map(string). (1,8-12)`],
     ],
-    ["vec(any)", ["any", `${invalid}Keyword "vec" is not a valid type constructor. (1,1-9)`]],
+    ["vec(any)", ["any", `${invalid}"vec" is not a kind of type. Use list, set, map, object or tuple. (1,1-9)`]],
     [
       "optional(any)",
-      ["any", `${invalid}Keyword "optional" is valid only as a modifier for object type attributes. (1,1-9)`],
+      ["any", `${invalid}optional() marks an attribute of an object type, as in object({ name = optional(string) }). To make a variable optional, give it a default. (1,1-9)`],
     ],
     [
       "object([])",
       [
         "any",
-        `${invalid}Object type constructor requires a map whose keys are attribute names and whose values are the corresponding attribute types. (1,8-10)`,
+        `${invalid}Give object its attributes in braces, as in object({ name = string }). (1,8-10)`,
       ],
     ],
     [
       'object({ a = any, a = any, "b" = any })',
       [
         "object({a=any})",
-        `${invalid}Object constructor map keys must be unique. (1,19-20)`,
-        `${invalid}Object constructor map keys must be attribute names. (1,28-31)`,
+        `${invalid}The attribute "a" is declared twice. Remove one. (1,19-20)`,
+        `${invalid}Write the attribute's name without quotes or expressions, as in object({ name = string }). (1,28-31)`,
       ],
     ],
     [

@@ -71,13 +71,13 @@ describe("contentOf", () => {
     ],
     [
       'name = "a"\nresource "x" {}',
-      ['name="a"', "Missing name for resource; A label is missing. Write resource \\\"TYPE\\\" \\\"NAME\\\" { ... }. (2,14-15)"],
+      ['name="a"', "Missing name for resource; A label is missing. Write resource \"TYPE\" \"NAME\" { ... }. (2,14-15)"],
     ],
     [
       'name = "a"\nresource "x" "y" "z" {}',
       [
         'name="a"',
-        "Extraneous label for resource; There are too many labels. Write resource \\\"TYPE\\\" \\\"NAME\\\" { ... }. (2,18-21)",
+        "Extraneous label for resource; There are too many labels. Write resource \"TYPE\" \"NAME\" { ... }. (2,18-21)",
       ],
     ],
   ])("native %j", (source, want) => {

@@ -86,14 +86,14 @@ describe("function calls", () => {
       "count(later...)",
       [
         "unknown any",
-        "Invalid expanding argument value; The argument before \\\"...\\\" must be a list, set or tuple. (1,7-12)",
+        "Invalid expanding argument value; The argument before \"...\" must be a list, set or tuple. (1,7-12)",
       ],
     ],
     [
       "count(null...)",
       [
         "unknown any",
-        "Invalid expanding argument value; The argument before \\\"...\\\" must not be null. (1,7-11)",
+        "Invalid expanding argument value; The argument before \"...\" must not be null. (1,7-11)",
       ],
     ],
     ["upper(later)", ["unknown string"]],

@@ -133,7 +133,7 @@ function argumentValue(call: Call, argument: Expression, parameter: Parameter | 
 }
 
 function reportArgument(call: Call, argument: Expression, parameter: Parameter, reason: string): void {
-  const detail = `Invalid value for ${quoted(parameter.name)} parameter: ${reason}.`;
+  const detail = `Invalid value for ${quoted(parameter.name)} parameter: ${withPeriod(reason)}`;
   report(call, "Invalid function argument", detail, startRange(argument), argument);
 }
 
@@ -145,7 +145,7 @@ function reportFailure(call: Call, args: readonly Expression[], error: FunctionE
     reportArgument(call, args[index] ?? expression, parameter, error.message);
     return;
   }
-  const detail = `Call to function ${quoted(expression.name)} failed: ${error.message}.`;
+  const detail = `Call to function ${quoted(expression.name)} failed: ${withPeriod(error.message)}`;
   report(call, "Error in function call", detail, startRange(expression), expression);
 }
 
@@ -163,4 +163,9 @@ function report(call: Call, summary: string, detail: string, subject: SourceRang
   const problem = { summary, detail, subject, context: expression.range, functionCall };
   const error = expressionError(problem, about, call.scope);
   call.diags.add(call.note === undefined ? error : { ...error, note: call.note, extra: suspiciousInput });
+}
+
+/** A message that quotes another diagnostic already ends a sentence. */
+function withPeriod(message: string): string {
+  return /[.?]$/.test(message) ? message : `${message}.`;
 }

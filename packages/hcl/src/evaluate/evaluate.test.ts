@@ -61,7 +61,7 @@ describe("evaluate", () => {
     ["lst", ["unknown any", 'Unknown variable; There is no variable named "lst". Did you mean "list"? (1,1-4)']],
     [
       "later.a",
-      ["unknown any", "Unsupported attribute; This is a string, so it has no attribute \\\"a\\\". (1,6-8)"],
+      ["unknown any", "Unsupported attribute; This is a string, so it has no attribute \"a\". (1,6-8)"],
     ],
     ["anything.a[0].b", ["unknown any"]],
     ["password == s", ["sensitive false"]],
@@ -129,7 +129,7 @@ describe("for", () => {
       "[for x in later : x]",
       [
         "unknown any",
-        "Iteration over non-iterable value; \\\"for\\\" needs a list, set, map or object, but this is a string. (1,11-16)",
+        "Iteration over non-iterable value; \"for\" needs a list, set, map or object, but this is a string. (1,11-16)",
       ],
     ],
     [
@@ -165,7 +165,7 @@ describe("splat", () => {
       "object.b[*].zz",
       [
         "unknown tuple([any])",
-        "Unsupported attribute; This is a number, so it has no attribute \\\"zz\\\". (1,12-15)",
+        "Unsupported attribute; This is a number, so it has no attribute \"zz\". (1,12-15)",
       ],
     ],
   ])("%s", (source, want) => {
@@ -185,7 +185,7 @@ describe("templates", () => {
       '"a${none}"',
       [
         '"a"',
-        "Invalid template interpolation value; This value is null, so it has no text. Give it a fallback, as in x == null ? \\\"\\\" : x. (1,5-9)",
+        "Invalid template interpolation value; This value is null, so it has no text. Give it a fallback, as in x == null ? \"\" : x. (1,5-9)",
       ],
     ],
     [

@@ -72,7 +72,7 @@ describe("parseConfig", () => {
   it("points at the brace of a block that is never closed", () => {
     const { diagnostics } = parseConfig("b {\n  a = 1\n", "test.tf");
     expect(diagnostics.map(showDiagnostic)).toEqual([
-      "Unclosed configuration block; This block's \\\"{\\\" has no matching \\\"}\\\". The brace may be missing from a block inside it. (1,3-4)",
+      "Unclosed configuration block; This block's \"{\" has no matching \"}\". The brace may be missing from a block inside it. (1,3-4)",
     ]);
   });
 

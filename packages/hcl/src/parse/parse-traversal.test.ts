@@ -23,12 +23,12 @@ describe("parseTraversal", () => {
       source: "a[b]",
       want: [
         "a",
-        "Index value required; Put a number or a quoted string in the brackets, as in [0] or [\\\"a\\\"]. In a shell, put the whole address in single quotes. (1,3-4)",
+        "Index value required; Put a number or a quoted string in the brackets, as in [0] or [\"a\"]. In a shell, put the whole address in single quotes. (1,3-4)",
       ],
     },
     {
       source: "a[1",
-      want: ["a[1]", "Unclosed index brackets; Add \\\"]\\\" after the key. (1,4-4)"],
+      want: ["a[1]", "Unclosed index brackets; Add \"]\" after the key. (1,4-4)"],
     },
     { source: "a + b", want: ["a", "Invalid character; Only .NAME or [KEY] can follow here. (1,3-4)"] },
   ])("$source", ({ source, allowSplat = false, want }) => {

@@ -236,7 +236,7 @@ export const csvdecode = defineFunction({
       if ("kind" in record) return functionError(`CSV parse error on line ${record.line}: ${record.message}`);
       if (record.length !== header.length) {
         return functionError(
-          `CSV line ${reader.recordLine} has ${record.length} fields, but the header has ${header.length}`,
+          `the number of fields is ${header.length} in the CSV header, but ${record.length} on line ${reader.recordLine}`,
         );
       }
       const values = new Map<string, Value>();

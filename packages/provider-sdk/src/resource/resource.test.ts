@@ -187,22 +187,22 @@ describe("a resource", () => {
     {
       name: "what is computed",
       config: { name: "a", serial: 1 },
-      want: "Invalid Configuration for Read-Only Attribute (serial): Cannot set value",
+      want: "Invalid Configuration for Read-Only Attribute (serial): The provider computes",
     },
     {
       name: "what is required",
       config: { name: null },
-      want: "Missing Configuration for Required Attribute (name): Must set",
+      want: "Missing Configuration for Required Attribute (name): name is required",
     },
     {
       name: "what is required in a block",
       config: { name: "a", part: [{ label: null }] },
-      want: "Missing Configuration for Required Attribute (part[0].label): Must set",
+      want: "Missing Configuration for Required Attribute (part[0].label): part[0].label is required",
     },
     {
       name: "a fraction for an integer",
       config: { name: "a", size: 1.5 },
-      want: "Error: Value %!s(*big.Float=1.5) is not an integer.",
+      want: "this value: 1.5 is not an integer.",
     },
     { name: "what a hook throws", config: { name: "half" }, want: "Half done (name): It broke." },
   ])("refuses $name", async ({ config, want }) => {

@@ -46,7 +46,7 @@ export const float32Type: ValueType<number> = {
   type: number,
   check: (value) => {
     const given = asNumber(value);
-    return hasFloat32(numberToFloat64(given)) ? undefined : `${shownNumber(given)} does not fit in a 32-bit float.`;
+    return hasFloat32(numberToFloat64(given)) ? undefined : `${formatNumberBriefly(given)} does not fit in a 32-bit float.`;
   },
   decode: (value) => Math.fround(numberToFloat64(asNumber(value))),
   encode: (input) =>
@@ -117,14 +117,10 @@ function shortestFloat32(given: number): number {
 /** The words are those of the Go framework for providers. */
 function checkWhole(value: Value, least: bigint, greatest: bigint, bits: number): string | undefined {
   const given = asNumber(value);
-  const shown = shownNumber(given);
+  const shown = formatNumberBriefly(given);
   if (!isInteger(given)) return `${shown} is not an integer.`;
   const whole = numberToBigInt(given);
   return whole < least || whole > greatest ? `${shown} does not fit in ${bits} bits.` : undefined;
-}
-
-function shownNumber(given: Parameters<typeof formatNumberBriefly>[0]): string {
-  return `Value %!s(*big.Float=${formatNumberBriefly(given)})`;
 }
 
 function isValue(input: unknown): input is Value {

@@ -167,7 +167,7 @@ describe("a validator of an attribute", () => {
 });
 
 describe("numbers of 32 bits", () => {
-  const wrong = "Configuration Read Error (x): An unexpected error was encountered trying to convert";
+  const wrong = "Configuration Read Error (x): The provider cannot read this value";
   it.each([
     { member: attr.int32({ optional: true }), x: 2147483647, want: "fine" },
     {

@@ -19,15 +19,15 @@ const there: InstanceState = { current: stored, deposed: new Map() };
 const leftOver: InstanceState = { deposed: new Map([["0000000d", stored]]) };
 
 describe("the self of an instance without an object", () => {
-  const general = "The given key does not identify an element in this collection value";
+  const general = "No element has this key";
   it.each<{ key: InstanceKey; present?: InstanceKey[]; others?: InstanceKey[]; want: string | undefined }>([
     { key: undefined, want: undefined },
     { key: 0, want: `${general}: the collection has no elements.` },
-    { key: 1, want: `${general}.` },
+    { key: 1, want: `${general}: the collection has no elements.` },
     {
       key: 1,
       present: [0],
-      want: `${general}: the given index is greater than or equal to the length of the collection.`,
+      want: `${general}: the last index is 0.`,
     },
     { key: 0, present: [1], want: undefined },
     { key: 0, others: [0], want: `${general}: the collection has no elements.` },

@@ -186,7 +186,7 @@ describe("errors before anything is applied", () => {
   });
 
   it.each([
-    ["test_object.r", "Action specification must start with `action`."],
+    ["test_object.r", "Write action.TYPE.NAME."],
     ["action.test_notify.b", "does not exist in the configuration"],
     ["action.test_notify.a[1]", "does not exist after expansion"],
     ["action.test_notify.a", "Partially applied configuration"],
