@@ -79,7 +79,7 @@ describe("parseModuleSource", () => {
     ["github.com/hashicorp", "GitHub URLs should be github.com/username/repo"],
     ["x.y.z.w.q.amazonaws.com/b/k", "URL is not a valid S3 URL"],
     ["x.googleapis.com/v1", "URL is not a valid GCS URL"],
-    ["https://h/x//../y", "the subdirectory \"../y\" is outside the package; remove the leading \"../\""],
+    ["https://h/x//../y", 'the subdirectory "../y" is outside the package; remove the leading "../"'],
   ])("refuses %j", (text, message) => {
     expect(parseModuleSource(text, host)).toEqual({ kind: "moduleSourceError", message });
   });

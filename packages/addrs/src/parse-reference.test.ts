@@ -33,12 +33,9 @@ describe("parseReference", () => {
   });
 
   it.each([
-    ["var", "\"var\" is a prefix, not a value. Write var.NAME."],
-    ['var["a"]', "\"var\" cannot be indexed. Write var.NAME."],
-    [
-      "data.x",
-      "The reference is incomplete. Write data.TYPE.NAME.",
-    ],
+    ["var", '"var" is a prefix, not a value. Write var.NAME.'],
+    ['var["a"]', '"var" cannot be indexed. Write var.NAME.'],
+    ["data.x", "The reference is incomplete. Write data.TYPE.NAME."],
     [
       "aws_instance",
       "This looks like a reference to a resource type, but the name is missing. Write TYPE.NAME, or add quotes if you meant a string.",
@@ -51,10 +48,7 @@ describe("parseReference", () => {
       "aws_instance.web[1.5]",
       "Invalid index for resource instance: a numeric key must be a whole number that fits in 64 bits.",
     ],
-    [
-      "template.x",
-      "\"template\" is a reserved word. For a resource of that type, write resource.template.NAME.",
-    ],
+    ["template.x", '"template" is a reserved word. For a resource of that type, write resource.template.NAME.'],
   ])("refuses %s", (text, detail) => {
     expect(parsed(text)).toEqual({ reference: undefined, problems: [detail] });
   });

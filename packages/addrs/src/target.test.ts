@@ -20,7 +20,7 @@ describe("parseTarget", () => {
   it.each([
     ["aws_instance", "The address is incomplete. Write TYPE.NAME, as in aws_instance.web."],
     ["module", "The module's name is missing. Write module.NAME."],
-    ["aws_instance.web.id", "Only an instance key, such as [0] or [\"a\"], can follow the resource's name."],
+    ["aws_instance.web.id", 'Only an instance key, such as [0] or ["a"], can follow the resource\'s name.'],
     ["aws_instance.web[0].id", "The address ends at the name or its key. Remove the rest."],
     ["aws_instance[0].web", "A resource name is required."],
   ])("refuses %s", (text, detail) => {

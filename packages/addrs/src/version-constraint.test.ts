@@ -79,17 +79,11 @@ describe("provider version constraints", () => {
   });
 
   it.each([
-    ["v1.0", "invalid specification \"v1.0\": write the version without the leading \"v\""],
-    [
-      "1.*",
-      "invalid specification \"1.*\": the minor number cannot be a wildcard; use \"~>\", as in \"~> 1.2\"",
-    ],
+    ["v1.0", 'invalid specification "v1.0": write the version without the leading "v"'],
+    ["1.*", 'invalid specification "1.*": the minor number cannot be a wildcard; use "~>", as in "~> 1.2"'],
     ["=> 1", 'invalid specification "=> 1": invalid constraint operator "=>"; did you mean ">="?'],
     ["1.0 2.0", 'missing comma after "1.0"'],
-    [
-      "1.2.3.4",
-      "invalid specification \"1.2.3.4\": a version has at most three numbers, as in 1.2.3",
-    ],
+    ["1.2.3.4", 'invalid specification "1.2.3.4": a version has at most three numbers, as in 1.2.3'],
   ])("refuses %s", (constraints, message) => {
     expect(parseProviderConstraints(constraints)).toEqual({ kind: "constraintError", message });
   });

@@ -194,7 +194,7 @@ describe("decodeBody", () => {
     ],
     [
       'keyed "a" {\n  size = 1\n}\nkeyed "a" {\n  size = 1\n}',
-      "main.tf:4,1-10: Duplicate keyed block; Two keyed blocks have the label \"a\". Rename one of them.",
+      'main.tf:4,1-10: Duplicate keyed block; Two keyed blocks have the label "a". Rename one of them.',
     ],
     [
       "nested_attribute = [{ b = 1 }]",

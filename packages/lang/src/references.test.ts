@@ -71,15 +71,13 @@ describe("checkSteps", () => {
     { source: "x.disk[0].size", want: [] },
     {
       source: "x.nam",
-      want: ["The schema has no attribute or block \"nam\". Did you mean \"name\"?"],
+      want: ['The schema has no attribute or block "nam". Did you mean "name"?'],
     },
     {
       source: "x.disk.size",
-      want: [
-        "The disk blocks form a list. Write .disk[0] for the first, or .disk[*] for all.",
-      ],
+      want: ["The disk blocks form a list. Write .disk[0] for the first, or .disk[*] for all."],
     },
-    { source: "x.name.first", want: ["This is a string, so it has no attribute \"first\"."] },
+    { source: "x.name.first", want: ['This is a string, so it has no attribute "first".'] },
     {
       source: 'x["name"]',
       want: ["This object cannot be indexed. Write .name in place of the brackets."],

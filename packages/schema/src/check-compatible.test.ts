@@ -59,7 +59,7 @@ describe("assertObjectCompatible", () => {
       block: blockOf({ set: attribute("optional set(string)") }),
       planned: { set: ["a", "b"] },
       actual: { set: ["b", "c"] },
-      want: [".set: the plan has the set element cty.StringVal(\"a\"), but the result does not"],
+      want: ['.set: the plan has the set element cty.StringVal("a"), but the result does not'],
     },
     {
       name: "lets sets with unknown elements shrink, not grow",
@@ -89,7 +89,7 @@ describe("assertObjectCompatible", () => {
       planned: { rule: [{ a: "1", b: unknownText }] },
       actual: { rule: [{ a: "2", b: "x" }] },
       want: [
-        ".rule: the plan has the set element cty.ObjectVal(map[string]cty.Value{\"a\":cty.StringVal(\"1\"), \"b\":cty.UnknownVal(cty.String)}), but the result does not",
+        '.rule: the plan has the set element cty.ObjectVal(map[string]cty.Value{"a":cty.StringVal("1"), "b":cty.UnknownVal(cty.String)}), but the result does not',
       ],
     },
     {
@@ -113,7 +113,7 @@ describe("assertObjectCompatible", () => {
       assertObjectCompatible(block, planned, actual).map((problem) => formatProblem(problem));
     expect(messages(object({ a: stringValue("i-1") }))).toEqual([]);
     expect(messages(object({ a: nullValue(string) }))).toEqual([
-      ".a: the result cty.NullVal(cty.String) is outside what the plan promised, cty.UnknownVal(cty.String).Refine().NotNull().StringPrefixFull(\"i-\").NewValue()",
+      '.a: the result cty.NullVal(cty.String) is outside what the plan promised, cty.UnknownVal(cty.String).Refine().NotNull().StringPrefixFull("i-").NewValue()',
     ]);
   });
 

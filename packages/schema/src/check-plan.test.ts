@@ -33,7 +33,7 @@ describe("assertPlanValid", () => {
       config: { given: "a", secret: "s" },
       planned: { given: "b", secret: "t" },
       want: [
-        ".given: the plan has cty.StringVal(\"b\"), not the configured cty.StringVal(\"a\")",
+        '.given: the plan has cty.StringVal("b"), not the configured cty.StringVal("a")',
         ".secret: the plan has a sensitive value that is not the configured one",
       ],
     },
@@ -44,8 +44,8 @@ describe("assertPlanValid", () => {
       config: { given: "a", either: "c" },
       planned: { given: "b", either: unknownText },
       want: [
-        ".either: the plan has cty.UnknownVal(cty.String), not the configured cty.StringVal(\"c\") nor prior value cty.StringVal(\"p\")",
-        ".given: the plan has cty.StringVal(\"b\"), not the configured cty.StringVal(\"a\") nor prior value cty.StringVal(\"p\")",
+        '.either: the plan has cty.UnknownVal(cty.String), not the configured cty.StringVal("c") nor prior value cty.StringVal("p")',
+        '.given: the plan has cty.StringVal("b"), not the configured cty.StringVal("a") nor prior value cty.StringVal("p")',
       ],
     },
     {
@@ -86,10 +86,10 @@ describe("assertPlanValid", () => {
       planned: { rule: [{ given: "b" }], keyed: { a: { given: "c" }, z: {} }, one: null },
       want: [
         '.keyed["a"].given: planned value cty.StringVal("c") for a non-computed attribute',
-        ".keyed: the key \"z\" is in the plan, but not configured",
-        ".keyed: the key \"b\" is configured, but missing from the plan",
+        '.keyed: the key "z" is in the plan, but not configured',
+        '.keyed: the key "b" is configured, but missing from the plan',
         ".one: is configured, but missing from the plan",
-        ".rule[0].given: the plan has cty.StringVal(\"b\"), not the configured cty.StringVal(\"a\")",
+        '.rule[0].given: the plan has cty.StringVal("b"), not the configured cty.StringVal("a")',
       ],
     },
     {
@@ -115,9 +115,9 @@ describe("assertPlanValid", () => {
         set: [{ given: "s" }, { given: "t" }],
       },
       want: [
-        ".map: the key \"j\" is in the plan, but not configured",
-        ".map: the key \"k\" is configured, but missing from the plan",
-        ".one.given: the plan has cty.StringVal(\"y\"), not the configured cty.StringVal(\"x\")",
+        '.map: the key "j" is in the plan, but not configured',
+        '.map: the key "k" is configured, but missing from the plan',
+        '.one.given: the plan has cty.StringVal("y"), not the configured cty.StringVal("x")',
         ".set: the number of elements is 2 in the plan, but 1 in the configuration",
       ],
     },
@@ -150,7 +150,7 @@ describe("assertPlanValid", () => {
     const block = blockOf({ given });
     const absent = nullValue(impliedType(block));
     expect(messages(block, objectOf(block, {}), absent)).toEqual(["is configured, but missing from the plan"]);
-    expect(messages(block, absent, objectOf(block, {}))).toEqual(["planned for existence but config wants absence"]);
+    expect(messages(block, absent, objectOf(block, {}))).toEqual(["is in the plan, but not configured"]);
     expect(
       messages(
         block,

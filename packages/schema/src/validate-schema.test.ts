@@ -30,10 +30,7 @@ describe("validateSchema", () => {
           ["Y", nested("list", {})],
         ]),
       },
-      want: [
-        "x: an attribute and a block have this name",
-        "Y: a name consists of a-z, 0-9 and \"_\"",
-      ],
+      want: ["x: an attribute and a block have this name", 'Y: a name consists of a-z, 0-9 and "_"'],
     },
     {
       name: "items",

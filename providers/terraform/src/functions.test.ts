@@ -1,5 +1,4 @@
 import { backendTypeNamed } from "@landform/backends";
-import { mapValue, string, stringValue } from "@landform/cty";
 import { silentLog } from "@landform/diagnostics";
 import { createProviderTester } from "@landform/provider-sdk/testing";
 import { describe, expect, it } from "vitest";
@@ -97,7 +96,7 @@ describe("decode_tfvars", () => {
   it.each([
     {
       source: "a = b",
-      want: 'the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-6: Variables not allowed;',
+      want: "the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-6: Variables not allowed;",
     },
     {
       source: "a {}",
@@ -109,19 +108,18 @@ describe("decode_tfvars", () => {
     },
     {
       source: "a=1\na=2",
-      want: 'the text is not a valid .tfvars file: <decode_tfvars argument>:2,1-2: Attribute redefined;',
+      want: "the text is not a valid .tfvars file: <decode_tfvars argument>:2,1-2: Attribute redefined;",
     },
     {
       source: 'a = upper("x")',
-      want: 'the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-15: Function calls not allowed;',
+      want: "the text is not a valid .tfvars file: <decode_tfvars argument>:1,5-15: Function calls not allowed;",
     },
   ])("refuses $source", async ({ source, want }) => {
     await expect((await open()).call("decode_tfvars", source)).rejects.toThrow(want);
   });
 });
 
-it("encodes a map only in Terraform", async () => {
-  const map = mapValue(string, { a: stringValue("x") });
-  expect(await (await open()).call("encode_tfvars", map)).toBe('a = "x"\n');
-  await expect((await open("tofu")).call("encode_tfvars", map)).rejects.toThrow("the argument is not an object");
+it("takes the same object in OpenTofu", async () => {
+  expect(await (await open("tofu")).call("encode_tfvars", { a: 1 })).toBe("a = 1\n");
+  await expect((await open("tofu")).call("encode_tfvars", 1)).rejects.toThrow("the argument is not an object");
 });

@@ -64,17 +64,17 @@ describe("terraform_remote_state", () => {
     {
       name: "an argument that is not there",
       config: () => ({ backend: "local", config: { file } }),
-      want: "Invalid backend configuration (config): \"config\" does not fit the \"local\" backend: unexpected attribute \"file\".",
+      want: 'Invalid backend configuration (config): "config" does not fit the "local" backend: unexpected attribute "file".',
     },
     {
       name: "a configuration that is no object",
       config: () => ({ backend: unknown, config: "x" }),
-      want: "Invalid backend configuration (config): \"config\" is not an object. Write config = { NAME = VALUE, ... }.",
+      want: 'Invalid backend configuration (config): "config" is not an object. Write config = { NAME = VALUE, ... }.',
     },
     {
       name: "defaults that are no object",
       config: () => ({ backend: "local", defaults: ["x"] }),
-      want: "Invalid default values (defaults): \"defaults\" is not an object. Write defaults = { OUTPUT = VALUE, ... }.",
+      want: 'Invalid default values (defaults): "defaults" is not an object. Write defaults = { OUTPUT = VALUE, ... }.',
     },
     {
       name: "a state that cannot be read",
@@ -84,7 +84,7 @@ describe("terraform_remote_state", () => {
     {
       name: "a state that is not there",
       config: () => ({ backend: "local", config: { path: path.join(folder, "none") } }),
-      want: "Unable to find remote state (workspace): The backend has no state for this workspace. Check \"config\" and \"workspace\", and apply that configuration first.",
+      want: 'Unable to find remote state (workspace): The backend has no state for this workspace. Check "config" and "workspace", and apply that configuration first.',
     },
   ])("refuses $name", async ({ config, want }) => {
     await expect(read(config())).rejects.toThrow(want);

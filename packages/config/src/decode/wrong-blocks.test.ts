@@ -48,7 +48,7 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
     want: [
       "main.tf:4,5-14: error: Invalid lifecycle block; A data block inside a check cannot have a lifecycle block. Put its conditions into the check's assert blocks.",
       'main.tf:6,7-10: error: Unsupported argument; An argument named "foo" is not expected here.',
-      "main.tf:5,7-22: error: Invalid data resource lifecycle argument; prevent_destroy applies only to objects that a \"resource\" block manages. Remove it.",
+      'main.tf:5,7-22: error: Invalid data resource lifecycle argument; prevent_destroy applies only to objects that a "resource" block manages. Remove it.',
     ],
   },
   {
@@ -73,7 +73,9 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
   {
     name: "required providers with a block in it, which then are none",
     files: { "main.tf": "terraform {\n  required_providers {\n    a {}\n  }\n  required_providers {}\n}" },
-    want: ["main.tf:3,5-6: error: Unexpected \"a\" block; Only arguments can be here. For an object, add \"=\" before the \"{\"."],
+    want: [
+      'main.tf:3,5-6: error: Unexpected "a" block; Only arguments can be here. For an object, add "=" before the "{".',
+    ],
   },
   {
     name: "a removed module with a provisioner that is not for destroying",
@@ -88,14 +90,16 @@ const cases: readonly { name: string; files: Readonly<Record<string, string>>; w
   {
     name: "an address in JSON that is no string",
     files: { "main.tf.json": '{"import": {"to": 5, "id": "x"}}' },
-    want: ["main.tf.json:1,19-20: error: Invalid reference expression; A single reference string is required."],
+    want: [
+      'main.tf.json:1,19-20: error: Invalid reference expression; Write the address as a JSON string, such as "aws_instance.web".',
+    ],
   },
   {
     name: "a provider in quotes that is no reference",
     files: { "main.tf": 'resource "a" "b" {\n  provider = "x.y.z"\n}' },
     want: [
       expect.stringContaining("main.tf:2,14-21: warning: Quoted references are deprecated"),
-      "main.tf:2,14-21: error: Invalid provider configuration reference; \"provider\" takes a provider configuration, written NAME or NAME.ALIAS, as in aws.west.",
+      'main.tf:2,14-21: error: Invalid provider configuration reference; "provider" takes a provider configuration, written NAME or NAME.ALIAS, as in aws.west.',
     ],
   },
   {
@@ -118,16 +122,13 @@ describe("blocks with mistakes", () => {
     expect(diagnostics.map(inWords)).toEqual(want);
   });
 
-  it.each([
-    { json: "null" },
-    { json: "true" },
-    { json: "5" },
-    { json: "[1]" },
-    { json: "{}" },
-  ])("OpenTofu says that $json is no address", async ({ json }) => {
-    const { diagnostics } = await loadText({ "main.tf.json": `{"import": {"id": "x", "to": ${json}}}` }, tofu);
-    expect(diagnostics.map(({ summary, detail }) => `${summary}; ${detail}`)).toEqual([
-      'Expected string expression; Write the address as a JSON string, such as "aws_instance.web".',
-    ]);
-  });
+  it.each([{ json: "null" }, { json: "true" }, { json: "5" }, { json: "[1]" }, { json: "{}" }])(
+    "OpenTofu says that $json is no address",
+    async ({ json }) => {
+      const { diagnostics } = await loadText({ "main.tf.json": `{"import": {"id": "x", "to": ${json}}}` }, tofu);
+      expect(diagnostics.map(({ summary, detail }) => `${summary}; ${detail}`)).toEqual([
+        'Expected string expression; Write the address as a JSON string, such as "aws_instance.web".',
+      ]);
+    },
+  );
 });

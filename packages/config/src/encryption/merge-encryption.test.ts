@@ -59,7 +59,7 @@ describe("parseEncryption", () => {
     {
       text: 'method "a b" "c" {}',
       want: [
-        "The provided encryption method type is invalid: \"a b\" cannot be the type of a encryption method. Choose one that matches ^([a-zA-Z_0-9-]+)$.",
+        'The provided encryption method type is invalid: "a b" is not a valid encryption method type. Choose one that matches ^([a-zA-Z_0-9-]+)$.',
       ],
     },
   ])("refuses $text", ({ text, want }) => expect(problems(text)).toEqual(want));

@@ -115,7 +115,9 @@ describe("what is wrong with a value for for_each", () => {
     expect(told("unknown set of numbers")).toEqual([]);
     expect(told("set with unknown text")).toEqual([]);
     expect(told("unknown secret")).toEqual([]);
-    expect(told("unknown number")).toEqual([expect.stringContaining("for_each takes a map or a set of strings, but this is a number.")]);
+    expect(told("unknown number")).toEqual([
+      expect.stringContaining("for_each takes a map or a set of strings, but this is a number."),
+    ]);
     expect(forEachProblemInTerraform(values["unknown set of numbers"] ?? null_, {})).toBeUndefined();
   });
 

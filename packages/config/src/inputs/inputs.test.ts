@@ -90,7 +90,7 @@ variable "v" {
     const diags = new DiagnosticList();
     prepareInputValue(variable, undefined, { address: "var.v", dialect: tofu }, diags);
     expect(diags.items.map(inWords)).toEqual([
-      "main.tf:1,1-13: error: Invalid default value for module argument; The default of variable \"v\" does not fit its type: the elements have no common type, which a map needs.",
+      'main.tf:1,1-13: error: Invalid default value for module argument; The default of variable "v" does not fit its type: the elements have no common type, which a map needs.',
     ]);
   });
 

@@ -237,7 +237,7 @@ module "a" {
 
   it("reports a directory that can't be read", async () => {
     expect((await loadText({})).diagnostics.map(inWords)).toEqual([
-      "error: Failed to read module directory; Cannot list the files in .. Check the path and its permissions.",
+      'error: Failed to read module directory; Cannot list the files in ".". Check the path and its permissions.',
     ]);
   });
 });

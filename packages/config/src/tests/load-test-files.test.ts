@@ -54,7 +54,7 @@ run "first" {
     const files = filesInMemory({ "a.tftest.hcl": 'run "x" {}\nrun "x" {}\n' });
     expect((await loadTestFiles(".", { dialect: tofu, files })).diagnostics).toEqual([]);
     expect((await loadTestFiles(".", { dialect: terraform, files })).diagnostics.map(inWords)).toEqual([
-      "a.tftest.hcl:2,1-8: error: Duplicate \"run\" block names; The name x is taken by the run at a.tftest.hcl:1,1-8. Rename one of them.",
+      'a.tftest.hcl:2,1-8: error: Duplicate "run" block names; The name x is taken by the run at a.tftest.hcl:1,1-8. Rename one of them.',
     ]);
   });
 
@@ -157,7 +157,7 @@ override_module {
       name: "a missing directory",
       files: { "a.tftest.hcl": 'mock_provider "a" {\n  source = "no"\n}\n' },
       want: [
-        "a.tftest.hcl:1,1-18: error: Failed to read mock data directory; Cannot list the mock files in no. Check \"source\", which is relative to the module under test.",
+        'a.tftest.hcl:1,1-18: error: Failed to read mock data directory; Cannot list the mock files in no. Check "source", which is relative to the module under test.',
       ],
     },
     {

@@ -102,7 +102,7 @@ describe("convert", () => {
     { from: ["1", "x"], to: listOf(number), want: "[1]: a number is required" },
     { from: { a: ["x"] }, to: objectOf({ a: listOf(number) }), want: ".a[0]: a number is required" },
     { from: mapValue(string, { k: stringValue("x") }), to: mapOf(number), want: '["k"]: a number is required' },
-    { from: mapValue(string, {}), to: objectOf({ a: string }), want: "the map lacks the required attribute \"a\"" },
+    { from: mapValue(string, {}), to: objectOf({ a: string }), want: 'the map lacks the required attribute "a"' },
     { from: [{ x: 1 }, 2], to: listOf(dynamic), want: "all list elements must have the same type" },
     { from: [null, [{}]], to: setOf(setOf(dynamic)), want: "the elements have no common type, which a set needs" },
     { from: [[1], [{}]], to: listOf(listOf(dynamic)), want: "[1]: the elements have no common type" },

@@ -21,7 +21,10 @@ describe("parseTypeConstraint", () => {
       ["object({a=string,b=optional(number),c=optional(string)})"],
     ],
     ["list", ["any", `${invalid}Give list one element type, as in list(string). (1,1-5)`]],
-    ["nope", ["any", `${invalid}"nope" is not a type. Use string, number, bool, any, or a form such as list(string). (1,1-5)`]],
+    [
+      "nope",
+      ["any", `${invalid}"nope" is not a type. Use string, number, bool, any, or a form such as list(string). (1,1-5)`],
+    ],
     [
       "a.b",
       [
@@ -30,21 +33,18 @@ describe("parseTypeConstraint", () => {
       ],
     ],
     ["string(any)", ["any", `${invalid}The type string takes no arguments. Remove the parentheses. (1,7-12)`]],
-    [
-      "map(a, b, c)",
-      ["any", `${invalid}Give map one element type, as in map(string). (1,8-12)`],
-    ],
+    ["map(a, b, c)", ["any", `${invalid}Give map one element type, as in map(string). (1,8-12)`]],
     ["vec(any)", ["any", `${invalid}"vec" is not a kind of type. Use list, set, map, object or tuple. (1,1-9)`]],
     [
       "optional(any)",
-      ["any", `${invalid}optional() marks an attribute of an object type, as in object({ name = optional(string) }). To make a variable optional, give it a default. (1,1-9)`],
+      [
+        "any",
+        `${invalid}optional() marks an attribute of an object type, as in object({ name = optional(string) }). To make a variable optional, give it a default. (1,1-9)`,
+      ],
     ],
     [
       "object([])",
-      [
-        "any",
-        `${invalid}Give object its attributes in braces, as in object({ name = string }). (1,8-10)`,
-      ],
+      ["any", `${invalid}Give object its attributes in braces, as in object({ name = string }). (1,8-10)`],
     ],
     [
       'object({ a = any, a = any, "b" = any })',
@@ -63,7 +63,10 @@ describe("parseTypeConstraint", () => {
     ],
     [
       "object({ a = optional(number, b.c) })",
-      ["object({a=number})", "Variables not allowed; This value is read before references can be resolved. Write a literal, and put text in quotes. (1,31-32)"],
+      [
+        "object({a=number})",
+        "Variables not allowed; This value is read before references can be resolved. Write a literal, and put text in quotes. (1,31-32)",
+      ],
     ],
   ])("%s", (source, want) => {
     const diags = new DiagnosticList();

@@ -51,7 +51,7 @@ describe("contentOf", () => {
       'name = "a"\ndisk = 1',
       [
         'name="a"',
-        "Unsupported argument; An argument named \"disk\" is not expected here. It is a block: write disk { ... } without \"=\". (2,1-5)",
+        'Unsupported argument; An argument named "disk" is not expected here. It is a block: write disk { ... } without "=". (2,1-5)',
       ],
     ],
     [
@@ -62,7 +62,7 @@ describe("contentOf", () => {
       'name = "a"\nsize {}',
       [
         'name="a"',
-        "Unsupported block type; Blocks of type \"size\" are not expected here. It is an argument: write size = ... with \"=\". (2,1-5)",
+        'Unsupported block type; Blocks of type "size" are not expected here. It is an argument: write size = ... with "=". (2,1-5)',
       ],
     ],
     [
@@ -71,13 +71,13 @@ describe("contentOf", () => {
     ],
     [
       'name = "a"\nresource "x" {}',
-      ['name="a"', "Missing name for resource; A label is missing. Write resource \"TYPE\" \"NAME\" { ... }. (2,14-15)"],
+      ['name="a"', 'Missing name for resource; A label is missing. Write resource "TYPE" "NAME" { ... }. (2,14-15)'],
     ],
     [
       'name = "a"\nresource "x" "y" "z" {}',
       [
         'name="a"',
-        "Extraneous label for resource; There are too many labels. Write resource \"TYPE\" \"NAME\" { ... }. (2,18-21)",
+        'Extraneous label for resource; There are too many labels. Write resource "TYPE" "NAME" { ... }. (2,18-21)',
       ],
     ],
   ])("native %j", (source, want) => {
@@ -95,7 +95,7 @@ describe("contentOf", () => {
       { name: "a", sizes: 1 },
       [
         'name="a"',
-        "Extraneous JSON object property; This block takes no property \"sizes\". Did you mean \"size\"? (1,13-20)",
+        'Extraneous JSON object property; This block takes no property "sizes". Did you mean "size"? (1,13-20)',
       ],
     ],
   ])("JSON %j", (source, want) => {
@@ -106,7 +106,7 @@ describe("contentOf", () => {
     expect(decoded(mergeBodies([native("disk {}\nsize = 1"), json({ name: "b" })]))).toEqual(['size=1 name="b" disk']);
     expect(decoded(mergeBodies([native('name = "a"'), native('name = "b"')]))).toEqual([
       'name="a"',
-      "Duplicate argument; \"name\" is also set at main.tf:1,1-5. Remove one of the two. (1,1-5)",
+      'Duplicate argument; "name" is also set at main.tf:1,1-5. Remove one of the two. (1,1-5)',
     ]);
     expect(decoded(mergeBodies([]))).toEqual([
       "",
@@ -140,6 +140,8 @@ describe("justAttributes", () => {
     const diags = new DiagnosticList();
     expect([...justAttributes(native("b = 1\na = 2\nblk {}"), diags).keys()]).toEqual(["b", "a"]);
     expect([...justAttributes(json({ b: 1, "//": 2, a: {} }), diags).keys()]).toEqual(["b", "a"]);
-    expect(diags.items.map(showDiagnostic)).toEqual(["Unexpected \"blk\" block; Only arguments can be here. For an object, add \"=\" before the \"{\". (3,1-4)"]);
+    expect(diags.items.map(showDiagnostic)).toEqual([
+      'Unexpected "blk" block; Only arguments can be here. For an object, add "=" before the "{". (3,1-4)',
+    ]);
   });
 });

@@ -77,10 +77,7 @@ describe("expandDynamicBlocks", () => {
     ],
     [
       'dynamic "blk" {\n for_each = names\n}',
-      [
-        "",
-        "Missing dynamic content block; Put the arguments of the generated blocks into content { ... }. (1,15-15)",
-      ],
+      ["", "Missing dynamic content block; Put the arguments of the generated blocks into content { ... }. (1,15-15)"],
     ],
     [
       'dynamic "nope" {\n for_each = names\n content {}\n}',

@@ -86,29 +86,23 @@ describe("function calls", () => {
       "count(later...)",
       [
         "unknown any",
-        "Invalid expanding argument value; The argument before \"...\" must be a list, set or tuple. (1,7-12)",
+        'Invalid expanding argument value; The argument before "..." must be a list, set or tuple. (1,7-12)',
       ],
     ],
     [
       "count(null...)",
-      [
-        "unknown any",
-        "Invalid expanding argument value; The argument before \"...\" must not be null. (1,7-11)",
-      ],
+      ["unknown any", 'Invalid expanding argument value; The argument before "..." must not be null. (1,7-11)'],
     ],
     ["upper(later)", ["unknown string"]],
     [
       "upper()",
-      [
-        "unknown any",
-        "Not enough function arguments; The call to upper lacks \"str\". It takes 1 argument. (1,7-8)",
-      ],
+      ["unknown any", 'Not enough function arguments; The call to upper lacks "str". It takes 1 argument. (1,7-8)'],
     ],
     [
       "count()",
       [
         "unknown any",
-        "Not enough function arguments; The call to count lacks \"first\". It takes at least 1 argument. (1,7-8)",
+        'Not enough function arguments; The call to count lacks "first". It takes at least 1 argument. (1,7-8)',
       ],
     ],
     [
@@ -143,7 +137,7 @@ describe("function calls", () => {
       "provider::x::g()",
       [
         "unknown any",
-        "Call to unknown function; provider::x:: has no function \"g\". Did you mean provider::x::f? (1,1-15)",
+        'Call to unknown function; provider::x:: has no function "g". Did you mean provider::x::f? (1,1-15)',
       ],
     ],
     ["a::b()", ["unknown any", 'Call to unknown function; There are no functions in namespace "a::". (1,1-5)']],
@@ -170,6 +164,6 @@ describe("function calls", () => {
 it("names types by their dialect", () => {
   expect(evaluated("upper(l)", { ...scope, dialect: "terraform" })).toEqual([
     "unknown any",
-    "Invalid function argument; Invalid value for \"str\" parameter: string required, but have tuple. (1,7-8)",
+    'Invalid function argument; Invalid value for "str" parameter: string required, but have tuple. (1,7-8)',
   ]);
 });

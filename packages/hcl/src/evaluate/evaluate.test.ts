@@ -48,25 +48,22 @@ describe("evaluate", () => {
     ["map.a", ["1"]],
     ['map["b"]', ["2"]],
     ["object.b[n - 5]", ["1"]],
-    [
-      "object[s]",
-      ["unknown any", "Invalid index; No element has this key. (1,7-10)"],
-    ],
-    ["object.c", ["unknown any", "Unsupported attribute; The object has no attribute \"c\". (1,7-9)"]],
-    [
-      "object.c.d[0]",
-      ["unknown any", "Unsupported attribute; The object has no attribute \"c\". (1,7-9)"],
-    ],
+    ["object[s]", ["unknown any", "Invalid index; No element has this key. (1,7-10)"]],
+    ["object.c", ["unknown any", 'Unsupported attribute; The object has no attribute "c". (1,7-9)']],
+    ["object.c.d[0]", ["unknown any", 'Unsupported attribute; The object has no attribute "c". (1,7-9)']],
     ["unheard.a", ["unknown any", 'Unknown variable; There is no variable named "unheard". (1,1-8)']],
     ["lst", ["unknown any", 'Unknown variable; There is no variable named "lst". Did you mean "list"? (1,1-4)']],
-    [
-      "later.a",
-      ["unknown any", "Unsupported attribute; This is a string, so it has no attribute \"a\". (1,6-8)"],
-    ],
+    ["later.a", ["unknown any", 'Unsupported attribute; This is a string, so it has no attribute "a". (1,6-8)']],
     ["anything.a[0].b", ["unknown any"]],
     ["password == s", ["sensitive false"]],
     ["secrets[0]", ['sensitive "p"']],
-    ["list[secret(0)]", ["unknown any", "Function calls not allowed; This value is read before functions are available. Write a literal. (1,6-15)"]],
+    [
+      "list[secret(0)]",
+      [
+        "unknown any",
+        "Function calls not allowed; This value is read before functions are available. Write a literal. (1,6-15)",
+      ],
+    ],
     ["n + 1 == 6 && !(n > 5)", ["true"]],
     ["-n / 2", ["-2.5"]],
     [
@@ -80,7 +77,10 @@ describe("evaluate", () => {
 
   it("allows constants only without a scope", () => {
     expect(evaluated('[1, "a", true]')).toEqual(['[1, "a", true]']);
-    expect(evaluated("a.b")).toEqual(["unknown any", "Variables not allowed; This value is read before references can be resolved. Write a literal, and put text in quotes. (1,1-2)"]);
+    expect(evaluated("a.b")).toEqual([
+      "unknown any",
+      "Variables not allowed; This value is read before references can be resolved. Write a literal, and put text in quotes. (1,1-2)",
+    ]);
   });
 });
 
@@ -129,7 +129,7 @@ describe("for", () => {
       "[for x in later : x]",
       [
         "unknown any",
-        "Iteration over non-iterable value; \"for\" needs a list, set, map or object, but this is a string. (1,11-16)",
+        'Iteration over non-iterable value; "for" needs a list, set, map or object, but this is a string. (1,11-16)',
       ],
     ],
     [
@@ -143,7 +143,7 @@ describe("for", () => {
       '{for x in ["a", "a"] : x => 1}',
       [
         "{a: 1}",
-        "Duplicate object key; The key \"a\" occurs more than once. Make the keys unique, or write \"...\" after the value to collect a list for each key. (1,24-25)",
+        'Duplicate object key; The key "a" occurs more than once. Make the keys unique, or write "..." after the value to collect a list for each key. (1,24-25)',
       ],
     ],
   ])("%s", (source, want) => {
@@ -163,10 +163,7 @@ describe("splat", () => {
     ["[{b = [{c = 1}, {c = 2}]}][*].b[*].c", ["[[1, 2]]"]],
     [
       "object.b[*].zz",
-      [
-        "unknown tuple([any])",
-        "Unsupported attribute; This is a number, so it has no attribute \"zz\". (1,12-15)",
-      ],
+      ["unknown tuple([any])", 'Unsupported attribute; This is a number, so it has no attribute "zz". (1,12-15)'],
     ],
   ])("%s", (source, want) => {
     expect(evaluated(source, scope)).toEqual(want);
@@ -185,7 +182,7 @@ describe("templates", () => {
       '"a${none}"',
       [
         '"a"',
-        "Invalid template interpolation value; This value is null, so it has no text. Give it a fallback, as in x == null ? \"\" : x. (1,5-9)",
+        'Invalid template interpolation value; This value is null, so it has no text. Give it a fallback, as in x == null ? "" : x. (1,5-9)',
       ],
     ],
     [
@@ -233,16 +230,16 @@ describe("references", () => {
     {
       source: "aws_x.y[tobool(later)].id",
       taken: 1,
-      want: ["aws_x.y", "unknown any", "Function calls not allowed; This value is read before functions are available. Write a literal. (1,9-22)"],
+      want: [
+        "aws_x.y",
+        "unknown any",
+        "Function calls not allowed; This value is read before functions are available. Write a literal. (1,9-22)",
+      ],
     },
     {
       source: "aws_x.y[password].id",
       taken: 1,
-      want: [
-        "aws_x.y",
-        "unknown any",
-        "Invalid index; No element has this key: a number is required. (1,8-18)",
-      ],
+      want: ["aws_x.y", "unknown any", "Invalid index; No element has this key: a number is required. (1,8-18)"],
     },
     { source: "aws_x.y[*].id", taken: 1, want: ["aws_x.y", '["i-1"]'] },
   ])("$source", ({ source, taken, want }) => {

@@ -32,21 +32,19 @@ describe("parseConfig", () => {
       tree: "a=?; b=2; c d {}; e {f=1}",
       problems: [
         "Invalid expression; A value is missing here. To continue an expression on the next line, put it in parentheses. (1,5-6)",
-        "Invalid block definition; The block's \"{\" is missing. Put it at the end of this line. (3,4-4,1)",
+        'Invalid block definition; The block\'s "{" is missing. Put it at the end of this line. (3,4-4,1)',
       ],
     },
     {
       source: "a = 1\na = 2\n",
       tree: "a=1",
-      problems: [
-        "Attribute redefined; \"a\" is also set at test.tf:1,1-2. Remove one of the two. (2,1-2)",
-      ],
+      problems: ['Attribute redefined; "a" is also set at test.tf:1,1-2. Remove one of the two. (2,1-2)'],
     },
     {
       source: "b { c {} }\ng = 3\n",
       tree: "b {}",
       problems: [
-        "Argument definition required; Add \"=\" after \"c\" if it is an argument. If it is a nested block, move it to its own line. (1,5-8)",
+        'Argument definition required; Add "=" after "c" if it is an argument. If it is a nested block, move it to its own line. (1,5-8)',
       ],
     },
     {
@@ -72,7 +70,7 @@ describe("parseConfig", () => {
   it("points at the brace of a block that is never closed", () => {
     const { diagnostics } = parseConfig("b {\n  a = 1\n", "test.tf");
     expect(diagnostics.map(showDiagnostic)).toEqual([
-      "Unclosed configuration block; This block's \"{\" has no matching \"}\". The brace may be missing from a block inside it. (1,3-4)",
+      'Unclosed configuration block; This block\'s "{" has no matching "}". The brace may be missing from a block inside it. (1,3-4)',
     ]);
   });
 

@@ -54,29 +54,23 @@ describe("parseExpression", () => {
     },
     {
       source: "(1 2)",
-      want: [
-        "(parens 1)",
-        "Unbalanced parentheses; Add the \")\" that matches the earlier \"(\". (1,4-5)",
-      ],
+      want: ["(parens 1)", 'Unbalanced parentheses; Add the ")" that matches the earlier "(". (1,4-5)'],
     },
     {
       source: "[1 2] + f(a b)",
-      want: ["[1]", "Missing item separator; Add a comma before the next element, or \"]\" to end the list. (1,4-5)"],
+      want: ["[1]", 'Missing item separator; Add a comma before the next element, or "]" to end the list. (1,4-5)'],
     },
     {
       source: 'a.0.1 + "\\q"',
       want: [
         '(+ a[unknown any] (template "q"))',
         "Invalid legacy index syntax; Two indexes after dots read as a decimal number. Write [0][1]. (1,3-6)",
-        "Invalid escape sequence; A backslash cannot be followed by \"q\". Write \\\\ for a literal backslash. (1,10-12)",
+        'Invalid escape sequence; A backslash cannot be followed by "q". Write \\\\ for a literal backslash. (1,10-12)',
       ],
     },
     {
       source: '"%{ if a }"',
-      want: [
-        "(template ?)",
-        "Unexpected end of template; Close the \"if\" at test.tf:1,2-11 with %{ endif }. (1,11-12)",
-      ],
+      want: ["(template ?)", 'Unexpected end of template; Close the "if" at test.tf:1,2-11 with %{ endif }. (1,11-12)'],
     },
     {
       source: "1 b",

@@ -6,7 +6,7 @@ describe("assumptions", () => {
     Object.entries({
       "assumenotnull(tostring(later))": "unknown string, not null",
       "assumenotnull(later)":
-        "! Invalid value for \"value\" parameter: the value's type is not known; give it one with convert(...).",
+        '! Invalid value for "value" parameter: the value\'s type is not known; give it one with convert(...).',
       'assumenotnull("a")': '"a"',
       "assumenotnull(tostring(null))": '! Invalid value for "value" parameter: assumption was not upheld.',
       'assumestringprefix(tostring(later), "ab-")': 'unknown string, not null, starts with "ab-"',
@@ -16,14 +16,14 @@ describe("assumptions", () => {
       "assumelistlengthmin(tolist(later), 2)": "unknown list(any), not null, length 2..",
       'assumelistlength(["a"], 2, 3)': '! Invalid value for "value" parameter: assumption was not upheld.',
       "assumelistlengthmax(tolist(later), -1)":
-        "! Invalid value for \"max_length\" parameter: a length is a whole number from 0 to 9223372036854775807.",
+        '! Invalid value for "max_length" parameter: a length is a whole number from 0 to 9223372036854775807.',
       'assumesetlengthmax(toset(["a"]), 3)': 'toset(["a"])',
       'assumeequal(tostring(later), "a")': '"a"',
       'assumeequal("a", "a")': '"a"',
       'assumeequal("b", "a")':
-        "! Invalid value for \"actual_value\" parameter: the value is not what it was assumed to be.",
+        '! Invalid value for "actual_value" parameter: the value is not what it was assumed to be.',
       'assumeequal([], "a")':
-        "! Invalid value for \"actual_value\" parameter: the value is tuple, but was assumed to be string.",
+        '! Invalid value for "actual_value" parameter: the value is tuple, but was assumed to be string.',
       'assumeequal(secret, "s3cret")': '"s3cret"',
     }),
   )("%s", (expression, want) => {

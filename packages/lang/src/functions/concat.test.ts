@@ -10,8 +10,8 @@ describe("concat", () => {
       "concat()": '! Call to function "concat" failed: at least one argument is required.',
       "concat([1], null)": '! Invalid value for "seqs" parameter: argument must not be null.',
       "concat(toset([1]), [2])":
-        "! Invalid value for \"seqs\" parameter: only lists and tuples can be joined, not set of number.",
-      'concat("x")': "! Invalid value for \"seqs\" parameter: only lists and tuples can be joined, not string.",
+        '! Invalid value for "seqs" parameter: only lists and tuples can be joined, not set of number.',
+      'concat("x")': '! Invalid value for "seqs" parameter: only lists and tuples can be joined, not string.',
       'concat(tolist(["a"]), tolist(later))': "unknown list(string), not null",
     }),
   )("%s", (expression, want) => {

@@ -12,13 +12,12 @@ describe("to primitives", () => {
       "tostring([])": '! Invalid value for "v" parameter: cannot convert tuple to string.',
       'tonumber("1.50")': "1.5",
       'tonumber("0x10")':
-        "! Invalid value for \"v\" parameter: cannot convert \"0x10\" to number; write a decimal number such as \"12\" or \"0.5\".",
+        '! Invalid value for "v" parameter: cannot convert "0x10" to number; write a decimal number such as "12" or "0.5".',
       "tonumber(true)": '! Invalid value for "v" parameter: cannot convert bool to number.',
       'tonumber("")':
-        "! Invalid value for \"v\" parameter: cannot convert \"\" to number; write a decimal number such as \"12\" or \"0.5\".",
+        '! Invalid value for "v" parameter: cannot convert "" to number; write a decimal number such as "12" or "0.5".',
       'tobool("true")': "true",
-      'tobool("True")':
-        "! Invalid value for \"v\" parameter: cannot convert \"True\" to bool; write \"true\" or \"false\".",
+      'tobool("True")': '! Invalid value for "v" parameter: cannot convert "True" to bool; write "true" or "false".',
       'tobool("1")': "true",
       "tobool(1)": '! Invalid value for "v" parameter: cannot convert number to bool.',
       "tostring(later)": "unknown string",

@@ -10,7 +10,7 @@ describe("length", () => {
       "length(toset([1, 1]))": "1",
       "length(null)": '! Invalid value for "value" parameter: argument must not be null.',
       "length(1)":
-        "! Call to function \"length\" failed: only strings, lists, sets, maps, tuples and objects have a length.",
+        '! Call to function "length" failed: only strings, lists, sets, maps, tuples and objects have a length.',
       "length(later)": "unknown number, not null",
       "length(tolist(later))": "unknown number, not null, >= 0, <= 9223372036854775807",
       "length([later])": "1",
@@ -27,11 +27,9 @@ describe("one, alltrue and anytrue", () => {
     Object.entries({
       "one([])": "null",
       'one(["a"])': '"a"',
-      "one([1, 2])":
-        "! Invalid value for \"list\" parameter: one() needs a list, set or tuple with at most one element.",
+      "one([1, 2])": '! Invalid value for "list" parameter: one() needs a list, set or tuple with at most one element.',
       'one(toset(["a"]))': '"a"',
-      'one("x")':
-        "! Invalid value for \"list\" parameter: one() needs a list, set or tuple with at most one element.",
+      'one("x")': '! Invalid value for "list" parameter: one() needs a list, set or tuple with at most one element.',
       "alltrue([])": "true",
       'alltrue([true, "true"])': "true",
       "alltrue([true, null])": "false",

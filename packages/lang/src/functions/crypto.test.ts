@@ -28,13 +28,13 @@ describe("passwords and keys", () => {
       'substr(bcrypt("x", 4), 0, 7)': '"$2a$04$"',
       'length(bcrypt("x", 4))': "60",
       'bcrypt("x", 32)':
-        "! Call to function \"bcrypt\" failed: cannot hash the password: the cost is 32, but the highest is 31.",
-      'bcrypt("x", 4, 5)': "! Call to function \"bcrypt\" failed: too many arguments; write bcrypt(string) or bcrypt(string, cost).",
+        '! Call to function "bcrypt" failed: cannot hash the password: the cost is 32, but the highest is 31.',
+      'bcrypt("x", 4, 5)':
+        '! Call to function "bcrypt" failed: too many arguments; write bcrypt(string) or bcrypt(string, cost).',
       'bcrypt(join("", [for i in range(73) : "x"]))':
-        "! Call to function \"bcrypt\" failed: cannot hash the password: it is longer than 72 bytes.",
-      'rsadecrypt("x", "y")':
-        "! Invalid value for \"ciphertext\" parameter: the ciphertext \"x\" is not Base64.",
-      'rsadecrypt("aGk=", "y")': "! Invalid value for \"privatekey\" parameter: the private key is not in PEM format.",
+        '! Call to function "bcrypt" failed: cannot hash the password: it is longer than 72 bytes.',
+      'rsadecrypt("x", "y")': '! Invalid value for "ciphertext" parameter: the ciphertext "x" is not Base64.',
+      'rsadecrypt("aGk=", "y")': '! Invalid value for "privatekey" parameter: the private key is not in PEM format.',
       "length(uuid())": "36",
     }),
   )("%s", (expression, want) => {

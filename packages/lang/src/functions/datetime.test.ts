@@ -55,7 +55,7 @@ describe("timecmp in OpenTofu", () => {
   it.each(
     Object.entries({
       'timecmp("2024-02-30T00:00:00Z", "2023-01-01T00:00:00Z")':
-        "! Invalid value for \"timestamp_a\" parameter: not a valid RFC3339 timestamp: day out of range.",
+        '! Invalid value for "timestamp_a" parameter: not a valid RFC3339 timestamp: day out of range.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression, { dialect: "tofu" })).toBe(want);
@@ -69,10 +69,10 @@ describe("formatdate", () => {
       "formatdate(\"EEEE, D-M-YY 'o''clock'\", \"2018-01-02T23:12:01Z\")": '"Tuesday, 2-1-18 o\'clock"',
       'formatdate("h H hh HH AA aa m s", "2018-01-02T00:02:01Z")': '"0 12 00 12 AM am 2 1"',
       'formatdate("Z ZZ ZZZ ZZZZ ZZZZZ", "2018-01-02T00:12:01+05:30")':
-        "! Invalid value for \"format\" parameter: invalid date format verb \"ZZ\": for the time zone, write Z, ZZZZ or ZZZZZ.",
+        '! Invalid value for "format" parameter: invalid date format verb "ZZ": for the time zone, write Z, ZZZZ or ZZZZZ.',
       'formatdate("MMMM EEE", "2018-05-02T00:12:01Z")': '"May Wed"',
       'formatdate("YYY", "2018-01-02T23:12:01Z")':
-        "! Invalid value for \"format\" parameter: invalid date format verb \"YYY\": for the year, write YY or YYYY.",
+        '! Invalid value for "format" parameter: invalid date format verb "YYY": for the year, write YY or YYYY.',
       'formatdate("\'x", "2018-01-02T23:12:01Z")': '! Invalid value for "format" parameter: unterminated literal \'.',
       'formatdate("x", "2018-01-02T00:12:01Z")':
         '! Invalid value for "format" parameter: invalid date format verb "x".',

@@ -9,7 +9,7 @@ describe("Base64", () => {
       'base64decode("aGk=\\n")': '"hi"',
       'base64decode("aMOpw6k")': '! Call to function "base64decode" failed: failed to decode base64 data "aMOpw6k".',
       'base64decode("/w==")':
-        "! Call to function \"base64decode\" failed: the decoded bytes are not UTF-8 text; keep binary data in Base64, or use textdecodebase64 for another encoding.",
+        '! Call to function "base64decode" failed: the decoded bytes are not UTF-8 text; keep binary data in Base64, or use textdecodebase64 for another encoding.',
       'base64decode("a")': '! Call to function "base64decode" failed: failed to decode base64 data "a".',
       'base64gzip("hello")': '"H4sIAAAAAAAA/8pIzcnJBwAAAP//AQAA//+GphA2BQAAAA=="',
       'base64gzip("")': '"H4sIAAAAAAAA/wAAAP//AQAA//8AAAAAAAAAAA=="',
@@ -36,13 +36,13 @@ describe("other encodings", () => {
       'textencodebase64("h€", "windows-1252")': '"aIA="',
       'textencodebase64("日本", "Shift_JIS")': '"k/qWew=="',
       'textencodebase64("h€", "ISO-8859-1")':
-        "! Invalid value for \"string\" parameter: ISO_8859-1:1987 lacks some of the string's characters.",
+        '! Invalid value for "string" parameter: ISO_8859-1:1987 lacks some of the string\'s characters.',
       'textencodebase64("hé", "nosuch")':
-        "! Invalid value for \"encoding\" parameter: unknown encoding \"nosuch\"; use an IANA name such as \"UTF-16LE\" or \"ISO-8859-1\".",
+        '! Invalid value for "encoding" parameter: unknown encoding "nosuch"; use an IANA name such as "UTF-16LE" or "ISO-8859-1".',
       'textdecodebase64("aAA=", "UTF-16LE")': '"h"',
       'textdecodebase64("k/qWew==", "Shift_JIS")': '"日本"',
       'textdecodebase64("!", "UTF-16LE")':
-        "! Invalid value for \"source\" parameter: the string is not Base64 at offset 0.",
+        '! Invalid value for "source" parameter: the string is not Base64 at offset 0.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);
@@ -57,7 +57,7 @@ describe("CSV", () => {
       'csvdecode("a\\n")': "tolist([])",
       'csvdecode("a,a\\n1,2\\n")': '! Call to function "csvdecode" failed: duplicate column name "a".',
       'csvdecode("a,b\\n1\\n")':
-        "! Call to function \"csvdecode\" failed: CSV line 2 has 1 fields, but the header has 2.",
+        '! Call to function "csvdecode" failed: the number of fields is 2 in the CSV header, but 1 on line 2.',
       'csvdecode("a\\n\\"x\\n")':
         '! Call to function "csvdecode" failed: CSV parse error on line 2: extraneous or missing " in quoted-field.',
       'csvdecode("a\\nx\\"y\\n")':

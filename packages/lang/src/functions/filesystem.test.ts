@@ -8,10 +8,10 @@ describe("reading", () => {
       'file("a.txt")': '"héé"',
       'file("./dir/../a.txt")': '"héé"',
       'file("bin")':
-        "! Call to function \"file\" failed: contents of \"bin\" are not valid UTF-8; read a binary file with filebase64, or hash it with filesha256.",
+        '! Call to function "file" failed: contents of "bin" are not valid UTF-8; read a binary file with filebase64, or hash it with filesha256.',
       'file("dir")': '! Invalid value for "path" parameter: failed to read file: read dir: is a directory.',
       'file("nosuch")':
-        "! Invalid value for \"path\" parameter: no file exists at \"nosuch\"; files are read before anything is applied, so if a resource creates this one, use that resource's attributes.",
+        '! Invalid value for "path" parameter: no file exists at "nosuch"; files are read before anything is applied, so if a resource creates this one, use that resource\'s attributes.',
       'file("")': '! Invalid value for "path" parameter: failed to read file: read .: is a directory.',
       'filebase64("bin")': '"/wA="',
       'filemd5("a.txt")': '"c2508ce308ae1c9d9d5d1ec023a342d8"',
@@ -22,7 +22,7 @@ describe("reading", () => {
       'fileexists("nosuch")': "false",
       'fileexists("dir")': '! Call to function "fileexists" failed: "dir" is a directory, not a file.',
       "file(secret)":
-        "! Invalid value for \"path\" parameter: no file exists at (sensitive value); files are read before anything is applied, so if a resource creates this one, use that resource's attributes.",
+        '! Invalid value for "path" parameter: no file exists at (sensitive value); files are read before anything is applied, so if a resource creates this one, use that resource\'s attributes.',
       "file(later)": "unknown string, not null",
       "filebase64(null)": '! Invalid value for "path" parameter: argument must not be null.',
     }),

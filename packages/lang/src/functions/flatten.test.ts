@@ -7,7 +7,7 @@ describe("flatten", () => {
       "flatten([1, [2, [3, []]]])": "[1, 2, 3]",
       'flatten(toset([["a"], ["b"]]))': '["a", "b"]',
       "flatten([null])": "[null]",
-      "flatten({ a = 1 })": "! Call to function \"flatten\" failed: the argument is not a list, set or tuple.",
+      "flatten({ a = 1 })": '! Call to function "flatten" failed: the argument is not a list, set or tuple.',
       "flatten({ a = later })": "unknown any",
       "flatten({ a = sensitive(later) })": "sensitive(unknown any)",
       "flatten([[1], later])": "unknown any",

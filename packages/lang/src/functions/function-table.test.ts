@@ -25,22 +25,22 @@ describe("functionTable", () => {
     {
       expression: "other::upper(1)",
       dialect: "terraform",
-      want: "! The function namespace \"other\" is not valid. Write provider::NAME::FUNCTION.",
+      want: '! The function namespace "other" is not valid. Write provider::NAME::FUNCTION.',
     },
     {
       expression: "other::upper(1)",
       dialect: "tofu",
-      want: "! \"other::upper\" has an unknown prefix. Use provider:: or core::.",
+      want: '! "other::upper" has an unknown prefix. Use provider:: or core::.',
     },
     {
       expression: "list(1)",
       dialect: "terraform",
-      want: "! Call to function \"list\" failed: list() no longer exists; write [a, b] or tolist([a, b]).",
+      want: '! Call to function "list" failed: list() no longer exists; write [a, b] or tolist([a, b]).',
     },
     {
       expression: "provider::x::y(1)",
       dialect: "tofu",
-      want: "! Add \"x\" to required_providers in this module to call its functions.",
+      want: '! Add "x" to required_providers in this module to call its functions.',
     },
   ] as const)("$dialect: $expression", ({ expression, dialect, want }) => {
     expect(evaluated(expression, { dialect })).toBe(want);

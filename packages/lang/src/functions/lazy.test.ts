@@ -11,12 +11,12 @@ describe("try and can", () => {
       "try({}.a, secret)": 'sensitive("s3cret")',
       "try()": '! Call to function "try" failed: at least one argument is required.',
       'try([][0], tonumber("x"))':
-        "! Call to function \"try\" failed: every argument failed:\n- Invalid index (at test.tf:1,7-10)\n  No element has this key: the collection has no elements.\n- Invalid function argument (at test.tf:1,22-23)\n  Invalid value for \"v\" parameter: cannot convert \"x\" to number; write a decimal number such as \"12\" or \"0.5\".\n\nAdd a fallback, such as null, as the last argument.",
+        '! Call to function "try" failed: every argument failed:\n- Invalid index (at test.tf:1,7-10)\n  No element has this key: the collection has no elements.\n- Invalid function argument (at test.tf:1,22-23)\n  Invalid value for "v" parameter: cannot convert "x" to number; write a decimal number such as "12" or "0.5".\n\nAdd a fallback, such as null, as the last argument.',
       "can([][0])": "false",
       "can(1)": "true",
       "can(later)": "unknown bool",
       "can(later.a)": "unknown bool",
-      "can()": "! The call to can lacks \"expression\". It takes 1 argument.",
+      "can()": '! The call to can lacks "expression". It takes 1 argument.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);

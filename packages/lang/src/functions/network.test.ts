@@ -7,7 +7,7 @@ describe("cidrhost", () => {
       'cidrhost("10.0.0.0/8", 5)': '"10.0.0.5"',
       'cidrhost("10.0.0.0/8", -1)': '"10.255.255.255"',
       'cidrhost("10.0.0.0/8", 16777216)':
-        "! Call to function \"cidrhost\" failed: a /8 network has no host number 16777216.",
+        '! Call to function "cidrhost" failed: a /8 network has no host number 16777216.',
       'cidrhost("fe80::/64", 18446744073709551615)': '"fe80::ffff:ffff:ffff:ffff"',
       'cidrhost("fe80::/64", 18446744073709551616)': '"fe80:0:0:1::"',
       'cidrhost("::ffff:1.2.3.4/120", 5)': '"0:5::ffff:102:300"',
@@ -48,13 +48,13 @@ describe("cidrsubnet", () => {
     Object.entries({
       'cidrsubnet("10.1.2.3/8", 8, 255)': '"10.255.0.0/16"',
       'cidrsubnet("10.0.0.0/8", 8, 256)':
-        "! Call to function \"cidrsubnet\" failed: subnet number 256 does not fit in 8 new bits.",
+        '! Call to function "cidrsubnet" failed: subnet number 256 does not fit in 8 new bits.',
       'cidrsubnet("10.0.0.0/8", 25, 0)':
-        "! Call to function \"cidrsubnet\" failed: /8 plus 25 new bits is longer than the 32 bits of the address.",
+        '! Call to function "cidrsubnet" failed: /8 plus 25 new bits is longer than the 32 bits of the address.',
       'cidrsubnet("10.0.0.0/8", 8, -1)': '"0.1.0.0/16"',
       'cidrsubnet("fd00::/48", 16, 65535)': '"fd00:0:0:ffff::/64"',
       'cidrsubnet("fd00::/48", 81, 1)':
-        "! Call to function \"cidrsubnet\" failed: /48 plus 81 new bits is longer than the 128 bits of the address.",
+        '! Call to function "cidrsubnet" failed: /48 plus 81 new bits is longer than the 128 bits of the address.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);
@@ -68,15 +68,13 @@ describe("cidrsubnets", () => {
       'cidrsubnets("fd00::/16", 4, 4, 8)': 'tolist(["fd00::/20", "fd00:1000::/20", "fd00:2000::/24"])',
       'cidrsubnets("10.0.0.0/8")': "tolist([])",
       'cidrsubnets("10.0.0.0/8", 1, 1, 1)':
-        "! Invalid value for \"newbits\" parameter: not enough remaining address space for a /9 after 10.128.0.0/9.",
-      'cidrsubnets("10.0.0.0/8", 0)':
-        "! Invalid value for \"newbits\" parameter: a subnet needs 1 or more new bits.",
+        '! Invalid value for "newbits" parameter: not enough remaining address space for a /9 after 10.128.0.0/9.',
+      'cidrsubnets("10.0.0.0/8", 0)': '! Invalid value for "newbits" parameter: a subnet needs 1 or more new bits.',
       'cidrsubnets("10.0.0.0/8", 25)':
-        "! Invalid value for \"newbits\" parameter: IPv4 has no /33 networks; use fewer new bits.",
-      'cidrsubnets("fd00::/16", 33)':
-        "! Invalid value for \"newbits\" parameter: a subnet can add at most 32 bits.",
+        '! Invalid value for "newbits" parameter: IPv4 has no /33 networks; use fewer new bits.',
+      'cidrsubnets("fd00::/16", 33)': '! Invalid value for "newbits" parameter: a subnet can add at most 32 bits.',
       'cidrsubnets("255.0.0.0/8", 1, 1, 2)':
-        "! Invalid value for \"newbits\" parameter: not enough remaining address space for a /10 after 255.128.0.0/9.",
+        '! Invalid value for "newbits" parameter: not enough remaining address space for a /10 after 255.128.0.0/9.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);

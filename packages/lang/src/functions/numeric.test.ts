@@ -11,11 +11,9 @@ describe("rounding and signs", () => {
       "floor(-1.5)": "-2",
       "ceil(-0.5)": "0",
       "floor(1e30)": "1000000000000000000000000000000",
-      "signum(-0.5)":
-        "! Call to function \"signum\" failed: this is not a whole number that fits in 64 bits.",
+      "signum(-0.5)": '! Call to function "signum" failed: this is not a whole number that fits in 64 bits.',
       'signum("3")': "1",
-      "signum(1.9)":
-        "! Call to function \"signum\" failed: this is not a whole number that fits in 64 bits.",
+      "signum(1.9)": '! Call to function "signum" failed: this is not a whole number that fits in 64 bits.',
       "signum(later)": "unknown number, not null",
     }),
   )("%s", (expression, want) => {
@@ -56,9 +54,9 @@ describe("greatest, least and sum", () => {
       'sum([1, "2", 3.5])': "6.5",
       "sum([0.1, 0.2])": "0.3",
       "sum([])": '! Invalid value for "list" parameter: cannot sum an empty list.',
-      "sum([1, null])": "! Invalid value for \"list\" parameter: every element must be a number.",
-      'sum(["x"])': "! Invalid value for \"list\" parameter: every element must be a number.",
-      "sum({ a = 1 })": "! Invalid value for \"list\" parameter: only a list, set or tuple can be summed, not object.",
+      "sum([1, null])": '! Invalid value for "list" parameter: every element must be a number.',
+      'sum(["x"])': '! Invalid value for "list" parameter: every element must be a number.',
+      "sum({ a = 1 })": '! Invalid value for "list" parameter: only a list, set or tuple can be summed, not object.',
       "sum([1, later])": "unknown number, not null",
     }),
   )("%s", (expression, want) => {
@@ -77,10 +75,9 @@ describe("parseint", () => {
       'parseint("12", 2)': '! Invalid value for "number" parameter: cannot parse "12" as a base 2 integer.',
       'parseint("0xff", 16)': '! Invalid value for "number" parameter: cannot parse "0xff" as a base 16 integer.',
       'parseint("", 10)': '! Invalid value for "number" parameter: cannot parse "" as a base 10 integer.',
-      'parseint("12", 63)':
-        "! Invalid value for \"base\" parameter: use a base from 2 to 62.",
-      "parseint(1.5, 10)": "! Invalid value for \"number\" parameter: the digits must be in a string, not number.",
-      "parseint([], 10)": "! Invalid value for \"number\" parameter: the digits must be in a string, not tuple.",
+      'parseint("12", 63)': '! Invalid value for "base" parameter: use a base from 2 to 62.',
+      "parseint(1.5, 10)": '! Invalid value for "number" parameter: the digits must be in a string, not number.',
+      "parseint([], 10)": '! Invalid value for "number" parameter: the digits must be in a string, not tuple.',
       'parseint("10", "x")': '! Invalid value for "base" parameter: a number is required.',
     }),
   )("%s", (expression, want) => {

@@ -11,12 +11,14 @@ describe("regex", () => {
       'regex("(?P<n>a)(?P<n>b", "ab")':
         '! Invalid value for "pattern" parameter: invalid regexp pattern: missing closing ) in (?P<n>a)(?P<n>b.',
       'regex("(a)(?P<n>b)", "ab")':
-        "! Invalid value for \"pattern\" parameter: the pattern has named and unnamed groups; name them all, or write (?:...) for the others.",
-      'regex("x", "ab")': "! Call to function \"regex\" failed: the pattern does not match; use regexall or try if that is expected.",
+        '! Invalid value for "pattern" parameter: the pattern has named and unnamed groups; name them all, or write (?:...) for the others.',
+      'regex("x", "ab")':
+        '! Call to function "regex" failed: the pattern does not match; use regexall or try if that is expected.',
       'regex("(", "ab")': '! Invalid value for "pattern" parameter: invalid regexp pattern: missing closing ) in (.',
       'regex("(?i)B", "ab")': '"b"',
       'regex("[[:alpha:]]+", "1ab2")': '"ab"',
-      'regex("\\\\bé", "é")': "! Call to function \"regex\" failed: the pattern does not match; use regexall or try if that is expected.",
+      'regex("\\\\bé", "é")':
+        '! Call to function "regex" failed: the pattern does not match; use regexall or try if that is expected.',
       'regex("a(?=b)", "ab")':
         '! Invalid value for "pattern" parameter: invalid regexp pattern: invalid or unsupported Perl syntax in (?=.',
       'regex(later, "a")': "unknown any",

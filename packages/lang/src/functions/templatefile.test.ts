@@ -19,16 +19,16 @@ describe("templatefile", () => {
       'templatefile("hi.tmpl", { name = later, list = [] })': 'unknown string, not null, starts with "Hi "',
       'templatefile("hi.tmpl", later)': "unknown any",
       'templatefile("bad.tmpl", {})':
-        "! Call to function \"templatefile\" failed: bad.tmpl:1,3-3: Missing expression; The file ends where a value should be..",
+        '! Call to function "templatefile" failed: bad.tmpl:1,3-3: Missing expression; The file ends where a value should be.',
       'templatefile("fails.tmpl", { name = "x" })':
-        '! Call to function "templatefile" failed: fails.tmpl:1,3-7: Invalid operand; Unsuitable value for left operand: a number is required..',
+        '! Call to function "templatefile" failed: fails.tmpl:1,3-7: Invalid operand; Unsuitable value for left operand: a number is required.',
       'templatefile("inner.tmpl", {})':
-        "! Call to function \"templatefile\" failed: inner.tmpl:1,3-16: Error in function call; Call to function \"templatefile\" failed: a template cannot call templatefile; render the inner template first and pass it as a variable..",
+        '! Call to function "templatefile" failed: inner.tmpl:1,3-16: Error in function call; Call to function "templatefile" failed: a template cannot call templatefile; render the inner template first and pass it as a variable.',
       'templatefile("hi.tmpl", { "a b" = 1 })':
-        "! Invalid value for \"vars\" parameter: invalid template variable name \"a b\": use letters, digits and \"_\", and begin with a letter.",
-      'templatefile("hi.tmpl", [])': "! Invalid value for \"vars\" parameter: this is not a map or object.",
+        '! Invalid value for "vars" parameter: invalid template variable name "a b": use letters, digits and "_", and begin with a letter.',
+      'templatefile("hi.tmpl", [])': '! Invalid value for "vars" parameter: this is not a map or object.',
       'templatefile("nosuch.tmpl", {})':
-        "! Invalid value for \"path\" parameter: no file exists at \"nosuch.tmpl\"; files are read before anything is applied, so if a resource creates this one, use that resource's attributes.",
+        '! Invalid value for "path" parameter: no file exists at "nosuch.tmpl"; files are read before anything is applied, so if a resource creates this one, use that resource\'s attributes.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression, { files })).toBe(want);
@@ -48,7 +48,7 @@ describe("templates inside templates, in OpenTofu", () => {
       'templatefile("loop.tmpl", {})':
         '! Call to function "templatefile" failed: maximum recursion depth 5 reached in loop.tmpl:1,3-16, loop.tmpl:1,3-16 ... .',
       'templatefile("a.tmpl", {})':
-        "! Call to function \"templatefile\" failed: a.tmpl:1,64-75: Invalid function argument; Invalid value for \"path\" parameter: no file exists at \"nosuch.tmpl\"; files are read before anything is applied, so if a resource creates this one, use that resource's attributes..",
+        '! Call to function "templatefile" failed: a.tmpl:1,64-75: Invalid function argument; Invalid value for "path" parameter: no file exists at "nosuch.tmpl"; files are read before anything is applied, so if a resource creates this one, use that resource\'s attributes.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression, { dialect: "tofu", files, maxTemplateDepth: 5 })).toBe(want);

@@ -6,11 +6,11 @@ describe("templatestring", () => {
     Object.entries({
       "templatestring(secret, {})": 'sensitive("s3cret")',
       'templatestring("a", {})':
-        "! Invalid value for \"template\" parameter: invalid template expression: the template must be a reference to a string, such as local.template; a string written here is rendered without templatestring.",
+        '! Invalid value for "template" parameter: invalid template expression: the template must be a reference to a string, such as local.template; a string written here is rendered without templatestring.',
       'templatestring("a${later}", {})':
-        "! Invalid value for \"template\" parameter: invalid template expression: the template must be a reference to a string, such as local.template; a string written here is rendered without templatestring.",
+        '! Invalid value for "template" parameter: invalid template expression: the template must be a reference to a string, such as local.template; a string written here is rendered without templatestring.',
       'templatestring(upper("a"), {})':
-        "! Invalid value for \"template\" parameter: invalid template expression: the template must be a reference to a string, such as local.template.",
+        '! Invalid value for "template" parameter: invalid template expression: the template must be a reference to a string, such as local.template.',
       "templatestring(later, {})": "unknown string, not null",
     }),
   )("%s", (expression, want) => {
@@ -26,7 +26,7 @@ describe("templatestring in OpenTofu", () => {
         '! Invalid value for "vars" parameter: vars map does not contain key "name".',
       "templatestring(secret, {})": 'sensitive("s3cret")',
       'templatestring("$${", {})':
-        "! Call to function \"templatestring\" failed: NoFileNeeded:1,3-3: Missing expression; The file ends where a value should be..",
+        '! Call to function "templatestring" failed: NoFileNeeded:1,3-3: Missing expression; The file ends where a value should be.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression, { dialect: "tofu" })).toBe(want);

@@ -28,7 +28,7 @@ describe("terraformProviderFunctions", () => {
     {
       name: "encode_tfvars",
       value: '{ "a b" = 1 }',
-      want: "! \"a b\" is not a valid variable name",
+      want: '! "a b" is not a valid variable name',
     },
   ])("$name($value)", ({ name, value, want }) => {
     expect(called("terraform", name, parsed(value))).toBe(want);
@@ -53,7 +53,7 @@ describe("terraformProviderFunctions", () => {
     },
     {
       text: "a {}",
-      want: "! the text is not a valid .tfvars file: <decode_tfvars argument>:1,1-2: Unexpected \"a\" block; Only arguments can be here. For an object, add \"=\" before the \"{\".",
+      want: '! the text is not a valid .tfvars file: <decode_tfvars argument>:1,1-2: Unexpected "a" block; Only arguments can be here. For an object, add "=" before the "{".',
     },
   ])("refuses $text", ({ text, want }) => {
     expect(called("terraform", "decode_tfvars", stringValue(text))).toBe(want);

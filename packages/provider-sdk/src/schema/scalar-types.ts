@@ -46,7 +46,9 @@ export const float32Type: ValueType<number> = {
   type: number,
   check: (value) => {
     const given = asNumber(value);
-    return hasFloat32(numberToFloat64(given)) ? undefined : `${formatNumberBriefly(given)} does not fit in a 32-bit float.`;
+    return hasFloat32(numberToFloat64(given))
+      ? undefined
+      : `${formatNumberBriefly(given)} does not fit in a 32-bit float.`;
   },
   decode: (value) => Math.fround(numberToFloat64(asNumber(value))),
   encode: (input) =>

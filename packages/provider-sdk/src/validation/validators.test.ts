@@ -173,19 +173,19 @@ describe("numbers of 32 bits", () => {
     {
       member: attr.int32({ optional: true }),
       x: 2147483648,
-      want: "=2147483648) cannot be represented as a 32-bit integer.",
+      want: "2147483648 does not fit in 32 bits.",
     },
-    { member: attr.int32({ optional: true }), x: 1.5, want: "=1.5) is not an integer." },
+    { member: attr.int32({ optional: true }), x: 1.5, want: "1.5 is not an integer." },
     { member: attr.float32({ optional: true }), x: 3.4028235e38, want: "fine" },
     {
       member: attr.float32({ optional: true }),
       x: 3.4028236e38,
-      want: "cannot be represented as a 32-bit floating point.",
+      want: "does not fit in a 32-bit float.",
     },
     {
       member: attr.float32({ optional: true }),
       x: 1e-50,
-      want: "=1e-50) cannot be represented as a 32-bit floating point.",
+      want: "1e-50 does not fit in a 32-bit float.",
     },
   ])("$x", async ({ member, x, want }) => {
     const told = await refuse(member, x);
