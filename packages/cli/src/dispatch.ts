@@ -73,10 +73,14 @@ async function runCommand(
     const { reportError } = await import("./views/report.js");
     return reportError(context, summary, detail);
   }
-  return command.run(
-    { ...context, spacedDiagnostics: spaced.test(name), printsDocument: documentCommands.has(name) },
-    args,
-  );
+  const own = { ...context, spacedDiagnostics: spaced.test(name), printsDocument: documentCommands.has(name) };
+  if (!asksForTraces(context.env)) return command.run(own, args);
+  const { withTrace } = await import("./tracing.js");
+  return withTrace(own, name.replace("_", " "), (traced) => command.run(traced, args));
+}
+
+function asksForTraces({ OTEL_TRACES_EXPORTER = "", OTEL_SDK_DISABLED = "" }: CommandContext["env"]): boolean {
+  return OTEL_TRACES_EXPORTER.split(",").some((name) => name.trim() === "otlp") && !/^true$/i.test(OTEL_SDK_DISABLED);
 }
 
 /** The commands whose diagnostics the reference tools still show in their older way. */

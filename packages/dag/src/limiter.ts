@@ -22,7 +22,7 @@ export class Limiter {
 
   async run<T>(task: () => Promise<T>): Promise<T> {
     if (this.#free > 0) this.#free--;
-    else await new Promise<void>((resolve) => this.#line.push(resolve));
+    else await this.#queue();
     if (++this.#started % tasksPerTurn === 0) this.#nextTurn ??= this.#yield();
     if (this.#nextTurn !== undefined) await this.#nextTurn;
     try {
@@ -49,6 +49,28 @@ export class Limiter {
     };
     await Promise.all(Array.from({ length: Math.min(items.length, this.#limit) }, worker));
     return results;
+  }
+
+  /** From inside a task: give its place to others until `waiting` has settled. */
+  async pause<T>(waiting: Promise<T>): Promise<T> {
+    const limiters = this.#withOuter();
+    for (const limiter of limiters) limiter.#leave();
+    try {
+      return await waiting;
+    } finally {
+      for (const limiter of limiters) {
+        if (limiter.#free > 0) limiter.#free--;
+        else await limiter.#queue();
+      }
+    }
+  }
+
+  #withOuter(): readonly Limiter[] {
+    return this.#outer === undefined ? [this] : [this, ...this.#outer.#withOuter()];
+  }
+
+  #queue(): Promise<void> {
+    return new Promise((resolve) => this.#line.push(resolve));
   }
 
   async #yield(): Promise<void> {

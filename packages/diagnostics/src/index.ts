@@ -38,4 +38,5 @@ export { lastAtMost, SourceText, utf8Length } from "./source-text.js";
 export { colored, plain, type TextStyle } from "./style.js";
 export { codeOf, messageOf } from "./thrown.js";
 export { timeoutSignal } from "./timeout-signal.js";
+export { type SpanAttributes, type Tracer, traced } from "./trace.js";
 export { wrapParagraphs } from "./wrap.js";

@@ -1,3 +1,5 @@
+import type { Tracer } from "./trace.js";
+
 /** How urgent an entry is, from what only those who look for a fault want to know on. */
 export type LogLevel = "trace" | "debug" | "info" | "warn" | "error";
 export const logLevels: readonly LogLevel[] = ["trace", "debug", "info", "warn", "error"];
@@ -6,7 +8,10 @@ export const logLevels: readonly LogLevel[] = ["trace", "debug", "info", "warn",
  * What a run tells those who look for a fault. A level that nobody reads has no method: in `log.trace?.(text)` the text
  * is then not even made. Values of a configuration or a state never belong in it, as they may be secret.
  */
-export type Log = { readonly [Level in LogLevel]?: (message: string) => void };
+export type Log = { readonly [Level in LogLevel]?: (message: string) => void } & {
+  /** Set when the run is traced. */
+  readonly tracer?: Tracer | undefined;
+};
 
 export const silentLog: Log = {};
 

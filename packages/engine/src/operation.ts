@@ -80,6 +80,8 @@ export interface PlanRequest {
   readonly priorState: State;
   readonly variables: InputValues;
   readonly refresh: boolean;
+  /** Refresh only the instances whose stored objects would change. Needs `refresh`, and a mode that plans changes. */
+  readonly minimalRefresh?: boolean;
   /** Addresses as typed. */
   readonly targets: readonly string[];
   readonly excludes: readonly string[];

@@ -16,6 +16,7 @@ import {
   type Log,
   type SourceLookup,
   silentLog,
+  traced,
   type WithDiagnostics,
 } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
@@ -97,7 +98,11 @@ export interface Project extends LoadedConfig {
 /**
  * Load the configuration in a directory. After errors the project is partial: check the diagnostics before using it.
  */
-export async function openProject(options: ProjectOptions): Promise<WithDiagnostics<Project>> {
+export function openProject(options: ProjectOptions): Promise<WithDiagnostics<Project>> {
+  return traced(options.log?.tracer, "Load configuration", {}, () => loadProject(options));
+}
+
+async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Project>> {
   const { dialect, directory = ".", env = {}, workspace = "default", log = silentLog } = options;
   const dataDirectory = dataDirectoryOf(directory, env);
   const [manifest, lockFile] = await Promise.all([

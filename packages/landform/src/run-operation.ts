@@ -52,6 +52,8 @@ export interface RunOptions {
 export interface PlanOptions extends RunOptions {
   readonly mode?: PlanMode;
   readonly refresh?: boolean;
+  /** Plan from the stored state, then read and plan again only the objects that would change. */
+  readonly minimalRefresh?: boolean;
   readonly targets?: readonly string[];
   readonly excludes?: readonly string[];
   readonly forceReplace?: readonly string[];
@@ -87,6 +89,8 @@ export async function planProject(
   const { mode = options.invoke === undefined ? "normal" : "refresh-only" } = options;
   if (project.sources.size === 0 && mode === "normal")
     return { value: undefined, diagnostics: [noConfigurationFiles(project.dialect)] };
+  if (options.minimalRefresh === true && (mode === "refresh-only" || options.refresh === false))
+    return { value: undefined, diagnostics: [minimalRefreshConflict(mode)] };
   const problems = [...session.checkUse({ kind: "run" }), ...(await selectionProblems(project))];
   if (problems.length > 0) return { value: undefined, diagnostics: problems };
   project.log.info?.("backend/local: plan calling Plan");
@@ -105,6 +109,7 @@ export async function planProject(
       forceReplace: options.forceReplace ?? [],
       backend: await backendInPlan(project),
       ...(options.invoke !== undefined && { invoke: options.invoke }),
+      ...(options.minimalRefresh === true && { minimalRefresh: true }),
       ...(options.allowDeferral === true && { allowDeferral: true }),
       ...(options.inspect && { inspect: options.inspect }),
       ...(options.generateConfigPath !== undefined && { generateConfigPath: options.generateConfigPath }),
@@ -120,6 +125,16 @@ function noConfigurationFiles({ productName }: Dialect): Diagnostic {
     severity: "error",
     summary: "No configuration files",
     detail: `Plan requires configuration to be present. Planning without a configuration would mark everything for destruction, which is normally not what is desired. If you would like to destroy everything, run plan with the -destroy option. Otherwise, create a ${productName} configuration file (.tf file) and try again.`,
+  };
+}
+
+function minimalRefreshConflict(mode: PlanMode): Diagnostic {
+  const conflict =
+    mode === "refresh-only" ? "a run that only refreshes plans no changes" : "refreshing is turned off for this plan";
+  return {
+    severity: "error",
+    summary: "Incompatible refresh options",
+    detail: `A minimal refresh reads the objects that would change, but ${conflict}. Use only one of the two.`,
   };
 }
 

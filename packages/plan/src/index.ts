@@ -32,5 +32,5 @@ export type {
   ResourceInstanceChange,
 } from "./plan.js";
 export { isForgettingReplace, isReplace } from "./plan.js";
-export { hasEffect, isApplyable, isComplete, isMove } from "./plan-status.js";
+export { formatUnread, hasEffect, isApplyable, isComplete, isMove } from "./plan-status.js";
 export type { FoundResource, ListResults, ListSearch } from "./query-results.js";

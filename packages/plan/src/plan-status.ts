@@ -38,3 +38,11 @@ export function isComplete(plan: Plan): boolean {
 export function hasEffect(planned: Plan["changes"][number]): boolean {
   return planned.change.action !== "no-op" || planned.change.importing !== undefined || isMove(planned);
 }
+
+/** The sentence that a plan made with a minimal refresh ends with. */
+export function formatUnread(count: number): string {
+  if (count === 0) return "Minimal refresh: every object was read.";
+  return count === 1
+    ? "Minimal refresh: 1 object was not read, and may have drifted."
+    : `Minimal refresh: ${count} objects were not read, and may have drifted.`;
+}

@@ -28,6 +28,8 @@ export interface Plan {
   readonly forceReplace: readonly string[];
   /** The address of the action that the plan is limited to. */
   readonly invoke?: string;
+  /** Set by a minimal refresh: how many objects were planned from the stored state without being read. */
+  readonly unreadObjects?: number;
   readonly relevantAttributes: readonly RelevantAttribute[];
   /** State when planning began, after schema upgrades and moves. */
   readonly previousRunState: State;

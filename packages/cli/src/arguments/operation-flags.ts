@@ -38,6 +38,7 @@ export const planFlags = {
   "allow-deferral": flag.bool(),
   "refresh-only": flag.bool(),
   refresh: flag.bool(true),
+  "minimal-refresh": flag.bool(),
   target: flag.list(),
   "target-file": flag.list(),
   exclude: flag.list(),
@@ -79,6 +80,7 @@ export const planOptions: readonly OptionHelp[] = [
   { flag: "-destroy", text: "Plan to destroy all objects that this configuration manages." },
   { flag: "-refresh-only", text: "Plan only to update the state to match the remote objects." },
   { flag: "-refresh=false", text: "Skip checking remote objects for changes. Faster, but the plan may miss drift." },
+  { flag: "-minimal-refresh", text: "Check only the objects that would change. Faster, but the plan may miss drift." },
   {
     flag: "-target=ADDR",
     text: "Plan only for this module, resource or instance and what it depends on. Can be repeated.",

@@ -14,6 +14,7 @@ import { variableOptions } from "./variable-options.js";
 export interface PlanArguments {
   readonly mode: PlanMode;
   readonly refresh: boolean;
+  readonly minimalRefresh: boolean;
   readonly targets: readonly string[];
   readonly excludes: readonly string[];
   readonly forceReplace: readonly string[];
@@ -39,6 +40,7 @@ export async function planArguments(
   return {
     mode: planMode(flags),
     refresh: flags.refresh,
+    minimalRefresh: flags["minimal-refresh"],
     targets: [...flags.target, ...(targets?.addresses ?? [])],
     excludes: [...flags.exclude, ...(excludes?.addresses ?? [])],
     forceReplace: flags.replace,

@@ -163,6 +163,11 @@ function argumentProblem(
       `The ${option} option is not valid for "${dialect.name} destroy", because this command always runs in destroy mode.`,
     );
   }
+  if (command === "refresh" && values["minimal-refresh"]) {
+    const detail =
+      'The "refresh" command reads every object. Remove -minimal-refresh, or use -target to read only some.';
+    return error("Incompatible refresh options", detail);
+  }
   if (args.length > (command === "refresh" ? 0 : 1))
     return error("Too many command line arguments", "Expected at most one positional argument.");
   if (values.json && !values["auto-approve"] && args.length === 0) {

@@ -1,4 +1,4 @@
-import { hasErrors } from "@landform/diagnostics";
+import { hasErrors, traced } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { collectInputs, loadTests, type Project, sourceLookup } from "landform";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
@@ -118,6 +118,7 @@ type Flags = FlagValues<typeof flags>;
 async function initialize(context: CommandContext, values: Flags): Promise<number> {
   const view = createInitView(context);
   const warnings = holdWarnings();
+  const step = <T>(name: string, work: () => Promise<T>) => traced(context.log.tracer, name, {}, work, (done) => !done);
   if (values["from-module"] !== "" && !(await initFromModule(context, view, values["from-module"]))) return 1;
   let opened = await openWithPresentModules(await projectOptions(context), values);
   if (await isEmpty(opened.project, values["test-directory"])) {
@@ -140,11 +141,12 @@ async function initialize(context: CommandContext, values: Flags): Promise<numbe
   const isCloud = opened.project.root.module.cloud !== undefined;
   if (values.backend) {
     view.message(isCloud ? "cloud" : "backend");
-    if (!(await initProjectBackend(context, opened.project, values, warnings))) return 1;
+    if (!(await step("Initialize backend", () => initProjectBackend(context, opened.project, values, warnings))))
+      return 1;
   }
-  const project = await initProjectModules(context, opened, view, warnings);
+  const project = await step("Install modules", () => initProjectModules(context, opened, view, warnings));
   if (project === undefined) return 1;
-  const installed = await initProjectProviders(context, project, view, providers);
+  const installed = await step("Install providers", () => initProjectProviders(context, project, view, providers));
   warnings.flush();
   if (!installed) return 1;
   view.message(isCloud ? "cloudSuccess" : "success");

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { applied, contextFor, planRequest } from "../testing/engine-fixture.js";
 import { TestCloud } from "../testing/test-provider.js";
+import { ReadWatcher } from "../testing/watch-reads.js";
 import { plan } from "./plan.js";
 
-const eight = 'resource "test_object" "a" {\n  count = 8\n}\n';
+const eight = 'resource "test_object" "a" {\n  count = 8\n  name = "a"\n}\n';
 
 it.each([
   { name: "instances", source: eight, mode: "normal" },
@@ -13,21 +14,20 @@ it.each([
   const cloud = new TestCloud();
   const { state: priorState } = await applied({ "main.tf": eight }, { cloud });
   const interrupt = new AbortController();
-  let refreshed = 0;
+  const reads = new ReadWatcher();
+  reads.fails = () => {
+    if (reads.started.length === 2) interrupt.abort();
+    return false;
+  };
   const { value, diagnostics } = await plan(
     {
-      ...(await contextFor({ "main.tf": source }, cloud)),
+      ...reads.watch(await contextFor({ "main.tf": source }, cloud)),
       parallelism: 2,
       signal: interrupt.signal,
-      onEvent: ({ kind }) => {
-        if (kind !== "refreshStart") return;
-        refreshed++;
-        interrupt.abort();
-      },
     },
     { ...planRequest, mode, priorState },
   );
-  expect(refreshed).toBe(2);
+  expect(reads.started).toHaveLength(2);
   expect(diagnostics.map(({ summary }) => summary)).toEqual(["execution halted"]);
   expect(value?.errored).toBe(true);
   expect(value?.priorState.resources.get("test_object.a")?.instances.size).toBe(8);

@@ -34,6 +34,7 @@ import { checkInvocations } from "../walk/invocations/check-invocations.js";
 import { assemblePlan } from "../walk/plan/assemble-plan.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
 import { deferDeletions } from "../walk/plan/defer-deletions.js";
+import { EarlyReads } from "../walk/plan/early-reads.js";
 import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { PlanRun } from "../walk/plan/plan-run.js";
@@ -170,7 +171,9 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
     context.log,
   );
   if (graph === undefined || diags.hasErrors) return undefined;
-  const run = createPlanRun(planning, moves.state, resourceFacts(graph, input, { countsOrphans: true }));
+  const created = createPlanRun(planning, moves.state, resourceFacts(graph, input, { countsOrphans: true }));
+  const earlyReads = EarlyReads.for(graph, created);
+  const run: PlanRun = { ...created, earlyReads };
   declareChecks(config, run.results.checks);
   const found = new DiagnosticList();
   // The changes found while refreshing for a destroy plan are not going to happen.
@@ -184,9 +187,11 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
       execute: (vertex) =>
         skipsTriggers && vertex.kind === "trigger" ? nothingFound : planVertex(vertex, run, request.priorState.outputs),
       record: (effect) => recordPlanEffect(effect, run),
+      onFailure: earlyReads?.stop,
     },
     found,
   );
+  await earlyReads?.finish();
   found.addAll(await run.openObjects.close());
   deferDeletions(run);
   checkInvocations(graph, run, found);
@@ -224,7 +229,8 @@ function checkOf(vertex: ConfigVertex): CheckConfig | undefined {
 /** Plan the destruction of every object. The refresh that comes first needs a full plan walk. */
 async function planDestroy(planning: Planning, diags: DiagnosticList): Promise<PlanResults | undefined> {
   const { context, schemas, request, moves, selection } = planning;
-  const refreshed = request.refresh && !isEmptyState(moves.state) ? await refreshAll(planning, diags) : undefined;
+  const refreshes = request.refresh && request.minimalRefresh !== true && !isEmptyState(moves.state);
+  const refreshed = refreshes ? await refreshAll(planning, diags) : undefined;
   if (diags.hasErrors) return undefined;
   const state = refreshed?.refreshed.snapshot() ?? moves.state;
   const { config, dialect } = context;

@@ -56,6 +56,8 @@ export type Effect =
   | { readonly kind: "change"; readonly change: ResourceInstanceChange }
   | { readonly kind: "deferred"; readonly deferred: DeferredChange }
   | { readonly kind: "drift"; readonly change: ResourceInstanceChange }
+  /** A minimal refresh has planned an object without reading it. */
+  | { readonly kind: "unread" }
   | { readonly kind: "outputChange"; readonly change: OutputChange }
   | ({ readonly kind: "object" } & ObjectChange)
   | ({ readonly kind: "undestroyable" } & UndestroyableObject)

@@ -12,18 +12,22 @@ import type { ResolvedImport } from "../refactoring/resolved-import.js";
 import { conditionsHold } from "./checks/instance-conditions.js";
 import { evaluateConfig, validateConfig } from "./evaluate-config.js";
 import type { Effect } from "./findings.js";
+import type { PresentObject, ReadAhead } from "./found-object.js";
 import { generateConfig } from "./generated-config/generate-config.js";
 import { type ImportedInstance, importObjects } from "./import-object.js";
 import { sensitiveMarks, withConfigMarks } from "./marks.js";
 import { type ForcedReplacement, type PlannedChange, planChange } from "./plan-change.js";
-import { mergeAddresses, type PresentObject, presentEffects, presentObject } from "./present-object.js";
+import { mergeAddresses, needsConversion, presentEffects, presentObject, recordedObject } from "./present-object.js";
 import { preventsDestroy } from "./prevent-destroy.js";
+import { refreshObject } from "./refresh.js";
 import type { ConfiguredInstance, ResourceBlock, ResourceInstance } from "./resource-block.js";
 
 /** How instances are planned in this walk. */
 export interface PlanOptions {
   /** Ask providers what objects look like now. */
   readonly refresh: boolean;
+  /** Without `refresh`: refresh an instance after all if its stored object would change. */
+  readonly minimalRefresh?: boolean;
   /** Only find out what changed outside; plan nothing. */
   readonly refreshOnly: boolean;
   /** Declared instances without objects are not known yet, where else a walk that only refreshes has none of them. */
@@ -35,6 +39,7 @@ export interface PlanOptions {
 /** What is known of an instance before it is planned. */
 export interface InstanceHistory {
   readonly stored: StoredObject | undefined;
+  readonly readAhead?: ReadAhead | undefined;
   /** What a postcondition finds in place of an object that is not there. */
   readonly missing?: () => StepProblem | undefined;
   /** The very same as the instance's address where it did not move. */
@@ -63,6 +68,7 @@ export async function planManaged(
   options: PlanOptions,
   diags: DiagnosticSink,
 ): Promise<InstanceFindings> {
+  if (options.minimalRefresh === true) return planMinimally(instance, history, options, diags);
   const present = await findObject(instance, history, options, diags);
   if (present === undefined) return { effects: [] };
   if (history.isUndecided === true)
@@ -71,6 +77,35 @@ export async function planManaged(
   return options.refreshOnly
     ? observe(instance, history, present, options, diags)
     : planPresent(instance, history, present, options, diags);
+}
+
+/** Plan from the stored object. Unless that shows neither a change nor an error, refresh the object and plan again. */
+async function planMinimally(
+  instance: ConfiguredInstance,
+  history: InstanceHistory,
+  options: PlanOptions,
+  diags: DiagnosticSink,
+): Promise<InstanceFindings> {
+  const { stored, forced, isUndecided } = history;
+  const refreshing = { ...options, refresh: true, minimalRefresh: false };
+  const found = stored && { ...history, stored };
+  if (found === undefined || forced !== undefined || isUndecided === true || needsConversion(instance, found))
+    return planManaged(instance, history, refreshing, diags);
+  const recorded = await recordedObject(instance, found, diags);
+  if (recorded === undefined) return { effects: [] };
+  const trialDiags = new DiagnosticList();
+  const trial = await planPresent(instance, history, { recorded, current: recorded }, options, trialDiags);
+  if (!trialDiags.hasErrors && trial.effects.some(isNoOp)) {
+    trialDiags.addTo(diags);
+    return { ...trial, effects: [...trial.effects, { kind: "unread" }] };
+  }
+  const refreshed = await refreshObject(instance, recorded, diags);
+  if (refreshed === undefined) return { effects: [] };
+  return planPresent(instance, history, { recorded, current: refreshed.object }, refreshing, diags);
+}
+
+function isNoOp(effect: Effect): boolean {
+  return effect.kind === "change" && effect.change.change.action === "no-op";
 }
 
 interface FoundObject extends Partial<PresentObject> {

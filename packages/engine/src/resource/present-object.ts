@@ -6,7 +6,7 @@ import type { Action } from "@landform/plan";
 import type { DecodedObject } from "@landform/state";
 import type { Move } from "../refactoring/move-objects.js";
 import type { Effect } from "./findings.js";
-import type { FoundObject } from "./found-object.js";
+import type { FoundObject, PresentObject } from "./found-object.js";
 import { managerOf } from "./manager-of.js";
 import { moveStored } from "./move-stored.js";
 import { readStored } from "./read-stored.js";
@@ -14,18 +14,17 @@ import { refreshObject } from "./refresh.js";
 import type { ResourceInstance } from "./resource-block.js";
 import { storedForm, withMetadataOf } from "./stored-form.js";
 
-/** An object of the state before anything is planned for it. */
-export interface PresentObject {
-  /** As the last run left it, in the shape of the present schema. */
-  readonly recorded: DecodedObject;
-  /** As it is now; none when it is gone. */
-  readonly current: DecodedObject | undefined;
-}
-
 /** Has the object moved to a block of another type, or of another provider? */
 function isOfOtherType({ block }: ResourceInstance, { from, to, provider, isImplied }: Move): boolean {
   if (isImplied && !hasFeature(block.dialect, "impliedMovesConvert")) return false;
   return from.resource.type !== to.resource.type || !providersEqual(provider, block.provider.address.provider);
+}
+
+/** Whether the provider has to convert the stored object, which can leave out attributes that only a read fills in. */
+export function needsConversion(instance: ResourceInstance, { stored, move }: FoundObject): boolean {
+  return (
+    stored.schemaVersion !== instance.block.schema.version || (move !== undefined && isOfOtherType(instance, move))
+  );
 }
 
 /** Decode a stored object with the schema at its present address. `undefined` after an error. */
@@ -46,6 +45,8 @@ export async function presentObject(
   options: { readonly refresh: boolean },
   diags: DiagnosticSink,
 ): Promise<PresentObject | undefined> {
+  const early = found.readAhead === undefined ? "again" : await found.readAhead(diags);
+  if (early !== "again") return early;
   const recorded = await recordedObject(instance, found, diags);
   if (recorded === undefined) return undefined;
   if (!options.refresh) return { recorded, current: recorded };

@@ -1,11 +1,12 @@
-import { type Graph, walkGraph } from "@landform/dag";
-import { type Diagnostic, type DiagnosticSink, hasErrors } from "@landform/diagnostics";
+import { type Graph, type WalkOptions, walkGraph } from "@landform/dag";
+import { type Diagnostic, type DiagnosticSink, hasErrors, traced } from "@landform/diagnostics";
 import { LiveResource } from "../evaluate/live-resource.js";
 import type { Vertex } from "../graph/vertex.js";
 import type { Effect, Findings } from "../resource/findings.js";
 import { openWalkLog } from "./log-walk.js";
 import { releaseProviders } from "./release-providers.js";
 import type { Run } from "./run.js";
+import { traceVertices } from "./trace-vertex.js";
 
 export interface Walk<V extends Vertex> {
   /** The name of the walk in Terraform's logs. */
@@ -17,6 +18,8 @@ export interface Walk<V extends Vertex> {
   readonly record: (effect: Effect) => void;
   /** Nothing needs the providers after this walk, so each is closed after its last use. */
   readonly releasesProviders?: boolean;
+  /** Called when a vertex has failed, before its dependents are skipped. */
+  readonly onFailure?: (() => void) | undefined;
   /** Ends the walk early in place of the context's signal. */
   readonly signal?: AbortSignal;
 }
@@ -41,14 +44,19 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
     diagnostics.forEach(report);
     effects.forEach(walking.record);
     log?.end(vertex, diagnostics);
-    return hasErrors(diagnostics) ? "failed" : "done";
+    if (!hasErrors(diagnostics)) return "done";
+    walking.onFailure?.();
+    return "failed";
   };
   const { providerFunctions, context } = walking.run;
   const signal = walking.signal ?? context.signal;
-  await walkGraph(graph, {
+  const tracer = context.log?.tracer;
+  const settled = (vertex: V) => providerFunctions.settle(() => walking.execute(vertex));
+  const execute = tracer === undefined ? settled : traceVertices(settled, tracer);
+  const options: WalkOptions<V> = {
     visit: (vertex) => {
       log?.start(vertex);
-      const findings = providerFunctions.settle(() => walking.execute(vertex));
+      const findings = execute(vertex);
       if (findings instanceof Promise) return findings.then((found) => conclude(vertex, found));
       return conclude(vertex, findings);
     },
@@ -56,7 +64,16 @@ export async function walk<V extends Vertex>(graph: Graph<V>, walking: Walk<V>, 
     ...(walking.releasesProviders === true && { onSettled: releaseProviders(graph, walking.run) }),
     atOnce: verticesAtOnce(context),
     ...(signal && { signal }),
-  });
+  };
+  const name = walking.name.replace(/^walk/, "Walk ");
+  const attributes = { "landform.vertices": graph.vertices.length, "landform.parallelism": context.parallelism };
+  await traced(
+    tracer,
+    name,
+    attributes,
+    () => walkGraph(graph, options),
+    ({ failed }) => failed > 0,
+  );
 }
 
 /** Record a value for later expressions, or an opened ephemeral resource. Returns false for other effects. */

@@ -4,6 +4,7 @@ import {
   type Action,
   type ActionReason,
   type Change,
+  formatUnread,
   hasEffect,
   isReplace,
   type Plan,
@@ -51,8 +52,13 @@ export function planLines(plan: Plan, dialect: Pick<Dialect, "name" | "version">
     ...changes.filter(hasEffect).map((change) => plannedChangeLine(change, dialect)),
     ...plan.invocations.map(plannedInvocationLine),
     changeSummaryLine(countChanges(changes, plan.invocations.length, dialect)),
+    ...(plan.unreadObjects === undefined ? [] : [unreadLine(plan.unreadObjects)]),
     ...(plan.outputChanges.length > 0 ? [plannedOutputsLine(plan)] : []),
   ];
+}
+
+function unreadLine(count: number): LogLine {
+  return { level: "info", message: formatUnread(count), fields: { type: "minimal_refresh", unread_objects: count } };
 }
 
 /** What is about to be done by a saved plan, which told the rest when it was made: nothing if it has errors. */

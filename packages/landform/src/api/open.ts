@@ -33,6 +33,7 @@ const openKeys: readonly (keyof OpenOptions)[] = [
   "init",
   "lockTimeoutMs",
   "log",
+  "tracer",
 ];
 
 /**
@@ -63,7 +64,8 @@ export async function open(options: OpenOptions = {}): Promise<LandformProject> 
 
 async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings> {
   call.check(optionProblems(options, openKeys));
-  const { files, log } = options;
+  const { files, tracer } = options;
+  const log = tracer === undefined ? options.log : { ...options.log, tracer };
   const isTemporary = files !== undefined && options.directory === undefined;
   const given = path.resolve(options.directory ?? ".");
   // Installed modules are recorded by their real paths, and `path.module` is relative to the root's.

@@ -1,5 +1,5 @@
 import type { Backend } from "@landform/backends";
-import type { Diagnostic, Log } from "@landform/diagnostics";
+import type { Diagnostic, Log, Tracer } from "@landform/diagnostics";
 import type { dialects } from "@landform/dialect";
 import type { ResourceLimit } from "@landform/engine";
 import type { EmbeddedProvider } from "@landform/installer";
@@ -42,6 +42,8 @@ export interface OpenOptions extends CallOptions {
   readonly lockTimeoutMs?: number | undefined;
   /** Receives the debug log. */
   readonly log?: Log | undefined;
+  /** An OpenTelemetry tracer, which receives a span for each step of an operation. */
+  readonly tracer?: Tracer | undefined;
 }
 
 /** The options of `landform init`. Paths are relative to the project's directory. */
@@ -83,6 +85,8 @@ export interface PlanSettings extends EvaluateOptions {
   readonly mode?: PlanMode | undefined;
   /** `false` plans from the stored state without reading remote objects. */
   readonly refresh?: boolean | undefined;
+  /** Read only the objects that would change according to the stored state. Drift in the others goes unnoticed. */
+  readonly minimalRefresh?: boolean | undefined;
   /** Plan only these addresses and what they depend on. */
   readonly targets?: readonly string[] | undefined;
   /** Plan everything but these addresses and what depends on them. */
@@ -105,7 +109,16 @@ export interface ApplySettings extends EvaluateOptions {
 
 export const callKeys = ["signal", "onEvent"] as const;
 export const evaluateKeys = [...callKeys, "variables", "variableFiles", "parallelism", "limits"] as const;
-export const planKeys = ["mode", "refresh", "targets", "excludes", "replace", "invoke", "allowDeferral"] as const;
+export const planKeys = [
+  "mode",
+  "refresh",
+  "minimalRefresh",
+  "targets",
+  "excludes",
+  "replace",
+  "invoke",
+  "allowDeferral",
+] as const;
 export const applyKeys = [...evaluateKeys, "review", "allowForgotten"] as const;
 
 const listKeys: ReadonlySet<string> = new Set(["targets", "excludes", "replace", "variableFiles", "limits", "filter"]);

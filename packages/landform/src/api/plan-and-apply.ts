@@ -90,6 +90,7 @@ export async function createPlan(call: Call, run: Run, options: PlanSettings): P
     ...(invoke !== undefined && { invoke }),
     variables,
     refresh,
+    minimalRefresh: options.minimalRefresh === true,
     targets,
     excludes,
     forceReplace: replace,

@@ -65,6 +65,8 @@ export class LandformPlan {
   readonly summary: PlanSummary;
   /** The objects that change, move or are imported, in address order. */
   readonly changes: readonly PlannedChange[];
+  /** After `minimalRefresh`: how many objects were not read. */
+  readonly unreadObjects: number | undefined;
   readonly warnings: readonly Diagnostic[];
   readonly #content: PlanContent;
 
@@ -76,6 +78,7 @@ export class LandformPlan {
     this.hasChanges = isApplyable(content.plan);
     this.changes = changesOf(content);
     this.summary = summaryOf(this.changes);
+    this.unreadObjects = content.plan.unreadObjects;
     this.warnings = warnings;
   }
 

@@ -1,5 +1,5 @@
 import { defaultWorkspace, type LocalBackendOptions, saveErroredState } from "@landform/backends";
-import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, traced, type WithDiagnostics } from "@landform/diagnostics";
 import type { Encryption, JournalCipher } from "@landform/encryption";
 import {
   type ApplyJournal,
@@ -112,7 +112,11 @@ export class StateSession {
     });
   }
 
-  static async open(project: Project, options: StateOptions): Promise<WithDiagnostics<StateSession | undefined>> {
+  static open(project: Project, options: StateOptions): Promise<WithDiagnostics<StateSession | undefined>> {
+    return traced(project.log.tracer, "Open state", {}, () => StateSession.#open(project, options));
+  }
+
+  static async #open(project: Project, options: StateOptions): Promise<WithDiagnostics<StateSession | undefined>> {
     const { value: settings, diagnostics: invalid } = recoverySettings(project.env);
     if (invalid.length > 0) return { value: undefined, diagnostics: invalid };
     const encryption = await usableEncryption(project, options);

@@ -8,7 +8,7 @@ import {
   pathSteps,
   resourceChangeDocument,
 } from "@landform/json-output";
-import { hasEffect, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import { formatUnread, hasEffect, type Plan, type ResourceInstanceChange } from "@landform/plan";
 import { type PlanRenderOptions, renderPlan } from "@landform/plan-view";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 
@@ -54,12 +54,13 @@ export function planText(
   schemas: SchemaCatalog,
   { style, width, dialect, showSensitive }: PlanTextOptions,
 ): string {
-  return renderPlan(shownDocument(plan, schemas), {
+  const text = renderPlan(shownDocument(plan, schemas), {
     style,
     width,
     showSensitive,
     ...diffSettings(plan, schemas, dialect),
   });
+  return plan.unreadObjects === undefined ? text : `${text}\n${formatUnread(plan.unreadObjects)}\n`;
 }
 
 /** What every view needs besides the document to compute a plan's diffs. */

@@ -6,6 +6,7 @@ import { type ArchiveEntry, readArchive, writeArchive } from "./archive.js";
 import { type ConfigSnapshot, readConfigSnapshot, snapshotEntries } from "./config-snapshot.js";
 import type { SchemaLookup } from "./decode-plan.js";
 import { encodePlan } from "./encode-plan.js";
+import { notesEntries, readNotes } from "./plan-notes.js";
 import { readPlanMessage } from "./read-plan-message.js";
 import type { StoredPlan } from "./stored-plan.js";
 
@@ -41,6 +42,7 @@ export async function formatPlanFile(
       text("tfstate-prev", formatStateFile({ ...state, ...nowhere, state: plan.previousRunState }, layout, dialect)),
       ...snapshotEntries(content.config),
       text(lockFileName, content.lockFile),
+      ...notesEntries(plan),
     ],
     plan.timestamp,
   );
@@ -102,7 +104,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   }
   const lockFile = entries.get(lockFileName);
   return {
-    plan,
+    plan: { ...plan, ...readNotes(entries) },
     priorState,
     previousRunState,
     config: readConfigSnapshot(entries),

@@ -26,6 +26,7 @@ export interface StoredPlan {
   readonly excludes: readonly string[];
   readonly forceReplace: readonly string[];
   readonly invoke?: string;
+  readonly unreadObjects?: number;
   readonly relevantAttributes: readonly RelevantAttribute[];
   readonly backend: { readonly type: string; readonly config: Value; readonly workspace: string };
 }

@@ -69,7 +69,7 @@ describe("a lower parallelism", () => {
   it.each([
     { name: "creates", exists: false, after: source, start: "applyStart", end: "applyDone" },
     { name: "deletions", exists: true, after: "", start: "applyStart", end: "applyDone" },
-    { name: "refreshes", exists: true, after: source, start: "refreshStart", end: "refreshDone" },
+    { name: "refreshes of removed blocks", exists: true, after: "", start: "refreshStart", end: "refreshDone" },
   ] as const)(
     "holds for $name, within the overall one, and lets others pass",
     async ({ exists, after, start, end }) => {

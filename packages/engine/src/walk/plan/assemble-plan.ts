@@ -44,6 +44,10 @@ export function assemblePlan(parts: PlanParts): Plan {
     excludes: request.excludes,
     forceReplace: request.forceReplace,
     ...(request.invoke !== undefined && { invoke: request.invoke }),
+    // A destroy plan reads nothing.
+    ...(request.minimalRefresh === true && {
+      unreadObjects: request.mode === "destroy" ? changes.length : results.unreadObjects,
+    }),
     // Following every reference is costly, and a plan without drift that is only shown as text never asks.
     get relevantAttributes() {
       relevant ??= relevantAttributes({ config, dialect }, schemas, { changes, outputChanges, moduleOutputs });

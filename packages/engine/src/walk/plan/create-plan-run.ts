@@ -17,7 +17,10 @@ import type { PlanRun } from "./plan-run.js";
 /** What is settled before anything is planned. */
 export interface PlanRunInput {
   readonly context: OperationContext;
-  readonly request: Pick<PlanRequest, "mode" | "refresh" | "variables" | "forceReplace" | "allowDeferral">;
+  readonly request: Pick<
+    PlanRequest,
+    "mode" | "refresh" | "minimalRefresh" | "variables" | "forceReplace" | "allowDeferral"
+  >;
   readonly providers: ProviderInstances;
   readonly schemas: Schemas;
   readonly startedAt: Date;
@@ -37,7 +40,7 @@ export interface PlanRunInput {
 /** A run that plans for `state` and has not found out anything yet. */
 export function createPlanRun(input: PlanRunInput, state: State, facts: PlanRun["facts"]): PlanRun {
   const { context, request, providers, schemas, constants, moves, startedAt, removed, selection } = input;
-  const { mode, refresh, variables } = request;
+  const { mode, refresh, minimalRefresh = false, variables } = request;
   return {
     ...createRun({
       context,
@@ -51,7 +54,8 @@ export function createPlanRun(input: PlanRunInput, state: State, facts: PlanRun[
       ...(input.functionResults && { functionResults: { kind: "record", hashes: input.functionResults } }),
     }),
     options: {
-      refresh,
+      refresh: refresh && !minimalRefresh,
+      minimalRefresh,
       refreshOnly: mode === "refresh-only",
       conditionSeverity: mode === "normal" ? "error" : "warning",
     },

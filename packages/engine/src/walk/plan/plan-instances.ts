@@ -5,7 +5,7 @@ import {
   type ModuleInstance,
 } from "@landform/addrs";
 import { dynamicUnknown, type Value } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, traced } from "@landform/diagnostics";
 import type { DeferredReason } from "@landform/plan";
 import type { ResourceState } from "@landform/state";
 import type { LiveModule } from "../../evaluate/live-module.js";
@@ -40,12 +40,20 @@ export interface BlockPlanning {
 /** One task for each instance that a block declares. */
 export function planInstances(planning: BlockPlanning): readonly (() => Promise<Findings>)[] {
   const { vertex, run, stateIn } = planning;
+  const plan = run.context.log?.tracer === undefined ? planInstance : planInSpan;
   return run.modules.instancesOf(vertex.module).flatMap((module) => {
     const repetition = module.resource(vertex.localName)?.repetition;
     if (repetition === undefined) return [];
     const state = stateIn(module.address);
-    return instanceKeys(repetition).map((key) => () => planInstance(planning, { module, repetition, key, state }));
+    return instanceKeys(repetition).map((key) => () => plan(planning, { module, repetition, key, state }));
   });
+}
+
+function planInSpan(planning: BlockPlanning, place: Place): Promise<Findings> {
+  const { vertex, run } = planning;
+  const address = { module: place.module.address, resource: vertex.address.resource, key: place.key };
+  const attributes = { "landform.address": formatAbsResourceInstance(address) };
+  return traced(run.context.log?.tracer, "Plan instance", attributes, () => planInstance(planning, place));
 }
 
 /** Where an instance stands, and what the state has of its resource. */
@@ -135,6 +143,7 @@ function planByMode(
   const move = run.moveTo(address);
   const history = {
     stored: state?.instances.get(address.key)?.current,
+    readAhead: run.earlyReads?.take(name),
     missing: () => missingSelf(address.key, state?.instances, run.context.dialect),
     previousAddress: move?.from ?? address,
     move,

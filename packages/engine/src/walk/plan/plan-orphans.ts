@@ -120,10 +120,11 @@ function orphanTask(
       declared === undefined ? removalOf(run.removed, configResourceOf(address), block.dialect) : undefined;
     const destroy = removal?.destroy;
     const hasMoved = previousAddress !== address && reason === "delete_because_no_resource_config";
-    const effects = await planOrphan(
+    const planned = await planOrphan(
       instance,
       {
         stored,
+        readAhead: deposedKey === undefined ? run.earlyReads?.take(instance.name) : undefined,
         previousAddress,
         move: run.moveTo(address),
         reason: hasMoved ? "delete_because_no_move_target" : reason,
@@ -133,6 +134,7 @@ function orphanTask(
       run.options,
       diags,
     );
+    const effects: readonly Effect[] = run.options.minimalRefresh === true ? [...planned, { kind: "unread" }] : planned;
     const isPlanned = effects.some((effect) => effect.kind === "change" && effect.change.change.action === "delete");
     if (isPlanned && declared !== undefined && deposedKey === undefined) {
       const scope = run.scopes.in(declared.module ?? run.modules.root);

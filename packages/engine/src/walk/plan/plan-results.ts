@@ -29,6 +29,8 @@ export class PlanResults {
   /** Outputs of called modules that have a value. */
   readonly moduleOutputs: ModuleOutput[] = [];
   readonly undestroyable: UndestroyableObject[] = [];
+  /** The number of objects that a minimal refresh has not read. */
+  unreadObjects = 0;
   readonly checks: CheckResults;
   /** As the last run left it, brought to the present schemas and addresses. */
   readonly previousRun: WorkingState;

@@ -2,14 +2,26 @@ import type { AbsResourceInstance, ConfigResource } from "@landform/addrs";
 import type { ResourceConfig } from "@landform/config";
 import type { ResourceFacts } from "../../graph/resource-facts.js";
 import type { ResourceVertex } from "../../graph/vertex.js";
+import type { ConfiguredProvider } from "../../providers/provider-instances.js";
 import type { DeclaredImport } from "../../refactoring/import-targets.js";
 import type { Move } from "../../refactoring/move-objects.js";
 import type { RemovedBlock } from "../../refactoring/removed-blocks.js";
 import type { ResolvedImport } from "../../refactoring/resolved-import.js";
+import type { ReadAhead } from "../../resource/found-object.js";
 import type { PlanOptions } from "../../resource/plan-managed.js";
 import type { StateIndex } from "../../state-index.js";
 import type { Run } from "../run.js";
 import type { PlanResults } from "./plan-results.js";
+
+/** Refreshes objects ahead of the walk. */
+export interface EarlyReader {
+  /** Start on the objects of a provider that has just been configured. */
+  start(provider: ConfiguredProvider): void;
+  /** The walk has reached `vertex`, and reads the rest of its objects itself. */
+  reach(vertex: ResourceVertex): void;
+  /** Hand over the read of an instance's current object, if one was started. */
+  take(name: string): ReadAhead | undefined;
+}
 
 /** What the executors of a plan walk share. */
 export interface PlanRun extends Run {
@@ -18,6 +30,7 @@ export interface PlanRun extends Run {
   readonly state: StateIndex;
   readonly facts: ReadonlyMap<ResourceVertex, ResourceFacts>;
   readonly results: PlanResults;
+  readonly earlyReads?: EarlyReader | undefined;
   /** `import` blocks by `formatConfigResource`. */
   readonly imports: ReadonlyMap<string, readonly DeclaredImport[]>;
   /** Blocks that are to be written from what is imported. */

@@ -65,7 +65,10 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
   ) {
     run.results.moduleOutputs.push(effect);
   }
-  if (recordValue(effect, run)) return;
+  if (recordValue(effect, run)) {
+    if (effect.kind === "providerConfigured") run.earlyReads?.start(effect.provider);
+    return;
+  }
   switch (effect.kind) {
     case "change":
       run.results.addChange(effect.change);
@@ -78,6 +81,9 @@ export function recordPlanEffect(effect: Effect, run: PlanRun): void {
       break;
     case "drift":
       run.results.drift.push(effect.change);
+      break;
+    case "unread":
+      run.results.unreadObjects++;
       break;
     case "outputChange":
       run.results.addOutputChange(effect.change);

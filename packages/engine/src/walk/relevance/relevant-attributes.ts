@@ -4,6 +4,7 @@ import {
   formatModuleInstance,
   formatReference,
   type ModuleInstance,
+  type Reference,
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { formatPath, type Path } from "@landform/cty";
@@ -52,7 +53,7 @@ export function relevantAttributes(
   for (const placed of queue.pending) {
     const attribute = resourceAttribute(placed, isTyped ? schemas : undefined);
     if (attribute !== undefined) found.push(attribute);
-    queue.add(sources.relevantTo(placed));
+    if (queue.isNew(sourceKey(placed))) queue.add(sources.relevantTo(placed));
   }
   return isTyped ? [...new Map(found.map((one) => [one.resource + formatPath(one.path), one])).values()] : found;
 }
@@ -70,12 +71,30 @@ class ReferenceQueue {
 
   add(references: readonly PlacedReference[]): void {
     for (const placed of references) {
-      const { place, reference } = placed;
-      const block = place.block === undefined ? "" : `${place.block.type}.${place.block.name}`;
-      const key = `${formatModuleInstance(place.module)} ${block} ${formatReference(reference)}`;
-      if (this.isNew(key)) this.pending.push(placed);
+      if (this.isNew(referenceKey(placed))) this.pending.push(placed);
     }
   }
+}
+
+function referenceKey({ place, reference }: PlacedReference): string {
+  const block = place.block === undefined ? "" : `${place.block.type}.${place.block.name}`;
+  return `${formatModuleInstance(place.module)} ${block} ${formatReference(reference)}`;
+}
+
+/**
+ * Equal for references with the same sources, so that a large value is searched once however many paths lead into it.
+ * Only the start of a path matters, and only in a resource.
+ */
+function sourceKey({ place, reference }: PlacedReference): string {
+  const { subject, remaining } = reference;
+  if (subject.kind !== "resource" && subject.kind !== "resourceInstance")
+    return `sources ${referenceKey({ place, reference: { ...reference, remaining: [] } })}`;
+  const start: Reference = {
+    ...reference,
+    subject: { kind: "resource", resource: subject.resource },
+    remaining: remaining.slice(0, 1),
+  };
+  return `sources ${remaining.length === 1 ? "of" : "within"} ${referenceKey({ place, reference: start })}`;
 }
 
 function nameOf({ name }: ModuleInstance[number]): string {

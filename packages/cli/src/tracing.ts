@@ -1,0 +1,67 @@
+import { escapeLine, messageOf, type Tracer, traced } from "@landform/diagnostics";
+import { context, defaultTextMapGetter, ROOT_CONTEXT } from "@opentelemetry/api";
+import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
+import { setGlobalErrorHandler, W3CTraceContextPropagator } from "@opentelemetry/core";
+import { defaultResource, detectResources, envDetector, resourceFromAttributes } from "@opentelemetry/resources";
+import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter } from "@opentelemetry/sdk-trace-base";
+import type { CommandContext } from "./command.js";
+import { landformVersion } from "./dialect.js";
+
+/** By the value of `OTEL_EXPORTER_OTLP_PROTOCOL`. Each reads its own variables from the process's environment. */
+const exporters = new Map<string, () => Promise<{ readonly OTLPTraceExporter: new () => SpanExporter }>>([
+  ["http/protobuf", () => import("@opentelemetry/exporter-trace-otlp-proto")],
+  ["http/json", () => import("@opentelemetry/exporter-trace-otlp-http")],
+  ["grpc", () => import("@opentelemetry/exporter-trace-otlp-grpc")],
+]);
+
+/** A large plan makes spans faster than they are sent, and the standard queue of 2,048 would drop them. */
+const defaultQueueSize = 100_000;
+
+/** Run a command in a trace, and send the trace before returning. A trace that cannot be sent costs only a warning. */
+export async function withTrace(
+  given: CommandContext,
+  command: string,
+  run: (context: CommandContext) => Promise<number>,
+): Promise<number> {
+  const { env, terminal } = given;
+  const warn = (problem: string): void => terminal.err(`Warning: The trace was not sent: ${escapeLine(problem)}\n`);
+  const protocol = env.OTEL_EXPORTER_OTLP_TRACES_PROTOCOL || env.OTEL_EXPORTER_OTLP_PROTOCOL || "http/protobuf";
+  const provider = await createProvider(protocol, env).catch((error: unknown) => warn(messageOf(error)));
+  if (provider === undefined) return run(given);
+  let failure: string | undefined;
+  const fail = (error: unknown): void => {
+    failure ??= messageOf(error) || "the collector cannot be reached";
+  };
+  setGlobalErrorHandler(fail);
+  context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+  const tracer: Tracer = provider.getTracer("landform", landformVersion);
+  const carrier = { traceparent: env.TRACEPARENT, tracestate: env.TRACESTATE };
+  const parent = new W3CTraceContextPropagator().extract(ROOT_CONTEXT, carrier, defaultTextMapGetter);
+  const attributes = { "landform.dialect": `${given.dialect.name} ${given.dialect.version}` };
+  const work = () => run({ ...given, log: { ...given.log, tracer } });
+  try {
+    return await context.with(parent, () => traced(tracer, `landform ${command}`, attributes, work, isFailure));
+  } finally {
+    await provider.shutdown().catch(fail);
+    if (failure !== undefined) warn(`${failure}. Check OTEL_EXPORTER_OTLP_ENDPOINT and OTEL_EXPORTER_OTLP_PROTOCOL.`);
+  }
+}
+
+/** 2 means that a plan has changes. */
+function isFailure(exitCode: number): boolean {
+  return exitCode !== 0 && exitCode !== 2;
+}
+
+async function createProvider(protocol: string, env: CommandContext["env"]): Promise<BasicTracerProvider> {
+  const load = exporters.get(protocol);
+  if (load === undefined)
+    return Promise.reject(`the OTLP protocol "${protocol}" is not one of ${[...exporters.keys()].join(", ")}.`);
+  const { OTLPTraceExporter } = await load();
+  const queue = env.OTEL_BSP_MAX_QUEUE_SIZE ? {} : { maxQueueSize: defaultQueueSize };
+  return new BasicTracerProvider({
+    resource: defaultResource()
+      .merge(resourceFromAttributes({ "service.name": "landform", "service.version": landformVersion }))
+      .merge(detectResources({ detectors: [envDetector] })),
+    spanProcessors: [new BatchSpanProcessor(new OTLPTraceExporter(), queue)],
+  });
+}

@@ -1,0 +1,32 @@
+import type { Plan } from "../plan.js";
+import type { ArchiveEntry } from "./archive.js";
+
+/** What a plan says beyond Terraform's format. It is only shown, and the other tools ignore the entry that holds it. */
+export type PlanNotes = Pick<Plan, "unreadObjects">;
+
+const name = "landform.json";
+const version = 1;
+
+/** No entry if there is nothing to note. */
+export function notesEntries({ unreadObjects }: PlanNotes): readonly ArchiveEntry[] {
+  if (unreadObjects === undefined) return [];
+  return [{ name, content: Buffer.from(JSON.stringify({ version, unread_objects: unreadObjects })) }];
+}
+
+/** Notes that are unreadable or of another version are left out: the plan can be applied without them. */
+export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
+  const content = entries.get(name);
+  const notes = content && parsed(content);
+  if (typeof notes !== "object" || notes === null || !("version" in notes) || notes.version !== version) return {};
+  return "unread_objects" in notes && typeof notes.unread_objects === "number"
+    ? { unreadObjects: notes.unread_objects }
+    : {};
+}
+
+function parsed(content: Uint8Array): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(content));
+  } catch {
+    return undefined;
+  }
+}
