@@ -120,7 +120,7 @@ export {
   type ResourceMode,
   resourcesEqual,
 } from "./resource.js";
-export { formatTarget, namesInState, parseTarget, type Target, targetContains } from "./target.js";
+export { formatTarget, matchesAnyKeys, namesInState, parseTarget, type Target, targetContains } from "./target.js";
 export { compareVersions, formatVersion, parseVersion, type Version } from "./version.js";
 export {
   type ConstraintOperator,

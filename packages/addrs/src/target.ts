@@ -54,12 +54,24 @@ export function namesInState(target: Target, instance: AbsResourceInstance): boo
   return targetContains(target, instance) || (target.kind === "module" && isAround(target.module, instance.module));
 }
 
+/** Like `targetContains`, but an omitted key stands for every instance, at any step of the address. */
+export function matchesAnyKeys(target: Target, instance: AbsResourceInstance): boolean {
+  if (!startsWithSteps(instance.module, target.module)) return false;
+  if (target.kind === "module") return true;
+  return (
+    target.module.length === instance.module.length && targetContains({ ...target, module: instance.module }, instance)
+  );
+}
+
 function isAround(outer: ModuleInstance, inner: ModuleInstance): boolean {
-  const isStep = (step: ModuleInstance[number], index: number): boolean => {
-    const other = inner[index];
+  return outer.length < inner.length && startsWithSteps(inner, outer);
+}
+
+function startsWithSteps(module: ModuleInstance, steps: ModuleInstance): boolean {
+  return steps.every((step, index) => {
+    const other = module[index];
     return other?.name === step.name && (step.key === undefined || step.key === other.key);
-  };
-  return outer.length < inner.length && outer.every(isStep);
+  });
 }
 
 /** A module that is named without a key stands for all its instances, but not one on the way to something else. */

@@ -31,9 +31,21 @@ export async function readBytes(
 }
 
 /** Write a body to a new file while it arrives. After a problem there is no file. */
-export async function saveBody(answer: HttpAnswer, file: string): Promise<HttpProblem | undefined> {
+export async function saveBody(
+  answer: HttpAnswer,
+  file: string,
+  onProgress?: (receivedBytes: number) => void,
+): Promise<HttpProblem | undefined> {
+  async function* counted(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+    let received = 0;
+    for await (const chunk of chunks) {
+      received += chunk.length;
+      onProgress?.(received);
+      yield chunk;
+    }
+  }
   try {
-    await pipeline(answer.body, createWriteStream(file, { flags: "wx" }));
+    await pipeline(answer.body, counted, createWriteStream(file, { flags: "wx" }));
     return undefined;
   } catch (error) {
     await rm(file, { force: true });

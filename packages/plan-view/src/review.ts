@@ -1,5 +1,6 @@
 // The views for reviewing plans. They are a separate entry so that a plain `plan` does not load them.
 
+export { renderHtml } from "./html/render-html.js";
 export { type MarkdownOptions, renderMarkdown } from "./markdown/render-markdown.js";
 export type { CauseStep, PlanDetails, ReviewedPlan } from "./review/review.js";
 export { renderSummary, type SummaryOptions } from "./summary/render-summary.js";

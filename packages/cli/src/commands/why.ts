@@ -1,9 +1,10 @@
-import { formatTarget, parseAbsResourceInstance, parseTarget, type Target, targetContains } from "@landform/addrs";
+import { formatTarget, matchesAnyKeys, parseAbsResourceInstance, parseTarget, type Target } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import { explanationsDocument, formatDocument } from "@landform/json-output";
 import {
   type Cause,
   type Explanation,
+  hasEffect,
   isMove,
   type Origin,
   type OutputExplanation,
@@ -31,6 +32,7 @@ export const why: Command = {
     summary: "Tell why something is planned for a resource",
     description: [
       "Explains why a plan creates, updates, replaces or destroys an object: the attributes involved, the configuration lines that set them, and the upstream changes that affect them. Sensitive values are not shown.",
+      "The address is a resource, a module or an output. An omitted instance key stands for all instances.",
       "Without a plan file, creates a new plan using the options of the plan command.",
     ],
     options: [{ flag: "-json", text: "Print a JSON document." }, ...planOptions],
@@ -146,21 +148,19 @@ function explainObjects(plan: Plan, target: Target, explainer: Explainer): reado
 function movedThrough({ changes }: Plan, target: Target, explainer: Explainer): readonly ResourceInstanceChange[] {
   const leavesTarget = (cause: Cause): boolean => {
     const from = cause.kind === "moved" ? parseAbsResourceInstance(cause.from) : undefined;
-    return from !== undefined && targetContains(target, from);
+    return from !== undefined && matchesAnyKeys(target, from);
   };
   return changes.filter((change) => isMove(change) && explainer.resource(change).causes.some(leavesTarget));
 }
 
 /**
- * Those of the very instance; without a key, those of all instances where there is no such one. In a module, those of what
- * does not stay as it is. If nothing is planned there, those of the objects that move away from there.
+ * The changes at `target`, without the no-ops unless there is nothing else. If the plan has nothing there, the changes of
+ * the objects that move away from it.
  */
 function changesAt({ changes }: Plan, target: Target): readonly ResourceInstanceChange[] {
-  const inside = changes.filter(({ address }) => targetContains(target, address));
-  if (inside.length === 0) return changes.filter(({ previousAddress }) => targetContains(target, previousAddress));
-  const preferred = inside.filter(({ address, change }) =>
-    target.kind === "module" ? change.action !== "no-op" : address.key === undefined,
-  );
+  const inside = changes.filter(({ address }) => matchesAnyKeys(target, address));
+  if (inside.length === 0) return changes.filter(({ previousAddress }) => matchesAnyKeys(target, previousAddress));
+  const preferred = inside.filter(hasEffect);
   return preferred.length > 0 ? preferred : inside;
 }
 
@@ -168,7 +168,7 @@ function changesAt({ changes }: Plan, target: Target): readonly ResourceInstance
 function wasRead(plan: Plan, target: Target): boolean {
   if (target.kind === "module" || target.resource.mode !== "data" || changesAt(plan, target).length > 0) return false;
   return [...plan.priorState.resources.values()].some(({ module, resource, instances }) =>
-    [...instances.keys()].some((key) => targetContains(target, { module, resource, key })),
+    [...instances.keys()].some((key) => matchesAnyKeys(target, { module, resource, key })),
   );
 }
 

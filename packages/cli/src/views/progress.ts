@@ -112,7 +112,7 @@ function subjectOf(event: ResourceEvent): string {
 }
 
 /** Replacements are told as the two steps that they are, so only the plain actions come here. */
-function present(action: Action): string {
+export function present(action: Action): string {
   switch (action) {
     case "create":
       return "Creating";
@@ -168,7 +168,7 @@ function elapsed(milliseconds: number, dialect: Dialect): string {
 }
 
 /** `1m30s`, in whole seconds as Go prints durations. */
-function seconds(milliseconds: number): string {
+export function seconds(milliseconds: number): string {
   const total = Math.round(milliseconds / 1000);
   const hours = Math.floor(total / 3600);
   const minutes = Math.floor((total % 3600) / 60);

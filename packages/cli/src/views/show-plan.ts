@@ -19,7 +19,7 @@ export interface PlanOfProject {
   readonly plan: Plan;
 }
 
-export type ReviewFormat = "summary" | "markdown";
+export type ReviewFormat = "summary" | "markdown" | "html";
 
 /** The plan in one of the formats for reviewers. None of them shows sensitive values, even with `-show-sensitive`. */
 export async function reviewText(
@@ -29,6 +29,7 @@ export async function reviewText(
   options: ReviewOptions = {},
 ): Promise<string> {
   const views = await loadReviewViews();
-  const plans = [await views.reviewedPlan(planned, options)];
+  const plans = [await views.reviewedPlan(planned, { ...options, withGraph: format === "html" })];
+  if (format === "html") return views.renderHtml(plans);
   return format === "summary" ? views.renderSummary(plans, terminal) : views.renderMarkdown(plans);
 }

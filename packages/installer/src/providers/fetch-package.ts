@@ -1,4 +1,5 @@
 import path from "node:path";
+import type { Provider } from "@landform/addrs";
 import type { Dialect } from "@landform/dialect";
 import { discardBody, type HttpClient, type HttpProblem, isHttpProblem, saveBody } from "@landform/http";
 import { netrcAuthorization } from "../services/netrc.js";
@@ -14,6 +15,17 @@ export interface FetchOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Of the caller: what is downloaded is put there, to be taken away by the caller. */
   readonly directory: string;
+  readonly onDownload?: ((progress: DownloadProgress) => void) | undefined;
+}
+
+/** How much of a package has arrived over HTTP. */
+export interface DownloadProgress {
+  readonly provider: Provider;
+  readonly receivedBytes: number;
+  /** Undefined if the server does not say. */
+  readonly totalBytes: number | undefined;
+  /** The download has ended, successfully or not. */
+  readonly isDone: boolean;
 }
 
 export interface FetchedPackage extends Authentication {
@@ -25,16 +37,17 @@ export async function fetchPackage(found: ProviderPackage, options: FetchOptions
   const { location, provider, platform } = found;
   if (location.kind !== "remote") return { location, authenticity: unauthenticated, verified: [], believed: [] };
   const archive = { kind: "archive", path: path.join(options.directory, "package.zip") } as const;
-  await ("url" in location ? download(location, archive.path, options) : location.download(archive.path));
+  await ("url" in location ? download(provider, location, archive.path, options) : location.download(archive.path));
   const { check } = location;
   const authentication = await authenticateArchive({ provider, platform, archive, check, ...options });
   return { ...authentication, location: archive };
 }
 
 async function download(
+  provider: Provider,
   { url, path: target, retries }: HttpArchive,
   file: string,
-  { http, dialect, env }: FetchOptions,
+  { http, dialect, env, onDownload }: FetchOptions,
 ): Promise<void> {
   const authorization = await netrcAuthorization(url, env);
   const headers = authorization === undefined ? {} : { Authorization: authorization };
@@ -48,7 +61,13 @@ async function download(
         : `${url.host}: bad response code: ${answer.status}`,
     );
   }
-  const problem = await saveBody(answer, file);
+  const totalBytes = Number(answer.headers.get("content-length")) || undefined;
+  let progress: DownloadProgress = { provider, receivedBytes: 0, totalBytes, isDone: false };
+  const problem = await saveBody(answer, file, (receivedBytes) => {
+    progress = { ...progress, receivedBytes };
+    onDownload?.(progress);
+  });
+  onDownload?.({ ...progress, isDone: true });
   if (problem !== undefined) throw new Error(`${url.host}: ${problem.message}`);
 }
 

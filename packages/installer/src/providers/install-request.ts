@@ -2,6 +2,7 @@ import type { Provider } from "@landform/addrs";
 import type { Dialect } from "@landform/dialect";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import type { Authenticity } from "./authenticity/authenticity.js";
+import type { FetchOptions } from "./fetch-package.js";
 import type { InstallationMethod } from "./installation-method.js";
 import type { LockFile } from "./lock-file.js";
 import type { PackageHasher } from "./package-hasher.js";
@@ -34,6 +35,7 @@ export interface InstallRequest {
    */
   embeddedVersion?(requirement: ProviderRequirement): string | undefined;
   onEvent?(event: InstallEvent): void;
+  readonly onDownload?: FetchOptions["onDownload"];
 }
 
 /** What happens, in order: for the lines that people read. */

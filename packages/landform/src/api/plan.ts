@@ -1,4 +1,4 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
+import { formatAbsResourceInstance, matchesAnyKeys, parseTarget } from "@landform/addrs";
 import { colored, type Diagnostic, hasErrors, plain, type WithDiagnostics } from "@landform/diagnostics";
 import { createExplainer } from "@landform/engine";
 import {
@@ -10,10 +10,12 @@ import {
   planDocument,
 } from "@landform/json-output";
 import { type Action, type ActionReason, hasEffect, isApplyable, isMove, type PlanMode } from "@landform/plan";
+import type { MarkdownOptions } from "@landform/plan-view/review";
 import type { PlanToReview } from "../operations/review-plan.js";
 import { encodeProjectPlan, writePlanBytes } from "../plan/plan-files.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { planText } from "../views/plan-text.js";
+import { loadReviewViews, type ReviewOptions } from "../views/review-views.js";
 import { LandformError } from "./error.js";
 
 /** The numbers of a plan's last line. A replacement counts in both `add` and `destroy`. */
@@ -89,6 +91,24 @@ export class LandformPlan {
     return planText(plan, schemas, { dialect: project.dialect, style, width, showSensitive: false });
   }
 
+  /** The summary that `landform show -summary` prints. */
+  async summaryText({ color = false, width = 78, ...options }: TextOptions & ReviewOptions = {}): Promise<string> {
+    const { reviewedPlan, renderSummary } = await loadReviewViews();
+    return renderSummary([await reviewedPlan(this.#content, options)], { style: color ? colored : plain, width });
+  }
+
+  /** The pull request comment that `landform show -markdown` prints. */
+  async markdown(options: MarkdownOptions & ReviewOptions = {}): Promise<string> {
+    const { reviewedPlan, renderMarkdown } = await loadReviewViews();
+    return renderMarkdown([await reviewedPlan(this.#content, options)], options);
+  }
+
+  /** The page that `landform show -html` prints. */
+  async html(options: ReviewOptions = {}): Promise<string> {
+    const { reviewedPlan, renderHtml } = await loadReviewViews();
+    return renderHtml([await reviewedPlan(this.#content, { ...options, withGraph: true })]);
+  }
+
   /**
    * The document of `landform show -json`, which includes sensitive values. A number that JavaScript cannot hold is a
    * string of its digits.
@@ -111,10 +131,14 @@ export class LandformPlan {
   explain(address?: string): ExplanationsDocument["explanations"] {
     const { plan, schemas, project } = this.#content;
     const explainer = createExplainer({ plan, config: project.root, schemas, dialect: project.dialect });
-    const isAsked = (name: string): boolean =>
-      address === undefined || name === address || name.startsWith(`${address}.`) || name.startsWith(`${address}[`);
-    const changes = plan.changes.filter((each) => hasEffect(each) && isAsked(formatAbsResourceInstance(each.address)));
-    const outputs = plan.outputChanges.filter(({ name, action }) => action !== "no-op" && isAsked(`output.${name}`));
+    const target = address === undefined ? undefined : parseTarget(address);
+    const changes = plan.changes.filter(
+      (each) =>
+        hasEffect(each) && (address === undefined || (target !== undefined && matchesAnyKeys(target, each.address))),
+    );
+    const outputs = plan.outputChanges.filter(
+      ({ name, action }) => action !== "no-op" && (address === undefined || address === `output.${name}`),
+    );
     return explanationsDocument([
       ...changes.map((change) => explainer.resource(change)),
       ...outputs.map((change) => explainer.output(change)),

@@ -1,3 +1,4 @@
+import { formatCount } from "@landform/diagnostics";
 import { hasEffect, type Plan } from "@landform/plan";
 import type { PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { explainPlan } from "../plan/explain-plan.js";
@@ -12,22 +13,39 @@ interface PlanOfProject {
   readonly plan: Plan;
 }
 
-/** A plan as the input of `renderSummary`, `renderMarkdown` and `renderHtml`. */
+/** A plan as the input of `renderSummary`, `renderMarkdown` and `renderHtml`. Only the last needs `withGraph`. */
 export async function reviewedPlan(
   planned: PlanOfProject,
-  { name = "", notes = [], findings = [] }: ReviewOptions = {},
+  { name = "", notes = [], findings = [], withGraph = false }: ReviewOptions & { readonly withGraph?: boolean } = {},
 ): Promise<ReviewedPlan> {
-  return { name, notes: [...planNotes(planned.plan), ...notes], findings, details: await planDetails(planned) };
+  const reviewed = {
+    name,
+    notes: [...planNotes(planned.plan), ...notes],
+    findings,
+    details: await planDetails(planned),
+  };
+  if (!withGraph) return reviewed;
+  const { blockDependencies } = await import("./block-dependencies.js");
+  const dependencies = await blockDependencies(planned.project, planned.plan);
+  return dependencies === undefined
+    ? { ...reviewed, notes: [...reviewed.notes, noGraph] }
+    : { ...reviewed, details: { ...reviewed.details, dependencies } };
 }
 
+const noGraph = 'Dependencies are not shown, because the graph could not be built. Run "graph" to see why.';
+
 /** What a reviewer must know about how the plan was made. */
-function planNotes({ errored, mode, targets, excludes }: Plan): readonly string[] {
+function planNotes({ errored, mode, targets, excludes, unreadObjects = 0 }: Plan): readonly string[] {
   const notes: string[] = [];
   if (errored) notes.push("Planning failed, so this plan is incomplete and cannot be applied.");
   if (mode === "destroy") notes.push("This is a destroy plan.");
   if (mode === "refresh-only") notes.push("This is a refresh-only plan.");
   if (targets.length > 0) notes.push(`The plan is limited to ${targets.join(", ")}.`);
   if (excludes.length > 0) notes.push(`The plan excludes ${excludes.join(", ")}.`);
+  if (unreadObjects > 0) {
+    const objects = unreadObjects === 1 ? "1 object was" : `${formatCount(unreadObjects)} objects were`;
+    notes.push(`${objects} not read (-minimal-refresh), so drift there is not shown.`);
+  }
   return notes;
 }
 

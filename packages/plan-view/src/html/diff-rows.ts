@@ -1,0 +1,164 @@
+import { escapeControls, plain, quoted, unreachable } from "@landform/diagnostics";
+import { type Json, jsonEqual } from "@landform/json-output";
+import type { DiffAction, DiffNode } from "../diff/diff-node.js";
+import { diffJson } from "../diff/diff-value.js";
+import { pairElements } from "../diff/pair-elements.js";
+import { parseJsonText } from "../render/json-text.js";
+import { attributeName, quotedKey, type RenderContext } from "../render/layout.js";
+import { renderNode } from "../render/render-node.js";
+import type { ReviewItem } from "../review/review-items.js";
+
+/** One leaf of a diff. A side is absent if it has no value. Strings are quoted, and placeholders are in parentheses. */
+export interface DiffRow {
+  readonly path: string;
+  readonly action: DiffAction;
+  readonly forces: boolean;
+  readonly before?: string;
+  readonly after?: string;
+  /** Instead of `before` and `after`, for a string of several lines. */
+  readonly lines?: readonly (readonly [DiffAction, string])[];
+}
+
+interface Place {
+  readonly path: string;
+  /** Whether something around this place forces a replacement. */
+  readonly forces: boolean;
+}
+
+/** An item's diff tree as the rows of a table. It never descends into a sensitive value. */
+export function diffRows(item: ReviewItem): readonly DiffRow[] {
+  const root = item.diff();
+  if (root.kind !== "block") return rowsOf(root, { path: "value", forces: false });
+  // The tree has no such flag for attributes of dynamic type, because the text has none there.
+  const forcing = new Set(item.change?.change.replace_paths?.flatMap((path) => (path.length === 1 ? path : [])));
+  return partsOf(root).flatMap(([step, node]) => {
+    const path = step.slice(1);
+    return rowsOf(node, { path, forces: forcing.has(path) });
+  });
+}
+
+function rowsOf(node: DiffNode, outer: Place): readonly DiffRow[] {
+  const place = { path: outer.path, forces: node.action !== "no-op" && (outer.forces || node.forcesReplacement) };
+  const row = (before: string | undefined, after: string): readonly DiffRow[] => [
+    {
+      ...place,
+      action: node.action,
+      ...(node.action !== "create" && before !== undefined && { before }),
+      ...(node.action !== "delete" && { after }),
+    },
+  ];
+  switch (node.kind) {
+    case "primitive":
+      return structuredRows(node, place) ?? row(valueText(node, node.before), valueText(node, node.after));
+    case "unknown":
+      return row(node.before && wholeText(node.before), "(known after apply)");
+    case "sensitive":
+    case "sensitiveBlock": {
+      const becomes = node.isSensitive ? "(sensitive value)" : "(no longer sensitive)";
+      return row(node.wasSensitive ? "(sensitive value)" : "(becomes sensitive)", becomes);
+    }
+    case "writeOnly":
+      return row("(write-only)", "(write-only)");
+    case "typeChange":
+      return row(wholeText(node.before), wholeText(node.after));
+    case "list":
+    case "set":
+    case "map":
+    case "object":
+    case "block": {
+      const parts = partsOf(node);
+      const empty = node.kind === "list" || node.kind === "set" ? "[]" : "{}";
+      if (parts.length === 0) return row(empty, empty);
+      return parts.flatMap(([step, part]) => rowsOf(part, { ...place, path: `${place.path}${step}` }));
+    }
+    default:
+      return unreachable(node);
+  }
+}
+
+type Part = readonly [step: string, node: DiffNode];
+
+function partsOf(node: DiffNode): readonly Part[] {
+  switch (node.kind) {
+    case "list":
+    case "set":
+      return numbered("", node.elements);
+    case "map":
+      return Array.from(node.elements, ([key, element]) => [`[${quotedKey(key)}]`, element]);
+    case "object":
+      return named(node.attributes);
+    case "block": {
+      const blocks = [...node.blocks].flatMap(([name, group]): readonly Part[] =>
+        group.some(({ key }) => key !== undefined)
+          ? group.map(({ key = "", diff }) => [`.${name}[${quotedKey(key)}]`, diff])
+          : numbered(
+              `.${name}`,
+              group.map(({ diff }) => diff),
+            ),
+      );
+      return [...named(node.attributes), ...blocks];
+    }
+    default:
+      return [];
+  }
+}
+
+function named(attributes: ReadonlyMap<string, DiffNode>): readonly Part[] {
+  return Array.from(attributes, ([name, node]) => [`.${attributeName(name)}`, node]);
+}
+
+/** A deleted element has its old index, and any other its new one. */
+function numbered(prefix: string, elements: readonly DiffNode[]): readonly Part[] {
+  let [before, after] = [-1, -1];
+  return elements.map((element) => {
+    if (element.action !== "create") before++;
+    if (element.action !== "delete") after++;
+    return [`${prefix}[${element.action === "delete" ? before : after}]`, element];
+  });
+}
+
+type Primitive = Extract<DiffNode, { readonly kind: "primitive" }>;
+
+/** The rows of a string that holds JSON or several lines. */
+function structuredRows(node: Primitive, place: Place): readonly DiffRow[] | undefined {
+  const [before, after] = [node.before, node.after].map((side) => (typeof side === "string" ? side : undefined));
+  const [old, next] = [before, after].map((text) => (text && /^[[{]/.test(text) ? parseJsonText(text) : undefined));
+  const isJson =
+    (old === undefined) === (node.action === "create") && (next === undefined) === (node.action === "delete");
+  if (isJson && !(node.action === "update" && jsonEqual(old, next))) {
+    const flags = { unknown: false, beforeSensitive: false, afterSensitive: false, replacePaths: [] };
+    const options = { sequences: node.sequences, writeOnlyFollow: "object", blanks: "asText" } as const;
+    return rowsOf(diffJson({ before: old, after: next, ...flags }, options), { ...place, path: `${place.path}(JSON)` });
+  }
+  if (before?.includes("\n") !== true && after?.includes("\n") !== true) return undefined;
+  return [{ ...place, action: node.action, lines: lineDiff(before?.split("\n") ?? [], after?.split("\n") ?? []) }];
+}
+
+function lineDiff(before: readonly string[], after: readonly string[]): NonNullable<DiffRow["lines"]> {
+  const shown = (action: DiffAction, line: string | undefined) =>
+    line === undefined ? [] : [[action, escapeControls(line)] as const];
+  return pairElements(before, after, { pairable: () => false }).flatMap((pair) => {
+    const [old, next] = [before[pair.before], after[pair.after]];
+    return old === next ? shown("no-op", old) : [...shown("delete", old), ...shown("create", next)];
+  });
+}
+
+function valueText(node: Primitive, value: Json): string {
+  if (typeof value === "string") return quoted(value);
+  return wholeText({ ...node, action: "no-op", isString: false, before: value });
+}
+
+const valueContext: RenderContext = {
+  style: plain,
+  depth: 0,
+  plain: true,
+  showUnchanged: true,
+  quietNull: true,
+  quietReplace: true,
+  showSensitive: false,
+};
+
+/** A node that has only one side, as `show` prints a value of the state. */
+function wholeText(node: DiffNode): string {
+  return renderNode(node, valueContext);
+}

@@ -1,0 +1,258 @@
+import { type Diagnostic, plain } from "@landform/diagnostics";
+import { type ReviewedPlan, renderHtml, renderMarkdown, renderSummary } from "@landform/plan-view/review";
+import { type LandformPlan, memoryBackend, open } from "landform";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { findBrowser } from "./find-browser.js";
+import { type Browser, startBrowser } from "./page-driver.js";
+
+const hostile = '</script><img src=x onerror="document.title=1"> ``` @someone \u001b[2J\u202e';
+const files = {
+  "main.tf": `variable "round" {}
+variable "hostile" {}
+variable "secret" { sensitive = true }
+resource "terraform_data" "base" {
+  triggers_replace = var.round
+}
+resource "terraform_data" "user" {
+  count = 3
+  input = terraform_data.base.id
+}
+resource "terraform_data" "gone" {
+  for_each = toset(var.round == 1 ? [var.hostile] : [])
+  input    = "\${var.hostile}\\n- item"
+}
+resource "terraform_data" "secret" {
+  triggers_replace = { (var.secret) = "literal-secret-\${var.secret}" }
+}
+module "app" {
+  source = "./app"
+  count  = 2
+  round  = var.round
+}
+output "token" {
+  value     = var.secret
+  sensitive = true
+}
+`,
+  "app/main.tf": `variable "round" {}
+resource "terraform_data" "config" {
+  input = { policy = jsonencode({ Effect = "Allow", Round = var.round }), script = "first\\n- item\\n\${var.round}" }
+}
+`,
+};
+const finding: Diagnostic = {
+  severity: "error",
+  summary: "Do not replace the base",
+  detail: hostile,
+  address: "terraform_data.base",
+  subject: { filename: "main.tf", start: { line: 4, column: 1, byte: 0 }, end: { line: 4, column: 2, byte: 1 } },
+};
+const options = { findings: [finding], notes: ["Must wait for a second round."] };
+
+let plan: LandformPlan;
+beforeAll(async () => {
+  const project = await open({ files, backend: memoryBackend() });
+  await project.apply(await project.plan({ variables: { round: 1, hostile, secret: "hunter1" } }));
+  plan = await project.plan({ variables: { round: 2, hostile, secret: "hunter2" } });
+  await project.close();
+});
+
+/** A plan that deletes `count` objects, each of its own block. */
+function deletions(name: string, count: number, value = "x"): ReviewedPlan {
+  const resource_changes = Array.from({ length: count }, (_, index) => ({
+    address: `thing.n${index}`,
+    mode: "managed" as const,
+    type: "thing",
+    name: `n${index}`,
+    provider_name: "example.com/a/thing",
+    change: { actions: ["delete" as const], before: { value }, after: null },
+  }));
+  const versions = { format_version: "1.2", terraform_version: "1.11.4", timestamp: "", errored: false };
+  const document = { ...versions, planned_values: { root_module: {} }, resource_changes };
+  const lookups = { schemaOf: () => undefined, causesOf: () => [], outputCausesOf: () => [] };
+  return { name, notes: [], findings: [], details: { document, dialect: "tofu", mode: "normal", ...lookups } };
+}
+const severalPlans = [
+  deletions("network", 1),
+  deletions("dns", 0),
+  { name: "app", notes: options.notes, findings: [] },
+];
+
+describe("every view", () => {
+  it.each(["summaryText", "markdown", "html"] as const)("%s has no secret or control character", async (view) => {
+    const text = await plan[view](options);
+    expect(text).toContain("terraform_data.secret");
+    for (const absent of ["hunter", "literal-secret", "\u001b", "\u202e"]) expect(text).not.toContain(absent);
+  });
+});
+
+describe("the summary", () => {
+  it("has destructive changes first, with their causes", async () => {
+    expect(await plan.summaryText(options)).toMatchInlineSnapshot(`
+      "
+      Plan: 2 to add, 5 to change, 3 to destroy.
+      Note: Must wait for a second round.
+
+      Destroy (1)
+        - terraform_data.gone["</script><img src=x onerror=\\"document.title=1\\"> \`\`\` @someone \\u001b[2J\\u202e"]
+            its key is not in for_each
+              /tmp/landform-fc1baf2c-f3f6-40f0-b391-1a0fe1c03308/main.tf:12  for_each = toset(var.round == 1 ? [var.hostile] : [])
+
+      Replace (2)
+      -/+ terraform_data.base
+            triggers_replace can't be changed in place
+              /tmp/landform-fc1baf2c-f3f6-40f0-b391-1a0fe1c03308/main.tf:5  triggers_replace = var.round
+      -/+ terraform_data.secret
+            triggers_replace can't be changed in place
+              /tmp/landform-fc1baf2c-f3f6-40f0-b391-1a0fe1c03308/main.tf:16
+
+      Update (5)
+        ~ 3 terraform_data.user: input
+        ~ 2 module.app.terraform_data.config: input
+
+      Also: 1 output change.
+
+      Error: Do not replace the base
+          terraform_data.base at main.tf:4
+          </script><img src=x onerror="document.title=1"> \`\`\` @someone
+          \\x1b[2J\\u202e
+      "
+    `);
+  });
+
+  it("names several plans and adds them up", () => {
+    expect(renderSummary(severalPlans, { style: plain, width: 78 })).toMatchInlineSnapshot(`
+      "
+      network: 0 to add, 0 to change, 1 to destroy.
+
+      Destroy (1)
+        - thing.n0
+
+      dns: No changes.
+
+      app: Not planned.
+      Note: Must wait for a second round.
+
+      3 plans: 0 to add, 0 to change, 1 to destroy.
+      "
+    `);
+  });
+});
+
+describe("Markdown", () => {
+  it("has hostile text only as code", async () => {
+    const outsideCode = (await plan.markdown(options))
+      .replaceAll(/^(`{3,})diff\n.*?\n\1$/gms, "")
+      .replaceAll(/<code>[^<]*<\/code>/g, "")
+      .replaceAll(/(`+)(?!`).*?(?<!`)\1(?!`)/g, "")
+      .replaceAll(/<\/?(?:details|summary)>/g, "");
+    expect(outsideCode).toContain("Do not replace the base");
+    expect(outsideCode).not.toMatch(/[<@`]/);
+  });
+
+  it("colours the lines that change, and not a value's own dashes", async () => {
+    const lines = (await plan.markdown()).split("\n").map((line) => line.replaceAll(/ +/g, " "));
+    expect(lines).toEqual(expect.arrayContaining([" - item", "- 1", "+ 2", "! triggers_replace = 1 -> 2"]));
+    expect(lines).not.toContain("- item");
+  });
+
+  it.each([
+    { count: 1000, value: "x", note: /length:\*\* \d+ diffs \(destroy: \d+\)/ },
+    { count: 10_000, value: "x", note: /length:\*\* [\d,]+ lines of the summary and 10,000 diffs/ },
+    { count: 1, value: "x".repeat(70_000), note: /length:\*\* 1 diff \(destroy: 1\)/ },
+    { count: 100, value: "`".repeat(500), note: /length:\*\* \d+ diffs/ },
+  ])("fits $count changes in a comment and says what it left out", ({ count, value, note }) => {
+    const text = renderMarkdown([deletions("", count, value)]);
+    expect(text.length).toBeLessThan(65_000);
+    expect(text).toMatch(note);
+  });
+});
+
+const program = findBrowser();
+
+describe.skipIf(program === undefined)("the HTML page (skipped where there is no Chromium)", () => {
+  let browser: Browser;
+  let page: string;
+  beforeAll(async () => {
+    [browser, page] = await Promise.all([startBrowser(program ?? ""), plan.html(options)]);
+  }, 120_000);
+  afterAll(() => browser.close(), 60_000);
+
+  const choose = (id: string, value: string) =>
+    browser.evaluate(`{
+      const control = document.getElementById("${id}");
+      control.value = "${value}";
+      control.dispatchEvent(new Event("input", { bubbles: true }));
+    }`);
+
+  it("shows hostile values as text, and makes no request", async () => {
+    await browser.open(page);
+    expect(await browser.texts("h2 code")).toEqual([expect.stringContaining("</script><img src=x")]);
+    await browser.press(..."jjjjjjjjj");
+    expect(await browser.texts("img")).toEqual([]);
+    expect(browser.requests).toHaveLength(1);
+    expect(browser.errors).toEqual([]);
+  });
+
+  it("shows a change's findings, values, causes and reach", async () => {
+    await browser.open(page, "#replace/terraform_data.base");
+    expect(await browser.texts("main .finding strong")).toEqual([finding.summary]);
+    expect(await browser.texts("tbody tr:first-child > *")).toEqual(["triggers_replaceforces replacement", "1", "2"]);
+    expect(await browser.texts(".source code")).toContain("triggers_replace = var.round");
+    expect(await browser.texts(".node title")).toEqual([
+      "terraform_data.base: replace 1",
+      "terraform_data.user: update 3",
+    ]);
+  });
+
+  it("compares inside JSON and by line", async () => {
+    await browser.open(page, `#update/${encodeURIComponent("module.app[1].terraform_data.config")}`);
+    expect(await browser.texts(".changed th")).toEqual(["input.policy(JSON).Round", "input.script", "output"]);
+    expect(await browser.texts(".line:not(.no-op)")).toEqual(["1", "2"]);
+  });
+
+  it("works with the keyboard", async () => {
+    await browser.open(page);
+    await browser.press("/", ..."allow", "ArrowDown", "Enter");
+    expect(await browser.texts("#count, h2 code")).toEqual(["2 of 9", "module.app[1].terraform_data.config"]);
+    await browser.press("Escape", "End");
+    expect(await browser.texts("#count, h2 code")).toEqual(["9 of 9", "output.token"]);
+  });
+
+  it("filters by action, module and type, and a link clears the filters", async () => {
+    await browser.open(page);
+    await browser.evaluate(`document.querySelector("#kinds .update").click()`);
+    expect(await browser.texts("#count")).toEqual(["5 of 9"]);
+    await choose("module", "module.app");
+    expect(await browser.texts("#count")).toEqual(["2 of 9"]);
+    await choose("type", "output");
+    expect(await browser.texts("main")).toEqual(["No change matches the filters."]);
+    await browser.evaluate(`new Promise((done) => {
+      addEventListener("hashchange", () => done());
+      document.querySelector("#notices a").click();
+    })`);
+    expect(await browser.texts("#count, h2 code")).toEqual(["9 of 9", "terraform_data.base"]);
+  });
+
+  it("follows the colour scheme", async () => {
+    await browser.open(page);
+    const backgroundIn = async (value: string) => {
+      await browser.send("Emulation.setEmulatedMedia", { features: [{ name: "prefers-color-scheme", value }] });
+      return browser.evaluate("getComputedStyle(document.body).backgroundColor");
+    };
+    expect([await backgroundIn("dark"), await backgroundIn("light")]).toEqual([
+      "rgb(18, 22, 28)",
+      "rgb(255, 255, 255)",
+    ]);
+  });
+
+  it("lists 10,000 changes of several plans with few elements", async () => {
+    await browser.open(renderHtml([deletions("big", 10_000), ...severalPlans]));
+    await browser.press("End", "k");
+    expect(await browser.texts('[aria-selected="true"] code')).toEqual(["thing.n9999"]);
+    expect(await browser.evaluate(`document.querySelectorAll(".entry").length`)).toBeLessThan(50);
+    expect(await browser.texts("#notices p")).toContain("app Not planned. Must wait for a second round.");
+    await choose("plan", "1");
+    expect(await browser.texts("#count")).toEqual(["1 of 10,001"]);
+  });
+});
