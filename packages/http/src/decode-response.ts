@@ -11,6 +11,7 @@ export function decodeResponse(
 ): Omit<HttpAnswer, "kind" | "url" | "method"> {
   const { statusCode: status = 0, statusMessage = "", headersDistinct } = response;
   const headers = new Map(Object.entries(headersDistinct).map(([name, all = []]) => [name, textOf(all.join(", "))]));
+  if (headers.has("transfer-encoding")) headers.delete("content-length");
   const isEmpty = status === 204 || status === 304 || headers.get("content-length") === "0";
   const isCompressed = decodesGzip && !isEmpty && headers.get("content-encoding")?.toLowerCase() === "gzip";
   if (isCompressed) for (const name of ["content-encoding", "content-length"]) headers.delete(name);

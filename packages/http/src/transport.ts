@@ -138,6 +138,8 @@ function startRequest({ url, path, method, headers }: WireRequest, { agent, forw
     path: forwarder === undefined ? path : `${url.origin}${path}`,
     headers: { Host: url.host, ...(forwarder && credentialsHeader("Proxy-Authorization", forwarder)), ...headers },
     maxHeaderSize,
+    // Like Go, accept what proxies and old servers send: folded headers, bare line feeds, a length beside chunks.
+    insecureHTTPParser: true,
     timeout: silenceTimeoutMs,
   });
 }
