@@ -99,6 +99,15 @@ describe("expandDynamicBlocks", () => {
     expect(expanded(parseConfig(source, "main.tf").value)).toEqual(want);
   });
 
+  it("refuses nested blocks that multiply past the limit, with one error", () => {
+    const nest = (content: string) => `dynamic "sub" {\n for_each = many\n content {\n${content}\n}\n}`;
+    const many = listValue(string, Array(1000).fill(stringValue("a")));
+    const { value } = parseConfig(nest(nest(nest(""))), "main.tf");
+    const diags = new DiagnosticList();
+    showBlocks(expandDynamicBlocks(value, { variables: new Map([["many", many]]) }), schema, diags);
+    expect(diags.items.map(({ summary }) => summary)).toEqual(["Too many dynamic blocks"]);
+  });
+
   it("works in JSON", () => {
     const source = { dynamic: { blk: { for_each: "${names}", content: { v: "${blk.value}" } } } };
     expect(expanded(parseJson(JSON.stringify(source), "main.tf.json").value)).toEqual(['blk(v="a") blk(v="b")']);

@@ -16,7 +16,7 @@ const nothing: BodySchema = { attributes: [], blocks: [] };
  * are evaluated in. Where `for_each` is unknown there is one block with an `UnknownBody`.
  */
 export function expandDynamicBlocks(body: Body, scope: Scope | undefined): ExpandedBody {
-  return expandedBody(body, scope, new Map(), noMarks);
+  return expandedBody(body, scope, new Map(), noMarks, { copies: 1, expansion: {} });
 }
 
 function expandedBody(
@@ -24,10 +24,10 @@ function expandedBody(
   scope: Scope | undefined,
   iterators: ReadonlyMap<string, Value>,
   marks: Marks,
-  copies = 1,
+  { copies, expansion }: Pick<ExpandedBody, "copies" | "expansion">,
 ): ExpandedBody {
   const { range, endRange } = original;
-  return { kind: "expanded", original, scope, iterators, marks, copies, taken: nothing, range, endRange };
+  return { kind: "expanded", original, scope, iterators, marks, copies, expansion, taken: nothing, range, endRange };
 }
 
 export function contentOfExpanded(body: ExpandedBody, schema: BodySchema, diags: DiagnosticSink): BodyContent {
@@ -88,7 +88,7 @@ function expandContent(body: ExpandedBody, raw: BodyContent, schema: BodySchema,
       return rule === undefined ? [] : expandBlock(body, block, rule, diags);
     }
     return rules.has(block.type)
-      ? [withBody(block, expandedBody(block.body, body.scope, body.iterators, noMarks, body.copies))]
+      ? [withBody(block, expandedBody(block.body, body.scope, body.iterators, noMarks, body))]
       : [];
   });
   return { ...raw, attributes: scopedAttributes(body, raw.attributes), blocks };
@@ -120,6 +120,8 @@ function withBody(block: Block, body: Body): Block {
 }
 
 function expandBlock(body: ExpandedBody, block: Block, rule: BlockRule, diags: DiagnosticSink): readonly Block[] {
+  // The enclosing blocks may have millions of further copies, each of which would report the same error.
+  if (body.expansion.refusedIn === diags) return [];
   const dynamic = decodeDynamicBlock(block, rule, body.scope, diags);
   if (dynamic === undefined) return [];
   const { forEach } = dynamic;
@@ -129,10 +131,11 @@ function expandBlock(body: ExpandedBody, block: Block, rule: BlockRule, diags: D
     );
   }
   const { values, keyAt } = elementsOfCollection(forEach);
-  const copies = (body.copies ?? 1) * values.length;
+  const copies = body.copies * values.length;
   if (copies > limits.valueElements) {
     const detail = `This dynamic block and those around it multiply to more than the limit of ${formatCount(limits.valueElements)} blocks. Check their "for_each" values.`;
     diags.add({ severity: "error", summary: "Too many dynamic blocks", detail, subject: block.headerRange });
+    body.expansion.refusedIn = diags;
     return [];
   }
   const repeated = { ...body, copies };
@@ -153,7 +156,7 @@ function iterate(
   const scope = scopeWith(iterators, body.scope);
   const labels = labelsOfIteration(dynamic, scope, diags);
   if (labels === undefined) return [];
-  const content = expandedBody(dynamic.content, scope, iterators, dynamic.forEach.marks, body.copies);
+  const content = expandedBody(dynamic.content, scope, iterators, dynamic.forEach.marks, body);
   return [
     {
       ...block,

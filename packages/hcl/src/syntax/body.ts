@@ -1,5 +1,5 @@
 import type { Marks, Value } from "@landform/cty";
-import type { SourceRange } from "@landform/diagnostics";
+import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { Scope } from "../evaluate/scope.js";
 import type { Expression, JsonNode } from "./expression.js";
 
@@ -59,7 +59,9 @@ export interface ExpandedBody {
   /** The marks of the `for_each` value that generated this body. They apply to all its values. */
   readonly marks: Marks;
   /** The product of the lengths of the enclosing `for_each` values; 1 if absent. */
-  readonly copies?: number;
+  readonly copies: number;
+  /** Shared by all bodies of one expansion: the sink to which too many blocks have been reported. */
+  readonly expansion: { refusedIn?: DiagnosticSink };
   /** The items already consumed by partial decoding. */
   readonly taken: BodySchema;
   readonly range: SourceRange;
