@@ -2,7 +2,7 @@ import { type Diagnostic, lookalikeOf, type SourceRange, utf16Of } from "@landfo
 
 /**
  * One error to show in place of the syntax errors of a file, if they come from how it was saved or pasted: another
- * encoding, or a character that looks like ASCII. Such a cause gives many errors, none of which names it.
+ * encoding, a merge conflict, or a character that looks like ASCII. Such a cause gives many errors, none of which names it.
  */
 export function savedTextError(bytes: Uint8Array, diagnostics: readonly Diagnostic[]): Diagnostic | undefined {
   const ranges = diagnostics.flatMap(({ severity, subject }) => (severity === "error" && subject ? [subject] : []));
@@ -11,6 +11,11 @@ export function savedTextError(bytes: Uint8Array, diagnostics: readonly Diagnost
   if (utf16Of(bytes) !== undefined) {
     const detail = `${first.filename} is encoded as UTF-16 or UTF-32. Save it as UTF-8.`;
     return { severity: "error", summary: invalidEncoding, detail };
+  }
+  // In JSON, an error about the whole file comes before that of the line.
+  for (const range of ranges.slice(0, 2)) {
+    const damage = damageAt(bytes, range);
+    if (damage !== undefined) return damage;
   }
   const onLine = ranges.filter(({ start }) => start.line === first.start.line);
   for (const range of onLine.slice(0, maxRanges)) {
@@ -22,6 +27,29 @@ export function savedTextError(bytes: Uint8Array, diagnostics: readonly Diagnost
 
 const invalidEncoding = "Invalid character encoding";
 const maxRanges = 100;
+
+/** What other tools leave in a file. Binary lines are not shown: a secret in them would not be recognized. */
+function damageAt(bytes: Uint8Array, subject: SourceRange): Diagnostic | undefined {
+  const { filename, start } = subject;
+  const line = lineAround(bytes, start.byte);
+  if (line.startsWith("\0GITCRYPT\0")) {
+    const detail = `${filename} is encrypted with git-crypt. Run "git-crypt unlock" in this checkout.`;
+    return { severity: "error", summary: "File is encrypted", detail };
+  }
+  if (/(?:[^\0]\0){3}/.test(line)) {
+    const detail = `${filename} changes to UTF-16 on line ${start.line}, as when Windows PowerShell's ">>" appends to a file. Write those lines again in UTF-8.`;
+    return { severity: "error", summary: invalidEncoding, detail };
+  }
+  if (!line.startsWith("<<<<<<< ")) return undefined;
+  const detail = "This line is a conflict marker from version control. Resolve the conflict and delete its markers.";
+  return { severity: "error", summary: "Unresolved merge conflict", detail, subject };
+}
+
+function lineAround(bytes: Uint8Array, byte: number): string {
+  const end = bytes.indexOf(0x0a, byte);
+  const start = bytes.lastIndexOf(0x0a, Math.max(byte - 1, 0)) + 1;
+  return new TextDecoder().decode(bytes.subarray(start, end < 0 ? undefined : end));
+}
 
 function errorAt(bytes: Uint8Array, subject: SourceRange): Diagnostic | undefined {
   const { byte } = subject.start;
@@ -36,10 +64,7 @@ function errorAt(bytes: Uint8Array, subject: SourceRange): Diagnostic | undefine
 
 /** A string that a curly quote was meant to close fails at the end of its line. */
 function unclosedQuote(bytes: Uint8Array, subject: SourceRange): Diagnostic | undefined {
-  const { byte } = subject.start;
-  const end = bytes.indexOf(0x0a, byte);
-  const lineBytes = bytes.subarray(bytes.lastIndexOf(0x0a, Math.max(byte - 1, 0)) + 1, end < 0 ? undefined : end);
-  const line = new TextDecoder().decode(lineBytes).replaceAll(/\\./g, "");
+  const line = lineAround(bytes, subject.start.byte).replaceAll(/\\./g, "");
   const isUnclosed = line.split('"').length % 2 === 0;
   const curly = isUnclosed ? /[\u201c\u201d]/.exec(line.slice(line.lastIndexOf('"')))?.[0] : undefined;
   return curly === undefined ? undefined : invalidCharacter(curly, subject);

@@ -102,3 +102,9 @@ describe("fileset in OpenTofu", () => {
     expect(evaluated(expression, { dialect: "tofu", files })).toBe(want);
   });
 });
+
+it("names UTF-16, and a way to read it", () => {
+  const files = filesOf({ wide: Uint8Array.of(255, 254, 97, 0) });
+  expect(evaluated('file("wide")', { files })).toContain("not valid UTF-8 but UTF-16");
+  expect(evaluated('textdecodebase64(filebase64("wide"), "UTF-16")', { files })).toBe('"a"');
+});

@@ -16,7 +16,7 @@ import {
   type Value,
   withMarks,
 } from "@landform/cty";
-import { formatMebibytes, limits } from "@landform/diagnostics";
+import { formatMebibytes, limits, utf16Of } from "@landform/diagnostics";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { encodeBase64 } from "./encoding/base64.js";
@@ -71,7 +71,7 @@ const noHome = "cannot expand user-specific home dir";
 export function fileFunction(context: FileContext): CtyFunction {
   return readingFunction(context, "The content of a file, which must be UTF-8.", (bytes, path, marks) => {
     const text = utf8Text(bytes);
-    return text === undefined ? functionError(notUtf8(path, marks)) : stringValue(text);
+    return text === undefined ? functionError(notUtf8(bytes, path, marks)) : stringValue(text);
   });
 }
 
@@ -79,7 +79,10 @@ export function filebase64Function(context: FileContext): CtyFunction {
   return readingFunction(context, "The content of a file in Base64.", (bytes) => stringValue(encodeBase64(bytes)));
 }
 
-export function notUtf8(path: string, marks: Marks): string {
+export function notUtf8(bytes: Uint8Array, path: string, marks: Marks): string {
+  if (utf16Of(bytes) !== undefined) {
+    return `contents of ${redacted(path, marks)} are not valid UTF-8 but UTF-16; save the file as UTF-8, or read it with textdecodebase64(filebase64(path), "UTF-16")`;
+  }
   const others = "read a binary file with filebase64, or hash it with filesha256";
   return `contents of ${redacted(path, marks)} are not valid UTF-8; ${others}`;
 }

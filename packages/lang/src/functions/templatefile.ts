@@ -67,7 +67,7 @@ function renderFile(
 function readText(context: TemplateContext, path: string, marks: Marks): string | FunctionError {
   const bytes = readForHumans(context, path, marks);
   if (typeof bytes === "string") return argumentError(0, bytes);
-  return utf8Text(bytes) ?? functionError(notUtf8(path, marks));
+  return utf8Text(bytes) ?? functionError(notUtf8(bytes, path, marks));
 }
 
 /** A table in which the template functions know that they are inside another one. */
