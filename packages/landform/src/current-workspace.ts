@@ -1,17 +1,27 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { decodeText } from "@landform/system";
+import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { decodeText, type Environment } from "@landform/system";
 
 /** The selected workspace: `TF_WORKSPACE`, else what `.terraform/environment` says, else `default`. */
-export async function currentWorkspace(
-  env: Readonly<Record<string, string | undefined>>,
-  directory = ".",
-): Promise<string> {
+export async function currentWorkspace(env: Environment, directory = "."): Promise<string> {
+  return (await readWorkspace(env, directory)).value;
+}
+
+/** `currentWorkspace`, with an error if the result is `default` only because the file cannot be read. */
+export async function readWorkspace(env: Environment, directory: string): Promise<WithDiagnostics<string>> {
   const named = env.TF_WORKSPACE ?? "";
-  if (named !== "") return named;
-  const file = path.resolve(directory, env.TF_DATA_DIR || ".terraform", "environment");
-  const text = await readFile(file).then(decodeText, () => "");
-  return text.trim() || "default";
+  if (named !== "") return { value: named, diagnostics: [] };
+  const file = path.join(env.TF_DATA_DIR || ".terraform", "environment");
+  try {
+    const text = decodeText(await readFile(path.resolve(directory, file)));
+    return { value: text.trim() || "default", diagnostics: [] };
+  } catch (error) {
+    if (["ENOENT", "ENOTDIR"].includes(codeOf(error))) return { value: "default", diagnostics: [] };
+    const summary = "Failed to read the selected workspace";
+    const detail = `The file that names the workspace cannot be read: ${fileProblem(error, file)}. Make it readable, or set TF_WORKSPACE.`;
+    return { value: "default", diagnostics: [{ severity: "error", summary, detail }] };
+  }
 }
 
 /** Names end up in paths and URLs. */

@@ -26,9 +26,17 @@ it.each([
 it.each([
   { cause: "no-break space", content: mirror.replace("  ", "\u00a0") },
   { cause: "curly quote", content: mirror.replace('"/m"', "“/m”") },
+  { cause: "forward slashes", content: mirror.replace("/m", "C:\\Users\\me") },
   { cause: "no provider is downloaded", content: mirror.slice(0, -2) },
 ])("allows no source after an error: $cause", async ({ cause, content }) => {
   expect(await load(content)).toEqual({ sources: [], messages: [expect.stringContaining(cause)] });
+});
+
+it.each([
+  { content: mirror.replace("installation", "instalation"), advice: 'Did you mean "provider_installation"?' },
+  { content: 'network_mirror { url = "https://a.example/" }', advice: "Move it into a provider_installation block." },
+])("warns about a block without effect: $advice", async ({ content, advice }) => {
+  expect(await load(content)).toEqual({ sources: undefined, messages: [expect.stringContaining(advice)] });
 });
 
 it("does not quote a token from broken JSON", async () => {

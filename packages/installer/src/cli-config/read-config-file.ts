@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
-import { type DiagnosticSink, fileProblem, lookalikeOf, messageOf } from "@landform/diagnostics";
+import { type DiagnosticSink, fileProblem, lookalikeOf, messageOf, quoted } from "@landform/diagnostics";
 import { decodeText, firstInvalidByte, fromUtf16 } from "@landform/system";
 import { type ConfigFile, summaryOnly } from "./cli-config.js";
-import { hcl1FromJson, isHcl1Error, parseHcl1 } from "./hcl1.js";
+import { type Hcl1Item, hcl1FromJson, isHcl1Error, parseHcl1 } from "./hcl1.js";
 import { wrongForm } from "./wrong-form.js";
 
 /** Read one file of the CLI configuration. After an error it has no items. */
@@ -20,6 +20,7 @@ export async function readConfigFile(file: string, diags: DiagnosticSink): Promi
       const detail = `${file} is not valid UTF-8, so some of its characters are misread. Save it as UTF-8.`;
       diags.add({ severity: "warning", summary: "Invalid character encoding", detail });
     }
+    for (const item of items) warnIfMisplaced(item, file, diags);
     return { file, items };
   }
   const hidesInstallation = withoutComments(text).includes("provider_installation");
@@ -30,6 +31,16 @@ export async function readConfigFile(file: string, diags: DiagnosticSink): Promi
 
 const noFallback =
   "The file has a provider_installation block. Until it can be read, no provider is downloaded, so that none comes from a registry that the block excludes.";
+
+/** Unknown settings are ignored, as in the reference tools. These would send `init` to the public registry unnoticed. */
+function warnIfMisplaced({ keys: [name = ""] }: Hcl1Item, file: string, diags: DiagnosticSink): void {
+  const isMethod = /^(?:(?:filesystem|network|oci)_mirror|direct|dev_overrides)$/.test(name);
+  const isMisspelled = name !== "provider_installation" && /^(?:provider|plugin)s?[_-]?inst/i.test(name);
+  if (!isMethod && !isMisspelled) return;
+  const advice = isMethod ? "Move it into a provider_installation block." : 'Did you mean "provider_installation"?';
+  const detail = `The ${quoted(name)} block in ${file} has no effect, so providers may come from their public registries. ${advice}`;
+  diags.add({ severity: "warning", summary: "Ignored CLI configuration block", detail });
+}
 
 function parseText(text: string): ReturnType<typeof parseHcl1> {
   if (!text.trimStart().startsWith("{")) return parseHcl1(text);
@@ -47,6 +58,9 @@ function withoutComments(text: string): string {
 }
 
 function likelyCause(text: string): string {
+  if (/"[A-Za-z]:\\[^\\]/.test(withoutComments(text))) {
+    return "A backslash starts an escape sequence. Write Windows paths with forward slashes, or double each backslash.";
+  }
   const code = withoutComments(text).replace(/"[^"\n]*"/g, "");
   const { 0: character = "", index = 0 } = /[^\0-\x7f]/.exec(code) ?? {};
   const line = code.slice(0, index).split("\n").length;

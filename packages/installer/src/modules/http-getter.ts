@@ -7,7 +7,7 @@ import {
   readBytes,
   saveBody,
 } from "@landform/http";
-import { netrcAuthorization } from "../services/netrc.js";
+import { netrcLogin } from "../services/netrc.js";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "./fetch-problem.js";
 import type { Elsewhere, PackageGetter } from "./package-getter.js";
 import { formatPackageUrl, type PackageUrl, redactedUrl, withParameter } from "./package-url.js";
@@ -39,13 +39,12 @@ async function get(url: PackageUrl, http: HttpClient, env: Environment): Promise
   const text = formatPackageUrl(url);
   const address = parseLiteralUrl(text);
   if (address === undefined) return fetchProblem(`Get "${redactedUrl(url)}": http: no Host in request URL`);
-  const authorization = await netrcAuthorization(address.url, env);
-  const headers = authorization === undefined ? {} : { Authorization: authorization };
+  const { headers, note } = await netrcLogin(address.url, env);
   const answer = await http.send({ ...address, headers });
   if (isHttpProblem(answer)) return fetchProblem(answer.message);
   if (answer.status >= 200 && answer.status < 300) return answer;
   discardBody(answer);
-  return fetchProblem(`bad response code: ${answer.status}`);
+  return fetchProblem(`bad response code: ${answer.status}${note}`);
 }
 
 async function whereItIs(answer: HttpAnswer): Promise<Elsewhere | FetchProblem> {

@@ -2,7 +2,7 @@ import path from "node:path";
 import type { Provider } from "@landform/addrs";
 import type { Dialect } from "@landform/dialect";
 import { discardBody, type HttpClient, type HttpProblem, isHttpProblem, saveBody } from "@landform/http";
-import { netrcAuthorization } from "../services/netrc.js";
+import { netrcLogin } from "../services/netrc.js";
 import { type Authentication, authenticateArchive } from "./authenticity/authenticate-archive.js";
 import { unauthenticated } from "./authenticity/authenticity.js";
 import type { PackageHasher } from "./package-hasher.js";
@@ -49,16 +49,15 @@ async function download(
   file: string,
   { http, dialect, env, onDownload }: FetchOptions,
 ): Promise<void> {
-  const authorization = await netrcAuthorization(url, env);
-  const headers = authorization === undefined ? {} : { Authorization: authorization };
+  const { headers, note } = await netrcLogin(url, env);
   const answer = await http.send({ url, ...(target !== undefined && { path: target }), headers, retries });
   if (isHttpProblem(answer)) throw new Error(unanswered(url, answer, dialect));
   if (answer.status !== 200) {
     discardBody(answer);
     throw new Error(
       dialect.name === "tofu"
-        ? `unsuccessful request to ${url.href}: ${answer.statusLine}`
-        : `${url.host}: bad response code: ${answer.status}`,
+        ? `unsuccessful request to ${url.href}: ${answer.statusLine}${note}`
+        : `${url.host}: bad response code: ${answer.status}${note}`,
     );
   }
   const totalBytes = Number(answer.headers.get("content-length")) || undefined;

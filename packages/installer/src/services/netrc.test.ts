@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { netrcEntry } from "./netrc.js";
+import { netrcEntry, netrcLogin } from "./netrc.js";
 
 const text = `# mine
 machine a.example login alice password secret
@@ -23,4 +23,11 @@ describe("netrcEntry", () => {
   ])("$host", ({ host, want }) => {
     expect(netrcEntry(text, host)).toMatchObject(want);
   });
+});
+
+it.each([
+  { file: "absent", note: "" },
+  { file: ".", note: " (no credentials were sent: read .: is a directory)" },
+])("sends no credentials with NETRC=$file", async ({ file, note }) => {
+  expect(await netrcLogin(new URL("https://a.example"), { NETRC: file })).toEqual({ headers: {}, note });
 });

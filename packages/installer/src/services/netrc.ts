@@ -1,18 +1,33 @@
 import path from "node:path";
 import process from "node:process";
+import { fileProblem } from "@landform/diagnostics";
 import { type Environment, homeDirectory } from "@landform/system";
 import { readFileIfExists } from "../write-file.js";
 
-/** What the user's `.netrc` says to show to the host of `url`, unless the address itself has a password. */
-export async function netrcAuthorization(url: URL, env: Environment): Promise<string | undefined> {
-  if (url.username !== "" || url.password !== "") return undefined;
+export interface NetrcLogin {
+  readonly headers: Readonly<Record<string, string>>;
+  /** To append to the message about a refused request. Empty unless the file could not be read. */
+  readonly note: string;
+}
+
+/**
+ * The credentials in the user's `.netrc` for the host of `url`, unless the address has its own. An unreadable file is
+ * no error by itself, because most downloads need no credentials.
+ */
+export async function netrcLogin(url: URL, env: Environment): Promise<NetrcLogin> {
+  const anonymous = { headers: {}, note: "" };
   const name = process.platform === "win32" ? "_netrc" : ".netrc";
   const home = homeDirectory(env);
   const file = env.NETRC || (home === undefined ? undefined : path.join(home, name));
-  const text = file === undefined ? undefined : await readFileIfExists(file).catch(() => undefined);
-  const entry = text === undefined ? undefined : netrcEntry(text, url.host);
-  if (entry === undefined) return undefined;
-  return `Basic ${Buffer.from(`${entry.login}:${entry.password}`).toString("base64")}`;
+  if (file === undefined || url.username !== "" || url.password !== "") return anonymous;
+  try {
+    const entry = netrcEntry((await readFileIfExists(file)) ?? "", url.host);
+    if (entry === undefined) return anonymous;
+    const encoded = Buffer.from(`${entry.login}:${entry.password}`).toString("base64");
+    return { headers: { Authorization: `Basic ${encoded}` }, note: "" };
+  } catch (error) {
+    return { headers: {}, note: ` (no credentials were sent: ${fileProblem(error, file)})` };
+  }
 }
 
 interface NetrcEntry {

@@ -13,6 +13,7 @@ import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { rangeAtPath } from "@landform/engine";
 import type { PlanBackend } from "@landform/plan";
 import { emptyValue, impliedType } from "@landform/schema";
+import { readWorkspace } from "../current-workspace.js";
 import type { Project } from "../project.js";
 import { backendBlock } from "./backend-block.js";
 import { type BackendRecord, readBackendRecord } from "./backend-record.js";
@@ -105,6 +106,11 @@ export async function createBackend(
   project: Project,
   { block, ...options }: LocalBackendOptions & { readonly block?: BackendConfig } = {},
 ): Promise<WithDiagnostics<Backend | undefined>> {
+  // An unreadable selection must not lead to the state of another workspace.
+  if (project.workspace === "default") {
+    const { diagnostics } = await readWorkspace(project.env, project.directory);
+    if (diagnostics.length > 0) return { value: undefined, diagnostics };
+  }
   const { value, diagnostics: problems } = await createBackendOf(type, config, {
     ...project,
     stateJson: async (state, withResources) =>

@@ -7,7 +7,10 @@ import type { Project } from "../project.js";
 
 /** The plugin `terraform-provisioner-NAME`, from the directories that Terraform searches. */
 export async function findProvisionerPlugin(name: string, project: Project): Promise<ProvisionerFactory | undefined> {
-  const directories = (await searchPath(project)).map((directory) => path.resolve(project.directory, directory));
+  const { value: forced, diagnostics } = await readPluginPath(project.dataDirectory);
+  if (diagnostics.length > 0) return async () => ({ value: undefined, diagnostics });
+  // The directories of `init -plugin-dir` replace all others.
+  const directories = (forced.length > 0 ? forced : usualDirectories(project)).map((directory) => path.resolve(project.directory, directory));
   const executable = await findPlugin("provisioner", name, directories);
   if (executable === undefined) return undefined;
   return createPluginProvisioner({
@@ -19,15 +22,7 @@ export async function findProvisionerPlugin(name: string, project: Project): Pro
   });
 }
 
-/** The directories of `init -plugin-dir` replace all others. */
-async function searchPath({
-  dataDirectory,
-  packages: { platform },
-  env,
-  dialect,
-}: Project): Promise<readonly string[]> {
-  const forced = await readPluginPath(dataDirectory);
-  if (forced.length > 0) return forced;
+function usualDirectories({ dataDirectory, packages: { platform }, env, dialect }: Project): readonly string[] {
   return [
     ".",
     path.dirname(process.argv[1] ?? process.execPath),
