@@ -66,6 +66,13 @@ describe("secrets", { timeout: 120_000 }, () => {
       expect(stdout + stderr).not.toContain("PLANTED");
     }
   });
+
+  it("stay hidden in the errors of fmt", async () => {
+    const box = sandbox({ "env/a.tfvars": 'pw = "PLANTED\\q"\n', "env/b.tfvars": 'key = "%{PLANTED}"\n' });
+    const { code, stderr } = await box.run(["fmt", "-recursive", "-no-color"]);
+    expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining("b.tfvars line 1") });
+    expect(stderr).not.toContain("PLANTED");
+  });
 });
 
 it("escapes control characters in every text view", { timeout: 120_000 }, async () => {
@@ -95,6 +102,19 @@ it("escapes control characters in every text view", { timeout: 120_000 }, async 
     expect(stdout).toContain("\\x1b[2K\\u009b\\u202e\\rb");
     expect(stdout).not.toMatch(/[\u001b\u009b\u202e\r]/);
   }
+});
+
+it("escapes control characters in a prompt", { timeout: 120_000 }, async () => {
+  const box = sandbox({ "main.tf": 'variable "a" { description = "a\\u001b[2J" }\n' });
+  expect((await box.run(plan)).stdout).toContain("a\\x1b[2J");
+});
+
+it.each([
+  { file: ".terraform/plugin_path", body: 'provisioner "custom" {}', want: "Error loading plugin path" },
+  { file: ".terraform/environment/unreadable", body: "", want: "Failed to read the selected workspace" },
+])("does not ignore $file", { timeout: 120_000 }, async ({ file, body, want }) => {
+  const box = sandbox({ "main.tf": `resource "terraform_data" "a" {\n${body}\n}\n`, [file]: "[" });
+  expect(await box.run(plan)).toMatchObject({ code: 1, stderr: expect.stringContaining(want) });
 });
 
 it("reads files from PowerShell, and ignores a dangling terraform.tfvars", { timeout: 120_000 }, async () => {

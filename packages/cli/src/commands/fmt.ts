@@ -1,6 +1,6 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import path from "node:path";
-import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
+import { type Diagnostic, fileProblem, hasErrors, type SourceLookup } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import { formatConfig, formatSource, sourceLookup } from "@landform/hcl";
 import { replaceFile } from "@landform/installer";
@@ -54,6 +54,14 @@ export const fmt: Command = {
 const extensions = [".tf", ".tfvars", ".tftest.hcl", ".tfmock.hcl"];
 const tofuExtensions = [...extensions, ".tofu", ".tofutest.hcl", ".tofumock.hcl"];
 
+/** `fmt` loads no configuration, so any line of a variables file may belong to a sensitive variable. */
+function hidingVariablesFiles(lookup: SourceLookup): SourceLookup {
+  return {
+    ...lookup,
+    hasSecret: (file, first, last) => file.endsWith(".tfvars") || lookup.hasSecret?.(file, first, last) === true,
+  };
+}
+
 /** One run of the command: what it found, and the texts that its diagnostics point into. */
 class FormatJob {
   readonly problems: Diagnostic[] = [];
@@ -61,7 +69,7 @@ class FormatJob {
   readonly #context: CommandContext;
   readonly #flags: Flags;
   readonly #texts = new Map<string, string>();
-  readonly sources = sourceLookup(this.#texts);
+  readonly sources = hidingVariablesFiles(sourceLookup(this.#texts));
 
   constructor(context: CommandContext, flags: Flags) {
     this.#context = context;

@@ -1,3 +1,4 @@
+import { escapeMessage } from "@landform/diagnostics";
 import type { CommandContext } from "../command.js";
 
 export interface Question {
@@ -16,7 +17,7 @@ export async function ask(
   signal?: AbortSignal,
 ): Promise<string | undefined> {
   const { style } = terminal;
-  const description = question.description.replaceAll(/^(?=.)/gm, "  ");
+  const description = escapeMessage(question.description).replaceAll(/^(?=.)/gm, "  ");
   const { secret = false, isSpaced = true } = question;
   const space = isSpaced ? "\n" : "";
   terminal.out(`${space}${style.bold(question.query)}\n${description === "" ? "" : `${description}\n\n`}`);
