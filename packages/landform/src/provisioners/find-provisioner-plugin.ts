@@ -10,7 +10,9 @@ export async function findProvisionerPlugin(name: string, project: Project): Pro
   const { value: forced, diagnostics } = await readPluginPath(project.dataDirectory);
   if (diagnostics.length > 0) return async () => ({ value: undefined, diagnostics });
   // The directories of `init -plugin-dir` replace all others.
-  const directories = (forced.length > 0 ? forced : usualDirectories(project)).map((directory) => path.resolve(project.directory, directory));
+  const directories = (forced.length > 0 ? forced : usualDirectories(project)).map((directory) =>
+    path.resolve(project.directory, directory),
+  );
   const executable = await findPlugin("provisioner", name, directories);
   if (executable === undefined) return undefined;
   return createPluginProvisioner({
