@@ -133,7 +133,7 @@ function resourceReference(
   const nameStep = steps[0];
   const keyStep = steps[1];
   if (nameStep?.kind !== "attribute") {
-    const what = nameStep === undefined ? "a resource type" : modeWords[mode];
+    const what = nameStep === undefined ? "a resource" : modeWords[mode];
     const detail = `This looks like a reference to ${what}, but the name is missing. Write TYPE.NAME, or add quotes if you meant a string.`;
     diags.add(addressError("Invalid reference", detail, nameStep?.range ?? type.range));
     return undefined;

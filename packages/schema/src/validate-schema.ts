@@ -28,17 +28,17 @@ function validateItems(
   problems: string[],
 ): void {
   const report = (message: string) => problems.push(`${place}: ${message}`);
-  if (minItems < 0 || maxItems < 0) report("MinItems and MaxItems must both be greater than zero");
+  if (minItems < 0 || maxItems < 0) report("MinItems or MaxItems is negative");
   switch (nesting) {
     case "single":
-      if (minItems !== maxItems) report("MinItems and MaxItems must match in NestingSingle mode");
+      if (minItems !== maxItems) report("a single block's MinItems and MaxItems differ");
       else if (minItems < 0 || minItems > 1) report("a single block's MinItems and MaxItems are 0 or 1");
       return;
     case "group":
-      if (minItems !== 0 || maxItems !== 0) report("MinItems and MaxItems cannot be used in NestingGroup mode");
+      if (minItems !== 0 || maxItems !== 0) report("a group block takes no MinItems or MaxItems");
       return;
     case "map":
-      if (minItems !== 0 || maxItems !== 0) report("MinItems and MaxItems must both be 0 in NestingMap mode");
+      if (minItems !== 0 || maxItems !== 0) report("a map of blocks takes no MinItems or MaxItems");
       return;
     default: {
       if (minItems > maxItems && maxItems !== 0) report("MinItems is above MaxItems");

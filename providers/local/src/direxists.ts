@@ -16,7 +16,7 @@ export function defineDirExists(directory: string) {
     async call([path]) {
       try {
         if ((await stat(resolve(directory, path))).isDirectory()) return true;
-        return argumentError(0, `Invalid file mode detected: ${quoted(path)} was found, but is not a directory`);
+        return argumentError(0, `${quoted(path)} was found, but is not a directory`);
       } catch (thrown) {
         if (isNotFound(thrown)) return false;
         return argumentError(0, `Error checking for directory: ${fileErrorText(thrown, path, "stat")}`);

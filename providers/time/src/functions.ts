@@ -37,7 +37,7 @@ export const rfc3339Parse = defineFunction({
   call([text]) {
     const moment = parseRfc3339(text);
     if (typeof moment === "string")
-      return argumentError(0, `Error parsing RFC3339 timestamp: ${quoted(text)} is not a valid RFC3339 timestamp`);
+      return argumentError(0, `${quoted(text)} is not a valid RFC3339 timestamp`);
     return { ...calendarOf(moment), unix: moment.unix };
   },
 });
@@ -70,7 +70,7 @@ export const durationParse = defineFunction({
   call([text]) {
     const nanoseconds = parseDuration(text);
     if (typeof nanoseconds === "string")
-      return argumentError(0, `Error parsing duration string: ${quoted(text)} is not a valid duration string`);
+      return argumentError(0, `${quoted(text)} is not a valid duration string`);
     return {
       hours: inUnits(nanoseconds, 3_600_000_000_000n),
       minutes: inUnits(nanoseconds, 60_000_000_000n),

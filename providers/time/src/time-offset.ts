@@ -61,7 +61,7 @@ export function defineTimeOffset(clock: Clock) {
       const parts = id.split(",");
       const expected = "write BASE,YEARS,MONTHS,DAYS,HOURS,MINUTES,SECONDS";
       const badFormat = (words: string) =>
-        error("Unexpected Format of ID", `Unexpected format of ID (${quoted(id)}), ${words}`);
+        error("Unexpected Format of ID", `${quoted(id)} is not a valid import ID: ${words}.`);
       if (parts.length !== 7) return badFormat(expected);
       const [base = "", ...numbers] = parts;
       if (base === "" || numbers.every((number) => number === ""))

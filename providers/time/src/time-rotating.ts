@@ -73,7 +73,7 @@ export function defineTimeRotating(clock: Clock) {
     read: ({ prior }) => (isPast(prior.rotation_rfc3339) ? undefined : prior),
     import({ id, error }) {
       const badFormat = (words: string) =>
-        error("Unexpected Format of ID", `Unexpected format of ID (${quoted(id)}), expected ${words}`);
+        error("Unexpected Format of ID", `${quoted(id)} is not a valid import ID: write ${words}.`);
       const parts = id.split(",");
       const [base = "", second = "", ...others] = parts;
       const long = "BASETIMESTAMP,YEARS,MONTHS,DAYS,HOURS,MINUTES";

@@ -1,4 +1,4 @@
-import { describe } from "vitest";
+import { afterAll, beforeAll, describe } from "vitest";
 import { useOwnFolders } from "../../own-folder.js";
 import { type ExpectedFailures, itMeets } from "../expected-failures.js";
 import { ExplanationSnapshot } from "../explanation-snapshot.js";
@@ -16,6 +16,12 @@ useOwnFolders();
 const explanations = new ExplanationSnapshot();
 
 describe("behaviour of embedded providers", () => {
+  // The recorded file modes depend on the umask.
+  let umask: number;
+  beforeAll(() => {
+    umask = process.umask(0o022);
+  });
+  afterAll(() => void process.umask(umask));
   for (const test of loadCases()) {
     if (!definitions.has(test.provider)) continue;
     itMeets(test.name, failures, () =>

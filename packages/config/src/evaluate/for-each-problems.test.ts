@@ -39,15 +39,13 @@ const values: Readonly<Record<string, Value>> = {
   "ephemeral map": withMark(mapValue(number, new Map()), "ephemeral"),
 };
 const later = { unknown: () => "later" };
-const short = ({ detail }: { readonly detail: string }) =>
-  detail.replace('The given "for_each" argument value is unsuitable: ', "").replace(/^(?:the )?"for_each" /, "");
 
 describe("what is wrong with a value for for_each", () => {
   it("is told at once in OpenTofu, and up to the first problem in Terraform", () => {
     const told = Object.entries(values).map(([name, value]) => {
-      const inTofu = forEachProblemsInTofu(value, later).map(short);
+      const inTofu = forEachProblemsInTofu(value, later).map(({ detail }) => detail);
       const first = forEachProblemInTerraform(value, later);
-      const inTerraform = first === undefined ? "fine" : `${first.summary === undefined ? "" : "set: "}${short(first)}`;
+      const inTerraform = first === undefined ? "fine" : `${first.summary === undefined ? "" : "set: "}${first.detail}`;
       return `${name}\n  tofu: ${inTofu.join("\n  tofu: ") || "fine"}\n  terraform: ${inTerraform}`;
     });
     expect(told.join("\n")).toMatchInlineSnapshot(`
@@ -111,7 +109,7 @@ describe("what is wrong with a value for for_each", () => {
   });
 
   it("does not include what may be known later, unless it matters now", () => {
-    const told = (name: keyof typeof values) => forEachProblemsInTofu(values[name] ?? null_, {}).map(short);
+    const told = (name: keyof typeof values) => forEachProblemsInTofu(values[name] ?? null_, {}).map(({ detail }) => detail);
     expect(told("unknown set of numbers")).toEqual([]);
     expect(told("set with unknown text")).toEqual([]);
     expect(told("unknown secret")).toEqual([]);
@@ -124,7 +122,7 @@ describe("what is wrong with a value for for_each", () => {
   it("depends on what repeats: blocks of import go through tuples", () => {
     const tuple = tupleValue([stringValue("a")]);
     expect(forEachProblemsInTofu(tuple, { allowTuple: true })).toEqual([]);
-    expect(forEachProblemsInTofu(numberValue(1), { allowTuple: true }).map(short)).toEqual([
+    expect(forEachProblemsInTofu(numberValue(1), { allowTuple: true }).map(({ detail }) => detail)).toEqual([
       "for_each takes a map or a set of strings, but this is a number.",
     ]);
   });

@@ -89,7 +89,7 @@ function parseBool(text: string): Value | ConversionError {
   if (text === "true" || text === "1") return boolValue(true);
   if (text === "false" || text === "0") return boolValue(false);
   const lower = text.toLowerCase();
-  const hint = lower === "true" || lower === "false" ? `; to convert from string, use lowercase "${lower}"` : "";
+  const hint = lower === "true" || lower === "false" ? `; write "${lower}" in lowercase` : "";
   return conversionError(`a bool is required${hint}`);
 }
 

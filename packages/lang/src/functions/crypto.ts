@@ -60,7 +60,7 @@ export function uuidv5Function(crypto: CryptoAccess): CtyFunction {
       const name = asString(argument(args, 0));
       const namespace = namespaceUuid(name);
       if (typeof namespace === "string")
-        return functionError(`uuidv5() doesn't support namespace ${name} (${namespace})`);
+        return functionError(`the namespace "${name}" is not dns, url, oid, x500 or a UUID (${namespace})`);
       const id = crypto
         .hash("sha1", Uint8Array.of(...namespace, ...utf8Bytes(asString(argument(args, 1)))))
         .slice(0, 16);

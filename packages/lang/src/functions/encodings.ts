@@ -83,7 +83,7 @@ export const base64gunzip = defineFunction({
     if ("kind" in file) return functionError(`failed to decode base64 data ${redacted(encoded, marks)}`);
     const content = gunzip(file);
     if ("kind" in content) {
-      const step = content.where === "header" ? "failed to gunzip bytestream" : "failed to read gunzip raw data";
+      const step = content.where === "header" ? "the data is not gzip" : "the gzip data is damaged";
       return functionError(`${step}: ${content.message}`);
     }
     return withMarks(stringValue(new TextDecoder("utf-8", { ignoreBOM: true }).decode(content)), marks);

@@ -195,7 +195,7 @@ export function filesetFunction(context: FileContext): CtyFunction {
       const pattern = joinPath(directory, asString(argument(args, 1)));
       const matches = findMatches(pattern, files, dialect);
       if (matches === undefined) {
-        return functionError(`failed to glob pattern ${redacted(pattern, marks)}: syntax error in pattern`);
+        return functionError(`the pattern ${redacted(pattern, marks)} is malformed; check its brackets, braces and backslashes`);
       }
       const found: Value[] = [];
       for (const match of matches) {

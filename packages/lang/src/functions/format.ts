@@ -109,11 +109,10 @@ function formatVerb(verb: Verb, args: readonly Value[], format: string): string 
   const value = args[verb.argument - 1];
   const offset = () => utf8Length(format.slice(0, verb.start));
   if (value === undefined) {
-    const need = `need index ${verb.argument} but have ${args.length} total`;
-    return functionError(`not enough arguments for ${jsonString(verb.raw)} at ${offset()}: ${need}`);
+    return functionError(`${jsonString(verb.raw)} at offset ${offset()} has no value; add argument ${verb.argument} after the format`);
   }
   const unsupported = (why: string) =>
-    functionError(`unsupported value for ${jsonString(verb.raw)} at ${offset()}: ${why}`);
+    functionError(`${jsonString(verb.raw)} at offset ${offset()} cannot format its value: ${why}`);
   if (isNull(value) && verb.letter !== "v") return unsupported("null value cannot be formatted");
   const converted = (type: Type): Value | FunctionError => {
     const result = convert(value, type);

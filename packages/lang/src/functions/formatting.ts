@@ -80,7 +80,7 @@ export function formatlistFunction(dialect: Dialect): CtyFunction {
       for (let row = 0; row < (length ?? 1); row++) {
         const text = formatRow(format, rowOf(values, columns, row));
         if (isError(text)) {
-          return values.length === 0 ? text : functionError(`error on format iteration ${row}: ${text.message}`);
+          return values.length === 0 ? text : functionError(`for element ${row}, ${text.message}`);
         }
         totalLength += isKnown(text) ? asString(text).length : 0;
         checkLength(totalLength);
@@ -109,8 +109,8 @@ function commonLength(values: readonly Value[]): number | undefined | FunctionEr
     const length = value.type.kind === "tuple" ? value.type.elements.length : lengthOf(value);
     first ??= { position: index + 1, length };
     if (length === first.length) continue;
-    const other = `inconsistent with argument ${first.position} of length ${first.length}`;
-    return argumentError(index + 1, `argument ${index + 1} has length ${length}, which is ${other}`);
+    const other = `but argument ${first.position} has length ${first.length}`;
+    return argumentError(index + 1, `argument ${index + 1} has length ${length}, ${other}`);
   }
   return first?.length;
 }

@@ -105,7 +105,7 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   setsubtract: sets.setsubtract,
   setunion: sets.setunion,
   slice: list.slice,
-  transpose: mapping.transposeFunction,
+  transpose: ({ dialect }) => mapping.transposeFunction(dialect),
   values: mapping.values,
   zipmap: mapping.zipmap,
   // encodings

@@ -40,6 +40,7 @@ import {
   withMarks,
 } from "@landform/cty";
 import { addToGroup, quoted } from "@landform/diagnostics";
+import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { redacted } from "./redact.js";
 import { elementType } from "./sequence-types.js";
@@ -234,7 +235,8 @@ export const zipmap = defineFunction({
   },
 });
 
-export const transposeFunction: CtyFunction = defineFunction({
+export function transposeFunction(dialect: Dialect): CtyFunction {
+  return defineFunction({
   description: "Swaps the keys and the elements of a map of lists of strings.",
   parameters: [{ name: "values", type: mapOf(listOf(string)), description: "A map of lists of strings." }],
   returns: mapOf(listOf(string)),
@@ -243,9 +245,9 @@ export const transposeFunction: CtyFunction = defineFunction({
     if (!isWhollyKnown(map)) return unknownValue(type);
     const keysOf = new Map<string, Value[]>();
     for (const [key, list] of asMap(map)) {
-      if (!isKnown(list)) return nullInside("list", [key]);
+      if (!isKnown(list)) return nullInside(dialect, "list", [key]);
       for (const [position, element] of asList(list).entries()) {
-        if (!isKnown(element)) return nullInside("string", [key, position]);
+        if (!isKnown(element)) return nullInside(dialect, "string", [key, position]);
         const name = asString(element);
         addToGroup(keysOf, name, stringValue(key));
       }
@@ -254,7 +256,10 @@ export const transposeFunction: CtyFunction = defineFunction({
     return mapValue(listOf(string), new Map(lists));
   },
 });
+}
 
-function nullInside(what: "list" | "string", steps: readonly (string | number)[]): FunctionError {
-  return argumentError(0, `the ${what} at ${formatPath(steps.map(indexStep))} is null`);
+/** OpenTofu reports this against the argument, and Terraform against the call. */
+function nullInside(dialect: Dialect, what: "list" | "string", steps: readonly (string | number)[]): FunctionError {
+  const message = `the ${what} at ${formatPath(steps.map(indexStep))} is null`;
+  return dialect === "tofu" ? argumentError(0, message) : functionError(message);
 }

@@ -129,7 +129,7 @@ function consecutiveSubnets(prefix: IpPrefix, lengths: readonly Value[]): readon
     if (typeof subnet === "string") {
       const after = subnets.at(-1) ?? subnet;
       const wanted = `a /${prefix.length + newBits} after ${after}`;
-      return argumentError(index + 1, `not enough remaining address space for ${wanted}`);
+      return argumentError(index + 1, `the network has no room for ${wanted}`);
     }
     subnets.push(formatIpPrefix(subnet));
     next = lastAddress(subnet).value + 1n;

@@ -87,7 +87,7 @@ function missingName(
   for (const { root, rootRange } of traversalsIn(expression)) {
     if (variables.has(root)) continue;
     const place = showPositions ? `, referenced at ${formatRange(rootRange)}` : "";
-    return `vars map does not contain key ${quoted(root)}${place}`;
+    return `the template needs the variable ${quoted(root)}${place}; add it to this map`;
   }
   return undefined;
 }
