@@ -7,7 +7,10 @@ export class ExplanationSnapshot {
 
   add(input: unknown, diagnostics: readonly Pick<Diagnostic, "summary" | "detail">[]): void {
     for (const { summary, detail } of diagnostics) {
-      const text = `${summary}\n${detail}`.replaceAll(process.cwd(), ".").replaceAll(/\/\S*\bbin\//g, "BIN/").trimEnd();
+      const text = `${summary}\n${detail}`
+        .replaceAll(process.cwd(), ".")
+        .replaceAll(/\/\S*\bbin\//g, "BIN/")
+        .trimEnd();
       if (!this.#inputs.has(text)) this.#inputs.set(text, JSON.stringify(input).slice(0, 120));
     }
   }

@@ -38,7 +38,7 @@ describe("parseReference", () => {
     ["data.x", "The reference is incomplete. Write data.TYPE.NAME."],
     [
       "aws_instance",
-      "This looks like a reference to a resource type, but the name is missing. Write TYPE.NAME, or add quotes if you meant a string.",
+      "This looks like a reference to a resource, but the name is missing. Write TYPE.NAME, or add quotes if you meant a string.",
     ],
     [
       "data.x[0].y",

@@ -41,9 +41,9 @@ describe("validateSchema", () => {
         d: { ...nested("list", { e: { ...nested("set", {}), minItems: 3, maxItems: 2 } }) },
       }),
       want: [
-        "a: MinItems and MaxItems must match in NestingSingle mode",
-        "b: MinItems and MaxItems cannot be used in NestingGroup mode",
-        "c: MinItems and MaxItems must both be 0 in NestingMap mode",
+        "a: a single block's MinItems and MaxItems differ",
+        "b: a group block takes no MinItems or MaxItems",
+        "c: a map of blocks takes no MinItems or MaxItems",
         "d.e: MinItems is above MaxItems",
       ],
     },

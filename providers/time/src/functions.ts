@@ -36,8 +36,7 @@ export const rfc3339Parse = defineFunction({
   returns: types.object({ ...calendarFields, unix: types.integer }),
   call([text]) {
     const moment = parseRfc3339(text);
-    if (typeof moment === "string")
-      return argumentError(0, `${quoted(text)} is not a valid RFC3339 timestamp`);
+    if (typeof moment === "string") return argumentError(0, `${quoted(text)} is not a valid RFC3339 timestamp`);
     return { ...calendarOf(moment), unix: moment.unix };
   },
 });
@@ -69,8 +68,7 @@ export const durationParse = defineFunction({
   }),
   call([text]) {
     const nanoseconds = parseDuration(text);
-    if (typeof nanoseconds === "string")
-      return argumentError(0, `${quoted(text)} is not a valid duration string`);
+    if (typeof nanoseconds === "string") return argumentError(0, `${quoted(text)} is not a valid duration string`);
     return {
       hours: inUnits(nanoseconds, 3_600_000_000_000n),
       minutes: inUnits(nanoseconds, 60_000_000_000n),

@@ -109,7 +109,8 @@ describe("what is wrong with a value for for_each", () => {
   });
 
   it("does not include what may be known later, unless it matters now", () => {
-    const told = (name: keyof typeof values) => forEachProblemsInTofu(values[name] ?? null_, {}).map(({ detail }) => detail);
+    const told = (name: keyof typeof values) =>
+      forEachProblemsInTofu(values[name] ?? null_, {}).map(({ detail }) => detail);
     expect(told("unknown set of numbers")).toEqual([]);
     expect(told("set with unknown text")).toEqual([]);
     expect(told("unknown secret")).toEqual([]);

@@ -98,7 +98,7 @@ describe("convert", () => {
   it.each<{ from: Plain; to: Type; want: string }>([
     { from: "x", to: number, want: "a number is required" },
     { from: "yes", to: bool, want: "a bool is required" },
-    { from: "True", to: bool, want: 'a bool is required; to convert from string, use lowercase "true"' },
+    { from: "True", to: bool, want: 'a bool is required; write "true" in lowercase' },
     { from: ["1", "x"], to: listOf(number), want: "[1]: a number is required" },
     { from: { a: ["x"] }, to: objectOf({ a: listOf(number) }), want: ".a[0]: a number is required" },
     { from: mapValue(string, { k: stringValue("x") }), to: mapOf(number), want: '["k"]: a number is required' },

@@ -15,7 +15,7 @@ describe("hashes", () => {
       'uuidv5("dns", "example.com")': '"cfbff0d1-9375-5685-968c-48ce8b15ae17"',
       'uuidv5("6ba7b810-9dad-11d1-80b4-00c04fd430c8", "example.com")': '"cfbff0d1-9375-5685-968c-48ce8b15ae17"',
       'uuidv5("nope", "example.com")':
-        '! Call to function "uuidv5" failed: uuidv5() doesn\'t support namespace nope (invalid UUID length: 4).',
+        '! Call to function "uuidv5" failed: the namespace "nope" is not dns, url, oid, x500 or a UUID (invalid UUID length: 4).',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);

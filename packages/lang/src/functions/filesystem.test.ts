@@ -72,14 +72,15 @@ describe("fileset", () => {
       'fileset(".", "{a,b}.*")': 'toset(["a.txt", "b.tf"])',
       'fileset(".", "{a,{b,c}}.*")': 'toset(["b.tf"])',
       'fileset(".", "{a.txt,sub/c.txt}")':
-        '! Call to function "fileset" failed: failed to glob pattern "{a.txt,sub/c.txt}": syntax error in pattern.',
+        '! Call to function "fileset" failed: the pattern "{a.txt,sub/c.txt}" is malformed; check its brackets, braces and backslashes.',
       'fileset(".", "\\\\{x\\\\}/*")': 'toset(["{x}/e.txt"])',
       'fileset(".", "**/**/*.txt")': 'toset(["sub/c.txt", "sub/deep/d.txt", "{x}/e.txt"])',
       'fileset(".", "[!a]*")': 'toset(["!n", "a.txt"])',
       'fileset(".", "*-*")': "toset([])",
       'fileset(".", "[!\\\\-]n")': 'toset(["!n"])',
       'fileset(".", "s*/[")': "toset([])",
-      'fileset(".", "[")': '! Call to function "fileset" failed: failed to glob pattern "[": syntax error in pattern.',
+      'fileset(".", "[")':
+        '! Call to function "fileset" failed: the pattern "[" is malformed; check its brackets, braces and backslashes.',
       'fileset("nosuch", "*")': "toset([])",
       'fileset(".", secret)': "sensitive(toset([]))",
     }),
@@ -96,7 +97,8 @@ describe("fileset in OpenTofu", () => {
       'fileset(".", "{a.txt,sub/c.txt}")': 'toset(["a.txt", "sub/c.txt"])',
       'fileset(".", "**/**/*.txt")': 'toset(["a.txt", "sub/c.txt"])',
       'fileset(".", "[!a]*")': 'toset(["b.tf"])',
-      'fileset(".", "}")': '! Call to function "fileset" failed: failed to glob pattern "}": syntax error in pattern.',
+      'fileset(".", "}")':
+        '! Call to function "fileset" failed: the pattern "}" is malformed; check its brackets, braces and backslashes.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression, { dialect: "tofu", files })).toBe(want);

@@ -195,7 +195,9 @@ export function filesetFunction(context: FileContext): CtyFunction {
       const pattern = joinPath(directory, asString(argument(args, 1)));
       const matches = findMatches(pattern, files, dialect);
       if (matches === undefined) {
-        return functionError(`the pattern ${redacted(pattern, marks)} is malformed; check its brackets, braces and backslashes`);
+        return functionError(
+          `the pattern ${redacted(pattern, marks)} is malformed; check its brackets, braces and backslashes`,
+        );
       }
       const found: Value[] = [];
       for (const match of matches) {

@@ -13,11 +13,12 @@ describe("verbs of all kinds", () => {
       'format("%.2s", "👨‍👩‍👧éa")': '"👨‍👩‍👧é"',
       'format("%d %5d %-5d| %05d %+d", 12, 12, 12, 12, 12)': '"12    12 12   | 00012 +12"',
       'format("%d", 1.9)':
-        '! Call to function "format" failed: unsupported value for "%d" at 0: an integer is required.',
-      'format("%d", "x")': '! Call to function "format" failed: unsupported value for "%d" at 0: a number is required.',
+        '! Call to function "format" failed: "%d" at offset 0 cannot format its value: an integer is required.',
+      'format("%d", "x")':
+        '! Call to function "format" failed: "%d" at offset 0 cannot format its value: a number is required.',
       'format("%b %o %x %X", 10, 10, 255, 255)': '"1010 12 ff FF"',
       'format("%x", "hé")':
-        '! Call to function "format" failed: unsupported value for "%x" at 0: a number is required.',
+        '! Call to function "format" failed: "%x" at offset 0 cannot format its value: a number is required.',
       'format("%e %f %g %.3f %8.2f", 1234.5678, 1234.5678, 1234.5678, 1234.5678, 1234.5678)':
         '"1.234568e+03 1234.567800 1234.5678 1234.568  1234.57"',
       'format("%f", 1e21)': '"1000000000000000000000.000000"',
@@ -36,11 +37,11 @@ describe("which argument", () => {
       'format("%[2]s %[1]s", "a", "b")': '"b a"',
       'format("%*d", 5, 1)': "! Call to function \"format\" failed: unrecognized format character '*' at offset 1.",
       'format("%s")':
-        '! Call to function "format" failed: not enough arguments for "%s" at 0: need index 1 but have 0 total.',
+        '! Call to function "format" failed: "%s" at offset 0 has no value; add argument 1 after the format.',
       'format("%s", "a", "b")':
         '! Invalid value for "args" parameter: too many arguments; only 1 used by format string.',
       'format("%[3]s", "a")':
-        '! Call to function "format" failed: not enough arguments for "%[3]s" at 0: need index 3 but have 1 total.',
+        '! Call to function "format" failed: "%[3]s" at offset 0 has no value; add argument 3 after the format.',
       'format("%z", "a")': '! Call to function "format" failed: unsupported format verb \'z\' in "%z" at offset 0.',
       'format("%", "a")': '! Call to function "format" failed: invalid format string starting at offset 1.',
       'format("%s", later)': "unknown any",
@@ -57,13 +58,13 @@ describe("formatlist", () => {
     Object.entries({
       'formatlist("%s-%s", ["a", "b"], "x")': 'tolist(["a-x", "b-x"])',
       'formatlist("%s-%s", ["a", "b"], [1])':
-        '! Invalid value for "args" parameter: argument 2 has length 1, which is inconsistent with argument 1 of length 2.',
+        '! Invalid value for "args" parameter: argument 2 has length 1, but argument 1 has length 2.',
       'formatlist("%s", [])': "tolist([])",
       'formatlist("%s", null)': "unknown any",
       'formatlist("%s")':
-        '! Call to function "formatlist" failed: not enough arguments for "%s" at 0: need index 1 but have 0 total.',
+        '! Call to function "formatlist" failed: "%s" at offset 0 has no value; add argument 1 after the format.',
       'formatlist("%d", ["x"])':
-        '! Call to function "formatlist" failed: error on format iteration 0: unsupported value for "%d" at 0: a number is required.',
+        '! Call to function "formatlist" failed: for element 0, "%d" at offset 0 cannot format its value: a number is required.',
       'formatlist("%s", tolist(later))': "unknown list(string), not null",
       'formatlist("%s", ["a", later])': 'tolist(["a", unknown string, not null])',
     }),

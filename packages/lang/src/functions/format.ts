@@ -109,7 +109,9 @@ function formatVerb(verb: Verb, args: readonly Value[], format: string): string 
   const value = args[verb.argument - 1];
   const offset = () => utf8Length(format.slice(0, verb.start));
   if (value === undefined) {
-    return functionError(`${jsonString(verb.raw)} at offset ${offset()} has no value; add argument ${verb.argument} after the format`);
+    return functionError(
+      `${jsonString(verb.raw)} at offset ${offset()} has no value; add argument ${verb.argument} after the format`,
+    );
   }
   const unsupported = (why: string) =>
     functionError(`${jsonString(verb.raw)} at offset ${offset()} cannot format its value: ${why}`);

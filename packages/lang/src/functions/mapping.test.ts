@@ -62,8 +62,8 @@ describe("zipmap and transpose", () => {
       'zipmap(["a"], toset([1]))': '! Call to function "zipmap" failed: the values are not a list or tuple.',
       'zipmap(["a"], [later])': "{a = unknown any}",
       'transpose({ a = ["1", "2"], b = ["2"] })': 'tomap({1 = tolist(["a"]), 2 = tolist(["a", "b"])})',
-      "transpose({ a = null })": '! Invalid value for "values" parameter: the list at ["a"] is null.',
-      "transpose({ a = [null] })": '! Invalid value for "values" parameter: the string at ["a"][0] is null.',
+      "transpose({ a = null })": '! Call to function "transpose" failed: the list at ["a"] is null.',
+      "transpose({ a = [null] })": '! Call to function "transpose" failed: the string at ["a"][0] is null.',
       'transpose({ a = "x" })':
         '! Invalid value for "values" parameter: element "a": list of string required, but have string.',
     }),

@@ -237,25 +237,25 @@ export const zipmap = defineFunction({
 
 export function transposeFunction(dialect: Dialect): CtyFunction {
   return defineFunction({
-  description: "Swaps the keys and the elements of a map of lists of strings.",
-  parameters: [{ name: "values", type: mapOf(listOf(string)), description: "A map of lists of strings." }],
-  returns: mapOf(listOf(string)),
-  call(args, type) {
-    const map = argument(args, 0);
-    if (!isWhollyKnown(map)) return unknownValue(type);
-    const keysOf = new Map<string, Value[]>();
-    for (const [key, list] of asMap(map)) {
-      if (!isKnown(list)) return nullInside(dialect, "list", [key]);
-      for (const [position, element] of asList(list).entries()) {
-        if (!isKnown(element)) return nullInside(dialect, "string", [key, position]);
-        const name = asString(element);
-        addToGroup(keysOf, name, stringValue(key));
+    description: "Swaps the keys and the elements of a map of lists of strings.",
+    parameters: [{ name: "values", type: mapOf(listOf(string)), description: "A map of lists of strings." }],
+    returns: mapOf(listOf(string)),
+    call(args, type) {
+      const map = argument(args, 0);
+      if (!isWhollyKnown(map)) return unknownValue(type);
+      const keysOf = new Map<string, Value[]>();
+      for (const [key, list] of asMap(map)) {
+        if (!isKnown(list)) return nullInside(dialect, "list", [key]);
+        for (const [position, element] of asList(list).entries()) {
+          if (!isKnown(element)) return nullInside(dialect, "string", [key, position]);
+          const name = asString(element);
+          addToGroup(keysOf, name, stringValue(key));
+        }
       }
-    }
-    const lists = [...keysOf].map(([name, names]): [string, Value] => [name, listValue(string, names)]);
-    return mapValue(listOf(string), new Map(lists));
-  },
-});
+      const lists = [...keysOf].map(([name, names]): [string, Value] => [name, listValue(string, names)]);
+      return mapValue(listOf(string), new Map(lists));
+    },
+  });
 }
 
 /** OpenTofu reports this against the argument, and Terraform against the call. */

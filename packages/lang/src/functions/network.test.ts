@@ -68,13 +68,13 @@ describe("cidrsubnets", () => {
       'cidrsubnets("fd00::/16", 4, 4, 8)': 'tolist(["fd00::/20", "fd00:1000::/20", "fd00:2000::/24"])',
       'cidrsubnets("10.0.0.0/8")': "tolist([])",
       'cidrsubnets("10.0.0.0/8", 1, 1, 1)':
-        '! Invalid value for "newbits" parameter: not enough remaining address space for a /9 after 10.128.0.0/9.',
+        '! Invalid value for "newbits" parameter: the network has no room for a /9 after 10.128.0.0/9.',
       'cidrsubnets("10.0.0.0/8", 0)': '! Invalid value for "newbits" parameter: a subnet needs 1 or more new bits.',
       'cidrsubnets("10.0.0.0/8", 25)':
         '! Invalid value for "newbits" parameter: IPv4 has no /33 networks; use fewer new bits.',
       'cidrsubnets("fd00::/16", 33)': '! Invalid value for "newbits" parameter: a subnet can add at most 32 bits.',
       'cidrsubnets("255.0.0.0/8", 1, 1, 2)':
-        '! Invalid value for "newbits" parameter: not enough remaining address space for a /10 after 255.128.0.0/9.',
+        '! Invalid value for "newbits" parameter: the network has no room for a /10 after 255.128.0.0/9.',
     }),
   )("%s", (expression, want) => {
     expect(evaluated(expression)).toBe(want);

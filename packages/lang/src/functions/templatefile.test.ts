@@ -14,7 +14,7 @@ describe("templatefile", () => {
       'templatefile("hi.tmpl", { name = "Bob", list = ["a", "b"] })': '"Hi Bob! A B"',
       'templatefile("only.tmpl", { list = [1, "a"] })': '[1, "a"]',
       'templatefile("hi.tmpl", { name = "Bob" })':
-        '! Invalid value for "vars" parameter: vars map does not contain key "list", referenced at hi.tmpl:1,24-28.',
+        '! Invalid value for "vars" parameter: the template needs the variable "list", referenced at hi.tmpl:1,24-28; add it to this map.',
       'templatefile("hi.tmpl", { name = secret, list = [] })': 'sensitive("Hi s3cret!")',
       'templatefile("hi.tmpl", { name = later, list = [] })': 'unknown string, not null, starts with "Hi "',
       'templatefile("hi.tmpl", later)': "unknown any",

@@ -23,7 +23,7 @@ describe("templatestring in OpenTofu", () => {
     Object.entries({
       'templatestring("Hi $${name}", { name = "Bob" })': '"Hi Bob"',
       'templatestring("Hi $${name}", {})':
-        '! Invalid value for "vars" parameter: vars map does not contain key "name".',
+        '! Invalid value for "vars" parameter: the template needs the variable "name"; add it to this map.',
       "templatestring(secret, {})": 'sensitive("s3cret")',
       'templatestring("$${", {})':
         '! Call to function "templatestring" failed: NoFileNeeded:1,3-3: Missing expression; The file ends where a value should be.',
