@@ -78,7 +78,7 @@ const earlyVariables: SharedOption = {
 };
 
 const withoutJsonInto =
-  /^(?:fmt|graph|metadata_functions|modules|providers|providers_schema|push|query|state_identities|state_pull|version|why|(?:env|workspace)_show)$/;
+  /^(?:fmt|graph|metadata_functions|modules|providers|providers_schema|push|query|state_identities|state_pull|synth|types|version|why|(?:env|workspace)_show)$/;
 
 const jsonInto: SharedOption = {
   help: [{ flag: "-json-into=FILE", text: "Write the output of -json to a file, and show the usual text as well." }],

@@ -40,6 +40,15 @@ export {
 } from "./load/load-config.js";
 export { nodeConfigFiles } from "./load/node-config-files.js";
 export { type ParsedFile, parseFile } from "./load/parse-file.js";
+export {
+  generatedFileName,
+  isProgramFile,
+  type LoadedProgram,
+  type LoadProgram,
+  type ModuleDownload,
+  type ProgramRequest,
+  programRecordName,
+} from "./load/program-files.js";
 export type {
   BackendConfig,
   CheckConfig,

@@ -1,4 +1,4 @@
-export { sourceLookup } from "./analyze/source-lookup.js";
+export { isScriptFile, sourceLookup } from "./analyze/source-lookup.js";
 export {
   asStaticCall,
   asStaticList,
@@ -58,8 +58,9 @@ export { attributeStep, indexStep, isStepProblem, type StepProblem } from "./eva
 export { type FormatOptions, formatConfig, formatSource } from "./format/format.js";
 export { formatSteps, formatTraversal } from "./format/format-traversal.js";
 export { formatValue } from "./format/format-value.js";
+export { quoteText } from "./format/quote-text.js";
 export { redactSource } from "./format/redact-source.js";
-export { parseJson, parseJsonExpression } from "./json/parse-json.js";
+export { jsonBody, parseJson, parseJsonExpression } from "./json/parse-json.js";
 export { expressionsOnLines, PendingInput } from "./parse/needs-more-input.js";
 export {
   type ParseOptions,
@@ -116,6 +117,7 @@ export type {
   TupleExpression,
   UnaryExpression,
 } from "./syntax/expression.js";
+export { GeneratedRange } from "./syntax/generated-range.js";
 export { span } from "./syntax/span.js";
 export { startRange } from "./syntax/start-range.js";
 export type { Traversal, TraversalStep } from "./syntax/traversal.js";

@@ -6,6 +6,7 @@ import { hasFeature, languageOf } from "@landform/dialect";
 import { type Encryption, environmentVariable, findEncryption, noEncryption } from "@landform/encryption";
 import { functionTable } from "@landform/lang";
 import { earlyInputs } from "./inputs/early-inputs.js";
+import { programLoader } from "./programs/lazy-programs.js";
 import { functionAccess } from "./project.js";
 import type { ProjectOptions } from "./project-options.js";
 
@@ -21,6 +22,7 @@ export async function encryptionOfDirectory(options: ProjectOptions): Promise<Wi
   const { value } = await loadConfig(directory, {
     dialect,
     files,
+    loadProgram: programLoader(options),
     resolveModule: async () => undefined,
     rootInputs,
     workspace,

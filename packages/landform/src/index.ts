@@ -89,6 +89,7 @@ export { type Explainer, explainPlan } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export { type OpenedPlan, openPlanFile, writeProjectPlan } from "./plan/plan-files.js";
 export type { ProjectPlan } from "./plan/plan-origin.js";
+export { synthProject, writeProjectTypes } from "./programs/lazy-programs.js";
 export { openProject, type Project } from "./project.js";
 export type { ProjectOptions } from "./project-options.js";
 export {

@@ -46,6 +46,8 @@ export interface ProjectOptions {
   readonly askProviderArgument?: AskProviderArgument;
   /** The values in the saved plan that the configuration comes from. Only ephemeral variables are then read from elsewhere. */
   readonly plannedVariables?: ReadonlyMap<string, Value>;
+  /** `files` are those of a saved plan, which has the results of its TypeScript: nothing is run. */
+  readonly savedPrograms?: boolean;
   /** In-process providers. They take precedence over installed and embedded ones. */
   readonly providers?: readonly EmbeddedProvider[];
   /** Development overrides, mirrors and the plugin cache. Empty by default. */

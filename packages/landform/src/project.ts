@@ -5,6 +5,7 @@ import {
   type AskForInputs,
   type ConfigFiles,
   type LoadedConfig,
+  type LoadProgram,
   loadConfig,
   nodeConfigFiles,
   type ResolveModule,
@@ -47,6 +48,7 @@ import type { PluginLog } from "@landform/provider-protocol";
 import { createServiceFinder } from "./backend/service-finder.js";
 import { hasExperiment } from "./experiments.js";
 import { earlyInputs } from "./inputs/early-inputs.js";
+import { programLoader } from "./programs/lazy-programs.js";
 import type { ProjectOptions } from "./project-options.js";
 import { embeddedProviders } from "./providers/embedded-providers.js";
 import { openProviders } from "./providers/open-providers.js";
@@ -76,6 +78,8 @@ export interface Project extends LoadedConfig {
   readonly findService: FindService;
   /** The file system that the configuration was read from. */
   readonly files: ConfigFiles;
+  /** Runs the TypeScript of further modules, such as those of tests, with the root module's permissions. */
+  readonly loadProgram: LoadProgram;
   readonly functionAccess: typeof functionAccess;
   /** The caller's backend, which replaces the one that the configuration names. */
   readonly ownBackend: Backend | undefined;
@@ -119,11 +123,13 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const inputs = await earlyInputs(options);
   const { rootInputs, askForInputs } = inputs;
   const pureOnly = hasFeature(dialect, "constModuleSources");
+  const loadProgram = programLoader(options);
   const loaded = await loadConfig(options.configDirectory ?? directory, {
     dialect,
     stateStores: hasExperiment(env, "state-stores"),
     files,
     resolveModule,
+    loadProgram,
     forInstalling: (installer ?? options.resolveModule) !== undefined,
     ...(options.forOperation && { forOperation: true }),
     ...(options.queryFiles && { queryFiles: true }),
@@ -165,6 +171,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     dataDirectory,
     lockFile: lockFile.value,
     files,
+    loadProgram,
     functionAccess: access,
     ownBackend: options.backend,
     ...providers,

@@ -1,17 +1,21 @@
 import path from "node:path";
 import { userCacheDirectory } from "@landform/installer";
-import { createLoader, type Loader } from "@landform/typescript";
+import { createLoader, type Loader, type LoaderOptions } from "@landform/typescript";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The entries that users' files share with the running code. Each becomes a chunk of the command line's bundles. */
 const modules = {
+  "landform/config": () => import("./config.js"),
   "landform/provider-sdk": () => import("./provider-sdk.js"),
 };
 
 /** A loader for users' files. Reach this module with `import()`, so that a run without TypeScript does not load it. */
-export function openLoader(env: Environment): Promise<Loader> {
-  return createLoader({ modules, cacheDirectory: path.join(userCacheDirectory(env), "typescript") });
+export function openLoader(
+  env: Environment,
+  options: Pick<LoaderOptions, "awaitsBackgroundWork"> = {},
+): Promise<Loader> {
+  return createLoader({ ...options, modules, cacheDirectory: path.join(userCacheDirectory(env), "typescript") });
 }
 
 /** How long users' code may run: `LANDFORM_TYPESCRIPT_TIMEOUT` seconds, or 30. */

@@ -2,18 +2,33 @@
 export const runtimeSpecifier = "landform:runtime";
 
 /** Part of the cache's path, because jiti does not know when this plugin changes. */
-export const instrumentationVersion = "1";
+export const instrumentationVersion = "2";
 
 /** The parts of Babel's API that the plugin uses. jiti bundles Babel without its types. */
 interface Babel {
-  readonly template: { readonly statement: { ast(code: string): BabelNode } };
+  readonly template: Readonly<Record<"statement" | "expression", { ast(code: string): BabelNode }>>;
+  readonly types: {
+    blockStatement(body: readonly BabelNode[]): BabelNode;
+    callExpression(callee: BabelNode, args: readonly BabelNode[]): BabelNode;
+    tryStatement(block: BabelNode, handler: null, finalizer: BabelNode): BabelNode;
+  };
 }
 interface BabelNode {
+  readonly type: string;
   loc?: unknown;
 }
-interface LoopPath {
-  readonly node: BabelNode & { readonly body: { readonly body: BabelNode[] } };
+interface BlockPath {
+  readonly node: BabelNode & {
+    readonly body: { body: BabelNode[] };
+    readonly async?: boolean;
+    readonly generator?: boolean;
+  };
   ensureBlock(): void;
+}
+interface StatementPath {
+  readonly node: {
+    expression: BabelNode & { readonly callee?: BabelNode; readonly operator?: string; readonly argument?: BabelNode };
+  };
 }
 interface ProgramPath {
   readonly node: { readonly body: BabelNode[] };
@@ -22,17 +37,36 @@ interface ProgramPath {
 
 /**
  * A Babel plugin. Each file registers itself and gets the runtime's `console`, and each loop checks the time limit:
- * nothing else can stop a loop that starts after an `await`.
+ * nothing else can stop a loop that starts after an `await`. Async functions and dropped results are reported to `BackgroundWork`.
  */
-export function instrument({ template }: Babel): object {
-  const { statement } = template;
+export function instrument({ template, types }: Babel): object {
+  const { statement, expression } = template;
   return {
     visitor: {
-      Loop(path: LoopPath): void {
+      Loop(path: BlockPath): void {
         path.ensureBlock();
         const check = statement.ast("__landform.checkTimeLimit();");
         check.loc = path.node.loc;
         path.node.body.body.unshift(check);
+      },
+      Function: {
+        exit(path: BlockPath): void {
+          if (path.node.async !== true || path.node.generator === true) return;
+          path.ensureBlock();
+          const { body } = path.node;
+          const end = statement.ast("{ __landform.work?.end(); }");
+          const guarded = types.tryStatement(types.blockStatement(body.body), null, end);
+          body.body = [statement.ast("__landform.work?.begin();"), guarded];
+        },
+      },
+      ExpressionStatement: {
+        exit({ node }: StatementPath): void {
+          const { operator, argument, type, callee } = node.expression;
+          const isCall = type === "CallExpression" && callee?.type !== "Super";
+          const dropped = isCall ? node.expression : operator === "void" ? argument : undefined;
+          if (dropped !== undefined)
+            node.expression = types.callExpression(expression.ast("__landform.drop"), [dropped]);
+        },
       },
       Program: {
         exit({ node, scope }: ProgramPath): void {

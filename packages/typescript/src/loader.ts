@@ -4,6 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import { fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import type { Jiti, ModuleCache } from "jiti";
+import { BackgroundWork } from "./background-work.js";
 import { instrument, instrumentationVersion, runtimeSpecifier } from "./instrument.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
 import { checkTimeLimit } from "./time-limit.js";
@@ -17,6 +18,8 @@ export interface LoaderOptions {
   readonly modules?: Readonly<Record<string, () => Promise<object>>>;
   /** Where compiled files are kept between runs. Without it, each run loads the compiler. */
   readonly cacheDirectory?: string;
+  /** `load` also waits for the async functions and promises that the file starts without awaiting them. */
+  readonly awaitsBackgroundWork?: boolean;
 }
 
 export interface LoadOptions extends Omit<RunOptions, "files"> {
@@ -33,7 +36,8 @@ export interface Loader {
 
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
   const files = new UserFiles();
-  const jiti = await createCompiler(options, files);
+  const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
+  const jiti = await createCompiler(options, files, work);
   const cache: ModuleCache = {};
   return {
     files,
@@ -49,6 +53,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
       const { text } = files.addEntry(filename, file, bytes);
       const evaluate = async (): Promise<Record<string, unknown>> => {
         if (!(filename in cache)) await jiti.evalModule(text, { filename, cache, async: true, forceTranspile: true });
+        await work?.finished();
         return { ...cache[filename]?.exports };
       };
       return runUserCode(evaluate, { ...run, files });
@@ -56,14 +61,18 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   };
 }
 
-async function createCompiler({ modules = {}, cacheDirectory }: LoaderOptions, files: UserFiles): Promise<Jiti> {
+async function createCompiler(
+  { modules = {}, cacheDirectory }: LoaderOptions,
+  files: UserFiles,
+  work: BackgroundWork | undefined,
+): Promise<Jiti> {
   const { createJiti } = await import("jiti");
   const importEntry = (specifier: string): Promise<unknown> =>
     modules[specifier]?.() ?? createJiti(import.meta.url, { fsCache: false, interopDefault: false }).import(specifier);
   const runtime = {
     enter(realPath: string) {
       files.add(realPath);
-      return { checkTimeLimit, console: errorConsole };
+      return { checkTimeLimit, console: errorConsole, work, drop: (result: unknown) => work?.track(result) };
     },
   };
   const virtualModules = new Proxy(

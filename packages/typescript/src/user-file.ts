@@ -32,8 +32,13 @@ export class UserFile {
   rangeOfLine(line: number): SourceRange {
     const from = this.startOfLine(Math.max(line, 1));
     const code = this.text.slice(from, this.startOfLine(Math.max(line, 1) + 1)).trimEnd();
-    const start = this.#positionAt(from + code.length - code.trimStart().length);
-    return { filename: this.name, start, end: this.#positionAt(from + code.length) };
+    return this.rangeOnLine(from + code.length - code.trimStart().length, from + code.length);
+  }
+
+  /** The range between two indices in `text`, cut off at the end of its first line. */
+  rangeOnLine(from: number, to: number): SourceRange {
+    const [code = ""] = this.text.slice(from, to).split(/\r?\n/, 1);
+    return { filename: this.name, start: this.#positionAt(from), end: this.#positionAt(from + code.length) };
   }
 
   #positionAt(index: number): SourcePosition {

@@ -19,5 +19,6 @@ export { stateReplaceProvider } from "../commands/state-replace-provider.js";
 export { stateRm } from "../commands/state-rm.js";
 export { taint, untaint } from "../commands/taint.js";
 export { test } from "../commands/test.js";
+export { synth, types } from "../commands/typescript.js";
 export { why } from "../commands/why.js";
 export { workspaceDelete, workspaceList, workspaceNew, workspaceSelect, workspaceShow } from "../commands/workspace.js";

@@ -1,10 +1,13 @@
 import type { Dialect } from "@landform/dialect";
+import { generatedFileName, isProgramFile } from "./program-files.js";
 
 /** The configuration files among the names of a directory, in name order. */
 export interface SelectedFiles {
   readonly primary: readonly string[];
   /** Merged into the others afterwards. */
   readonly overrides: readonly string[];
+  /** TypeScript files, which are run together. */
+  readonly programs: readonly string[];
 }
 
 const extensions = { terraform: [".tf", ".tf.json"], tofu: [".tofu", ".tofu.json", ".tf", ".tf.json"] } as const;
@@ -14,7 +17,9 @@ export function selectFiles(names: readonly string[], dialect: Pick<Dialect, "na
   const known = new Set(names);
   const primary: string[] = [];
   const overrides: string[] = [];
+  const programs = names.filter((name) => isProgramFile(name) && !isIgnored(name)).sort();
   for (const name of [...names].sort()) {
+    if (name === generatedFileName && programs.length > 0) continue;
     const extension = extensions[dialect.name].find((ending) => name.endsWith(ending));
     if (extension === undefined || isIgnored(name)) continue;
     const base = name.slice(0, -extension.length);
@@ -23,7 +28,7 @@ export function selectFiles(names: readonly string[], dialect: Pick<Dialect, "na
     }
     (base === "override" || base.endsWith("_override") ? overrides : primary).push(name);
   }
-  return { primary, overrides };
+  return { primary, overrides, programs };
 }
 
 export function isQueryFile(name: string): boolean {

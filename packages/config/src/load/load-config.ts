@@ -16,12 +16,17 @@ import type { VariableConfig } from "../variable.js";
 import type { ConfigFiles } from "./config-files.js";
 import { evaluateEarly } from "./evaluate-early.js";
 import { type LoadedFiles, loadModuleFiles, type Sources } from "./load-module-files.js";
+import type { LoadProgram, ModuleDownload } from "./program-files.js";
 import { checkRequiredVersions } from "./version-requirements.js";
 
 export interface LoadOptions extends Pick<DecodeContext, "dialect"> {
   readonly files: ConfigFiles;
   /** Where the code of a called module is. */
   readonly resolveModule: ResolveModule;
+  /** Runs a module's `*.tf.ts` files. Without it, such a file is an error. */
+  readonly loadProgram?: LoadProgram;
+  /** Set if the root module itself was downloaded, as that of a test run can be. */
+  readonly download?: ModuleDownload | undefined;
   /**
    * Terraform: for installing called modules. They are looked at although the files of the root have errors, and where a
    * module is made for another version, nothing else is told.
@@ -100,7 +105,7 @@ export async function loadConfig(directory: string, options: LoadOptions): Promi
   };
   const enclosing = new Set([await loader.identify(directory)]);
   const root = await loader.buildNode(
-    { path: rootModule, directory, draft, inputs: rootInputs(options), enclosing },
+    { path: rootModule, directory, draft, inputs: rootInputs(options), enclosing, download: options.download },
     mayGoOn,
     diags,
   );
@@ -131,6 +136,7 @@ interface PendingModule {
   /** Directories of the modules on the way to this one, its own included. */
   readonly enclosing: ReadonlySet<string>;
   readonly call?: ModuleCall;
+  readonly download: ModuleDownload | undefined;
   readonly ignoresDeprecations?: boolean;
   readonly version?: string;
 }
@@ -171,7 +177,7 @@ class TreeLoader {
   async loadRoot(diags: DiagnosticSink): Promise<ModuleDraft> {
     const { rootDirectory } = this.#surroundings;
     const queryFiles = this.#options.queryFiles === true && hasFeature(this.context.dialect, "queries");
-    const draft = await this.#loadDirectory(rootDirectory, diags, queryFiles);
+    const draft = await this.#loadDirectory(rootDirectory, this.#options.download, diags, queryFiles);
     if (draft !== undefined) return draft;
     const detail = `Cannot list the files in "${rootDirectory}". Check the path and its permissions.`;
     diags.add({ severity: "error", summary: "Failed to read module directory", detail });
@@ -240,7 +246,9 @@ class TreeLoader {
     if (resolved === undefined) return undefined;
     const enclosing = await this.#withDirectory(resolved.directory, parent, call, diags);
     if (enclosing === undefined) return undefined;
-    const draft = await this.#loadDirectory(resolved.directory, diags);
+    const isLocal = call.sourceAddress?.kind === "local";
+    const download = isLocal ? parent.download : { source: call.source, range: call.sourceRange };
+    const draft = await this.#loadDirectory(resolved.directory, download, diags);
     if (draft === undefined) {
       const command = `${isTofu(this.context) ? "tofu" : "terraform"} init`;
       const detail = `Cannot list this module's files in ${resolved.directory}. Run "${command}" to install it.`;
@@ -249,16 +257,22 @@ class TreeLoader {
     }
     const inputs = evaluator.inputsFromCall(call.name, call.body);
     const ignoresDeprecations = parent.ignoresDeprecations === true || call.ignoreNestedDeprecations === true;
-    const pending = { path, draft, inputs, call, enclosing, ignoresDeprecations, ...resolved };
+    const pending = { path, draft, inputs, call, enclosing, download, ignoresDeprecations, ...resolved };
     const { node } = await this.buildNode(pending, () => true, diags);
     checkChild(node, this.context, diags);
     return node;
   }
 
-  async #loadDirectory(directory: string, diags: DiagnosticSink, queryFiles = false): Promise<ModuleDraft | undefined> {
+  async #loadDirectory(
+    directory: string,
+    download: ModuleDownload | undefined,
+    diags: DiagnosticSink,
+    queryFiles = false,
+  ): Promise<ModuleDraft | undefined> {
     const known = this.#directories.get(directory);
+    const { files, loadProgram } = this.#options;
     const loading =
-      known ?? loadModuleFiles(directory, this.#options.files, { ...this.context, queryFiles }, this.sources);
+      known ?? loadModuleFiles(directory, files, { ...this.context, queryFiles, loadProgram, download }, this.sources);
     this.#directories.set(directory, loading);
     const loaded = await loading;
     if (loaded === undefined) return undefined;

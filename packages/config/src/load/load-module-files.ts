@@ -9,6 +9,13 @@ import { overrideFile, overrideRequiredProviders } from "../merge/override-file.
 import type { ConfigFiles } from "./config-files.js";
 import { isQueryFile, selectFiles, selectQueryFiles } from "./file-selection.js";
 import { parseFile } from "./parse-file.js";
+import {
+  generatedFileName,
+  type LoadProgram,
+  type ModuleDownload,
+  type ProgramRequest,
+  refusePrograms,
+} from "./program-files.js";
 import { incompatibilities } from "./version-requirements.js";
 
 /** Each file that was read, by its path as messages have it. Filled while loading. */
@@ -22,15 +29,17 @@ export interface LoadedFiles {
   readonly problems: readonly Diagnostic[];
 }
 
+interface FileOptions extends Pick<DecodeContext, "dialect" | "stateStores"> {
+  readonly queryFiles?: boolean;
+  readonly loadProgram?: LoadProgram | undefined;
+  readonly download?: ModuleDownload | undefined;
+}
+
 /** Read and decode all configuration files of `directory`; `undefined` when it can't be read. */
 export async function loadModuleFiles(
   directory: string,
   files: ConfigFiles,
-  {
-    dialect,
-    queryFiles,
-    stateStores = false,
-  }: Pick<DecodeContext, "dialect" | "stateStores"> & { readonly queryFiles?: boolean },
+  { dialect, queryFiles, stateStores = false, loadProgram = refusePrograms, download }: FileOptions,
   sources: Sources,
 ): Promise<LoadedFiles | undefined> {
   const names = await files.list(directory);
@@ -44,6 +53,9 @@ export async function loadModuleFiles(
       chosen.map((name) => readFile(cleanPath(`${directory}/${name}`), files, { ...context, isOverride }, sources)),
     );
   const [primary, overrides] = await Promise.all([readAll(selected.primary, false), readAll(selected.overrides, true)]);
+  const { programs } = selected;
+  if (programs.length > 0)
+    primary.push(await readProgram({ directory, programs, files, download }, loadProgram, context, sources));
   const queries = queryFiles === true ? await readAll(selectQueryFiles(names), false) : [];
   const all = [...primary, ...overrides, ...queries];
   for (const file of all) problems.addAll(file.problems.items);
@@ -86,6 +98,19 @@ async function readFile(path: string, files: ConfigFiles, context: DecodeContext
   const decoded = isQueryFile(path)
     ? decodeQueryFile(value, context, problems)
     : decodeFile(value, path, context, problems);
+  return { decoded, syntaxProblems: diagnostics, problems };
+}
+
+async function readProgram(
+  request: ProgramRequest,
+  load: LoadProgram,
+  context: DecodeContext,
+  sources: Sources,
+): Promise<ReadFile> {
+  const { body, diagnostics, sources: read } = await load(request);
+  for (const [path, source] of read) sources.set(path, source);
+  const problems = new DiagnosticList();
+  const decoded = body && decodeFile(body, cleanPath(`${request.directory}/${generatedFileName}`), context, problems);
   return { decoded, syntaxProblems: diagnostics, problems };
 }
 

@@ -18,12 +18,18 @@ export function sourceLookup(sources: ReadonlyMap<string, Source>): SourceLookup
       return nearest > 0 && nearest >= first && nearest <= last;
     },
     source: oncePerFile(sources, (source) => new SourceText(source)),
-    blockContext: (filename, byte) => contextsIn(filename)?.(byte),
+    blockContext: (filename, byte) => (isScriptFile(filename) ? undefined : contextsIn(filename)?.(byte)),
   };
+}
+
+/** A TypeScript or JavaScript file: a configuration, provider or policy, or something that one imports. */
+export function isScriptFile(filename: string): boolean {
+  return /\.[cm]?[jt]s$/.test(filename);
 }
 
 /** In ascending order. */
 function secretLines(text: string, filename: string, sources: ReadonlyMap<string, Source>): readonly number[] {
+  if (isScriptFile(filename)) return scriptSecretLines(text);
   if (isConfigFile(filename)) {
     return declarationsIn(text, filename).flatMap(({ isSecret, defaultLines }) => (isSecret ? defaultLines : []));
   }
@@ -34,6 +40,20 @@ function secretLines(text: string, filename: string, sources: ReadonlyMap<string
     }
   }
   return assignedSecretLines(text, variables);
+}
+
+/** The lines of each call of `variable` that has a default and is sensitive or ephemeral. A call ends where its indentation does. */
+function scriptSecretLines(text: string): readonly number[] {
+  const lines = text.split("\n");
+  return lines.flatMap((line, first) => {
+    if (!/\bvariable\s*[(<]/.test(line)) return [];
+    const indent = line.search(/\S/);
+    let end = first + 1;
+    while (end < lines.length && /^\s*$/.test(lines[end]?.slice(0, indent + 1) ?? "")) end++;
+    const call = lines.slice(first, end);
+    const isSecret = [/\b(?:sensitive|ephemeral)\b/, /\bdefault\b/].every((word) => word.test(call.join("\n")));
+    return isSecret ? call.map((_, index) => first + index + 1) : [];
+  });
 }
 
 function textOf(source: Source): string {

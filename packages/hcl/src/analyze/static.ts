@@ -1,6 +1,7 @@
 import { type DiagnosticSink, hasErrors, rangeBetween, type SourceRange } from "@landform/diagnostics";
 import { parseExpression, parseTraversal } from "../parse/parse.js";
 import type { Expression, LiteralExpression } from "../syntax/expression.js";
+import { withinString } from "../syntax/generated-range.js";
 import { startRange } from "../syntax/start-range.js";
 import type { Traversal } from "../syntax/traversal.js";
 
@@ -39,7 +40,7 @@ export function traversalOf(expression: Expression): Traversal | undefined {
     case "json": {
       const { json } = expression;
       if (json.kind !== "string") return undefined;
-      const parsed = parseTraversal(json.value, json.range.filename, json.range.start);
+      const parsed = withinString(parseTraversal(json.value, json.range.filename, json.range.start), json.range);
       return hasErrors(parsed.diagnostics) ? undefined : parsed.value;
     }
     default:
@@ -81,7 +82,7 @@ export function staticCall(expression: Expression): StaticCall | undefined {
     case "json": {
       const { json } = expression;
       if (json.kind !== "string") return undefined;
-      const parsed = parseExpression(json.value, json.range.filename, json.range.start);
+      const parsed = withinString(parseExpression(json.value, json.range.filename, json.range.start), json.range);
       return hasErrors(parsed.diagnostics) ? undefined : staticCall(parsed.value);
     }
     default:

@@ -1,6 +1,7 @@
 import type { SourceRange, WithDiagnostics } from "@landform/diagnostics";
 import { parseTemplate } from "../parse/parse.js";
 import type { Expression } from "../syntax/expression.js";
+import { withinString } from "../syntax/generated-range.js";
 
 /** Strings of a configuration are evaluated again for each instance, so each is parsed once. */
 const parsed = new WeakMap<object, WithDiagnostics<Expression>>();
@@ -13,7 +14,8 @@ export function templateOf(owner: object, text: string, range: SourceRange): Wit
   const known = parsed.get(owner);
   if (known !== undefined) return known;
   const { line, column, byte } = range.start;
-  const template = parseTemplate(text, range.filename, { line, column: column + 1, byte: byte + 1 });
+  const start = { line, column: column + 1, byte: byte + 1 };
+  const template = withinString(parseTemplate(text, range.filename, start), range);
   parsed.set(owner, template);
   return template;
 }

@@ -1,6 +1,7 @@
 import type { WithDiagnostics } from "@landform/diagnostics";
 import { sourceLookup } from "@landform/hcl";
 import type { ModuleInstaller } from "@landform/installer";
+import { guardPrograms } from "../programs/lazy-programs.js";
 import { openProject, type Project, withLocalModules } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import { installTestModules } from "../test-runner/test-modules.js";
@@ -11,7 +12,8 @@ export async function installProjectModules(
   installer: ModuleInstaller,
   testDirectory: string,
 ): Promise<WithDiagnostics<Project>> {
-  const { value, diagnostics } = await openProject({ ...options, installer });
+  const { value, diagnostics: loaded } = await openProject({ ...options, installer });
+  const diagnostics = [...loaded, ...(await guardPrograms(value, "guard"))];
   const resolve = options.files ? withLocalModules(installer.resolveModule) : installer.resolveModule;
   const resolveModule: ModuleInstaller["resolveModule"] = async (request, diags) => resolve(request, diags);
   const tests = await installTestModules(value, { resolveModule, onLoaded: installer.onLoaded }, testDirectory);

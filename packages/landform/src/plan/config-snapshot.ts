@@ -1,6 +1,12 @@
 import path from "node:path";
 import { formatModuleSource } from "@landform/addrs";
-import { type ConfigFiles, type ModuleNode, nodeConfigFiles } from "@landform/config";
+import {
+  type ConfigFiles,
+  generatedFileName,
+  type ModuleNode,
+  nodeConfigFiles,
+  programRecordName,
+} from "@landform/config";
 import type { ConfigSnapshot, ModuleSnapshot } from "@landform/plan";
 import type { Project } from "../project.js";
 
@@ -73,6 +79,7 @@ export async function directoryOfSnapshot(
 
 async function hasFiles(directory: string, files: ModuleSnapshot["files"]): Promise<boolean> {
   for (const [name, content] of files) {
+    if (name === generatedFileName || name === programRecordName) continue;
     const found = await nodeConfigFiles.read(path.join(directory, name));
     if (found === undefined || Buffer.compare(found, content) !== 0) return false;
   }

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Module } from "@landform/addrs";
+import { formatModuleSource, type Module } from "@landform/addrs";
 import {
   type LoadedConfig,
   type LoadOptions,
@@ -36,7 +36,7 @@ export async function installTestModules(
       const call = callOf(run, module);
       const resolved = await installer.resolveModule({ path: [key], call, parentDirectory: directory }, diags);
       if (resolved !== undefined) {
-        const loadedModule = await loadFrom(resolved.directory, project, {
+        const loadedModule = await loadFrom(resolved.directory, module, project, {
           resolveModule: (request, sink) => installer.resolveModule({ ...request, path: [key, ...request.path] }, sink),
           onLoaded: (callPath) => installer.onLoaded([key, ...callPath]),
         });
@@ -74,7 +74,7 @@ export async function loadTestModules(
     if (resolved === undefined) continue;
     const resolveModule: ResolveModule = (request, sink) =>
       find(request.path, request.call, request.parentDirectory, sink);
-    const loaded = await loadFrom(resolved.directory, project, { resolveModule });
+    const loaded = await loadFrom(resolved.directory, module, project, { resolveModule });
     diags.addAll(loaded.diagnostics);
     found.set(run, loaded.value);
   }
@@ -116,13 +116,16 @@ function callOf({ name }: TestRun, { source, range, sourceRange, versionConstrai
 
 function loadFrom(
   directory: string,
-  { dialect, directory: baseDirectory, workspace, env, files, functionAccess }: Project,
+  { source, sourceRange }: TestRunModule,
+  { dialect, directory: baseDirectory, workspace, env, files, functionAccess, loadProgram }: Project,
   options: Pick<LoadOptions, "resolveModule" | "onLoaded">,
 ): Promise<WithDiagnostics<LoadedConfig>> {
   return loadConfig(directory, {
     dialect,
     stateStores: hasExperiment(env, "state-stores"),
     files,
+    loadProgram,
+    download: source.kind === "local" ? undefined : { source: formatModuleSource(source), range: sourceRange },
     workspace,
     workingDirectory: path.resolve(workingDirectory(), baseDirectory),
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory, ...functionAccess }),

@@ -1,9 +1,10 @@
 import type { SourceLookup, SourceRange } from "@landform/diagnostics";
-import { redactSource } from "@landform/hcl";
+import { isScriptFile, redactSource } from "@landform/hcl";
 
 /** Not with a colon, which can also follow the first result of a conditional. */
 const nativeName = /(?:[\p{ID_Continue}-]+|"(?:[^"\\{}]|\\.)*")\s*=\s*\[?$/u;
 const jsonName = /"(?:[^"\\{}]|\\.)*"\s*:\s*\[?$/;
+const scriptName = /[\w$]+\s*:\s*$/;
 const blockOpening = /^\s*\{\s*$/;
 /** From the brace of an object constructor, as opposed to a template sequence or a `for` expression. */
 const objectItems = /(?<![$%])\{(?!\s*(?:for\s|\}|$)).*/;
@@ -23,9 +24,11 @@ export function sourceExcerpt(
   if (found === undefined) return "";
   const line = Buffer.from(found.code);
   const [from, to] = [start.byte - found.startByte, end.byte - found.startByte];
+  // Only HCL's strings can be redacted.
+  if (isScriptFile(filename) && hideStrings) return "";
   const isJson = filename.endsWith(".json");
   if (isJson && isShifted(line, from, to)) return "";
-  const argumentName = isJson ? jsonName : nativeName;
+  const argumentName = isJson ? jsonName : isScriptFile(filename) ? scriptName : nativeName;
   const name = argumentName.exec(line.toString("utf8", Math.max(0, from - maxNameBytes), from))?.[0] ?? "";
   const rest = line.toString("utf8", to);
   const listEnd = rest.startsWith("]") ? "]" : ", ...";

@@ -1,0 +1,42 @@
+import { isProgramFile, type LoadedConfig, nodeConfigFiles } from "@landform/config";
+import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { guardDocument, isGuard } from "@landform/program";
+import { replaceFile } from "@landform/system";
+import { programModules } from "./program-modules.js";
+
+/**
+ * `guard` writes a file that other tools reject, where there is no generated file. `refresh` also updates an earlier
+ * result of `synth`, which would otherwise lack the objects that are about to be created.
+ */
+export type GeneratedFiles = "guard" | "refresh" | "synth";
+
+/** Write the `.tf.json` file beside each program on disk. The value lists the files that are as `mode` asks. */
+export async function writeGeneratedFiles(
+  config: LoadedConfig,
+  mode: GeneratedFiles,
+): Promise<WithDiagnostics<readonly string[]>> {
+  const written: string[] = [];
+  const diagnostics: Diagnostic[] = [];
+  for (const { directory, file, document } of programModules(config)) {
+    if (!(await nodeConfigFiles.list(directory))?.some(isProgramFile)) continue;
+    const existing = await nodeConfigFiles.read(file);
+    const wanted = contentFor(mode, existing, document);
+    try {
+      if (existing === undefined || Buffer.compare(existing, wanted) !== 0) await replaceFile(file, wanted);
+      written.push(file);
+    } catch (error) {
+      diagnostics.push({
+        severity: mode === "synth" ? "error" : "warning",
+        summary: "Failed to write the generated configuration",
+        detail: `${fileProblem(error, file)}. Do not run Terraform or OpenTofu on this configuration: they would plan to destroy what its TypeScript declares.`,
+      });
+    }
+  }
+  return { value: written, diagnostics };
+}
+
+function contentFor(mode: GeneratedFiles, existing: Uint8Array | undefined, document: Uint8Array): Uint8Array {
+  if (mode === "synth") return document;
+  if (existing === undefined) return Buffer.from(guardDocument);
+  return mode === "refresh" && !isGuard(existing) ? document : existing;
+}

@@ -1,0 +1,47 @@
+// What every run needs of configurations in TypeScript. The rest is loaded when a `*.tf.ts` file turns up.
+import { isProgramFile, type LoadedConfig, type LoadProgram } from "@landform/config";
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import type { Project } from "../project.js";
+import type { ProjectOptions } from "../project-options.js";
+import type { GeneratedFiles } from "./generated-files.js";
+
+export function programLoader(options: ProjectOptions): LoadProgram {
+  let loader: Promise<LoadProgram> | undefined;
+  return async (request) => {
+    loader ??= import("./load-program.js").then(({ createProgramLoader }) => createProgramLoader(options));
+    return (await loader)(request);
+  };
+}
+
+/** Keep Terraform and OpenTofu from planning without the programs' objects. The result has only warnings. */
+export async function guardPrograms(
+  config: LoadedConfig,
+  mode: Exclude<GeneratedFiles, "synth">,
+): Promise<readonly Diagnostic[]> {
+  if (!hasPrograms(config)) return [];
+  const { writeGeneratedFiles } = await import("./generated-files.js");
+  return (await writeGeneratedFiles(config, mode)).diagnostics;
+}
+
+/** Errors if the programs now declare something else than when `saved` was planned. */
+export async function changedPrograms(saved: LoadedConfig, options: ProjectOptions): Promise<readonly Diagnostic[]> {
+  if (!hasPrograms(saved)) return [];
+  const { compareWithSaved } = await import("./load-program.js");
+  return compareWithSaved(saved, options);
+}
+
+function hasPrograms({ sources }: LoadedConfig): boolean {
+  return [...sources.keys()].some(isProgramFile);
+}
+
+/** Write each program's declarations as a `.tf.json` file beside it. The value lists the files. */
+export async function synthProject(project: Project): Promise<WithDiagnostics<readonly string[]>> {
+  const { writeGeneratedFiles } = await import("./generated-files.js");
+  return writeGeneratedFiles(project, "synth");
+}
+
+/** Write TypeScript declarations for the project's providers and modules. The value lists the files. */
+export async function writeProjectTypes(project: Project): Promise<WithDiagnostics<readonly string[]>> {
+  const { writeTypes } = await import("./write-types.js");
+  return writeTypes(project);
+}

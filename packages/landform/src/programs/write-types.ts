@@ -1,0 +1,114 @@
+import { mkdir } from "node:fs/promises";
+import { createRequire } from "node:module";
+import path from "node:path";
+import { impliedProvider } from "@landform/addrs";
+import { nodeConfigFiles } from "@landform/config";
+import { type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { providerRequirements } from "@landform/installer";
+import { formatDeclarations } from "@landform/program/types";
+import { replaceFile } from "@landform/system";
+import type { Project } from "../project.js";
+import { selectionProblems } from "../providers/check-providers.js";
+import { SchemaCatalog } from "../providers/schema-catalog.js";
+import { programModules } from "./program-modules.js";
+
+/**
+ * Write the declarations for a project's programs into its data directory, with compiler settings that find them and
+ * this installation's own. The project's `tsconfig.json` is created if there is none. The value lists the files.
+ */
+export async function writeTypes(project: Project): Promise<WithDiagnostics<readonly string[]>> {
+  const unselected = await selectionProblems(project);
+  if (unselected.length > 0) return { value: [], diagnostics: unselected };
+  const required = Array.from(providerRequirements(project.root, undefined).values(), ({ provider }) => provider);
+  const addresses = [impliedProvider("terraform", project.dialect.registryHost), ...required];
+  const catalog = await SchemaCatalog.load(project, addresses);
+  if (catalog.problems.length > 0) return { value: [], diagnostics: catalog.problems };
+  const library = libraryDirectory();
+  if (library === undefined) return { value: [], diagnostics: [notBuilt] };
+
+  const providers = addresses.flatMap((provider) => {
+    const schemas = catalog.get(provider);
+    return schemas === undefined ? [] : [{ provider, schemas }];
+  });
+  const nodes = new Set([project.root, ...programModules(project).map(({ node }) => node)]);
+  const directory = path.join(project.dataDirectory.path, "types");
+  const settingsFile = path.join(directory, "tsconfig.json");
+  const files = new Map([
+    [path.join(directory, "schemas.d.ts"), formatDeclarations(providers, [...nodes])],
+    [settingsFile, formatJson(compilerSettings(project.directory, directory, library))],
+  ]);
+
+  const ownFile = path.join(project.directory, "tsconfig.json");
+  const own = await nodeConfigFiles.read(ownFile);
+  const base = relativePath(project.directory, settingsFile);
+  if (own === undefined) files.set(ownFile, formatJson({ extends: base }));
+  const isLinked = own === undefined || Buffer.from(own).includes(base);
+  const problems = await writeAll(files);
+  return { value: [...files.keys()], diagnostics: isLinked ? problems : [...problems, notExtended(ownFile, base)] };
+}
+
+function compilerSettings(projectDirectory: string, directory: string, library: string): object {
+  const hasNodeTypes = resolveFrom(path.resolve(projectDirectory, "tsconfig.json"), "@types/node/package.json");
+  return {
+    compilerOptions: {
+      target: "es2023",
+      lib: ["es2023"],
+      types: hasNodeTypes === undefined ? [] : ["node"],
+      module: "preserve",
+      moduleResolution: "bundler",
+      allowImportingTsExtensions: true,
+      strict: true,
+      skipLibCheck: true,
+      noEmit: true,
+      paths: { landform: [path.join(library, "index.d.ts")], "landform/*": [path.join(library, "*.d.ts")] },
+    },
+    files: ["schemas.d.ts"],
+    include: [`${relativePath(directory, projectDirectory)}/**/*.tf.ts`],
+  };
+}
+
+/** Where the entries of the running installation and their declarations are. */
+function libraryDirectory(): string | undefined {
+  const entry = resolveFrom(import.meta.url, "landform/config");
+  return entry && path.dirname(entry);
+}
+
+function resolveFrom(file: string, specifier: string): string | undefined {
+  try {
+    return createRequire(file).resolve(specifier);
+  } catch {
+    return undefined;
+  }
+}
+
+async function writeAll(files: ReadonlyMap<string, string>): Promise<readonly Diagnostic[]> {
+  for (const [file, content] of files) {
+    try {
+      await mkdir(path.dirname(file), { recursive: true });
+      await replaceFile(file, content);
+    } catch (error) {
+      return [{ severity: "error", summary: "Failed to write declarations", detail: `${fileProblem(error, file)}.` }];
+    }
+  }
+  return [];
+}
+
+function relativePath(from: string, to: string): string {
+  const relative = path.relative(from, to).replaceAll(path.sep, "/");
+  return /^\.\.(\/|$)/.test(relative) ? relative : `./${relative}`;
+}
+
+function formatJson(value: object): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}
+
+function notExtended(file: string, base: string): Diagnostic {
+  const detail = `Add "extends": "${base}" to ${file}, so that the compiler finds the declarations.`;
+  return { severity: "warning", summary: "Declarations are not in use", detail };
+}
+
+const notBuilt: Diagnostic = {
+  severity: "error",
+  summary: "The library's declarations are missing",
+  detail: 'This installation of landform has only the command line. Reinstall it, or run "npm run build" in its clone.',
+};

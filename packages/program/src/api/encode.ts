@@ -1,0 +1,97 @@
+import { hasPlaceholder, templateParts } from "./placeholder.js";
+import { bareTemplate, expressionOf, quotedTemplate } from "./reference.js";
+import type { Json } from "./shared.js";
+
+export type JsonObject = { readonly [name: string]: Json };
+
+/** On the result of `dynamic`: the bodies of its `dynamic` blocks. */
+export const dynamicKey = Symbol.for("landform.dynamic");
+
+/** A value in JSON syntax, where strings are templates. */
+export function encodeValue(value: unknown): Json {
+  const code = value instanceof Set || typeof value === "bigint" ? encodeExpression(value) : expressionOf(value);
+  if (code !== undefined) return `\${${code}}`;
+  if (typeof value === "string") return bareTemplate(value);
+  if (Array.isArray(value)) return Array.from(value, encodeValue);
+  return isScalar(value) ? (value ?? null) : encodeBody(value);
+}
+
+/** An object in JSON syntax. A member that has dynamic blocks moves below `dynamic`. */
+export function encodeBody(body: unknown): JsonObject {
+  const members: [string, Json][] = [];
+  const dynamics: [string, Json][] = [];
+  for (const [name, value] of entriesOf(body)) {
+    const items: readonly unknown[] = Array.isArray(value) ? value : [value];
+    if (items.some(dynamicBodies)) dynamics.push([name, items.flatMap((item) => dynamicBodies(item) ?? once(item))]);
+    else members.push([bareTemplate(name), encodeValue(value)]);
+  }
+  if (dynamics.length > 0) members.push(["dynamic", Object.fromEntries(dynamics)]);
+  return Object.fromEntries(members);
+}
+
+/** A `dynamic` block that generates `content` once. */
+export function once(content: unknown): JsonObject {
+  return { for_each: [0], content: encodeBody(content) };
+}
+
+function dynamicBodies(value: unknown): readonly Json[] | undefined {
+  return typeof value === "object" && value !== null ? Reflect.get(value, dynamicKey) : undefined;
+}
+
+/** A value as an expression of native syntax. */
+export function encodeExpression(value: unknown): string {
+  const code = expressionOf(value);
+  if (code !== undefined) return code;
+  if (typeof value === "string") return quotedTemplate(value);
+  if (typeof value === "bigint" || isScalar(value)) return String(value ?? null);
+  if (value instanceof Set) return `toset(${encodeExpression([...value])})`;
+  if (Array.isArray(value)) return `[${Array.from(value, encodeExpression).join(", ")}]`;
+  const items = entriesOf(value).map(([name, item]) => `${quotedTemplate(name)} = ${encodeExpression(item)}`);
+  return `{ ${items.join(", ")} }`;
+}
+
+/** A value where JSON syntax has no templates, such as a variable's default. `what` names that place. */
+export function encodeConstant(value: unknown, what: string): Json {
+  if (expressionOf(value) !== undefined || (typeof value === "string" && hasPlaceholder(value)))
+    throw new Error(`${what} must be a constant, but contains a reference.`);
+  if (typeof value === "string" || typeof value === "bigint") return String(value);
+  if (Array.isArray(value) || value instanceof Set) return Array.from(value, (item) => encodeConstant(item, what));
+  if (isScalar(value)) return value ?? null;
+  return Object.fromEntries(entriesOf(value).map(([name, item]) => [name, encodeConstant(item, what)]));
+}
+
+/** A reference or an address, where the language does not evaluate it, as in `depends_on`. */
+export function encodeAddress(value: unknown): string {
+  if (typeof value !== "string") return expressionOf(value) ?? invalid(value, "a reference or an address");
+  return templateParts(value)
+    .map((part) => (part.kind === "literal" ? part.text : part.code))
+    .join("");
+}
+
+/** The members of a plain object or a `Map`, without those that are `undefined`. */
+export function entriesOf(value: unknown): readonly (readonly [string, unknown])[] {
+  const entries = value instanceof Map ? [...value] : isPlain(value) ? Object.entries(value) : invalid(value);
+  return entries.flatMap(([name, item]) => (item === undefined ? [] : [[String(name), item]]));
+}
+
+function isPlain(value: unknown): value is object {
+  if (typeof value !== "object" || value === null || dynamicKey in value) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+function isScalar(value: unknown): value is number | boolean | null | undefined {
+  return value === null || value === undefined || typeof value === "boolean" || Number.isFinite(value);
+}
+
+function invalid(value: unknown, expected = "a string, number, boolean, array, plain object or reference"): never {
+  throw new Error(`Expected ${expected}, but found ${describe(value)}.`);
+}
+
+function describe(value: unknown): string {
+  if (value instanceof Promise) return "a promise. Await it first";
+  if (expressionOf(value) !== undefined) return "a reference in place of a block's arguments";
+  if (dynamicBodies(value) !== undefined) return "dynamic blocks outside of a block";
+  if (typeof value === "object" && value !== null) return `an instance of ${value.constructor?.name}`;
+  return typeof value === "number" || value === undefined || value === null ? String(value) : `a ${typeof value}`;
+}

@@ -1,0 +1,87 @@
+import { encodeAddress, encodeBody, encodeConstant, entriesOf, type JsonObject } from "./encode.js";
+import type { Json } from "./shared.js";
+import type { Expr, Input, Ref } from "./value-types.js";
+
+/** A reference to an object, or its address: `"aws_instance.web"`. */
+export type Address = Expr<unknown> | string;
+
+/** A provider configuration, for the arguments `provider` and `providers`. */
+export type ProviderRef = Expr<{ readonly providerConfiguration: true }>;
+
+export interface Condition {
+  readonly condition: Input<boolean>;
+  readonly error_message: Input<string>;
+}
+export type Conditions = Condition | readonly Condition[];
+
+type AttributePath<Name extends string> = Name | `${Name}${"." | "["}${string}`;
+
+export interface Lifecycle<Arguments = Record<string, unknown>> {
+  readonly create_before_destroy?: boolean;
+  readonly prevent_destroy?: boolean;
+  readonly ignore_changes?: "all" | readonly AttributePath<keyof Arguments & string>[];
+  readonly replace_triggered_by?: readonly Address[];
+  readonly precondition?: Conditions;
+  readonly postcondition?: Conditions;
+}
+
+export type Count = Input<number> | undefined;
+/** A map, or strings. An array of strings becomes a set. */
+export type ForEach = object | undefined;
+
+export interface Repetition<C, F> {
+  readonly count?: C;
+  readonly for_each?: F;
+  readonly depends_on?: readonly Address[];
+}
+
+/** One object, a list of them with `count`, or a map with `for_each`. */
+export type Instances<T, C, F> = [C] extends [undefined]
+  ? [F] extends [undefined]
+    ? Ref<T>
+    : Ref<Readonly<Record<string, T>>>
+  : Ref<readonly T[]>;
+
+/** How to encode the arguments that are not plain expressions, by name. */
+export type Encoders = Readonly<Record<string, (value: unknown, name: string) => Json>>;
+
+export function encodeBlock(block: unknown, encoders: Encoders): JsonObject {
+  const special: [string, Json][] = [];
+  const plain = new Map<string, unknown>();
+  for (const [name, value] of entriesOf(block)) {
+    const encode = Object.hasOwn(encoders, name) ? encoders[name] : undefined;
+    if (encode !== undefined) special.push([name, encode(value, name)]);
+    else plain.set(name, name === "for_each" && Array.isArray(value) ? new Set(value) : value);
+  }
+  return { ...Object.fromEntries(special), ...encodeBody(plain) };
+}
+
+export function constant(value: unknown, name: string): Json {
+  return encodeConstant(value, `The argument "${name}"`);
+}
+
+export function addresses(value: unknown): Json {
+  return Array.isArray(value) ? value.map(encodeAddress) : encodeAddress(value);
+}
+
+export const resourceEncoders: Encoders = {
+  depends_on: addresses,
+  provider: addresses,
+  lifecycle: (block) => encodeBlock(block, { ignore_changes: addresses, replace_triggered_by: addresses }),
+};
+
+export const moduleEncoders: Encoders = {
+  source: constant,
+  version: constant,
+  depends_on: addresses,
+  providers: (passed) => Object.fromEntries(entriesOf(passed).map(([name, value]) => [name, encodeAddress(value)])),
+};
+
+/** Throws unless `name` can be part of an address. */
+export function checkName(name: unknown): string {
+  if (typeof name === "string" && /^[\p{ID_Start}_][\p{ID_Continue}-]*$/u.test(name)) return name;
+  const given = encodeConstant(name, "The name of a block");
+  throw new Error(
+    `${JSON.stringify(given)} is not a valid name. Start with a letter or underscore, and continue with letters, digits, underscores and dashes.`,
+  );
+}

@@ -1,0 +1,38 @@
+import { shared } from "./shared.js";
+
+export type TemplatePart =
+  | { readonly kind: "literal"; readonly text: string }
+  | { readonly kind: "expression"; readonly code: string };
+
+/** Stands for an expression inside a string. It has both cases, so that a change of case is noticed. */
+export function placeholderFor(code: string): string {
+  const hex = Buffer.from(code).toString("hex");
+  return `{Ref:${shared.nonce}:${hex.length}:${hex}}`;
+}
+
+const placeholder = new RegExp(`\\{Ref:${shared.nonce}:(\\d+):([0-9a-f]+)\\}`, "g");
+const remnant = new RegExp(shared.nonce, "i");
+
+export function hasPlaceholder(text: string): boolean {
+  return remnant.test(text);
+}
+
+/** Split a string at its placeholders. Throws if string methods have damaged one. */
+export function templateParts(text: string): readonly TemplatePart[] {
+  if (!hasPlaceholder(text)) return [{ kind: "literal", text }];
+  const parts: TemplatePart[] = [];
+  let from = 0;
+  for (const { 0: whole, 1: length, 2: hex = "", index } of text.matchAll(placeholder)) {
+    if (hex.length !== Number(length)) continue;
+    if (index > from) parts.push({ kind: "literal", text: text.slice(from, index) });
+    parts.push({ kind: "expression", code: Buffer.from(hex, "hex").toString() });
+    from = index + whole.length;
+  }
+  if (from < text.length) parts.push({ kind: "literal", text: text.slice(from) });
+  if (parts.some((part) => part.kind === "literal" && hasPlaceholder(part.text))) {
+    throw new Error(
+      "A string that contains a reference was changed by JavaScript, which sees only a placeholder. Use functions such as fn.lower, fn.replace and fn.substr instead.",
+    );
+  }
+  return parts;
+}

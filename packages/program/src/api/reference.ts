@@ -1,0 +1,86 @@
+import { quoteText } from "@landform/hcl";
+import { placeholderFor, templateParts } from "./placeholder.js";
+
+const codeKey = Symbol.for("landform.expression");
+
+/** The HCL expression that `value` stands for, if it is a reference. */
+export function expressionOf(value: unknown): string | undefined {
+  return typeof value === "function" ? Reflect.get(value, codeKey) : undefined;
+}
+
+/** A reference to the HCL expression `code`, which must bind as tightly as an attribute access. */
+export function reference<R>(code: string): R;
+export function reference(code: string): unknown {
+  // The target is a function so that calling a method, as in `ids.map(...)`, gets an explanation.
+  const target = (): string => code;
+  Reflect.set(target, inspectKey, () => `Ref<${code}>`);
+  return new Proxy(target, handler);
+}
+
+const inspectKey = Symbol.for("nodejs.util.inspect.custom");
+
+const handler: ProxyHandler<() => string> = {
+  get(target, name) {
+    const code = target();
+    switch (name) {
+      case codeKey:
+        return code;
+      case Symbol.toPrimitive:
+        return (hint: string) => (hint === "number" ? notKnown(code, "calculate with it") : placeholderFor(code));
+      case "toString":
+      case "toJSON":
+        return () => placeholderFor(code);
+      case Symbol.iterator:
+        return notKnown(code, "iterate over it");
+      case inspectKey:
+        return Reflect.get(target, name);
+      default:
+        // With a `then`, it could not be returned from an async function.
+        return typeof name === "symbol" || name === "then" ? undefined : reference(code + step(name));
+    }
+  },
+  apply: (target) => notKnown(target(), "call it"),
+  ownKeys: (target) => notKnown(target(), "list or spread its attributes"),
+  set: (target) => notKnown(target(), "change it"),
+};
+
+function step(name: string): string {
+  if (/^(?:0|[1-9]\d*)$/.test(name)) return `[${name}]`;
+  const parts = templateParts(name);
+  const [first] = parts;
+  if (parts.length === 1 && first?.kind === "expression") return `[${first.code}]`;
+  const isName = /^[A-Za-z_][\w-]*$/.test(name);
+  return isName ? `.${name}` : `[${quotedTemplate(name)}]`;
+}
+
+/** `text` as a quoted HCL string. */
+export function quotedTemplate(text: string): string {
+  return `"${joinTemplate(text, quoteText)}"`;
+}
+
+/** `text` as a template of JSON syntax. */
+export function bareTemplate(text: string): string {
+  return joinTemplate(text, (literal) => literal.replace(/[$%](?=\{)/g, "$&$&"));
+}
+
+function joinTemplate(text: string, escapeLiteral: (literal: string) => string): string {
+  const parts = templateParts(text);
+  const [first] = parts;
+  // An interpolation alone would keep its type.
+  if (parts.length === 1 && first?.kind === "expression") return `\${tostring(${first.code})}`;
+  return parts
+    .map((part, index) => {
+      if (part.kind === "expression") return `\${${part.code}}`;
+      // Next to an escape or an interpolation, a dollar or percent sign would join it.
+      const ambiguous = index === parts.length - 1 ? /([$%]{2,}(?=\{))/ : /([$%]{2,}(?=\{)|[$%]+$)/;
+      const pieces = part.text.split(ambiguous);
+      return pieces.map((piece, at) => (at % 2 === 0 ? escapeLiteral(piece) : `\${"${piece}"}`)).join("");
+    })
+    .join("");
+}
+
+function notKnown(code: string, attempt: string): never {
+  throw new Error(
+    `${code} has no value while the program runs, so JavaScript cannot ${attempt}. Use fn, map, when, expr or for_each, which the engine evaluates.`,
+  );
+}

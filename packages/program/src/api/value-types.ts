@@ -1,0 +1,91 @@
+declare const valueType: unique symbol;
+declare const contentType: unique symbol;
+
+/** An expression of type `T`. The engine evaluates it after the program has ended. */
+export interface Expr<T> {
+  readonly [valueType]: T;
+}
+
+/** An expression whose attributes and elements are expressions too. It can be part of a template string. */
+export type Ref<T> = unknown extends T ? AnyRef : Expr<T> & Members<T>;
+
+type Members<T> = T extends readonly (infer Element)[]
+  ? { readonly [index: number]: Ref<Element> }
+  : T extends object
+    ? { readonly [Name in keyof T]-?: Ref<Exclude<T[Name], undefined>> }
+    : unknown;
+
+/** An expression whose type only the engine knows. It is accepted everywhere. */
+export interface AnyRef extends Expr<never> {
+  readonly [name: string]: AnyRef;
+}
+
+/** A `T`, an expression that gives one, or any mix of the two. */
+export type Input<T> = unknown extends T ? unknown : Expr<T> | Literal<T>;
+
+type Literal<T> = T extends readonly (infer Element)[]
+  ? readonly Input<Element>[]
+  : T extends object
+    ? { readonly [Name in keyof T]: Input<T[Name]> | null }
+    : T;
+
+/** The result of `dynamic` and `blocks`. */
+export interface DynamicBlocks<Content> {
+  readonly [contentType]: Content;
+}
+
+/** Nested blocks of one type. */
+export type Blocks<Content> = Content | DynamicBlocks<Content> | readonly (Content | DynamicBlocks<Content>)[];
+
+/** The type of the value that an input stands for. */
+export type ValueOf<I> =
+  I extends Expr<infer T>
+    ? [T] extends [never]
+      ? unknown
+      : T
+    : I extends readonly (infer Element)[] | ReadonlySet<infer Element>
+      ? readonly ValueOf<Element>[]
+      : I extends object
+        ? { readonly [Name in keyof I]: ValueOf<I[Name]> }
+        : I;
+
+/** The type of a collection's elements. */
+export type ElementOf<I> =
+  ValueOf<I> extends readonly (infer Element)[]
+    ? Element
+    : ValueOf<I> extends Readonly<Record<string, infer Element>>
+      ? Element
+      : unknown;
+
+// `landform types` adds to these interfaces.
+declare global {
+  interface LandformResources {}
+  interface LandformDataSources {}
+  interface LandformEphemeralResources {}
+  interface LandformProviders {}
+  /** By source address. */
+  interface LandformModules {}
+  /** The objects that are declared in HCL, by address. */
+  interface LandformReferences {
+    readonly "path.module": string;
+    readonly "path.root": string;
+    readonly "path.cwd": string;
+    readonly "terraform.workspace": string;
+  }
+  /** Has a member once the declarations are generated. Until then every name and argument is accepted. */
+  interface LandformGenerated {}
+}
+
+export type NameIn<Registry> = keyof LandformGenerated extends never ? string : keyof Registry & string;
+
+export type ArgumentsIn<Registry, Name> = Name extends keyof Registry
+  ? Registry[Name] extends { readonly arguments: infer Arguments }
+    ? Arguments
+    : never
+  : Readonly<Record<string, unknown>>;
+
+export type AttributesIn<Registry, Name> = Name extends keyof Registry
+  ? Registry[Name] extends { readonly attributes: infer Attributes }
+    ? Attributes
+    : never
+  : unknown;

@@ -1,0 +1,60 @@
+import { nowhere, type SourceRange } from "@landform/diagnostics";
+import { type Body, GeneratedRange, type JsonMember, type JsonNode, jsonBody } from "@landform/hcl";
+import type { UserFile } from "@landform/typescript";
+import type { Json } from "../api/shared.js";
+import { argumentSpans } from "./argument-spans.js";
+import type { Declaration } from "./run-program.js";
+
+/** The ranges of one call in the source. */
+interface CallSite {
+  readonly range: SourceRange;
+  /** By the paths of `argumentSpans`. */
+  readonly properties: ReadonlyMap<string, { readonly name: SourceRange; readonly value: SourceRange }>;
+}
+
+/** The declarations as a body of JSON syntax whose ranges are in the TypeScript files that `fileNamed` gives. */
+export function programBody(declarations: readonly Declaration[], fileNamed: (file: string) => UserFile): Body {
+  const sites = new Map<string, CallSite>();
+  const members = declarations.flatMap(({ path, body, file, line }) => {
+    const key = `${line}:${file}`;
+    const site = sites.get(key) ?? callSite(fileNamed(file), line);
+    sites.set(key, site);
+    const { range } = site;
+    const block = path.reduceRight(
+      (value, name) => objectNode([{ name, nameRange: range, value }], range),
+      nodeOf(body, "", range, site),
+    );
+    return block.kind === "object" ? block.members : [];
+  });
+  return jsonBody(objectNode(members, members[0]?.nameRange ?? nowhere));
+}
+
+function callSite(file: UserFile, line: number): CallSite {
+  const properties = Array.from(argumentSpans(file.text, file.startOfLine(line)), ([path, span]) => {
+    const name = new GeneratedRange(file.rangeOnLine(span.nameStart, span.nameEnd));
+    return [path, { name, value: new GeneratedRange(file.rangeOnLine(span.valueStart, span.valueEnd)) }] as const;
+  });
+  return { range: new GeneratedRange(file.rangeOfLine(line)), properties: new Map(properties) };
+}
+
+/** What is not written in the call itself gets the range of the value around it. */
+function nodeOf(json: Json, path: string, range: SourceRange, site: CallSite): JsonNode {
+  if (json === null) return { kind: "null", range };
+  if (typeof json === "boolean") return { kind: "bool", value: json, range };
+  if (typeof json === "number") return { kind: "number", text: String(json), range };
+  if (typeof json === "string") return { kind: "string", value: json, range };
+  if (Array.isArray(json)) {
+    const elements = json.map((element, index) => nodeOf(element, `${path}.${index}`, range, site));
+    return { kind: "array", elements, range, openRange: range };
+  }
+  const members = Object.entries(json).map(([name, value]) => {
+    const written = site.properties.get(`${path}.${name}`);
+    const node = nodeOf(value, `${path}.${name}`, written?.value ?? range, site);
+    return { name, nameRange: written?.name ?? range, value: node };
+  });
+  return objectNode(members, range);
+}
+
+function objectNode(members: readonly JsonMember[], range: SourceRange): JsonNode {
+  return { kind: "object", members, range, openRange: range, closeRange: range };
+}

@@ -1,0 +1,1 @@
+export { formatDeclarations, type TypedProvider } from "./format-declarations.js";
