@@ -2,7 +2,7 @@
 export const runtimeSpecifier = "landform:runtime";
 
 /** Part of the cache's path, because jiti does not know when this plugin changes. */
-export const instrumentationVersion = "2";
+export const instrumentationVersion = "3";
 
 /** The parts of Babel's API that the plugin uses. jiti bundles Babel without its types. */
 interface Babel {
@@ -70,8 +70,10 @@ export function instrument({ template, types }: Babel): object {
       },
       Program: {
         exit({ node, scope }: ProgramPath): void {
-          if (!scope.hasOwnBinding("console")) node.body.unshift(statement.ast("var console = __landform.console;"));
-          node.body.unshift(statement.ast(`var __landform = require("${runtimeSpecifier}").enter(module.filename);`));
+          const prelude = [`var __landform = require("${runtimeSpecifier}").enter(module.filename);`];
+          if (!scope.hasOwnBinding("console")) prelude.push("var console = __landform.console;");
+          // Babel sorts statements by this priority, and gives 3 to imports.
+          node.body.unshift(...prelude.map((code) => Object.assign(statement.ast(code), { _blockHoist: 4 })));
         },
       },
     },

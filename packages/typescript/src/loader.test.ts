@@ -25,6 +25,24 @@ describe("load", () => {
     expect({ value, problems }).toEqual({ value: { default: 43 }, problems: [] });
   });
 
+  it("keeps the meaning of the code that it instruments", async () => {
+    const { value, problems } = await load({
+      "main.ts": `export * from "./size.js";
+        import { Size } from "./size.js";
+        class Base { constructor(readonly a: number) {} }
+        class Box extends Base {
+          constructor(readonly b: number) { super(1); }
+          async sum(Size = 5) { return hoisted() + Size; function hoisted() { return 10; } }
+        }
+        const twice = async (n: number) => n * 2;
+        let total = Size.Large;
+        outer: for (const n of [1, 2]) for (;;) { total += await twice(n); continue outer; }
+        export const result = total + (await new Box(2).sum());`,
+      "size.ts": "export enum Size { Small, Large }",
+    });
+    expect({ value, problems }).toMatchObject({ value: { result: 22, Size: { Large: 1 } }, problems: [] });
+  });
+
   it.each([
     ["interface A {\n  a: 1;\n}\nthrow new Error('no');", "TypeScript code failed at main.ts:4"],
     ["import { fail } from './other';\nfail();", "TypeScript code failed at other.ts:2"],
