@@ -17,7 +17,8 @@ export async function readWorkspace(env: Environment, directory: string): Promis
     const text = decodeText(await readFile(path.resolve(directory, file)));
     return { value: text.trim() || "default", diagnostics: [] };
   } catch (error) {
-    if (["ENOENT", "ENOTDIR"].includes(codeOf(error))) return { value: "default", diagnostics: [] };
+    // With these there is no such file, so nothing was selected.
+    if (["ENOENT", "ENOTDIR", "EISDIR"].includes(codeOf(error))) return { value: "default", diagnostics: [] };
     const summary = "Failed to read the selected workspace";
     const detail = `The file that names the workspace cannot be read: ${fileProblem(error, file)}. Make it readable, or set TF_WORKSPACE.`;
     return { value: "default", diagnostics: [{ severity: "error", summary, detail }] };

@@ -109,12 +109,18 @@ it("escapes control characters in a prompt", { timeout: 120_000 }, async () => {
   expect((await box.run(plan)).stdout).toContain("a\\x1b[2J");
 });
 
-it.each([
-  { file: ".terraform/plugin_path", body: 'provisioner "custom" {}', want: "Error loading plugin path" },
-  { file: ".terraform/environment/unreadable", body: "", want: "Failed to read the selected workspace" },
-])("does not ignore $file", { timeout: 120_000 }, async ({ file, body, want }) => {
-  const box = sandbox({ "main.tf": `resource "terraform_data" "a" {\n${body}\n}\n`, [file]: "[" });
-  expect(await box.run(plan)).toMatchObject({ code: 1, stderr: expect.stringContaining(want) });
+it("reports a broken plugin_path file", { timeout: 120_000 }, async () => {
+  const main = 'resource "terraform_data" "a" {\nprovisioner "custom" {}\n}\n';
+  const box = sandbox({ "main.tf": main, ".terraform/plugin_path": "[" });
+  expect(await box.run(plan)).toMatchObject({ code: 1, stderr: expect.stringContaining("Error loading plugin path") });
+});
+
+it("does not take an unreadable workspace file for the default workspace", { timeout: 120_000 }, async () => {
+  const box = sandbox({ "main.tf": "", ".terraform/other": "" });
+  // A link to itself is unreadable even for root.
+  symlinkSync("environment", path.join(box.directory, ".terraform", "environment"));
+  const stderr = expect.stringContaining("Failed to read the selected workspace");
+  expect(await box.run(plan)).toMatchObject({ code: 1, stderr });
 });
 
 it("reads files from PowerShell, and ignores a dangling terraform.tfvars", { timeout: 120_000 }, async () => {
