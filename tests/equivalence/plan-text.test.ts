@@ -5,6 +5,7 @@ import type { PlanDocument } from "@landform/json-output";
 import { renderPlan } from "@landform/plan-view";
 import { describe, expect, it } from "vitest";
 import { haveSuites, suitesDirectory } from "../suites.js";
+import { withoutAdvice } from "../support/without-advice.js";
 import { createMockProvider } from "./mock-provider.js";
 import { dynamicTypesIn } from "./mock-schema.js";
 
@@ -40,6 +41,6 @@ describe.skipIf(!haveSuites)("plan text of the equivalence cases, from their pla
       mode: name.includes("refresh_only") ? "refresh-only" : "normal",
       schemaOf: (change) => resourceTypes.get(change.type)?.block,
     });
-    expect(`${rendered.trimEnd()}\n`).toBe(planText(read(`outputs/${name}/plan`)));
+    expect(withoutAdvice(`${rendered.trimEnd()}\n`)).toBe(withoutAdvice(planText(read(`outputs/${name}/plan`))));
   });
 });

@@ -349,12 +349,12 @@ describe.skipIf(fixtures === "")("a provider on the plugin framework (protocol 6
     { args: ["+", "a", "b+c"], want: { error: { message: "the text contains the separator", argumentIndex: 2 } } },
     {
       args: ["+", null],
-      want: { error: { message: "parameter texts is null, which is not allowed for function join", argumentIndex: 1 } },
+      want: { error: { message: "join does not accept null for texts", argumentIndex: 1 } },
     },
     {
       args: [],
       want: {
-        error: { message: "invalid CallFunctionRequest: function join expected 1 parameters and got 0 instead" },
+        error: { message: "join was given 0 of its 1 required arguments" },
       },
     },
   ])("calls a function with $args", async ({ args, want }) => {

@@ -160,7 +160,7 @@ async function interrupted(box: Sandbox, program: "terraform" | "landform", one:
   return { left, errors: stderr, warning: /Warning: (.*)/.exec(next.stderr + next.stdout)?.[1] };
 }
 
-const twoInterrupts = "\nTwo interrupts received. Exiting immediately. Note that data loss may have occurred.\n";
+const twoInterrupts = "\nTwo interrupts received. Stopping now: changes in progress may be missing from the state.\n";
 
 /** Interrupted twice while the provider stands still at the line `at` of its record, and does not go on. */
 function stopped(box: Sandbox, argv: readonly string[], at: string): Promise<CommandResult> {

@@ -178,7 +178,7 @@ describe.skipIf(fixtures === "")("a provider on the plugin SDK (protocol 5)", ()
     const [crash] = (await its.change(its.absent, { name: "panic" })).diagnostics;
     expect(crash?.summary).toBe("Plugin did not respond");
     expect(crash?.detail.replace(/goroutine[\s\S]*?\n\nError/, "goroutine ...\n\nError")).toMatchInlineSnapshot(`
-      "The plugin encountered an error, and failed to respond to the plugin.(*GRPCProvider).ApplyResourceChange call. The plugin logs may contain more details.
+      "The plugin stopped or lost its connection during plugin.(*GRPCProvider).ApplyResourceChange. Run again with TF_LOG=debug to see its last output.
 
       Stack trace from the sdk plugin:
 
@@ -188,9 +188,8 @@ describe.skipIf(fixtures === "")("a provider on the plugin SDK (protocol 5)", ()
 
       Error: The sdk plugin crashed!
 
-      This is always indicative of a bug within the plugin. It would be immensely
-      helpful if you could report the crash with the plugin's maintainers so that it
-      can be fixed. The output above should help diagnose the issue."
+      Try the plugin's latest release. If that crashes too, send the stack trace
+      above to its maintainers."
     `);
     const [after] = (await its.read(its.absent)).diagnostics;
     expect(after?.detail).not.toContain("Stack trace");

@@ -110,7 +110,7 @@ describe("a provider of the SDK that is served, for our own client", () => {
   it("is nothing to start by hand", () => {
     const { status, stderr } = spawnSync(executable, { encoding: "utf8", env: { PATH: process.env.PATH } });
     expect(status).toBe(1);
-    expect(stderr).toContain("This binary is a plugin.");
+    expect(stderr).toContain("This program is a provider plugin");
   });
 });
 

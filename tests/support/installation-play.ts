@@ -80,7 +80,6 @@ export async function play(
 function comparable(text: string, { directory }: Sandbox): readonly string[] {
   return withoutExplanations(text)
     .replaceAll(/\u001b\[[0-9;]*m/g, "")
-    .replace(/\nYou may now begin[\s\S]*/, "")
     .replace(/ \(landform v.*\)/, "")
     .replaceAll(directory, "DIR")
     .replaceAll(/[├└]──/g, "+--")

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
+import { withoutAdvice } from "./without-advice.js";
 
 /**
  * Remove the explanation from every diagnostic in `output`, so that it can be compared with another tool's. Severity,
@@ -8,7 +9,7 @@ import { stripVTControlCharacters } from "node:util";
 export function withoutExplanations(output: string): string;
 export function withoutExplanations(output: unknown): unknown;
 export function withoutExplanations(output: unknown): unknown {
-  if (typeof output === "string") return withoutParagraphs(output.replaceAll(jsonDetail, '"detail":""'));
+  if (typeof output === "string") return withoutParagraphs(withoutAdvice(output.replaceAll(jsonDetail, '"detail":""')));
   if (Array.isArray(output)) return output.map(withoutExplanations);
   if (typeof output !== "object" || output === null || Object.getPrototypeOf(output) !== Object.prototype)
     return output;

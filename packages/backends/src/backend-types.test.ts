@@ -38,7 +38,7 @@ describe("arguments of backends", () => {
     {
       name: "http",
       given: { address: "http://x/", client_certificate_pem: "c" },
-      want: ["client_certificate_pem is set but client_private_key_pem is not"],
+      want: ["client_certificate_pem needs its key. Set client_private_key_pem too."],
     },
     { name: "http", given: { address: "http://x/" }, want: [] },
     { name: "inmem", given: {}, want: [] },

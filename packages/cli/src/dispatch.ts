@@ -69,7 +69,7 @@ async function runCommand(
   const workspace = context.env.TF_WORKSPACE ?? "";
   if (workspace !== "" && !isWorkspaceName(workspace) && !withoutState.has(name)) {
     const summary = "Invalid workspace name set using TF_WORKSPACE";
-    const detail = `${JSON.stringify(workspace)} can't be the name of a workspace: it must contain only URL safe characters and no path separators.`;
+    const detail = `${JSON.stringify(workspace)} cannot name a workspace. Use letters, digits, hyphens and underscores.`;
     const { reportError } = await import("./views/report.js");
     return reportError(context, summary, detail);
   }
@@ -100,11 +100,11 @@ const documentCommands: ReadonlySet<string> = new Set([
 const withoutState: ReadonlySet<string> = new Set(["fmt", "login", "logout", "version", "metadata_functions"]);
 
 const strayFlags =
-  "Invalid flags before the subcommand. If these flags are for\nthe subcommand, please put them after the subcommand.\n";
+  "Invalid flags before the subcommand. Only global options such as -chdir go\nthere: move the others after it.\n";
 
 async function unknownCommand(name: string, { dialect, program }: CommandContext): Promise<string> {
   const { nearestName } = await import("./groups/text.js");
   const nearest = nearestName(name, Object.keys(commands));
   const suggestion = nearest === undefined ? "" : ` Did you mean "${nearest}"?`;
-  return `${dialect.productName} has no command named "${name}".${suggestion}\n\nTo see all of ${dialect.productName}'s top-level commands, run:\n  ${program} -help\n\n`;
+  return `${dialect.productName} has no command named "${name}".${suggestion}\n\nFor the list of commands, run:\n  ${program} -help\n\n`;
 }

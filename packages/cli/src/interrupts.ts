@@ -18,12 +18,12 @@ export interface Interrupts {
   dispose(): void;
 }
 
-const twoInterrupts = "Two interrupts received. Exiting immediately. Note that data loss may have occurred.";
+const twoInterrupts = "Two interrupts received. Stopping now: changes in progress may be missing from the state.";
 
 const signals = ["SIGINT", "SIGTERM"] as const;
 
 export function watchInterrupts(context: CommandContext): Interrupts {
-  const { terminal, jsonLog, dialect } = context;
+  const { terminal, jsonLog } = context;
   const say = (text: string, write = terminal.out): void => {
     jsonLog?.message(text);
     if (showsText(context)) write(`\n${text}\n`);
@@ -35,7 +35,7 @@ export function watchInterrupts(context: CommandContext): Interrupts {
   const onSignal = (): void => {
     if (!graceful.signal.aborted) {
       say(
-        `Interrupt received.\nPlease wait for ${dialect.productName} to exit or data loss may occur.\nGracefully shutting down...`,
+        "Interrupt received.\nWaiting for running operations, so that their results are saved.\nGracefully shutting down...",
       );
       graceful.abort();
       return;

@@ -15,12 +15,16 @@ export async function runWithJsonInto(
   argv: readonly string[],
 ): Promise<number> {
   if (takeSwitch(argv, "json").value === true)
-    return reportError(context, "Invalid output format", "The -json and -json-into arguments are mutually exclusive");
+    return reportError(
+      context,
+      "Invalid output format",
+      "-json-into keeps the normal output, and -json replaces it. Remove one of the two.",
+    );
   let output: OutputFile;
   try {
     output = openOutput(file, { mode: ownerOnly });
   } catch (error) {
-    const detail = `Unable to open the file ${quoted(file)} specified by -json-into for writing: ${fileProblem(error)}`;
+    const detail = `The -json-into file ${quoted(file)} cannot be written: ${fileProblem(error)}`;
     return reportError(context, "Invalid argument", detail);
   }
   let failure: string | undefined;

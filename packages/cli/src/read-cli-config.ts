@@ -47,7 +47,7 @@ interface About {
 function problemText(diagnostics: readonly Diagnostic[], { subject, affected, render }: About): string {
   if (diagnostics.length === 0) return "";
   const end = hasErrors(diagnostics)
-    ? `As a result of the above problems, ${affected} may not behave as intended.\n\n\n`
+    ? `Fix these problems: until then, ${affected} may not work as configured.\n\n\n`
     : "";
   return `There are some problems with ${subject}:\n${diagnostics.map(render).join("")}${end}`;
 }

@@ -42,5 +42,5 @@ function readLevel(text: string): ReadLevel {
 }
 
 function unknownLevel(name: string): string {
-  return `[WARN] Invalid log level: ${JSON.stringify(name)}. Defaulting to level: TRACE. Valid levels are: [TRACE DEBUG INFO WARN ERROR OFF]`;
+  return `[WARN] Invalid log level: ${JSON.stringify(name)}. Logging everything. Choose TRACE, DEBUG, INFO, WARN, ERROR or OFF.`;
 }

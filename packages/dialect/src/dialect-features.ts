@@ -87,7 +87,6 @@ export const featureReleases = {
   savedInputsMustMatch: { tofu: "1.11" },
   shortCircuitOperators: { terraform: "1.12", tofu: "1.10" },
   /** The newer wording of the warning; Terraform 1.11 has an older one. */
-  stateFlagWarning: { terraform: "1.15" },
   /** Messages about backends were reworded for the experimental `state_store` block. */
   stateStoreWording: { terraform: "1.15" },
   /** `test -verbose` omits empty output changes, and the state after a failed apply. */

@@ -94,15 +94,14 @@ export class KeySetup {
     const named = partsOf(traversal, "key_provider");
     const subject = traversal.range;
     if (named === undefined) {
-      const detail =
-        "The key_provider symbol must be followed by two more attribute names specifying the type and name of the selected key provider.";
+      const detail = "This reference is incomplete. Write key_provider.TYPE.NAME.";
       diags.add({ severity: "error", summary: "Invalid Key Provider expression format", detail, subject });
       return undefined;
     }
     const { keyProviders } = this.#ring.config;
     const found = keyProviders.find(({ type, name }) => type === named.type && name === named.name);
     if (found === undefined) {
-      const detail = `There is no key_provider ${quoted(named.type)} ${quoted(named.name)} block declared in the encryption block.`;
+      const detail = `The encryption block has no key_provider ${quoted(named.type)} ${quoted(named.name)}. Add it, or correct the reference.`;
       diags.add({ severity: "error", summary: "Reference to undeclared key provider", detail, subject });
     }
     return found;
@@ -115,7 +114,7 @@ export class KeySetup {
     const address = `key_provider.${typeName}.${name}`;
     const stack = [...waiting, address];
     if (waiting.includes(address)) {
-      const detail = `Cannot load ${address} due to circular reference between key providers. Stack trace ${stack.join(" -> ")}`;
+      const detail = `${address} depends on itself: ${stack.join(" -> ")}. Remove one of these references.`;
       diags.add({ severity: "error", summary: "Circular reference detected", detail });
       return;
     }
@@ -168,7 +167,7 @@ export class KeySetup {
 
   #note(storedAs: string, metadata: unknown, diags: DiagnosticSink): void {
     if (this.#metadata.has(storedAs)) {
-      const detail = `The metadata key ${storedAs} is duplicated across multiple key providers for the same method; use the encrypted_metadata_alias option to specify unique metadata keys for each key provider in an encryption method`;
+      const detail = `Two key providers of this method store their metadata under ${storedAs}. Give each its own encrypted_metadata_alias.`;
       diags.add({ severity: "error", summary: "Duplicate metadata key", detail });
     }
     this.#metadata.set(storedAs, JSON.stringify(metadata));

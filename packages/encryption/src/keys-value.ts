@@ -43,7 +43,7 @@ function valueOfBytes(bytes: Uint8Array): Value {
 export function keysInValue(value: Value, range: SourceRange, diags: DiagnosticSink): Keys | undefined {
   const { kind } = value.type;
   if (value.kind !== "known" || (kind !== "object" && kind !== "map")) {
-    const detail = `Expected a key_provider compatible value, found ${friendlyName(value.type)} instead`;
+    const detail = `This is ${friendlyName(value.type)}, not a set of keys. Refer to a key provider, as in key_provider.pbkdf2.main.`;
     diags.add({ severity: "error", summary: "Expected key_provider value", detail, subject: range });
     return undefined;
   }
@@ -51,7 +51,7 @@ export function keysInValue(value: Value, range: SourceRange, diags: DiagnosticS
   const encryption = given.get("encryption_key");
   const decryption = given.get("decryption_key");
   if (encryption === undefined) {
-    const detail = "An encryption_key value is required in the key_provider compatible object at this location";
+    const detail = "This object has no encryption_key. Add one, or refer to a key provider.";
     diags.add({ severity: "error", summary: "Missing encryption_key value", detail, subject: range });
     return undefined;
   }
@@ -73,7 +73,7 @@ export function bytesInValue(value: Value, subject: SourceRange, diags: Diagnost
     element.kind === "known" ? numberToFloat64(asNumber(element)) : -1,
   );
   if (numbers.every((byte) => Number.isInteger(byte) && byte >= 0 && byte <= 255)) return Uint8Array.from(numbers);
-  const detail = "Unsuitable value: value must be a whole number, between 0 and 255 inclusive";
+  const detail = "A key is a list of bytes, so each element must be a whole number from 0 to 255.";
   diags.add({ severity: "error", summary: "Unsuitable value type", detail, subject });
   return undefined;
 }

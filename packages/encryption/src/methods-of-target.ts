@@ -15,7 +15,8 @@ export function methodsOfTarget(
     if (method !== undefined) methods.push(method);
   }
   if (target.enforced && methods.some(({ type }) => type === "unencrypted")) {
-    const detail = "Unable to use unencrypted method since the enforced flag is set.";
+    const detail =
+      '"enforced" forbids the unencrypted method. Remove that method, or turn "enforced" off while you migrate.';
     diags.add({ severity: "error", summary: "Unencrypted method is forbidden", detail, subject: config.range });
     return [];
   }
@@ -43,7 +44,7 @@ function methodNamedBy(
   }
   const found = methods.find(({ type, name }) => type === named.type && name === named.name);
   if (found === undefined) {
-    const detail = `There is no method ${quoted(named.type)} ${quoted(named.name)} block declared in the encryption block.`;
+    const detail = `The encryption block has no method ${quoted(named.type)} ${quoted(named.name)}. Add it, or correct the reference.`;
     diags.add({ severity: "error", summary: "Reference to undeclared encryption method", detail, subject });
   }
   return found;

@@ -75,8 +75,7 @@ function unencryptedWarning({ range }: EncryptionConfig): Diagnostic {
   return {
     severity: "warning",
     summary: "Unencrypted method configured",
-    detail:
-      "Method unencrypted is present in configuration. This is a security risk and should only be enabled during migrations.",
+    detail: "The unencrypted method allows state and plans in plain text. Remove it once the migration is done.",
     subject: range,
   };
 }

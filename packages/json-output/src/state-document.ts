@@ -109,7 +109,7 @@ function addResource(
     const storedVersion = instance.current?.schemaVersion ?? version;
     if (storedVersion !== version) {
       fail(
-        `schema version ${storedVersion} for ${formatAbsResource(state)} in state does not match version ${version} from the provider`,
+        `${formatAbsResource(state)} is stored with schema version ${storedVersion}, but the provider has version ${version}`,
       );
       continue;
     }
@@ -146,7 +146,7 @@ function objectDocument(
     schemas.identity !== undefined &&
     identitySchemaVersion !== schemas.identity.version
   ) {
-    return `resource identity schema version ${identitySchemaVersion} for ${formatAbsResource(state)} in state does not match version ${schemas.identity.version} from the provider`;
+    return `the identity of ${formatAbsResource(state)} is stored with schema version ${identitySchemaVersion}, but the provider has version ${schemas.identity.version}`;
   }
   const mark = hasFeature(writer, "unstoredSchemaSensitivity") ? markInsideSets : markSensitive;
   const decoded = decodeObject(object, schemas, mark);

@@ -3,7 +3,7 @@ import type { AbsResourceInstance } from "@landform/addrs";
 import type { Graph } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { hasFeature } from "@landform/dialect";
 import type { ResourceLimit } from "@landform/engine";
 import {
   apply,
@@ -88,9 +88,11 @@ export async function planProject(
   if (project.loadErrors.length > 0) return { value: undefined, diagnostics: project.loadErrors };
   const { mode = options.invoke === undefined ? "normal" : "refresh-only" } = options;
   if (project.sources.size === 0 && mode === "normal")
-    return { value: undefined, diagnostics: [noConfigurationFiles(project.dialect)] };
+
+    return { value: undefined, diagnostics: [noConfigurationFiles()] };
   if (options.minimalRefresh === true && (mode === "refresh-only" || options.refresh === false))
     return { value: undefined, diagnostics: [minimalRefreshConflict(mode)] };
+
   const problems = [...session.checkUse({ kind: "run" }), ...(await selectionProblems(project))];
   if (problems.length > 0) return { value: undefined, diagnostics: problems };
   project.log.info?.("backend/local: plan calling Plan");
@@ -120,11 +122,12 @@ export async function planProject(
 }
 
 /** That nothing would be left if an empty folder were the configuration: hardly what anybody means. */
-function noConfigurationFiles({ productName }: Dialect): Diagnostic {
+function noConfigurationFiles(): Diagnostic {
   return {
     severity: "error",
     summary: "No configuration files",
-    detail: `Plan requires configuration to be present. Planning without a configuration would mark everything for destruction, which is normally not what is desired. If you would like to destroy everything, run plan with the -destroy option. Otherwise, create a ${productName} configuration file (.tf file) and try again.`,
+    detail:
+      "This directory has no .tf files. Change to the directory of your configuration, or use -chdir. To destroy everything in the state, plan with -destroy.",
   };
 }
 

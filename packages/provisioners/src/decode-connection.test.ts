@@ -102,10 +102,10 @@ describe("decodeConnection", () => {
   it.each([
     { given: { host: "" }, want: "host for provisioner cannot be empty" },
     { given: { host: "h", type: "telnet" }, want: "connection type 'telnet' not supported" },
-    { given: { host: "h", port: 1.5 }, want: "value must be a whole number, between 0 and 65535 inclusive" },
+    { given: { host: "h", port: 1.5 }, want: "a port is a whole number from 0 to 65535" },
     {
       given: { host: "h", target_platform: "mac" },
-      want: "target_platform for provisioner has to be either unix or windows",
+      want: 'target_platform must be "unix" or "windows"',
     },
   ])("what is wrong with $given", ({ given, want }) => expect(decoded(given)).toEqual(want));
 });

@@ -6,7 +6,7 @@ import type { ConnectionSettings, Login } from "./ssh/connection-settings.js";
 import type { WinrmSettings } from "./winrm/winrm-settings.js";
 
 const defaultTimeoutMs = 5 * 60 * 1000;
-const invalidPort = "value must be a whole number, between 0 and 65535 inclusive";
+const invalidPort = "a port is a whole number from 0 to 65535";
 const emptyHost = "host for provisioner cannot be empty";
 
 const scriptPaths = {
@@ -26,7 +26,7 @@ export function decodeConnection(connection: Value, agentSocket: string): Connec
   if (text("host") === "") return emptyHost;
   const targetPlatform = text("target_platform") === "" ? "unix" : text("target_platform");
   if (targetPlatform !== "unix" && targetPlatform !== "windows") {
-    return "target_platform for provisioner has to be either unix or windows";
+    return 'target_platform must be "unix" or "windows"';
   }
   const usesAgent = flagArgument(connection, "agent") ?? agentSocket !== "";
   if (usesAgent && agentSocket === "") return "SSH agent requested but SSH_AUTH_SOCK not-specified";
@@ -66,7 +66,7 @@ export function decodeWinrmConnection(connection: Value): WinrmSettings | string
   if (port === undefined) return invalidPort;
   if (text("host") === "") return emptyHost;
   if (text("script_path").startsWith("C:/Windows/Temp"))
-    return "Using the C:\\Windows\\Temp folder is not supported. Please use a different 'script_path'.";
+    return "\"script_path\" cannot be in C:\\Windows\\Temp. Choose another folder.";
   return {
     host: bracketed(text("host")),
     port: port || (flag("https") ? 5986 : 5985),

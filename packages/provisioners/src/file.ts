@@ -21,7 +21,12 @@ async function copyFile({ config, connection, signal }: ProvisionRequest, contex
     const { timeoutMs, connector } = await openConnection(connection, context);
     const destination = textArgument(config, "destination") ?? "";
     if (destination === "") {
-      return [problem("Invalid file provisioner configuration", "The destination must be a non-empty string.")];
+      return [
+        problem(
+          "Invalid file provisioner configuration",
+          '"destination" is empty. Give the path to write on the remote machine.',
+        ),
+      ];
     }
     const copy = copyOf(config, destination, context);
     const machine = await connectPatiently(connector, timeoutMs, { signal, onTry: () => {} });

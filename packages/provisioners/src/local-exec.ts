@@ -26,7 +26,7 @@ export function createLocalExec(base: string, env: Environment = {}): Provisione
 async function runLocally({ config, output, signal, hasSecrets }: ProvisionRequest, base: string, env: Environment) {
   const command = textArgument(config, "command") ?? "";
   if (command === "") {
-    return [problem("Invalid local-exec provisioner command", "The command must be a non-empty string.")];
+    return [problem("Invalid local-exec provisioner command", '"command" is empty. Give the command to run.')];
   }
   const words = [...interpreter(config), command];
   const shown = words.map((word) => quoted(word)).join(" ");

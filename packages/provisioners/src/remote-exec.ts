@@ -105,7 +105,7 @@ async function makeExecutable(machine: RemoteMachine, path: string): Promise<voi
   await machine
     .run(shellQuote(["chmod", "0777", path], "unix"), (chunk) => said.push(chunk))
     .catch((error: unknown) => {
-      const what = "Failed to upload script: Error chmodding script file to 0777 in remote machine";
+      const what = "The script was uploaded, but could not be made executable";
       throw new Error(`${what} ${messageOf(error)}: ${Buffer.concat(said).toString("utf8")} `);
     });
 }

@@ -21,12 +21,12 @@ describe("checkImport", () => {
   it.each([
     {
       given: file(6, "M", 1),
-      why: 'cannot import state with lineage "M" over unrelated state with lineage "L"',
+      why: 'the new state has lineage "M", but the stored one has "L", so they are unrelated',
     },
-    { given: file(4, "L", 2), why: "cannot import state with serial 4 over newer state with serial 5" },
+    { given: file(4, "L", 2), why: "the new state (serial 4) is older than the stored one (serial 5)" },
     {
       given: file(5, "L", 1),
-      why: "cannot overwrite existing state with serial 5 with a different state that has the same serial",
+      why: "the new state and the stored one differ, but both have serial 5; raise the serial of the new one",
     },
   ])("refuses: $why", ({ given, why }) => {
     expect(checkImport(given, file(5, "L", 2))).toBe(why);

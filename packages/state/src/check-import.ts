@@ -11,13 +11,13 @@ export function checkImport(file: StateFile, existing: StateFile | undefined): s
   if (existing === undefined || isEmptyState(existing.state) || file.lineage === "" || existing.lineage === "")
     return undefined;
   if (file.lineage !== existing.lineage) {
-    return `cannot import state with lineage ${quoted(file.lineage)} over unrelated state with lineage ${quoted(existing.lineage)}`;
+    return `the new state has lineage ${quoted(file.lineage)}, but the stored one has ${quoted(existing.lineage)}, so they are unrelated`;
   }
   if (file.serial > existing.serial) return undefined;
   if (file.serial < existing.serial) {
-    return `cannot import state with serial ${file.serial} over newer state with serial ${existing.serial}`;
+    return `the new state (serial ${file.serial}) is older than the stored one (serial ${existing.serial})`;
   }
   return statesEqual(file.state, existing.state)
     ? undefined
-    : `cannot overwrite existing state with serial ${file.serial} with a different state that has the same serial`;
+    : `the new state and the stored one differ, but both have serial ${file.serial}; raise the serial of the new one`;
 }

@@ -55,7 +55,7 @@ function decodeResource(decoder: Decoder, document: ResourceDocument, resources:
   const { diags } = decoder;
   const { mode, type, name } = document;
   if (mode !== "managed" && mode !== "data") {
-    const detail = `State contains a resource with mode ${quoted(mode)} (${quoted(type)} ${quoted(name)}) which is not supported.`;
+    const detail = `The resource ${quoted(type)} ${quoted(name)} has the mode ${quoted(mode)}. A state holds only "managed" and "data" resources.`;
     diags.add({ severity: "error", summary: "Invalid resource mode in state", detail });
     return;
   }
@@ -84,7 +84,7 @@ function decodeResource(decoder: Decoder, document: ResourceDocument, resources:
 }
 
 function missingProvider(address: AbsResource, diags: DiagnosticSink): void {
-  const detail = `Resource ${formatAbsResource(address)} is missing a provider address, both on the resource and the resource instances.`;
+  const detail = `The state does not say which provider manages ${formatAbsResource(address)}. Restore its "provider" member.`;
   diags.add({ severity: "error", summary: "Provider field missing state", detail });
 }
 
@@ -109,7 +109,7 @@ function decodeInstanceProviders(
   return document.instances.map((instance) => {
     if (instance.provider === "") return undefined;
     if (document.provider !== "") {
-      const detail = `Resource ${formatAbsResource(address)} has a provider address ${document.provider}, as well as instance ${formatInstanceKey(indexKeyOf(instance) ?? undefined)} with provider address ${instance.provider}.`;
+      const detail = `${formatAbsResource(address)} names the provider ${document.provider}, and its instance ${formatInstanceKey(indexKeyOf(instance) ?? undefined)} names ${instance.provider}. Only one of the two levels may have a provider.`;
       diags.add({ severity: "warning", summary: "Provider field conflict in state", detail });
     }
     const parsed = withoutRanges(diags, (sink) =>
@@ -136,7 +136,7 @@ function decodeInstance(
 ): void {
   const key = indexKeyOf(document);
   if (key === null) {
-    const detail = `Resource ${formatAbsResource(address)} has an instance with the invalid instance key ${document.indexKeyJson}.`;
+    const detail = `${formatAbsResource(address)} has the index_key ${document.indexKeyJson}. A key is a string or a whole number.`;
     invalidMetadata(detail, decoder.diags);
     return;
   }
@@ -144,7 +144,7 @@ function decodeInstance(
   if (object === undefined) return;
   const { deposed: deposedKey } = document;
   if (deposedKey !== "" && deposedKey.length !== 8) {
-    const detail = `Instance ${nameOf(address, key)} has an object with deposed key ${quoted(deposedKey)}, which is not correctly formatted.`;
+    const detail = `${nameOf(address, key)} has the deposed key ${quoted(deposedKey)}. Such a key is eight characters long.`;
     invalidMetadata(detail, decoder.diags);
     return;
   }
@@ -156,7 +156,7 @@ function decodeInstance(
   if (known === undefined) instances.set(key, instance);
   if (deposedKey === "" ? instance.current !== undefined : instance.deposed.has(deposedKey)) {
     const object = deposedKey === "" ? "" : ` deposed object ${quoted(deposedKey)}`;
-    const detail = `Instance ${nameOf(address, key)}${object} appears multiple times in the state file.`;
+    const detail = `The state has two entries for ${nameOf(address, key)}${object}. Remove one; a merge may have left both.`;
     decoder.diags.add({ severity: "error", summary: "Duplicate resource instance in state", detail });
   } else if (deposedKey === "") {
     instance.current = object;
@@ -222,13 +222,13 @@ function decodeOutputs(
   for (const [name, document] of documents) {
     const type = document.typeJson === "" ? undefined : typeFromJson(JSON.parse(document.typeJson));
     if (type === undefined || type.kind === "typeJsonError") {
-      const detail = `The state file has an invalid type specification for output ${quoted(name)}: ${type?.message ?? "EOF"}.`;
+      const detail = `The stored type of output ${quoted(name)} cannot be read: ${type?.message ?? "EOF"}.`;
       diags.add({ severity: "error", summary: "Invalid output value type in state", detail });
       continue;
     }
     const value = valueFromJson(document.valueJson, type);
     if (value.kind === "jsonError") {
-      const detail = `The state file has an invalid value for output ${quoted(name)}: ${value.message}.`;
+      const detail = `The stored value of output ${quoted(name)} does not have its stored type: ${value.message}.`;
       diags.add({ severity: "error", summary: "Invalid output value saved in state", detail });
       continue;
     }

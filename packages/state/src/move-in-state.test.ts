@@ -123,13 +123,13 @@ describe("moveInState", () => {
     {
       from: "t_t.x",
       to: "t_t.y",
-      want: "Invalid source address; Cannot move t_t.x: does not match anything in the current state.",
+      want: 'Invalid source address; t_t.x is not in the state. "state list" shows the addresses that exist.',
     },
     { from: "t_t.a[0]", to: "t_t.y", want: "Invalid source address; The current state does not contain t_t.a[0]." },
     {
       from: "t_t.a",
       to: "t_t.b",
-      want: "Invalid target address; Cannot move to t_t.b: there is already a resource instance at that address in the current state.",
+      want: "Invalid target address; t_t.b is in the state already. Move or remove it first, or choose another address.",
     },
     {
       from: "t_t.a",
@@ -144,22 +144,22 @@ describe("moveInState", () => {
     {
       from: "t_t.a",
       to: "module.m",
-      want: "Invalid target address; Cannot move t_t.a to module.m: the target must also be a resource instance.",
+      want: "Invalid target address; t_t.a is a resource instance, but module.m is a module. Add the resource's type and name to the destination.",
     },
     {
       from: "module.m",
       to: "t_t.a",
-      want: "Invalid target address; Cannot move module.m to t_t.a: the target must also be a module.",
+      want: "Invalid target address; module.m is a module, but t_t.a is not. Give a module address as the destination.",
     },
     {
       from: "t_t.c",
       to: "t_t.y[0]",
-      want: "Invalid target address; Cannot move t_t.c to t_t.y[0]: the source is a whole resource (not a resource instance) so the target must also be a whole resource.",
+      want: "Invalid target address; t_t.c is a resource with all its instances, but t_t.y[0] is not. Give a resource address without a key, or move one instance.",
     },
     {
       from: "module.m",
       to: "module.n",
-      want: "Error moving state: destination module already exists; Please ensure your addresses and state paths are valid. No state was persisted. Your existing states are untouched.",
+      want: "Error moving state: destination module already exists; The destination module already has objects in the state, so nothing was moved. Move the resources one by one, or choose another address.",
     },
   ])("refuses $from to $to", ({ from, to, want }) => {
     const objects = {

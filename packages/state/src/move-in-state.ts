@@ -50,7 +50,7 @@ export function moveInState(
   const subjects = subjectsOf(source, states.from);
   if (subjects.length === 0) {
     const name = formatTarget(source);
-    return refusal(invalidSource, `Cannot move ${name}: does not match anything in the current state.`);
+    return refusal(invalidSource, `${name} is not in the state. "state list" shows the addresses that exist.`);
   }
   const moves: { from: string; to: string }[] = [];
   for (const subject of subjects) {
@@ -130,13 +130,13 @@ function moveModule(
   destination: Target,
 ): string | Diagnostic {
   if (destination.kind !== "module") {
-    const detail = `Cannot move ${formatModuleInstance(module)} to ${formatTarget(destination)}: the target must also be a module.`;
+    const detail = `${formatModuleInstance(module)} is a module, but ${formatTarget(destination)} is not. Give a module address as the destination.`;
     return problem(invalidTarget, detail);
   }
   const target = [...destination.module, ...module.slice(source.length)];
   if (resourcesIn(to, target).length > 0) {
     const detail =
-      "Please ensure your addresses and state paths are valid. No state was persisted. Your existing states are untouched.";
+      "The destination module already has objects in the state, so nothing was moved. Move the resources one by one, or choose another address.";
     return problem("Error moving state: destination module already exists", detail);
   }
   for (const resource of resourcesIn(from, module)) {
@@ -153,14 +153,14 @@ function resourcesIn(resources: Resources, module: ModuleInstance): readonly Res
 function moveResource({ from, to }: Scene, subject: AbsResource, destination: Target): string | Diagnostic {
   const name = formatAbsResource(subject);
   if (destination.kind !== "resource") {
-    const detail = `Cannot move ${name} to ${formatTarget(destination)}: the source is a whole resource (not a resource instance) so the target must also be a whole resource.`;
+    const detail = `${name} is a resource with all its instances, but ${formatTarget(destination)} is not. Give a resource address without a key, or move one instance.`;
     return problem(invalidTarget, detail);
   }
   const target = formatAbsResource(destination);
   const mismatch = mismatchOf(subject, destination);
   if (mismatch !== undefined) return mismatch;
   if (to.has(target)) {
-    const detail = `Cannot move to ${target}: there is already a resource at that address in the current state.`;
+    const detail = `${target} is in the state already. Move or remove it first, or choose another address.`;
     return problem(invalidTarget, detail);
   }
   const resource = from.get(name);
@@ -173,7 +173,7 @@ function moveResource({ from, to }: Scene, subject: AbsResource, destination: Ta
 function moveInstance({ from, to }: Scene, subject: AbsResourceInstance, destination: Target): string | Diagnostic {
   const name = formatAbsResourceInstance(subject);
   if (destination.kind === "module") {
-    const detail = `Cannot move ${name} to ${formatTarget(destination)}: the target must also be a resource instance.`;
+    const detail = `${name} is a resource instance, but ${formatTarget(destination)} is a module. Add the resource's type and name to the destination.`;
     return problem(invalidTarget, detail);
   }
   const mismatch = mismatchOf(subject, destination);
@@ -183,7 +183,7 @@ function moveInstance({ from, to }: Scene, subject: AbsResourceInstance, destina
   const there = to.get(resourceName);
   if (there?.instances.has(key) === true) {
     const target = formatAbsResourceInstance({ ...destination, key });
-    const detail = `Cannot move to ${target}: there is already a resource instance at that address in the current state.`;
+    const detail = `${target} is in the state already. Move or remove it first, or choose another address.`;
     return problem(invalidTarget, detail);
   }
   const resource = from.get(formatAbsResource(subject));

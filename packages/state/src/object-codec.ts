@@ -113,7 +113,7 @@ export function decodeIdentity(
   const identity = valueFromJson(stored.identityJson, identityType(schema));
   if (identity.kind !== "jsonError") return identity.kind === "null" ? undefined : identity;
   return objectError(
-    `failed to decode identity: ${identity.message}. This is most likely a bug in the Provider, providers must not change the identity schema without updating the identity schema version`,
+    `the stored identity does not fit the provider's identity schema: ${identity.message}. The provider may have changed that schema without raising its version`,
   );
 }
 

@@ -2,8 +2,7 @@ import { describe, expect, it } from "vitest";
 import { readStateFile } from "./read-state-file.js";
 import { render, stateFileOf, terraformDialect } from "./testing.js";
 
-const noVersion =
-  'The state file does not have a "version" attribute, which is required to identify the format version.';
+const noVersion = 'This JSON has no "version" member, so it is not a state. Check that it is the right file.';
 
 function problemsIn(source: string | Uint8Array): readonly string[] {
   return render(readStateFile(Buffer.from(source), terraformDialect).diagnostics).map((text) =>
@@ -20,7 +19,7 @@ describe("readStateFile, on what is no state of a format we know", () => {
     { source: `{"é":1,x`, at: 9 },
   ])("syntax: $source", ({ source, at }) => {
     expect(problemsIn(source)).toEqual([
-      `Unsupported state file format: The state file could not be parsed as JSON: syntax error at byte offset ${at}.`,
+      `Unsupported state file format: The state is not valid JSON at byte offset ${at}. Repair it there, or restore a backup.`,
       `Unsupported state file format: ${noVersion}`,
     ]);
   });
@@ -31,7 +30,7 @@ describe("readStateFile, on what is no state of a format we know", () => {
     { source: `{"version":4.5}`, found: "number 4.5" },
   ])("version: $source", ({ source, found }) => {
     expect(problemsIn(source)).toEqual([
-      `Unsupported state file format: The version in the state file is ${found}. A positive whole number is required.`,
+      `Unsupported state file format: The "version" of the state is ${found}, but must be a format number such as 4.`,
     ]);
   });
 
@@ -51,13 +50,13 @@ describe("readStateFile, on what is no state of a format we know", () => {
       ].flatMap(problemsIn),
     ).toMatchInlineSnapshot(`
       [
-        "Unsupported state file format: The version in the state file is array. A positive whole number is required.",
-        "Unsupported state file format: The state file does not have a "version" attribute, which is required to identify the format version.",
-        "Unsupported state file format: The state file uses JSON syntax but has a version number of zero. There was never a JSON-based state format zero, so this state file is invalid and cannot be processed.",
-        "Unsupported state file format: The state file uses format version 5, which is not supported by Terraform 1.11.4. This state file was created by Terraform 3.0.0.",
-        "Unsupported state file format: The state file uses format version 5, which is not supported by Terraform 1.11.4. This state file may have been created by a newer version of Terraform.",
-        "Unsupported state file format: The state is stored in a legacy binary format that is not supported since Terraform v0.7. To continue, first upgrade the state using Terraform 0.6.16 or earlier.",
-        "Unsupported state file format: This state file is encrypted and can not be read without an encryption configuration",
+        "Unsupported state file format: The "version" of the state is array, but must be a format number such as 4.",
+        "Unsupported state file format: This JSON has no "version" member, so it is not a state. Check that it is the right file.",
+        "Unsupported state file format: The "version" of the state is 0, and format numbers start at 1. Restore a backup.",
+        "Unsupported state file format: The state has format version 5, and landform reads versions up to 4. Use Terraform 3.0.0, which wrote it.",
+        "Unsupported state file format: The state has format version 5, and landform reads versions up to 4. Use the program that wrote it.",
+        "Unsupported state file format: This state is in the binary format of early Terraform releases. Convert it to JSON by refreshing it with Terraform 0.6.16.",
+        "Unsupported state file format: The state is encrypted. Supply the encryption block or TF_ENCRYPTION that it was written with.",
       ]
     `);
   });
@@ -99,7 +98,7 @@ describe("readStateFile, on parts that are wrong", () => {
   it("finds the same instance twice in two entries of one resource", () => {
     const entry = `{${resource},${provider},"instances":[{}]}`;
     expect(problemsIn(withResource(`${entry},${entry}`))).toEqual([
-      "Duplicate resource instance in state: Instance terraform_data.b appears multiple times in the state file.",
+      "Duplicate resource instance in state: The state has two entries for terraform_data.b. Remove one; a merge may have left both.",
     ]);
   });
 });

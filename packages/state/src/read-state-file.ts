@@ -43,7 +43,8 @@ const tooLarge: Diagnostic = {
 
 function readText(text: string, dialect: Dialect, diags: DiagnosticList): StateFile | undefined {
   if (text.startsWith("tfstate")) {
-    const detail = `The state is stored in a legacy binary format that is not supported since Terraform v0.7. To continue, first upgrade the state using Terraform 0.6.16 or earlier.`;
+    const detail =
+      "This state is in the binary format of early Terraform releases. Convert it to JSON by refreshing it with Terraform 0.6.16.";
     diags.add(unsupportedFormat(detail));
     return undefined;
   }
@@ -78,9 +79,11 @@ function checkVersion(
   }
   if (broken) {
     const offset = Buffer.byteLength(text.slice(0, failure.offset)) + (failure.atEnd ? 0 : 1);
-    diags.add(unsupportedFormat(`The state file could not be parsed as JSON: syntax error at byte offset ${offset}.`));
+    diags.add(
+      unsupportedFormat(`The state is not valid JSON at byte offset ${offset}. Repair it there, or restore a backup.`),
+    );
   } else if (typeof version === "object") {
-    const detail = `The version in the state file is ${version.found}. A positive whole number is required.`;
+    const detail = `The "version" of the state is ${version.found}, but must be a format number such as 4.`;
     diags.add(unsupportedFormat(detail));
   }
   if (broken || version === "absent" || (typeof version === "object" && !text.trimStart().startsWith("{"))) {
@@ -90,8 +93,9 @@ function checkVersion(
 }
 
 const missingVersionDetail =
-  'The state file does not have a "version" attribute, which is required to identify the format version.';
-const encryptedDetail = "This state file is encrypted and can not be read without an encryption configuration";
+  'This JSON has no "version" member, so it is not a state. Check that it is the right file.';
+const encryptedDetail =
+  "The state is encrypted. Supply the encryption block or TF_ENCRYPTION that it was written with.";
 
 /** Is it a document around an encrypted state, as OpenTofu has it? */
 export function isEncryptedState(stored: Uint8Array): boolean {
@@ -109,8 +113,7 @@ function upgradeOlder(
   diags: DiagnosticList,
 ): StateDocument | undefined {
   if (version === 0) {
-    const detail =
-      "The state file uses JSON syntax but has a version number of zero. There was never a JSON-based state format zero, so this state file is invalid and cannot be processed.";
+    const detail = 'The "version" of the state is 0, and format numbers start at 1. Restore a backup.';
     diags.add(unsupportedFormat(detail));
     return undefined;
   }
@@ -126,10 +129,10 @@ function upgradeOlder(
 
 function newerFormatDetail(version: number, terraformVersion: string, dialect: Dialect): string {
   const { productName } = dialect;
-  const fact = `The state file uses format version ${version}, which is not supported by ${productName} ${dialect.version}.`;
+  const fact = `The state has format version ${version}, and landform reads versions up to 4.`;
   return parseVersion(terraformVersion) === undefined
-    ? `${fact} This state file may have been created by a newer version of ${productName}.`
-    : `${fact} This state file was created by ${productName} ${terraformVersion}.`;
+    ? `${fact} Use the program that wrote it.`
+    : `${fact} Use ${productName} ${terraformVersion}, which wrote it.`;
 }
 
 function checkTerraformVersion(version: string, { productName }: Dialect, diags: DiagnosticList): void {
@@ -137,7 +140,7 @@ function checkTerraformVersion(version: string, { productName }: Dialect, diags:
   diags.add({
     severity: "error",
     summary: `Invalid ${productName} version string`,
-    detail: `State file claims to have been written by ${productName} version ${quoted(version)}, which is not a valid version string.`,
+    detail: `The "terraform_version" of the state is ${quoted(version)}, but must be a version such as "1.9.0".`,
   });
 }
 
@@ -146,7 +149,7 @@ function invalidFormat(failure: JsonFailure): Diagnostic {
 }
 
 function invalidFormatDetail(failure: JsonFailure): string {
-  const shape = "The state file does not conform to the expected JSON data structure";
+  const shape = "This JSON does not have the structure of a state";
   if (failure.kind === "content") return `${shape}: ${failure.message}.`;
   if (failure.kind === "syntax" || failure.field === "") return `${shape}.`;
   return `The state file field "${failure.field}" has invalid value ${failure.found}`;

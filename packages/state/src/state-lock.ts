@@ -27,7 +27,7 @@ export async function acquireStateLock(
   if (attempt.kind === "locked") return { value: attempt.id, diagnostics: attempt.diagnostics };
   const holder = attempt.kind === "held" ? attempt.holder : undefined;
   const message = messageWithHolder(attempt.message, holder);
-  return { value: undefined, diagnostics: [lockError(message, options.dialect)] };
+  return { value: undefined, diagnostics: [lockError(message)] };
 }
 
 /** Give the lock up. `onSlow` as for taking it. */
@@ -38,7 +38,7 @@ export async function releaseStateLock(
 ): Promise<readonly Diagnostic[]> {
   const result = await withSlowNotice(options.onSlow, () => locking.unlock(id));
   if (result.kind === "unlocked") return [];
-  return [unlockError(messageWithHolder(result.message, result.holder), options.dialect)];
+  return [unlockError(messageWithHolder(result.message, result.holder))];
 }
 
 /** Until locked, hopeless or out of time; waits 1 s after the first try, then twice as long each time, up to 16 s. */
@@ -84,36 +84,18 @@ function messageWithHolder(message: string, holder: LockInfo | undefined): strin
   return holder === undefined ? message : `${message}\n${describeLock(holder)}`;
 }
 
-function lockError(message: string, { productName }: Dialect): Diagnostic {
+function lockError(message: string): Diagnostic {
   return {
     severity: "error",
     summary: "Error acquiring the state lock",
-    detail: `Error message: ${message}
-
-${productName} acquires a state lock to protect the state from being written
-by multiple users at the same time. Please resolve the issue above and try
-again. For most commands, you can disable locking with the "-lock=false"
-flag, but this is not recommended.`,
+    detail: `Error message: ${message}\n\nIf another run is using this state, wait for it, or retry with -lock-timeout=5m. If that run has ended and left its lock behind, release it with "force-unlock" and the lock's ID.`,
   };
 }
 
-function unlockError(message: string, { productName }: Dialect): Diagnostic {
+function unlockError(message: string): Diagnostic {
   return {
     severity: "error",
     summary: "Error releasing the state lock",
-    detail: `Error message: ${message}
-
-${productName} acquires a lock when accessing your state to prevent others
-running ${productName} to potentially modify the state at the same time. An
-error occurred while releasing this lock. This could mean that the lock
-did or did not release properly. If the lock didn't release properly,
-${productName} may not be able to run future commands since it'll appear as if
-the lock is held.
-
-In this scenario, please call the "force-unlock" command to unlock the
-state manually. This is a very dangerous operation since if it is done
-erroneously it could result in two people modifying state at the same time.
-Only call this command if you're certain that the unlock above failed and
-that no one else is holding a lock.`,
+    detail: `Error message: ${message}\n\nThe state may still be locked, which would block the next run. If so, make sure that no other run is active, then release the lock with "force-unlock" and its ID.`,
   };
 }

@@ -112,10 +112,10 @@ describe("StateManager", () => {
     };
     expect(await push(5, "L1", "a")).toBe("5 L1");
     expect(await push(9, "L1", "b")).toBe("10 L1");
-    expect(await push(9, "L2", "b")).toContain("unrelated state");
+    expect(await push(9, "L2", "b")).toContain("they are unrelated");
     expect(await push(9, "L2", "b", true)).toBe("9 L2");
     expect(await push(5, "L1", "a", true)).toBe("6 L1");
-    expect(await push(5, "L1", "a")).toContain("over newer state with serial 6");
+    expect(await push(5, "L1", "a")).toContain("older than the stored one (serial 6)");
   });
 
   it("reports outputs that can't be stored, and stores the rest", async () => {

@@ -51,7 +51,7 @@ describe("setting up a backend", () => {
   ])("notes it as the real tool does: $line $options", async ({ line, options, want }) => {
     const here = sandbox({ ...withBackend(line), "more.hcl": 'path = "more.tfstate"\n' });
     const text = await mustRun(here, ["init", ...options]);
-    expect(text).toContain('Successfully configured the backend "local"! Terraform will automatically\n');
+    expect(text).toContain('Successfully configured the backend "local"! It now holds');
     expect(here.read(recordFile)).toBe(want);
   });
 
@@ -120,9 +120,7 @@ describe("migration of states", () => {
     const before = here.read("terraform.tfstate");
     here.write(withBackend('path = "a.tfstate"'));
     const refused = await run(here, ["init", "-input=false"]);
-    expect(refused.stderr).toContain(
-      "Error: Can't ask approval for state migration when interactive input is disabled.",
-    );
+    expect(refused.stderr).toContain("Error: Migrating the state needs an answer, but input is turned off.");
     expect(await mustRun(here, ["init"], "yes\n")).toContain(
       "Do you want to copy existing state to the new backend?\n",
     );

@@ -101,8 +101,8 @@ describe.skipIf(!haveTerraform)("taking turns with Terraform", { timeout: 120_00
 
 describe("settings", () => {
   it.each([
-    { block: cloud, workspaces: "", want: "Missing workspace mapping strategy" },
-    { block: cloud, workspaces: 'name = "a"\ntags = ["a"]', want: 'Only one of workspace "tags" or "name"' },
+    { block: cloud, workspaces: "", want: "No workspace is selected" },
+    { block: cloud, workspaces: 'name = "a"\ntags = ["a"]', want: 'sets both "tags" and "name"' },
     { block: cloud, workspaces: 'tags = "a"', want: "tags must be a set or object, not string" },
     { block: cloud, workspaces: "tags = [null]", want: "tag elements must be strings" },
     { block: cloud, workspaces: 'prefix = "a"', want: "Unsupported argument" },

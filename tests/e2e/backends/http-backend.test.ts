@@ -140,7 +140,7 @@ describe("a state that is kept by a server", { timeout: 60_000 }, () => {
     await mustRun(run, here, ["apply", "-auto-approve"]);
     here.write(inHttp());
     const refused = await run(here, ["init"], { input: "no\n" });
-    expect(refused.stdout).toContain('copy your current workspace "w"\n');
+    expect(refused.stdout).toContain('Only "w" can be copied');
     expect(refused.stderr).toContain("Error: Migration aborted by user.\n");
     await mustRun(run, here, ["init", "-force-copy"]);
     expect(server.states.get("/s")).toContain('"name": "a"');

@@ -97,11 +97,11 @@ describe("login", () => {
         child.stdout?.on("data", (chunk: Buffer) => {
           const before = shown;
           shown += chunk.toString();
-          if (shown.includes("will now wait") && !before.includes("will now wait")) void answerPage(shown);
+          if (shown.includes("Waiting for you") && !before.includes("Waiting for you")) void answerPage(shown);
         });
       },
     });
-    expect(result.stdout).toContain("Success! Terraform has obtained and saved an API token.\n");
+    expect(result.stdout).toContain("Success! The API token is stored.\n");
     expect(result.code).toBe(0);
     expect(JSON.parse(box.read(stored))).toEqual({ credentials: { [host.name]: { token: "by-code" } } });
   });

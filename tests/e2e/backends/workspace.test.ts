@@ -17,10 +17,10 @@ it("keeps a state for each workspace", async () => {
   expect(await run("workspace", "select", "default")).toBe("");
   expect(await run("workspace", "list")).toBe("* default\n  blue\n\n");
   expect(await run("workspace", "delete", "-no-color", "blue")).toContain(
-    "resource instances:\n  - terraform_data.a\n\nDeleting this workspace would cause OpenTofu to lose track",
+    "these objects:\n  - terraform_data.a\n\nDestroy them first.",
   );
   expect(await run("workspace", "delete", "-force", "blue")).toContain(
-    'Deleted workspace "blue"!\nWARNING: "blue" was non-empty.\n',
+    'Deleted workspace "blue"!\nWARNING: "blue" was non-empty. Its objects were not destroyed',
   );
   expect(await run("workspace", "list")).toBe("* default\n\n");
 });
@@ -31,10 +31,10 @@ it.each([
   { argv: ["new", "blue"], says: 'Workspace "blue" already exists' },
   { argv: ["delete", "default"], says: 'Workspace "default" is your active workspace.' },
   { argv: ["delete", "nope"], says: `Workspace "nope" doesn't exist.` },
-  { argv: ["select", "nope"], says: 'You can create this workspace with the "new" subcommand \nor include' },
+  { argv: ["select", "nope"], says: 'Create it with "workspace new"' },
   { argv: ["select", "-or-create", "a/b"], says: 'The workspace name "a/b" is not allowed.' },
-  { argv: ["new", "red"], env: "blue", says: "You cannot create a new workspace when using this setting." },
-  { argv: ["select", "blue"], env: "blue", says: "The selected workspace is currently overridden" },
+  { argv: ["new", "red"], env: "blue", says: "To create another one, unset the variable" },
+  { argv: ["select", "blue"], env: "blue", says: "To select another one, change or unset the variable." },
   { argv: ["delete", "default"], env: "blue", says: "cannot delete default state" },
 ])("refuses workspace $argv with TF_WORKSPACE=$env", async ({ argv, env, says }) => {
   const box = sandbox({ "main.tf": resource, "terraform.tfstate.d/blue/terraform.tfstate": "" });
@@ -47,7 +47,7 @@ it.each([
 it("tells where TF_WORKSPACE chooses", async () => {
   const box = sandbox({ "main.tf": resource });
   const { stdout } = await box.run(["workspace", "list"], { env: { TF_WORKSPACE: "default" } });
-  expect(stdout).toContain("* default\n\n\n\nThe active workspace is being overridden using the TF_WORKSPACE");
+  expect(stdout).toContain("* default\n\n\n\nTF_WORKSPACE selects the workspace.");
 });
 
 it("copies a state file into a new workspace, as the first of its own history", async () => {
@@ -116,5 +116,5 @@ it.each([
 ])("takes names that can be part of a URL: $name", async ({ name, code }) => {
   const result = await sandbox({ "main.tf": resource }).run(["workspace", "new", name]);
   expect(result.code).toBe(code);
-  if (code === 1) expect(result.stderr).toContain("The name must contain only URL safe\ncharacters,");
+  if (code === 1) expect(result.stderr).toContain("Use letters, digits, hyphens and underscores.");
 });

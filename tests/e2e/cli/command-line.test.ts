@@ -25,7 +25,7 @@ describe("the command line", () => {
   });
 
   it.each([
-    { argv: ["-no-color", "plan"], want: "Invalid flags before the subcommand. If these flags are for\n" },
+    { argv: ["-no-color", "plan"], want: "Invalid flags before the subcommand. Only global options" },
     { argv: ["plann"], want: 'Terraform has no command named "plann". Did you mean "plan"?\n' },
     { argv: ["taint"], want: "The taint command expects exactly one argument.\n\nUsage: landform " },
     { argv: ["workspace", "new"], want: "Expected a single argument: NAME.\n\nUsage: landform " },
@@ -78,7 +78,7 @@ it("says that an import succeeded before it tells of warnings", async () => {
 });
 
 const warning = "Warning: Unable to open CLI configuration file";
-const detail = 'The CLI configuration file at "nowhere.tfrc" does not exist.';
+const detail = 'There is no file "nowhere.tfrc". Create it, or correct TF_CLI_CONFIG_FILE.';
 
 it.each([
   { dialect: "terraform", text: `╷\n│ ${warning}\n│\n│ ${detail}\n╵\n\n` },

@@ -67,7 +67,7 @@ describe("completion", () => {
     { argv: ["-uninstall-autocomplete"], want: "Error executing CLI: Did not find any shells to uninstall\n" },
     {
       argv: ["-install-autocomplete", "-uninstall-autocomplete"],
-      want: "Error executing CLI: Either the autocomplete install or uninstall flag may be specified, but not both.\n",
+      want: "Give either -install-autocomplete or -uninstall-autocomplete, not both.\n",
     },
   ])("refuses $argv where it cannot be", async ({ argv, want }) => {
     const box = sandbox();

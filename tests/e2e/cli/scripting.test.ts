@@ -68,7 +68,7 @@ describe("shell scripts", () => {
     ['echo 1+1 | "$0" console -json-into=log >/dev/null; cat log', { stdout: containing('"@message":"2"') }],
     ['mkdir gone; cd gone; rmdir ../gone; "$0" plan', { status: 1, stderr: containing("Failed to determine current") }],
     ['TF_WORKSPACE=dev "$0" workspace new dev', { status: 0, stdout: containing("Created and switched") }],
-    ['"$0" plan -var "v =1"', { status: 1, stderr: containing("trailing space") }],
+    ['"$0" plan -var "v =1"', { status: 1, stderr: containing("There is a space between") }],
     ['"$0" validate "" && "$0" show "" && "$0" fmt ""', { status: 0, stderr: "" }],
     ['ulimit -f 0; "$0" version >out', { status: 1, stderr: "Error: write /dev/stdout: file too large\n" }],
   ])("%s", (script, want) => {

@@ -49,8 +49,8 @@ describe("-json-into", () => {
   });
 
   it.each([
-    ["plan -json -json-into=out.json", "mutually exclusive"],
-    ["plan -json-into=missing/out.json", 'Unable to open the file "missing/out.json"'],
+    ["plan -json -json-into=out.json", "Remove one of the"],
+    ["plan -json-into=missing/out.json", '"missing/out.json" cannot be written'],
     ["-dialect=terraform plan -json-into=out.json", "flag provided but not defined: -json-into"],
     ["destroy -json-into=out.json", "error asking for approval"],
   ])("%s fails", async (line, message) => {

@@ -65,7 +65,7 @@ describe("init -from-module", () => {
   });
 
   it.each([
-    { file: "work/main.tf", want: "Error: The working directory already contains files." },
+    { file: "work/main.tf", want: "Error: -from-module copies a module into an empty directory" },
     { file: "work/notes.txt", want: "Error: Can't populate non-empty directory" },
   ])("keeps $file", async ({ file, want }) => {
     const box = sandbox({ ...modules, [file]: "" });

@@ -33,7 +33,7 @@ describe("init -json", () => {
       [
         "log",
         undefined,
-        'Successfully configured the backend "local"! Terraform will automatically\nuse this backend unless the backend configuration changes.',
+        'Successfully configured the backend "local"! It now holds this directory\'s state.',
       ],
       ["init_output", "initializing_modules_message", "Initializing modules..."],
       ["log", undefined, "- m in m"],

@@ -9,6 +9,6 @@ it("refuses to install a local module of some version, which only an override fi
   });
   const { code, stderr } = await box.run(["init", "-no-color"], { dialect: "terraform" });
   expect(stderr).toContain("Error: Invalid version constraint");
-  expect(stderr).toContain('Cannot apply a version constraint to module "m" (at main.tf:1) because it');
+  expect(stderr).toContain('Module "m" (main.tf:1) is');
   expect(code).toBe(1);
 });

@@ -105,9 +105,9 @@ describe("an oci:// package", () => {
   });
 
   it.each([
-    ["not an OCI image manifest", latest, manifest("modulepkg", {}, indexType)],
+    ["does not name an image manifest", latest, manifest("modulepkg", {}, indexType)],
     ["unexpected artifact type", latest, manifest("provider-target", { layers: [layer] })],
-    ["contains no layers", latest, withLayers()],
+    ["has no layer", latest, withLayers()],
     ["multiple layers", latest, withLayers(layer, layer)],
     ["invalid digest", latest, withLayers({ ...layer, digest: "../x" })],
     ["no valid size", latest, withLayers({ ...layer, size: -1 })],
@@ -205,9 +205,9 @@ describe("init", () => {
   });
 
   it.each([
-    ["not found in any of the search locations", { status: 404, body: "" }, image],
+    ["none of these places has", { status: 404, body: "" }, image],
     ["the list of tags does not end", tags([], "list"), image],
-    ["does not have a package available for your current platform", tags(["1.0.0"]), index("", "plan9")],
+    ["was not built for", tags(["1.0.0"]), index("", "plan9")],
     ["multiple descriptors for platform", tags(["1.0.0"]), index("", os, os)],
   ])("reports: %s", async (want, list, release) => {
     const { box, init } = await start({ "v2/alpha/tags/list": list, "v2/alpha/manifests/1.0.0": release });

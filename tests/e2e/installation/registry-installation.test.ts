@@ -295,7 +295,7 @@ describe("providers from a registry", () => {
     });
     expect({ code, stderr }).toEqual({
       code: 1,
-      stderr: "Provider installation was canceled by an interrupt signal.\n",
+      stderr: "Interrupted before all providers were installed.\n",
     });
     expect(readdirSync(temporary)).toEqual([]);
     expect(existsSync(path.join(box.directory, selected))).toBe(false);
@@ -306,12 +306,12 @@ describe("providers from a registry", () => {
     const more = { [`hashicorp/zzz/1.1.0/download/${os}/${arch}`]: withoutKeys };
     const { run } = await folderFor("hashicorp/zzz", more);
     expect((await run(["init"], "tofu")).stdout).toContain(
-      "- Installed hashicorp/zzz v1.1.0. Signature validation was skipped due to the registry not containing GPG keys",
+      "- Installed hashicorp/zzz v1.1.0. Its signature was not checked, because the registry has no key",
     );
     const elsewhere = await folderFor("registry.terraform.io/hashicorp/zzz", more);
     const { code, stderr } = await elsewhere.run(["init"], "tofu");
     expect(stderr.replaceAll(/\s+/g, " ")).toContain(
-      "the provider is not signed with a valid signing key; please contact the provider author (authentication signature from unknown issuer)",
+      "the provider's signature could not be verified: authentication signature from unknown issuer",
     );
     expect(code).toBe(1);
   });
@@ -348,7 +348,7 @@ describe("providers from a registry", () => {
     sizeBytes++;
     const changed = await folderFor("reg.test/ex/alpha", more);
     expect((await changed.run(["init"], "tofu")).stderr.replaceAll(/\s+/g, " ")).toContain(
-      `registry response indicates a package of size ${sizeBytes}, but received a package of size ${sizeBytes - 1}`,
+      `the download has ${sizeBytes - 1} bytes, but the registry announced ${sizeBytes}`,
     );
   });
 });

@@ -10,9 +10,9 @@ describe("plan -generate-config-out", () => {
     const box = sandbox({ "main.tf": wanted });
     const planned = await box.run(["plan", "-no-color", "-generate-config-out=generated.tf"]);
     expect(planned.stdout).toContain("  # terraform_data.a will be imported\n  # (config will be generated)\n");
-    expect(planned.stdout).toContain("has generated configuration and written it to generated.tf.");
+    expect(planned.stdout).toContain("The generated configuration is in generated.tf.");
     expect(box.read("generated.tf").replaceAll(/OpenTofu|Terraform/g, "TOOL")).toBe(
-      '# __generated__ by TOOL\n# Please review these resources and move them into your main configuration files.\n\n# __generated__ by TOOL from "x"\nresource "terraform_data" "a" {\n  input            = null\n  triggers_replace = null\n}\n',
+      '# __generated__ by TOOL\n# Check these blocks before you apply them or move them to other files.\n\n# __generated__ by TOOL from "x"\nresource "terraform_data" "a" {\n  input            = null\n  triggers_replace = null\n}\n',
     );
     const applied = await box.run(["apply", "-no-color", "-auto-approve"]);
     expect(applied.stdout).toContain("Resources: 1 imported, 0 added, 0 changed, 0 destroyed.");
@@ -69,7 +69,7 @@ describe("a saved plan", () => {
     await box.run(["workspace", "new", "other"]);
     const refused = await box.run(["apply", "-no-color", "plan"]);
     expect(refused.code).toBe(1);
-    expect(refused.stderr).toContain('changes to the "default" workspace');
+    expect(refused.stderr).toContain('made for the workspace "default"');
     await box.run(["workspace", "select", "default"]);
     expect((await box.run(["apply", "plan"])).code).toBe(0);
   });

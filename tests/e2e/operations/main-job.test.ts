@@ -73,7 +73,7 @@ describe("the main job", () => {
 
       Saved the plan to: tfplan
 
-      To perform exactly these actions, run the following command to apply:
+      To apply it, run:
           landform apply "tfplan"
       [0]"
     `);

@@ -56,7 +56,7 @@ describe("files of targets", () => {
     const box = sandbox({ "main.tf": chain, "some.txt": "" });
     const { code, stderr } = await box.run(["plan", "-target=terraform_data.a", "-exclude-file=some.txt"]);
     expect(code).toBe(1);
-    expect(stderr).toContain("The target and exclude planning options are mutually-exclusive.");
+    expect(stderr).toContain("-target and -exclude cannot be combined.");
   });
 });
 

@@ -11,7 +11,7 @@ it.each([
   ["tofu get", wrong, 1, `1: ${wrong}`],
   ["terraform-1.15 init", 'override_resource {\ntarget = a.b\nvalues = { id = upper("a") }\n}', 0, "successfully"],
   ["tofu providers", 'provider "random" {}', 0, "test.a\n    └── provider[registry.opentofu.org/hashicorp/random]"],
-  ["terraform providers lock -fs-mirror=m", withModule, 0, "no need for changes"],
+  ["terraform providers lock -fs-mirror=m", withModule, 0, "is up to date"],
   ["terraform-1.15 providers lock -fs-mirror=m", withModule, 1, "hashicorp/absent"],
   ["terraform state push a.tftest.hcl", wrong, 1, 'Error reading source state "a.tftest.hcl": 2 problems:'],
 ])("%s with the test file %j", async (command, test, want, text) => {

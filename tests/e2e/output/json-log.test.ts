@@ -38,5 +38,5 @@ describe.skipIf(!haveTerraform)("-json, as the real terraform prints it (skipped
 
 /** What to do next is said in words of our own. */
 function withoutAdvice(text: string): string {
-  return lines(withoutExplanations(text)).replaceAll(/You may now begin working(\\.|[^"\\])*/g, "ADVICE");
+  return lines(withoutExplanations(text));
 }

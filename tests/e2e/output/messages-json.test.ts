@@ -53,7 +53,7 @@ it("tells programs of workspaces and values, in OpenTofu", async () => {
     { type: "workspace_list", workspaces: ["default"], current_workspace: "default" },
   ]);
   expect(await told(box, ["workspace", "new", "x"])).toEqual([
-    'info: Created and switched to workspace "x". You\'re now on a new, empty workspace. Workspaces isolate their state, so if you run "tofu plan" OpenTofu will not see any existing state for this configuration',
+    'info: Created and switched to workspace "x". It has its own state, so "tofu plan" does not see the objects of other workspaces.',
   ]);
   expect(await told(box, ["workspace", "new", "x"])).toEqual([
     'error: Workspace "x" already exists. Use "tofu workspace select x" to switch to it',

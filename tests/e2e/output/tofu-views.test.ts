@@ -130,7 +130,7 @@ it.each([
   { argv: ["-config"], says: "JSON output required for configuration" },
   { argv: ["-module=sub"], says: "JSON output required for module" },
   { argv: ["-plan"], says: "flag needs an argument: -plan" },
-  { argv: ["-plan=main.tf"], says: "plan file (zip: not a valid zip file)" },
+  { argv: ["-plan=main.tf"], says: "saved plan (zip: not a valid zip file)" },
   { argv: ["-plan=nope"], says: "(open nope: no such file or directory)" },
   { argv: ["-json", "-module=nope"], says: 'Cannot list the files in "nope".' },
 ])("refuses to show $argv", async ({ argv, says }) => {

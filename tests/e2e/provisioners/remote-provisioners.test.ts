@@ -142,7 +142,11 @@ resource "terraform_data" "a" {
       connection: `private_key = file("KEY_OF(locked)")`,
       want: "Failed to parse ssh private key: ssh: this private key is passphrase protected",
     },
-    { name: "no key", connection: `private_key = "none"`, want: "Failed to read ssh private key: no key found" },
+    {
+      name: "no key",
+      connection: `private_key = "none"`,
+      want: "The private key is not in PEM format. Give the contents of the key file, not its path",
+    },
     {
       name: "nobody who listens",
       connection: `port = CLOSED\ntimeout = "1500ms"`,

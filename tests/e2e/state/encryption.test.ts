@@ -69,7 +69,7 @@ describe("encryption of states and plans", () => {
     expect(await box.run(["output", "-raw", "o"], other)).toMatchObject({ code: 0, stdout: "a-secret" });
     const none = await box.run(["output", "-raw", "o"], { dialect: "terraform" });
     expect(unwrapped(none)).toContain(
-      "This state file is encrypted and can not be read without an encryption configuration",
+      "The state is encrypted. Supply the encryption block or TF_ENCRYPTION that it was written with.",
     );
   });
 

@@ -58,7 +58,7 @@ describe("interrupts", () => {
       .trim()
       .split("\n")
       .map((line) => JSON.parse(line)["@message"]);
-    expect(messages.some((message) => message.startsWith("Interrupt received.\nPlease wait for "))).toBe(true);
+    expect(messages.some((message) => message.startsWith("Interrupt received.\nWaiting for running "))).toBe(true);
     expect(messages).toContain("Stopping operation...");
     expect({ code, stderr }).toEqual({ code: 1, stderr: "" });
   });

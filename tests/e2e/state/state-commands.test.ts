@@ -146,7 +146,7 @@ output "new" {\n  value = terraform_data.b.id\n}\n`,
     const refused = await box.run(["state", "push", "-no-color", "old.tfstate"]);
     expect(refused.code).toBe(1);
     expect(refused.stderr.replaceAll(/\s+/g, " ")).toMatch(
-      /cannot import state with serial \d+ over newer state with serial \d+/,
+      /\(serial \d+\) is older than the stored one \(serial \d+\)/,
     );
     expect((await box.run(["state", "push", "-force", "old.tfstate"])).code).toBe(0);
     expect((await box.run(["state", "list"])).stdout).toBe(

@@ -90,7 +90,7 @@ describe("queries and identities", () => {
     {
       from: '"identity": {',
       to: '"identity": { "other": 1,',
-      want: 'failed to decode identity: unsupported attribute "other"',
+      want: 'identity schema: unsupported attribute "other"',
     },
   ])("refuses a state with $to", async ({ from, to, want }) => {
     write({ "main.tf": server });

@@ -137,7 +137,9 @@ export class ConsulStateStore implements StateStore {
     }
     const state = decompress(Buffer.concat(parts));
     if (state.kind !== "ok" || md5(state.value) === hash) return state;
-    return consulError("The remote state does not match the expected hash");
+    return consulError(
+      "The stored state does not have the checksum that was recorded with it. A write may be in progress: try again.",
+    );
   }
 
   async #writeChunks(payload: Uint8Array, hash: string): Promise<ConsulResult<Manifest>> {

@@ -56,9 +56,8 @@ function headersIn(config: Value): readonly (readonly [name: string, value: stri
 function wrongHeader(headers: ReturnType<typeof headersIn>, { text }: Arguments): string | undefined {
   for (const [name, value] of headers) {
     if (!/^[\w-]+$/.test(name))
-      return `headers "${name}" name must not be empty and only contain A-Za-z0-9-_ characters`;
-    if (value.trim() === "" || !isAscii(value))
-      return `headers "${name}" value must not be empty and only contain ascii characters`;
+      return `The header name "${name}" is not valid. Use letters, digits, hyphens and underscores.`;
+    if (value.trim() === "" || !isAscii(value)) return `The header "${name}" needs a value in ASCII that is not blank.`;
     if (/^authorization$/i.test(name) && text("username") !== "")
       return `headers "${name}" cannot be set when providing username`;
     if (/^content-(?:type|md5)$/i.test(name)) return `headers "${name}" is reserved`;
@@ -97,8 +96,9 @@ function wrongArgument({ text }: Arguments): string | undefined {
     if (!["http:", "https:"].includes(new URL(address).protocol)) return `${title} must be HTTP or HTTPS`;
   }
   const [certificate, key] = [text("client_certificate_pem"), text("client_private_key_pem")];
-  if (certificate !== "" && key === "") return "client_certificate_pem is set but client_private_key_pem is not";
-  if (key !== "" && certificate === "") return "client_private_key_pem is set but client_certificate_pem is not";
+  if (certificate !== "" && key === "") return "client_certificate_pem needs its key. Set client_private_key_pem too.";
+  if (key !== "" && certificate === "")
+    return "client_private_key_pem needs its certificate. Set client_certificate_pem too.";
   return undefined;
 }
 

@@ -178,10 +178,18 @@ function refusalOf({ status }: HttpAnswer): string {
 async function heldBy(answer: HttpAnswer): Promise<LockAttempt> {
   const bytes = await readBytes(answer);
   if (isHttpProblem(bytes))
-    return { kind: "held", message: "HTTP remote state already locked, failed to read body", retryLater: true };
+    return {
+      kind: "held",
+      message: "The state is locked, and the server's answer about the holder could not be read",
+      retryLater: true,
+    };
   const holder = parseLockInfoJson(bytes.toString());
   return holder === undefined
-    ? { kind: "held", message: "HTTP remote state already locked, failed to unmarshal body", retryLater: true }
+    ? {
+        kind: "held",
+        message: "The state is locked, and the server's answer about the holder is not valid lock information",
+        retryLater: true,
+      }
     : { kind: "held", message: `HTTP remote state already locked: ID=${holder.id}`, holder };
 }
 

@@ -53,22 +53,10 @@ function notPersisted(detail: string): Diagnostic {
   return { severity: "error", summary: "Failed to persist state to backend", detail };
 }
 
-function keptInFile({ name, productName }: Dialect): string {
-  return `The error shown above has prevented ${productName} from writing the updated state to the configured backend. To allow for recovery, the state has been written to the file "errored.tfstate" in the current working directory.
-
-Running "${name} apply" again at this point will create a forked state, making it harder to recover.
-
-To retry writing this state, use the following command:
-    ${name} state push errored.tfstate
-`;
+function keptInFile({ name }: Dialect): string {
+  return `The new state could not be saved to the backend, so it is in "errored.tfstate" in the working directory.\n\nDo not apply again yet: the stored state lacks this run's changes. Fix the problem above, then save the state with:\n    ${name} state push errored.tfstate\n`;
 }
 
-function shownOnConsole({ name, productName }: Dialect): string {
-  return `The errors shown above prevented ${productName} from writing the updated state to
-the configured backend and from creating a local backup file. As a fallback,
-the raw state data is printed above as a JSON object.
-
-To retry writing this state, copy the state data (from the first { to the last } inclusive) and save it into a local file called errored.tfstate, then run the following command:
-    ${name} state push errored.tfstate
-`;
+function shownOnConsole({ name }: Dialect): string {
+  return `The new state could be saved neither to the backend nor to a local file. The JSON printed above is its only copy.\n\nDo not apply again yet. Copy that JSON into a file named errored.tfstate, fix the problems above, then save it with:\n    ${name} state push errored.tfstate\n`;
 }

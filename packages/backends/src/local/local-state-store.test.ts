@@ -115,10 +115,7 @@ describe("LocalStateStore", () => {
         Info:      
 
 
-      Terraform acquires a state lock to protect the state from being written
-      by multiple users at the same time. Please resolve the issue above and try
-      again. For most commands, you can disable locking with the "-lock=false"
-      flag, but this is not recommended.",
+      If another run is using this state, wait for it, or retry with -lock-timeout=5m. If that run has ended and left its lock behind, release it with "force-unlock" and the lock's ID.",
       ]
     `);
     await store.unlock(info.id);

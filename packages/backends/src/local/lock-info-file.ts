@@ -13,7 +13,7 @@ export function lockInfoPath(statePath: string): string {
 export async function readLockInfo(statePath: string): Promise<LockInfo | { readonly problem: string }> {
   try {
     const info = parseLockInfoJson(await readFile(lockInfoPath(statePath), "utf8"));
-    return info ?? { problem: `state file "${statePath}" locked, but could not unmarshal lock info` };
+    return info ?? { problem: `"${statePath}" is locked, and the record of who holds the lock is damaged` };
   } catch (error) {
     return { problem: fileProblem(error) };
   }

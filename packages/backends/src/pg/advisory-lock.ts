@@ -126,7 +126,7 @@ export class AdvisoryLock implements StateLocking {
     const isCreating = creation[0]?.locked !== true;
     if (rows.length === 0) return isCreating ? `Already locked for workspace creation: ${workspace}` : undefined;
     if (rows[0]?.locked !== true) return this.#alreadyLocked;
-    if (isCreating) return `Cannot lock workspace; already locked for workspace creation: ${workspace}`;
+    if (isCreating) return `Another run is creating a workspace, so ${workspace} cannot be locked yet`;
     const released = await query("SELECT pg_advisory_unlock($1)", [creationKey]);
     return isPgProblem(released) ? released : undefined;
   }

@@ -36,11 +36,8 @@ const exclusive = [
   ["allowed_account_ids", "forbidden_account_ids"],
 ];
 
-const encryptionConflict = `Only one of "kms_key_id" and "sse_customer_key" can be set.
-
-The "kms_key_id" is used for encryption with KMS-Managed Keys (SSE-KMS)
-while "sse_customer_key" is used for encryption with customer-managed keys (SSE-C).
-Please choose one or the other.`;
+const encryptionConflict =
+  '"kms_key_id" and "sse_customer_key" select different kinds of encryption. Keep "kms_key_id" for a key in KMS, or "sse_customer_key" for a key that you supply.';
 
 function isGiven(config: Value, name: string): boolean {
   return attributeOf(config, name)?.kind === "known";
@@ -50,11 +47,11 @@ function required(name: string, config: Value, isTofu: boolean): readonly Backen
   const { text } = readArguments(config, {}, {});
   if (text(name).trim() !== "") return [];
   if (isTofu) return [wrong(`Invalid ${name} value`, `The "${name}" attribute value must not be empty.`, name)];
-  if (isGiven(config, name)) return [wrong("Invalid Value", "The value cannot be empty or all whitespace", name)];
+  if (isGiven(config, name)) return [wrong("Invalid Value", "This argument is blank. Give it a value.", name)];
   return [
     wrong(
       "Missing Required Value",
-      `The attribute "${name}" is required by the backend.\n\nRefer to the backend documentation for additional information which attributes are required.`,
+      `The s3 backend needs "${name}". Set it in the backend block, or with -backend-config.`,
       name,
     ),
   ];
@@ -70,7 +67,7 @@ function slashes(name: string, value: string, isTofu: boolean): readonly Backend
 function region(given: string, env: BackendContext["env"]): readonly BackendProblem[] {
   if (given !== "" || (env.AWS_REGION ?? "") !== "" || (env.AWS_DEFAULT_REGION ?? "") !== "") return [];
   const detail =
-    'The "region" attribute or the "AWS_REGION" or "AWS_DEFAULT_REGION" environment variables must be set.';
+    'The bucket\'s region is not known. Set "region" in the backend block, or export AWS_REGION or AWS_DEFAULT_REGION.';
   return [wrong("Missing region value", detail, "region")];
 }
 
@@ -81,7 +78,7 @@ function duration(config: Value): readonly BackendProblem[] {
     if (given === "") return [];
     const parsed = parseDuration(given);
     if (typeof parsed === "bigint") return [];
-    return [wrong("Invalid Duration", `The value "${given}" cannot be parsed as a duration: ${parsed.message}`, name)];
+    return [wrong("Invalid Duration", `"${given}" is not a duration such as "1h30m": ${parsed.message}`, name)];
   });
 }
 
@@ -120,7 +117,7 @@ function kmsKey(given: string): readonly BackendProblem[] {
 
 function customerKey(given: string): readonly BackendProblem[] {
   if (given === "" || given.length === 44) return [];
-  const detail = "sse_customer_key must be 44 characters in length";
+  const detail = "sse_customer_key must be a 256-bit key in base64, which is 44 characters long";
   return [wrong("Invalid sse_customer_key value", detail, "sse_customer_key")];
 }
 

@@ -38,15 +38,12 @@ function checkVersion(
   const [local, constraints] = [parseVersion(dialect.version), parseConstraints(required)];
   if (remote === "latest" || (local && constraints && satisfies(local, constraints))) return [];
   const { productName: product } = dialect;
-  const start = `The local ${product} version (${dialect.version}) does not`;
-  const place = `for remote workspace ${settings.organization}/${textOf(workspace, "name")}`;
-  const advice = `If you're sure you want to upgrade the state, you can force ${product} to continue using the -ignore-remote-version flag. This may result in an unusable workspace.`;
+  const mismatch = `This run acts as ${product} ${dialect.version}, but the workspace ${settings.organization}/${textOf(workspace, "name")} requires ${settings.type === "remote" ? remote : required}.`;
+  const advice =
+    "Writing the state from here may make it unreadable for the workspace's own runs. Change the workspace's version, or accept that risk with -ignore-remote-version.";
   const severity = isIgnored ? "warning" : "error";
-  if (settings.type === "remote") {
-    const detail = `${start} match the configured version ${place} (${remote}).${isIgnored ? "" : ` ${advice}`}`;
-    return [{ severity, summary: `${product} version mismatch`, detail }];
-  }
-  const detail = `${start} meet the version requirements ${place} (${required}).${isIgnored ? "" : `\n\n${advice}`}`;
+  const detail = isIgnored ? mismatch : `${mismatch} ${advice}`;
+  if (settings.type === "remote") return [{ severity, summary: `${product} version mismatch`, detail }];
   return [{ severity, summary: `Incompatible ${dialect.name === "tofu" ? "TF" : product} version`, detail }];
 }
 

@@ -34,18 +34,16 @@ async function createClient(settings: TfeSettings, context: BackendContext): Pro
     return { ...problem(service.replace(/^./, (first) => first.toUpperCase())), argument: "hostname" };
   const token = settings.token || service.token;
   if (token) return new TfeClient(service.url, token, context);
-  const detail = `Run the following command to generate a token for ${hostname}:\n    ${context.dialect.name} login ${hostname}`;
+  const detail = `There is no token for ${hostname}. To get one, run:\n    ${context.dialect.name} login ${hostname}`;
   return { severity: "error", summary: "Required token could not be found", detail };
 }
 
-function unreadableOrganization(error: TfeError, { type, organization, hostname }: TfeSettings): BackendProblem {
+function unreadableOrganization(error: TfeError, { organization, hostname }: TfeSettings): BackendProblem {
   const subject = `organization "${organization}" at host ${hostname}`;
-  const reason =
+  const detail =
     error.status === 404
-      ? `${subject} not found.\n\nPlease ensure that the organization and hostname are correct and that your API token for ${hostname} is valid.`
-      : error.message;
-  const start = type === "cloud" ? "Encountered" : 'The "remote" backend encountered';
-  const detail = `${start} an unexpected error while reading the organization settings: ${reason}`;
+      ? `${hostname} has no such organization, or your token may not read it. Check "organization", "hostname" and the token.`
+      : `The request for the organization's settings failed: ${error.message}`;
   return { severity: "error", summary: `Failed to read ${subject}`, detail, argument: "organization" };
 }
 

@@ -102,7 +102,7 @@ function onlyOne(name: string): Diagnostic {
 const noDefault: Diagnostic = {
   severity: "error",
   summary: "default workspace not supported",
-  detail: 'You can create a new workspace with the "workspace new" command.',
+  detail: 'This backend has only named workspaces. Pick one with "workspace select", or add one with "workspace new".',
 };
 
 function failed(summary: string): Opened {

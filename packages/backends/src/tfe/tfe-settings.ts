@@ -42,9 +42,13 @@ function cloudMapping(workspaces: Value, selected: string): WorkspaceMapping | B
   const tags = readTags(workspaces.kind === "known" ? attributeOf(workspaces, "tags") : undefined);
   if (typeof tags === "string") return problem(tags);
   if (tags.length > 0)
-    return name === "" ? { kind: "tags", tags } : invalidMapping('Only one of workspace "tags" or "name" is allowed.');
+    return name === ""
+      ? { kind: "tags", tags }
+      : invalidMapping('The workspaces block sets both "tags" and "name". Remove one of them.');
   if (name === "" && selected === "")
-    return invalidMapping('Missing workspace mapping strategy. Either workspace "tags" or "name" is required.');
+    return invalidMapping(
+      'No workspace is selected. Set "name" or "tags" in the workspaces block, or export TF_WORKSPACE.',
+    );
   if (name !== "" && selected !== "" && name !== selected)
     return invalidMapping('Specified workspace "name" conflicts with TF_WORKSPACE environment variable.');
   return { kind: "name", name: name || selected };
@@ -54,7 +58,8 @@ function remoteMapping(workspaces: Value): WorkspaceMapping | BackendProblem {
   const { text } = readArguments(workspaces, {}, {});
   const [name, prefix] = [text("name"), text("prefix")];
   if (name === "" && prefix === "") return invalidMapping('Either workspace "name" or "prefix" is required.');
-  if (name !== "" && prefix !== "") return invalidMapping('Only one of workspace "name" or "prefix" is allowed.');
+  if (name !== "" && prefix !== "")
+    return invalidMapping('The workspaces block sets both "name" and "prefix". Remove one of them.');
   return name === "" ? { kind: "prefix", prefix } : { kind: "default", name };
 }
 
@@ -84,12 +89,12 @@ const missingOrganization = {
   cloud: invalid(
     "organization",
     "Invalid or missing required argument",
-    '"organization" must be set in the cloud configuration or as an environment variable: TF_CLOUD_ORGANIZATION.',
+    'No organization is given. Set "organization" in the cloud block, or export TF_CLOUD_ORGANIZATION.',
   ),
   remote: invalid(
     "organization",
     "Invalid organization value",
-    'The "organization" attribute value must not be empty.',
+    '"organization" is empty. Give the name of the organization that owns the workspaces.',
   ),
 };
 

@@ -58,7 +58,7 @@ export class WorkspaceLock implements StateLocking {
   }
 
   async unlock(id: string): Promise<UnlockResult> {
-    if (id !== this.#id) return failed(`lock ID "${id}" does not match existing lock ID "${this.#id}"`);
+    if (id !== this.#id) return failed(`the ID of this workspace's lock is "${this.#id}", not "${id}"`);
     if (!this.#isHeld) return this.#forceUnlock();
     if (this.#isLost) return { kind: "unlocked" };
     if (this.isStateOutdated)

@@ -29,7 +29,7 @@ export function parseGlobalOptions(argv: readonly string[]): GlobalOptions {
       if (value === undefined || value === "") {
         return {
           ...found,
-          error: "Invalid -chdir option: must include an equals sign followed by a directory path, like -chdir=example",
+          error: "Invalid -chdir option: give the directory after an equals sign, as in -chdir=envs/prod",
         };
       }
       found.chdir = value;
@@ -48,8 +48,7 @@ export function parseGlobalOptions(argv: readonly string[]): GlobalOptions {
   return { ...found, hasStrayFlags: stray.length > 0, rest };
 }
 
-const bothWays =
-  "Error executing CLI: Either the autocomplete install or uninstall flag may be specified, but not both.";
+const bothWays = "Give either -install-autocomplete or -uninstall-autocomplete, not both.";
 
 function splitOnce(text: string): readonly [string, string | undefined] {
   const equals = text.indexOf("=");

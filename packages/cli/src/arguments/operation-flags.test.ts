@@ -6,7 +6,7 @@ it.each([
   [[], 10, []],
   [["-parallelism=3"], 3, []],
   [["-parallelism=0"], 10, []],
-  [["-parallelism=-1"], -1, ["The parallelism must be a positive value. Not -1."]],
+  [["-parallelism=-1"], -1, ["-parallelism is -1, but must be at least 1."]],
 ])("parallelism of %j", (argv, parallelism, problems) => {
   const { flags } = parseFlags(argv, parallelismFlag);
   expect(flags).toEqual({ parallelism });

@@ -28,7 +28,7 @@ export const parallelismFlag = {
 
 export function parallelismProblems({ parallelism }: FlagValues<typeof parallelismFlag>): readonly Diagnostic[] {
   if (parallelism > 0) return [];
-  const detail = `The parallelism must be a positive value. Not ${parallelism}.`;
+  const detail = `-parallelism is ${parallelism}, but must be at least 1.`;
   return [{ severity: "error", summary: "Invalid parallelism value", detail }];
 }
 

@@ -77,9 +77,7 @@ function experimentProblems(flags: Flags, dialect: Dialect, env: CommandContext[
 
 function stateFlagWarnings({ state }: Flags, dialect: Dialect): readonly Diagnostic[] {
   if (state === undefined || !hasFeature(dialect, "stateFlagDeprecated")) return [];
-  const detail = hasFeature(dialect, "stateFlagWarning")
-    ? 'Use the "path" attribute within the "local" backend to specify a file for state storage'
-    : "Use `path` attribute within the `local` backend instead: https://developer.hashicorp.com/terraform/language/v1.10.x/settings/backends/local#path";
+  const detail = 'Set the state file with "path" in a backend "local" block instead.';
   return [{ severity: "warning", summary: "Deprecated flag: -state", detail }];
 }
 
@@ -89,12 +87,12 @@ function contradictions(flags: Flags): readonly Diagnostic[] {
     problems.push({ severity: "error", summary, detail });
   };
   if (flags.destroy && flags["refresh-only"]) {
-    add("Incompatible plan mode options", "The -destroy and -refresh-only options are mutually-exclusive.");
+    add("Incompatible plan mode options", "A plan has one mode. Remove either -destroy or -refresh-only.");
   }
   if (flags["refresh-only"] && !flags.refresh) {
     add(
       "Incompatible refresh options",
-      "It doesn't make sense to use -refresh-only at the same time as -refresh=false, because Terraform would have nothing to do.",
+      "-refresh=false turns off the only thing that -refresh-only does. Remove one of the two.",
     );
   }
   const includes = flags.target.length + flags["target-file"].length;
@@ -102,7 +100,7 @@ function contradictions(flags: Flags): readonly Diagnostic[] {
   if (includes > 0 && excludes > 0) {
     add(
       "Invalid combination of arguments",
-      "The target and exclude planning options are mutually-exclusive. Each plan must use either only the target options or only the exclude options.",
+      "-target and -exclude cannot be combined. Select what to plan with one of them.",
     );
   }
   return [...problems, ...parallelismProblems(flags)];
@@ -140,7 +138,7 @@ function addressProblems(flags: Flags, dialect: Dialect): readonly Diagnostic[] 
 function parseReplaceable(text: string, diags: DiagnosticSink): unknown {
   const instance = parseAbsResourceInstance(text, diags);
   if (instance !== undefined && instance.resource.mode !== "managed") {
-    const detail = "Only managed resources can be used with the -replace=... option.";
+    const detail = "Only an object of a resource block can be replaced. Remove this -replace option.";
     diags.add({ severity: "error", summary: "Invalid address", detail });
   }
   return instance;

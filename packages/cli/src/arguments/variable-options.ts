@@ -17,12 +17,11 @@ export function variableOptions(flags: readonly OrderedFlag[]): VariableOptions 
     if (name !== "var") continue;
     const equals = value.indexOf("=");
     const [variable, text] = [value.slice(0, equals), value.slice(equals + 1)];
-    if (equals < 0)
-      diagnostics.push(invalid(`The given -var option "${value}" is not correctly specified. ${syntaxRule}`));
+    if (equals < 0) diagnostics.push(invalid(`-var "${value}" has no value. ${syntaxRule}`));
     else if (variable.endsWith(" "))
       diagnostics.push(
         invalid(
-          `Variable name "${variable}" is invalid due to trailing space. Did you mean -var="${variable.trimEnd()}=${text.trimStart()}"?`,
+          `There is a space between "${variable.trimEnd()}" and the equals sign. Write -var="${variable.trimEnd()}=${text.trimStart()}".`,
         ),
       );
     else options.push({ kind: "value", name: variable, text });
@@ -30,7 +29,7 @@ export function variableOptions(flags: readonly OrderedFlag[]): VariableOptions 
   return { options, diagnostics };
 }
 
-const syntaxRule = 'Must be a variable name and value separated by an equals sign, like -var="key=value".';
+const syntaxRule = 'Write -var="NAME=VALUE".';
 
 function invalid(detail: string): Diagnostic {
   return { severity: "error", summary: "Invalid -var option", detail };

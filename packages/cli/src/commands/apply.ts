@@ -115,7 +115,7 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
   if (report(context, args.diagnostics, { sources: args.sources })) return 1;
   const [planFile] = parsed.args;
   if (destroying && planFile !== undefined) {
-    const detail = `If this plan was created using plan -destroy, apply it using:\n  ${context.dialect.name} apply ${quoted(planFile)}`;
+    const detail = `A saved plan already says what to do, even if that is to destroy. Apply it with:\n  ${context.dialect.name} apply ${quoted(planFile)}`;
     return reportError(context, "Destroy can't be called with a plan file", detail);
   }
   const interrupts = watchInterrupts(context);
@@ -132,7 +132,7 @@ const cannotInvoke: Readonly<Record<"destroy" | "refresh", Diagnostic>> = {
   destroy: {
     severity: "error",
     summary: "Invalid mode option",
-    detail: 'The -refresh-only option is not valid for "terraform destroy".',
+    detail: '"destroy" cannot be combined with -refresh-only. To only refresh, run "apply -refresh-only".',
   },
   refresh: {
     severity: "error",
@@ -158,10 +158,7 @@ function argumentProblem(
   const error = (summary: string, detail: string): Diagnostic => ({ severity: "error", summary, detail });
   if (command === "destroy" && (values.destroy || values["refresh-only"])) {
     const option = values.destroy ? "-destroy" : "-refresh-only";
-    return error(
-      "Invalid mode option",
-      `The ${option} option is not valid for "${dialect.name} destroy", because this command always runs in destroy mode.`,
-    );
+    return error("Invalid mode option", `"${dialect.name} destroy" sets the plan mode itself. Remove ${option}.`);
   }
   if (command === "refresh" && values["minimal-refresh"]) {
     const detail =
@@ -171,7 +168,7 @@ function argumentProblem(
   if (args.length > (command === "refresh" ? 0 : 1))
     return error("Too many command line arguments", "Expected at most one positional argument.");
   if (values.json && !values["auto-approve"] && args.length === 0) {
-    const detail = `${dialect.productName} cannot ask for interactive approval when -json is set. You can either apply a saved plan file, or enable the -auto-approve option.`;
+    const detail = "With -json there is no approval prompt. Add -auto-approve, or apply a saved plan.";
     return error("Plan file or auto-approve required", detail);
   }
   return undefined;
@@ -221,7 +218,7 @@ function hasManagedObjects({ manager }: StateSession): boolean {
 const nothingToRefresh: Diagnostic = {
   severity: "warning",
   summary: "Empty or non-existent state",
-  detail: "There are currently no remote objects tracked in the state, so there is nothing to refresh.",
+  detail: "The state has no objects to refresh. Check that the right workspace is selected.",
 };
 
 /** The apply reports the results of check blocks again. */
@@ -260,7 +257,7 @@ async function workspaceProblems(
   const current = await currentWorkspace(env);
   if (current === workspace) return [];
   const command = program === "landform" ? program : dialect.name;
-  const detail = `The plan file describes changes to the "${workspace}" workspace, but the "${current}" workspace is currently in use.\n\nTo apply this plan, first select the workspace that it was made for:\n  ${command} workspace select ${workspace}`;
+  const detail = `This plan was made for the workspace "${workspace}", but "${current}" is selected. To apply it, first run:\n  ${command} workspace select ${workspace}`;
   return [{ severity: "error", summary: "Plan file is for another workspace", detail }];
 }
 
@@ -320,6 +317,6 @@ function noConfigurationFor({ dialect }: CommandContext): Diagnostic {
   return {
     severity: "error",
     summary: "No configuration files",
-    detail: `Apply requires configuration to be present. Applying without a configuration would mark everything for destruction, which is normally not what is desired. If you would like to destroy everything, run '${dialect.name} destroy' instead.`,
+    detail: `This directory has no .tf files. Change to the directory of your configuration, or use -chdir. To destroy everything in the state, run "${dialect.name} destroy".`,
   };
 }

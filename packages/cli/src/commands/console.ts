@@ -261,7 +261,7 @@ function evaluateText(
   if (!containsMark(value, "type")) return formatValue(value);
   const type = typeInside(value);
   if (type === undefined) {
-    const detail = 'The console-only "type" function cannot be used as part of an expression.';
+    const detail = "type() gives a result that can only be printed. Make it the outermost call.";
     diags.add({ severity: "error", summary: "Invalid use of type function", detail });
   }
   return type && formatType(type);

@@ -96,7 +96,7 @@ class FormatJob {
     } else if (this.#isFormattable(target)) {
       await this.#formatFile(path.normalize(target));
     } else {
-      this.#problem(`Only .tf, .tfvars, and .tftest.hcl files can be processed with ${this.#context.dialect.name} fmt`);
+      this.#problem(`${this.#context.dialect.name} fmt formats only configuration, variable and test files, such as .tf, .tfvars and .tftest.hcl`);
     }
   }
 

@@ -44,8 +44,12 @@ async function unlock(context: CommandContext, id: string, force: boolean): Prom
   if (report(context, found.diagnostics, { sources: project.lookup }) || found.value === undefined) return 1;
   const { locking, outlivesProcess } = found.value;
   if (!force) {
-    if (!outlivesProcess) return refuse(context, prose("Local state cannot be unlocked by another process"));
-    const answer = await ask(question(context), context);
+    if (!outlivesProcess)
+      return refuse(
+        context,
+        prose("A local state cannot be force-unlocked: its lock ends with the process that holds it"),
+      );
+    const answer = await ask(question(), context);
     if (answer === undefined) return refuse(context, prose("Error asking for confirmation: EOF"));
     if (answer !== "yes") return refuse(context, prose("force-unlock cancelled."));
   }
@@ -55,15 +59,16 @@ async function unlock(context: CommandContext, id: string, force: boolean): Prom
     return refuse(context, prose(`Failed to unlock state: ${result.message}${holder}`));
   }
   const { dialect, terminal } = context;
-  const detail = `The state has been unlocked, and ${dialect.productName} commands should now be able to\nobtain a new lock on the remote state.\n`;
+  const detail = "Other runs can lock the state again.\n";
   const text = terminal.style.green(`${dialect.productName} state has been successfully unlocked!\n\n${detail}`);
   tell(context, { ...prose(detail), text });
   return 0;
 }
 
-function question({ dialect: { productName } }: CommandContext) {
+function question() {
   return {
     query: "Do you really want to force-unlock?",
-    description: `${productName} will remove the lock on the remote state.\nThis will allow local ${productName} commands to modify this state, even though it\nmay still be in use. Only 'yes' will be accepted to confirm.`,
+    description:
+      "Make sure that the run which holds the lock has ended. If it has not, two runs\ncould write the state at once. Only 'yes' will be accepted to confirm.",
   };
 }

@@ -134,9 +134,9 @@ function operationOf(type: string): DrawRequest["operation"] | undefined {
 
 function unsupportedType(type: string): Diagnostic {
   if (type === "eval" || type === "validate") {
-    const detail = `The graph type "${type}" is no longer available. Use -type=plan instead to get a similar result.`;
+    const detail = `There is no "${type}" graph. Use -type=plan, which has the same dependencies.`;
     return { severity: "error", summary: "Graph type no longer available", detail };
   }
-  const detail = `The -type=... argument must be either "plan", "plan-refresh-only", "plan-destroy", or "apply".`;
+  const detail = "Set -type to plan, plan-refresh-only, plan-destroy or apply.";
   return { severity: "error", summary: "Unsupported graph type", detail };
 }

@@ -6,7 +6,7 @@ import {
   parseAbsResourceInstance,
   reportReservedKeyword,
 } from "@landform/addrs";
-import { DiagnosticList, hasErrors, quoted, SourceText } from "@landform/diagnostics";
+import { DiagnosticList, hasErrors, SourceText } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { parseTraversal } from "@landform/hcl";
 import { importIntoState, importTargetProblem, operationCanceled, type Project } from "landform";
@@ -123,7 +123,8 @@ function readAddress(context: CommandContext, text: string): AbsResourceInstance
     reportReservedKeyword(traversal.value, diags);
   const address = isReserved ? undefined : traversal.value && parseAbsResourceInstance(traversal.value, diags);
   if (address !== undefined && address.resource.mode !== "managed") {
-    const summary = "A managed resource address is required. Importing into a data resource is not allowed.";
+    const summary =
+      "Only a resource block can be imported into. A data source is read on every plan and needs no import.";
     diags.add({ severity: "error", summary, detail: "" });
   }
   const source = new SourceText(text);
@@ -144,27 +145,19 @@ function isDeclared(context: CommandContext, { root }: Project, address: AbsReso
   const { style } = context.terminal;
   const name = formatConfigResource({ module: path, resource });
   const where = path.length === 0 ? "the root module" : formatModule(path);
-  const message = `Resource address ${quoted(name)} does not exist in the configuration. Before importing this resource, please create its configuration in ${where}`;
+  const message = `${name} is not declared in the configuration. Add a resource block for it to ${where}, then import again`;
   context.jsonLog?.line({ level: "error", message, fields: {} });
   if (!showsText(context)) return false;
   // Not in a box, so that the example can be copied.
   context.terminal.err(
-    `${style.red(style.bold("Error:"))}${style.bold(` resource address "${name}" does not exist in the configuration.`)}
-
-Before importing this resource, please create its configuration in ${where}. For example:
-
-resource "${resource.type}" "${resource.name}" {
-  # (resource arguments)
-}
-
-`,
+    `${style.red(style.bold("Error:"))}${style.bold(` resource address "${name}" does not exist in the configuration.`)}\n\nAdd this block to ${where}, then import again. Its arguments can follow later.\n\nresource "${resource.type}" "${resource.name}" {\n}\n\n`,
   );
   return false;
 }
 
 function success({ dialect, terminal: { style } }: CommandContext): Message {
   const text = style.green(
-    `\nImport successful!\n\nThe resources that were imported are shown above. These resources are now in\nyour ${dialect.productName} state and will henceforth be managed by ${dialect.productName}.\n\n`,
+    `\nImport successful!\n\nThe objects above are now in the state. Run "${dialect.name} plan" to see whether the\nconfiguration matches them.\n\n`,
   );
   return { text, line: prose(text).line.replace(/\.$/, "") };
 }

@@ -37,7 +37,6 @@ export const login: Command = withJsonOption({
 });
 
 async function logIn(context: CommandContext, hostname: string): Promise<number> {
-  const { dialect } = context;
   const way = await findWay(context, hostname);
   if (way === undefined) return 1;
   tell(context, prose(introduction(way, context)));
@@ -51,7 +50,7 @@ async function logIn(context: CommandContext, hostname: string): Promise<number>
   if (token === undefined) return 1;
   const problem = await keepToken(way.storage, hostname, token);
   if (problem !== undefined) {
-    const detail = `The given host returned an API token, but ${dialect.productName} failed to save it: ${problem}.`;
+    const detail = `The login succeeded, but the token could not be stored: ${problem}.`;
     report(context, [{ severity: "error", summary: "Failed to save API token", detail }]);
     return 1;
   }
@@ -89,13 +88,10 @@ async function findWay(context: CommandContext, hostname: string): Promise<Token
   return undefined;
 }
 
-function success({ terminal, dialect: { productName } }: CommandContext, { kind, hostname }: TokenRequest): string {
+function success({ terminal }: CommandContext, { kind, hostname }: TokenRequest): string {
   const { bold, green } = terminal.style;
   const done = green(bold("Success!"));
   return kind === "browser"
     ? `${done} ${bold(`Logged in to Terraform Enterprise (${hostname})`)}\n`
-    : `${done} ${bold(`${productName} has obtained and saved an API token.`)}
-
-The new API token will be used for any future ${productName} command that must make
-authenticated requests to ${hostname}.\n`;
+    : `${done} ${bold("The API token is stored.")}\n\nRequests to ${hostname} will use it from now on.\n`;
 }

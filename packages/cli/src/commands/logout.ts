@@ -24,7 +24,7 @@ async function logOut(context: CommandContext, hostname: string): Promise<number
   const storage = await findTokenStorage(hostname, cliConfig, env, dialect);
   if (storage.kind === "manual") {
     const summary = `Credentials for ${hostname} are manually configured`;
-    const detail = `The "${dialect.name} logout" command cannot log out because credentials for this host are manually configured in a CLI configuration file.\n\nTo log out, revoke the existing credentials and remove that block from the CLI configuration.`;
+    const detail = `The token for ${hostname} comes from a credentials block in the CLI configuration, which "logout" does not edit. Delete that block, and revoke the token on the host.`;
     report(context, [{ severity: "error", summary, detail }]);
     return 1;
   }

@@ -54,14 +54,11 @@ type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 function argumentProblem(values: Flags, name: string | undefined, extra: readonly string[]): Diagnostic | undefined {
   const error = (summary: string, detail: string): Diagnostic => ({ severity: "error", summary, detail });
   if (extra.length > 0)
-    return error(
-      "Unexpected argument",
-      "The output command expects exactly one argument with the name of an output variable or no arguments to show all outputs.",
-    );
+    return error("Unexpected argument", '"output" takes at most one name. Give none to see all outputs.');
   if (values.json && values.raw)
-    return error("Invalid output format", "The -raw and -json options are mutually-exclusive.");
+    return error("Invalid output format", "Choose one format: remove either -raw or -json.");
   if (values.raw && name === undefined)
-    return error("Output name required", "You must give the name of a single output value when using the -raw option.");
+    return error("Output name required", '-raw prints one value. Name the output, as in "output -raw NAME".');
   return undefined;
 }
 
@@ -101,7 +98,7 @@ function unsupportedRaw(name: string, value: Value): Diagnostic {
   return {
     severity: "error",
     summary: "Unsupported value for raw output",
-    detail: `The -raw option only supports strings, numbers, and boolean values, but output value "${name}" is ${what}.\n\nUse the -json option for machine-readable representations of output values that have complex types.`,
+    detail: `Output "${name}" is ${what}, and -raw prints only a string, number or bool. Use -json instead.`,
   };
 }
 
@@ -109,7 +106,7 @@ function unknownOutput({ dialect }: CommandContext, name: string): Diagnostic {
   return {
     severity: "error",
     summary: `Output "${name}" not found`,
-    detail: `The output variable requested could not be found in the state file. If you recently added this to your configuration, be sure to run \`${dialect.name} apply\`, since the state won't be updated with new output variables until that command is run.`,
+    detail: `The state has no output with this name. Check the spelling; a new output appears after the next "${dialect.name} apply".`,
   };
 }
 
@@ -117,6 +114,6 @@ function noOutputs({ dialect }: CommandContext): Diagnostic {
   return {
     severity: "warning",
     summary: "No outputs found",
-    detail: `The state file either has no outputs defined, or all the defined outputs are empty. Please define an output in your configuration with the \`output\` keyword and run \`${dialect.name} refresh\` for it to become available. If you are using interpolation, please verify the interpolated value is not empty. You can use the \`${dialect.name} console\` command to assist.`,
+    detail: `The state has no output values. Add an output block to the root module and run "${dialect.name} apply". Outputs that are null are not stored.`,
   };
 }

@@ -58,7 +58,7 @@ export const plan: Command = withDifferences({
       return usageDiagnostic(context, plan.usage, {
         severity: "error",
         summary: "Too many command line arguments",
-        detail: "To specify a working directory for the plan, use the global -chdir flag.",
+        detail: "This command takes no directory. To work in another one, put -chdir=DIR before the command.",
       });
     }
     const args = await planArguments(parsed, ordered, context);
@@ -81,7 +81,7 @@ function planHere(
   args: PlanArguments,
   interrupts: Interrupts,
 ): Promise<number> {
-  const noConfiguration = noConfigurationFor(context);
+  const noConfiguration = noConfigurationFor();
   const out = values.out || undefined;
   const generateConfigPath = values["generate-config-out"] || undefined;
   const job: PlanningJob = {
@@ -115,10 +115,11 @@ async function showExplanations(context: CommandContext, project: Project, made:
     context.terminal.out(`\n${explanationText(explanations, project.lookup)}`);
 }
 
-function noConfigurationFor({ dialect }: CommandContext): Diagnostic {
+function noConfigurationFor(): Diagnostic {
   return {
     severity: "error",
     summary: "No configuration files",
-    detail: `Plan requires configuration to be present. Planning without a configuration would mark everything for destruction, which is normally not what is desired. If you would like to destroy everything, run plan with the -destroy option. Otherwise, create a ${dialect.productName} configuration file (.tf file) and try again.`,
+    detail:
+      "This directory has no .tf files. Change to the directory of your configuration, or use -chdir. To destroy everything in the state, plan with -destroy.",
   };
 }

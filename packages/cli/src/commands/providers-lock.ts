@@ -74,12 +74,12 @@ type Flags = ReturnType<typeof parseFlags<typeof flags>>["flags"];
 
 function flagProblem(values: Flags): Diagnostic | undefined {
   if (values["fs-mirror"] !== undefined && values["net-mirror"] !== undefined) {
-    const detail = "The -fs-mirror and -net-mirror command line options are mutually-exclusive.";
+    const detail = "Checksums come from one mirror. Remove either -fs-mirror or -net-mirror.";
     return { severity: "error", summary: "Invalid installation method options", detail };
   }
   const url = values["net-mirror"];
   if (url !== undefined && !(URL.canParse(url) && new URL(url).protocol === "https:")) {
-    const detail = "The -net-mirror option requires a valid https: URL as the mirror base URL.";
+    const detail = "Give -net-mirror the mirror's URL, starting with https://.";
     return { severity: "error", summary: "Invalid network mirror URL", detail };
   }
   return invalidPlatform(values.platform);
@@ -90,7 +90,7 @@ export function invalidPlatform(platforms: readonly string[]): Diagnostic | unde
   for (const text of platforms) {
     const problem = platformProblem(text);
     if (problem === undefined) continue;
-    const detail = `The string "${text}" given in the -platform option is not a valid target platform: ${problem}.`;
+    const detail = `-platform=${text} is not valid: ${problem}.`;
     return { severity: "error", summary: "Invalid target platform", detail };
   }
   return undefined;
@@ -161,7 +161,7 @@ function wantedRequirements(
       return { severity: "error", summary: provider.summary, detail: provider.detail };
     const requirement = all.get(formatProvider(provider));
     if (requirement === undefined) {
-      const detail = `The provider ${formatProvider(provider)} is not required by the current configuration.`;
+      const detail = `No module requires ${formatProvider(provider)}. Add it to required_providers, or leave it out of the command.`;
       return { severity: "error", summary: "Invalid provider argument", detail };
     }
     wanted.push(requirement);
@@ -170,9 +170,9 @@ function wantedRequirements(
 }
 
 const outcomes: Readonly<Record<Exclude<LockEvent["kind"], "fetch" | "retrieved">, string>> = {
-  newProvider: "This was a new provider and the checksums for this platform are now tracked in the lock file",
-  newHashes: "Additional checksums for this platform are now tracked in the lock file",
-  nothingNew: "All checksums for this platform were already tracked in the lock file",
+  newProvider: "Added the provider to the lock file",
+  newHashes: "Added checksums to the lock file",
+  nothingNew: "The lock file has these checksums already",
 };
 
 function eventLine(event: LockEvent, { dialect }: CommandContext): string {
@@ -190,7 +190,6 @@ function eventLine(event: LockEvent, { dialect }: CommandContext): string {
 
 function verdict(isUnchanged: boolean, { terminal: { style }, dialect: { productName } }: CommandContext): string {
   const success = style.bold(style.green("Success!"));
-  if (isUnchanged)
-    return `\n${success} ${style.bold(`${productName} has validated the lock file and found no need for changes.`)}\n`;
-  return `\n${success} ${style.bold(`${productName} has updated the lock file.`)}\n\nReview the changes in .terraform.lock.hcl and then commit to your\nversion control system to retain the new checksums.\n\n`;
+  if (isUnchanged) return `\n${success} ${style.bold("The lock file is up to date.")}\n`;
+  return `\n${success} ${style.bold(`${productName} has updated the lock file.`)}\n\nCommit .terraform.lock.hcl so that other machines get the new checksums.\n\n`;
 }

@@ -44,7 +44,7 @@ export const providersMirror: Command = withJsonOption({
     if (parsed.error !== undefined) return usageError(context, providersMirror.usage, parsed.error);
     const [directory] = parsed.args;
     if (directory === undefined || parsed.args.length > 1) {
-      const detail = "The providers mirror command requires an output directory as a command-line argument.";
+      const detail = 'Name one directory to copy the providers into, as in "providers mirror ./mirror".';
       report(context, [{ severity: "error", summary: "No output directory specified", detail }]);
       return 1;
     }

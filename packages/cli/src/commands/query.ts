@@ -60,7 +60,7 @@ export const query: Command = {
       return usageDiagnostic(context, query.usage, {
         severity: "error",
         summary: "Too many command line arguments",
-        detail: "To specify a working directory for the query, use the global -chdir flag.",
+        detail: "This command takes no directory. To work in another one, put -chdir=DIR before the command.",
       });
     }
     const { options: variables, diagnostics } = variableOptions(ordered);
@@ -94,7 +94,7 @@ async function queryHere(job: QueryJob): Promise<number> {
   if (project === undefined) return 1;
   const problem = [...project.sources.keys()].every(isQueryFile)
     ? noConfiguration
-    : generateTo && generationProblem({ mode: "normal" }, generateTo, context.dialect);
+    : generateTo && generationProblem({ mode: "normal" }, generateTo);
   if (problem && report(context, [problem])) return 1;
   const inputs = await readInputs(context, project, { options: context.variables ?? [], missing: "require" });
   if (inputs === undefined) return 1;
@@ -131,6 +131,5 @@ async function runQuery(
 const noConfiguration: Diagnostic = {
   severity: "error",
   summary: "No configuration files",
-  detail:
-    "Query requires a query configuration to be present. Create a Terraform query configuration file (.tfquery.hcl file) and try again.",
+  detail: "This directory has no .tfquery.hcl file. Write one with a list block for each search.",
 };

@@ -93,30 +93,26 @@ async function showChosen(context: CommandContext, argv: readonly string[]): Pro
   if (format === undefined) return 1;
   const chosen = [state, plan !== "", config, module !== ""].filter((isChosen) => isChosen).length;
   if (chosen > 1) {
-    const detail = `The -state, -plan=FILENAME, -config, and -module=DIR options are mutually-exclusive, to specify which kind of object to show.`;
+    const detail = '"show" prints one thing at a time. Give only one of -state, -plan, -config and -module.';
     return wrongUsage(context, "Conflicting object types to show", detail);
   }
   const [file, ...extra] = parsed.args;
   if (chosen > 0 && file !== undefined) {
-    const detail = "This command does not expect any positional arguments when using a target-selection option.";
+    const detail = "An option already says what to show. Remove the file name.";
     return wrongUsage(context, "Unexpected command line arguments", detail);
   }
   if (extra.length > 0) {
-    const detail = "Expected at most one positional argument for the legacy positional argument mode.";
+    const detail = '"show" takes at most one file.';
     return wrongUsage(context, "Too many command line arguments", detail);
   }
   if (config && !json)
     return wrongUsage(
       context,
       "JSON output required for configuration",
-      "The -config option requires -json to be specified.",
+      "A configuration can be shown only as JSON. Add -json.",
     );
   if (module !== "" && !json)
-    return wrongUsage(
-      context,
-      "JSON output required for module",
-      "The -module=DIR option requires -json to be specified.",
-    );
+    return wrongUsage(context, "JSON output required for module", "A module can be shown only as JSON. Add -json.");
   if (config) return showConfiguration(context);
   if (module !== "") return showModule(context, module);
   if (plan !== "") return showPlan(context, plan, format);

@@ -67,7 +67,7 @@ async function canBackUp(context: CommandContext, values: FlagValues<typeof flag
   if (module.cloud === undefined && (module.backend?.type ?? "local") === "local") return true;
   const summary = `Invalid command line options: ${given.map((name) => `-${name}`).join(", ")}`;
   const detail =
-    "Command line options -backup and -backup-out are legacy options that operate on a local state file only. You must specify a local state file with the -state option or switch to the local backend.";
+    "This backend does not keep the state in a local file, so there is no backup file to name. Remove the option, or select a file with -state.";
   return !report(context, [{ severity: "error", summary, detail }]);
 }
 

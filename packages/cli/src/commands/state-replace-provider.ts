@@ -21,7 +21,7 @@ const flags = {
 
 export const stateReplaceProvider: Command = withJsonOption({
   usage: {
-    synopsis: "state replace-provider [options] FROM_PROVIDER_FQN TO_PROVIDER_FQN",
+    synopsis: "state replace-provider [options] FROM_PROVIDER TO_PROVIDER",
     summary: "Replace provider in the state",
     description: [
       "Reassigns the resources of one provider to another in the state, for example to switch to a fork.",

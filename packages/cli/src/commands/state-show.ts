@@ -112,13 +112,11 @@ const notThere: Problem = {
 
 function notOneInstance(context: CommandContext, { text, summary }: Problem): number {
   const { terminal, dialect } = context;
+  const detail = `Give the full address of one instance, with its key if it has one. "${dialect.name} state list" shows them all.`;
   if (dialect.name === "tofu" || !showsText(context)) {
-    const detail = `This command requires that the address references one specific instance. To view the available instances, use "${dialect.name} state list". Please modify the address to reference a specific instance.`;
     report(context, [{ severity: "error", summary, detail }]);
     return 1;
   }
-  terminal.err(
-    `${text}\n\nThis command requires that the address references one specific instance.\nTo view the available instances, use "${dialect.name} state list". Please modify \nthe address to reference a specific instance.\n`,
-  );
+  terminal.err(`${text}\n\n${detail}\n`);
   return 1;
 }

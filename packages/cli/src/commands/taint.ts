@@ -21,8 +21,8 @@ const flags = {
 export const taint: Command = withJsonOption({
   usage: usageOf(
     "taint",
-    "Mark a resource instance as not fully functional",
-    "Marks one object as not fully functional: the next plan replaces it.",
+    "Mark an object to be replaced by the next apply",
+    "Marks one object as tainted, so that the next plan replaces it.",
   ),
   run: (context, argv) => run(context, argv, taint.usage, "tainted"),
 });
@@ -30,7 +30,7 @@ export const taint: Command = withJsonOption({
 export const untaint: Command = withJsonOption({
   usage: usageOf(
     "untaint",
-    "Remove the 'tainted' state from a resource instance",
+    "Stop a tainted object from being replaced",
     "Takes the mark of taint (or of a failed creation) from one object, so that it is not replaced.",
   ),
   run: (context, argv) => run(context, argv, untaint.usage, "ready"),

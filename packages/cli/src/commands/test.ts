@@ -130,14 +130,14 @@ const nothingFiltered: Diagnostic = {
   severity: "warning",
   summary: "No tests were found",
   detail:
-    "-filter is being used but no tests were found. Make sure you're using a relative path to the current working directory.",
+    "No test file matches -filter. Give its path from the working directory, as in -filter=tests/main.tftest.hcl.",
 };
 
 const testInterrupted: Diagnostic = {
   severity: "error",
   summary: "Test interrupted",
   detail:
-    "The test operation could not be completed due to an interrupt signal. Please read the remaining diagnostics carefully for any sign of failed state cleanup or dangling resources.",
+    "The tests were stopped before they finished. Objects that they created may still exist: check the other messages.",
 };
 
 async function saveReport(file: string, text: string): Promise<Diagnostic | undefined> {

@@ -89,7 +89,7 @@ function showText(context: CommandContext, sources: SourceLookup, diagnostics: r
   const verdict =
     diagnostics.length === 0
       ? "The configuration is valid."
-      : "The configuration is valid, but there were some validation warnings as shown above.";
+      : "The configuration is valid, but see the warnings above.";
   const success = terminal.style.bold(terminal.style.green("Success!"));
   const gap = dialect.name === "terraform" ? "\n" : "";
   terminal.out(`${wrapParagraphs(`${success} ${verdict}`, terminal.width)}\n${gap}`);

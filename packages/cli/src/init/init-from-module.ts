@@ -28,8 +28,5 @@ export async function initFromModule(context: CommandContext, view: InitView, so
   return true;
 }
 
-const notEmpty = `The working directory already contains files. The -from-module option requires
-an empty directory into which a copy of the referenced module will be placed.
-
-To initialize the configuration already in this working directory, omit the
--from-module option.`;
+const notEmpty =
+  "-from-module copies a module into an empty directory, but this one has files in it.\n\nRun it in a new directory, or leave the option out to initialize these files.";

@@ -93,4 +93,4 @@ async function answerTo(
 }
 
 const inputDisabled =
-  'Can\'t ask approval for state migration when interactive input is disabled.\n\nPlease remove the "-input=false" option and try again.';
+  "Migrating the state needs an answer, but input is turned off.\n\nRemove -input=false, or add -force-copy to answer yes.";

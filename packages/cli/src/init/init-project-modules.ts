@@ -83,7 +83,6 @@ function initProblems({ dialect: { name, productName } }: CommandContext): Diagn
   const summary = `${productName} encountered problems during ${name === "tofu" ? "initialization" : "initialisation"}, including problems
 with the configuration, described below.
 
-The ${productName} configuration must be valid before initialization so that
-${productName} can determine which modules and providers need to be installed.`;
+Fix them and run "${name} init" again.`;
   return { severity: "error", summary, detail: "" };
 }

@@ -89,11 +89,11 @@ async function install(
   return !report(context, [...initialized.diagnostics, ...incomplete, ...saved.diagnostics], sources);
 }
 
-const interrupted = "Provider installation was canceled by an interrupt signal.";
+const interrupted = "Interrupted before all providers were installed.";
 
 function incompleteWarning(
   { incomplete }: InitializedProviders,
-  { dialect: { productName, name, registryHost } }: CommandContext,
+  { dialect: { name, registryHost } }: CommandContext,
 ): readonly Diagnostic[] {
   if (incomplete.length === 0) return [];
   const platform = platformOf(process);
@@ -102,7 +102,7 @@ function incompleteWarning(
     {
       severity: "warning",
       summary: "Incomplete lock file information for providers",
-      detail: `Due to your customized provider installation methods, ${productName} was forced to calculate lock file checksums locally for the following providers:\n  - ${names.join("\n  - ")}\n\nThe current .terraform.lock.hcl file only includes checksums for ${platform}, so ${productName} running on another platform will fail to install these providers.\n\nTo calculate additional checksums for another platform, run:\n  ${name} providers lock -platform=linux_amd64\n(where linux_amd64 is the platform to generate)`,
+      detail: `These providers came from a source without signed checksums, so the lock file covers only ${platform}:\n  - ${names.join("\n  - ")}\n\nInstalling them on another platform will fail. Add each platform that your team uses, for example:\n  ${name} providers lock -platform=linux_amd64`,
     },
   ];
 }

@@ -27,12 +27,10 @@ async function nameFirstWorkspace(
   mayAsk: boolean,
 ): Promise<string | Diagnostic> {
   if (mapping?.kind !== "tags" || !mayAsk)
-    return failure(`No existing workspaces.
-
-Use the "${context.dialect.name} workspace" command to create and select a new workspace.
-If the backend already contains existing workspaces, you may need to update
-the backend configuration.`);
-  const description = `There are no workspaces with the configured tags (${formatTags(mapping.tags)})\nin your organization. Enter a name to create one.`;
+    return failure(
+      `No existing workspaces.\n\nCreate one with "${context.dialect.name} workspace new NAME". If you expected some, check the\nworkspace settings of the backend.`,
+    );
+  const description = `No workspace of your organization has the tags ${formatTags(mapping.tags)}.\nEnter a name to create one.`;
   const name = (await ask({ query: "No workspaces found.", description }, context))?.trim() ?? "";
   return isWorkspaceName(name) ? name : failure("Couldn't create initial workspace: no valid name provided");
 }
@@ -46,13 +44,10 @@ async function chooseWorkspace(
   if (names.length > 1 && !mayAsk) return failure(`Currently selected workspace "${current}" does not exist`);
   const question = {
     query: `The currently selected workspace (${current}) does not exist.`,
-    description: `This is expected behavior when the selected workspace did not have an
-existing non-empty state. Please enter a number to select a workspace:
-
-${names.map((name, index) => `${index + 1}. ${name}`).join("\n")}`,
+    description: `Enter the number of the workspace to use instead:\n\n${names.map((name, index) => `${index + 1}. ${name}`).join("\n")}`,
   };
   const number = names.length === 1 ? 1 : Number(await ask(question, context));
-  return names[number - 1] ?? failure("Failed to select workspace: input not a valid number");
+  return names[number - 1] ?? failure("Failed to select workspace: enter one of the listed numbers");
 }
 
 function failure(summary: string): Diagnostic {

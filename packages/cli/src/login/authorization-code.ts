@@ -68,11 +68,7 @@ async function listen(server: Server, firstPort: number, lastPort: number): Prom
 }
 
 function page({ productName, name }: Dialect): string {
-  return `<!doctype html>
-<title>${productName} Login</title>
-<p>The login server has returned an authentication code to ${productName}.</p>
-<p>Now close this page and return to the terminal where <tt>${name} login</tt> is running.</p>
-`;
+  return `<!doctype html>\n<title>${productName} Login</title>\n<p>You can close this page. <tt>${name} login</tt> continues in the terminal.</p>\n`;
 }
 
 /** Exchange the code for a token, or tell why there is none. */

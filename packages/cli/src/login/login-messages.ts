@@ -1,5 +1,4 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import type { CommandContext } from "../command.js";
 import type { TokenRequest } from "./token-request.js";
 
@@ -11,36 +10,21 @@ export function introduction({ hostname, storage, kind }: TokenRequest, { dialec
   const how =
     kind === "browser"
       ? `${productName} will request an API token for ${hostname} using your browser.`
-      : `${productName} will request an API token for ${hostname} using OAuth.
-
-This will work only if you are able to use a web browser on this computer to
-complete a login process. If not, you must obtain an API token by another
-means and configure it in the CLI configuration manually.`;
-  return `${how}
-
-If login is successful, ${productName} will store the token in ${
-    storage.kind === "helper"
-      ? `the configured\n"${storage.helper.name}" credentials helper for use by subsequent commands.`
-      : `plain text in\nthe following file for use by subsequent commands:\n    ${storage.file}`
-  }
-`;
+      : `${productName} will request an API token for ${hostname} using OAuth.\n\nThis needs a web browser on this machine. Without one, create a token on the\nhost and put it in a credentials block of the CLI configuration.`;
+  return `${how}\n\n${storageMessage(storage)}\n`;
 }
 
 /** Where the token will be. */
-export function storageMessage(storage: TokenRequest["storage"], { productName }: Dialect): string {
+export function storageMessage(storage: TokenRequest["storage"]): string {
   return storage.kind === "helper"
-    ? `${productName} will store the token in the configured "${storage.helper.name}" credentials helper\nfor use by subsequent commands.`
-    : `${productName} will store the token in plain text in the following file\nfor use by subsequent commands:\n    ${storage.file}`;
+    ? `The token will be given to the credentials helper "${storage.helper.name}".`
+    : `The token will be saved, unencrypted, in:\n    ${storage.file}`;
 }
 
 /** About the page that has been opened, or that the user has to open. */
-export function browserMessage(url: URL, what: string, isOpened: boolean, { dialect }: CommandContext): string {
+export function browserMessage(url: URL, what: string, isOpened: boolean): string {
   return isOpened
-    ? `${dialect.productName} must now open a web browser to the ${what}.
-
-If a browser does not open this automatically, open the following URL to proceed:
-    ${url.href}
-`
+    ? `Opening the ${what} in your browser.\n\nIf no window appears, go to:\n    ${url.href}\n`
     : `Open the following URL to access the ${what}:
     ${url.href}
 `;
@@ -58,7 +42,7 @@ export function noGrantType(hostname: string, { dialect }: CommandContext): Diag
   return {
     severity: "error",
     summary: `Host does not support ${dialect.productName} login`,
-    detail: `The given hostname "${hostname}" does not allow any OAuth grant types that are supported by this version of ${dialect.productName}.`,
+    detail: `${hostname} offers no login method that landform supports. Create a token on the host and put it in a credentials block of the CLI configuration.`,
   };
 }
 
@@ -74,6 +58,6 @@ export function manuallyConfigured(hostname: string, { dialect }: CommandContext
   return {
     severity: "error",
     summary: `Credentials for ${hostname} are manually configured`,
-    detail: `The "${dialect.name} login" command cannot log in because credentials for this host are already configured in a CLI configuration file.\n\nTo log in, first revoke the existing credentials and remove that block from the CLI configuration.`,
+    detail: `A credentials block in the CLI configuration already has a token for ${hostname}, and would override a new one. Delete that block, then run "${dialect.name} login" again.`,
   };
 }

@@ -19,13 +19,13 @@ export async function tokenFromOAuth(request: CodeRequest, context: CommandConte
     return undefined;
   }
   const isOpened = openBrowser(authorization.url, env);
-  tell(context, prose(`${browserMessage(authorization.url, `login page for ${hostname}`, isOpened, context)}\n`));
-  tell(context, prose(`${dialect.productName} will now wait for the host to signal that login was successful.\n\n`));
+  tell(context, prose(`${browserMessage(authorization.url, `login page for ${hostname}`, isOpened)}\n`));
+  tell(context, prose("Waiting for you to log in...\n\n"));
   const code = await authorization.code;
   authorization.close();
   const result = await fetchToken(service, authorization, code, http);
   if ("token" in result) return result.token;
-  const detail = `The remote server did not assign an auth token: ${result.problem}.`;
+  const detail = `The host refused to issue a token: ${result.problem}.`;
   report(context, [{ severity: "error", summary: "Failed to obtain auth token", detail }]);
   return undefined;
 }
@@ -33,17 +33,11 @@ export async function tokenFromOAuth(request: CodeRequest, context: CommandConte
 /** The user makes a token in the browser and pastes it; `undefined` when it does not work, which was shown. */
 export async function promptForToken(request: BrowserRequest, context: CommandContext): Promise<string | undefined> {
   const { hostname, storage } = request;
-  const { terminal, dialect, env } = context;
+  const { terminal, env } = context;
   const page = new URL(`https://${hostname}/app/settings/tokens?source=terraform-login`);
   const isOpened = openBrowser(page, env);
-  tell(context, prose(`${rule}\n${browserMessage(page, `tokens page for ${hostname}`, isOpened, context)}\n${rule}\n`));
-  tell(
-    context,
-    prose(`Generate a token using your browser, and copy-paste it into this prompt.
-
-${storageMessage(storage, dialect)}
-`),
-  );
+  tell(context, prose(`${rule}\n${browserMessage(page, `tokens page for ${hostname}`, isOpened)}\n${rule}\n`));
+  tell(context, prose(`Create a token on that page and paste it here.\n\n${storageMessage(storage)}\n`));
   const answer = await ask({ query: `Token for ${hostname}:`, description: "", secret: true }, context);
   const token = answer?.trim() ?? "";
   const checked =

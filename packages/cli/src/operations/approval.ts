@@ -22,19 +22,21 @@ function approvalQuestion({ dialect }: CommandContext, { workspace }: Project, p
   if (plan.invoke !== undefined) {
     return {
       query: "Would you like to invoke the specified actions?",
-      description: `${product} will invoke the actions described above, and any changes will be written to the state without modifying real infrastructure\nThere is no undo. Only 'yes' will be accepted to confirm.`,
+      description: "The actions above will run, and cannot be undone.\nOnly 'yes' will be accepted to confirm.",
     };
   }
   switch (plan.mode) {
     case "destroy":
       return {
         query: `Do you really want to destroy all resources${where}?`,
-        description: `${product} will destroy all your managed infrastructure, as shown above.\nThere is no undo. Only 'yes' will be accepted to confirm.`,
+        description:
+          "Every object listed above will be destroyed, and cannot be brought back.\nOnly 'yes' will be accepted to confirm.",
       };
     case "refresh-only":
       return {
         query: `Would you like to update the ${product} state${where} to reflect these detected changes?`,
-        description: `${product} will write these changes to the state without modifying any real infrastructure.\nThere is no undo. Only 'yes' will be accepted to confirm.`,
+        description:
+          "The changes above will be recorded in the state. No object will be touched.\nOnly 'yes' will be accepted to confirm.",
       };
     case "normal":
       return {

@@ -82,7 +82,7 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
   if (job.operation === "OperationTypeApply" && job.isShown !== false) warnOfDevOverrides(context);
   if (job.noConfiguration !== undefined && isEmptyConfiguration(project) && args.mode !== "destroy")
     return fail(job.noConfiguration);
-  const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath, context.dialect);
+  const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath);
   if (cannotGenerate) return fail(cannotGenerate);
   const inputs = await readInputs(context, project, { options: args.variables, missing: "require" });
   if (inputs === undefined) return fail();

@@ -70,11 +70,11 @@ function unmatched(
     const matches = target !== undefined && found.some(({ address }) => namesInState(target, address));
     if (matches) return [];
     if (target?.kind === "resourceInstance") {
-      const detail = `The current state contains no resource instance ${text}. If you've just added its resource to the configuration or have changed the count or for_each arguments, you must run "${program} apply" first to update the resource's entry in the state.`;
+      const detail = `${text} is not in the state. Check its key with "${program} state list"; a new instance appears after the next apply.`;
       return [{ severity: "error", summary: "Unknown resource instance", detail }];
     }
     const kind = target?.kind === "module" ? "module" : "resource";
-    const detail = `The current state contains no ${kind === "module" ? "module at" : kind} ${text}. If you've just added this ${kind} to the configuration, you must run "${program} apply" first to create the ${kind}'s entry in the state.`;
+    const detail = `The ${kind} ${text} is not in the state. Check the address with "${program} state list"; a new ${kind} appears after the next apply.`;
     return [{ severity: "error", summary: `Unknown ${kind}`, detail }];
   });
 }

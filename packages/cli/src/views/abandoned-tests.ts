@@ -45,7 +45,7 @@ export function followTests(): TestFollower {
 export function showAbandoned(context: CommandContext, file: OpenTestFile): void {
   const { terminal, jsonLog, dialect } = context;
   if (showsText(context)) terminal.err(wrapParagraphs(abandonedText(file, dialect), terminal.width));
-  jsonLog?.line(abandonedLine(file, dialect));
+  jsonLog?.line(abandonedLine(file));
 }
 
 function abandonedText({ name, made, running }: OpenTestFile, { productName }: Dialect): string {
@@ -56,10 +56,10 @@ function abandonedText({ name, made, running }: OpenTestFile, { productName }: D
   for (const [run, applied] of running) {
     if (applied === undefined) continue;
     const origin = `for ${JSON.stringify(run.name)} ${moduleOf(run)}`;
-    const text = `${productName} was in the process of creating the following resources ${origin}, and they may not have been destroyed:`;
+    const text = `These objects were being created ${origin}, and may still exist:`;
     lists.push(listed(text, created(applied)));
   }
-  return `\n${productName} was interrupted while executing ${name}, and may not have performed the expected cleanup operations.\n${lists.join("")}`;
+  return `\nThe tests in ${name} were interrupted before their cleanup.\n${lists.join("")}`;
 }
 
 function listed(text: string, objects: readonly TestObject[]): string {
@@ -70,7 +70,7 @@ function moduleOf({ module }: TestRun): string {
   return `from ${module === undefined ? "the module under test" : JSON.stringify(formatModuleSource(module.source))}`;
 }
 
-function abandonedLine({ name, made, running }: OpenTestFile, dialect: Dialect): LogLine {
+function abandonedLine({ name, made, running }: OpenTestFile): LogLine {
   const ofOthers = made.filter((one) => one.run.module !== undefined);
   const remains = {
     made: made.filter((one) => one.run.module === undefined).flatMap(({ state }) => objectsIn(state)),
@@ -80,7 +80,7 @@ function abandonedLine({ name, made, running }: OpenTestFile, dialect: Dialect):
       .map(({ instance }) => instance),
   };
   const [run] = running.keys();
-  return testInterruptLine({ file: name, ...(run && { run: run.name }) }, remains, dialect);
+  return testInterruptLine({ file: name, ...(run && { run: run.name }) }, remains);
 }
 
 function created({ changes }: Plan): readonly TestObject[] {

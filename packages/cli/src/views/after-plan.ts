@@ -13,15 +13,15 @@ export function afterPlanNote(
   const text =
     savedTo === undefined
       ? wrapParagraphs(
-          `Note: You didn't use the -out option to save this plan, so ${dialect.productName} can't guarantee to take exactly these actions if you run "${command} apply" now.`,
+          `Note: This plan was not saved, so "${command} apply" will plan again and may do something else. To apply exactly what you reviewed, save it with -out=FILE.`,
           terminal.width - 1,
         )
-      : `Saved the plan to: ${savedTo}\n\nTo perform exactly these actions, run the following command to apply:\n    ${command} apply ${JSON.stringify(savedTo)}`;
+      : `Saved the plan to: ${savedTo}\n\nTo apply it, run:\n    ${command} apply ${JSON.stringify(savedTo)}`;
   const generated =
     generatedTo === undefined
       ? ""
       : wrapParagraphs(
-          `${dialect.productName} has generated configuration and written it to ${generatedTo}. Please review the configuration and edit it as necessary before adding it to version control.\n\n`,
+          `The generated configuration is in ${generatedTo}. Check it before you apply or commit it.\n\n`,
           terminal.width - 1,
         );
   return `\n${rule(terminal)}\n\n${generated}${text}\n`;

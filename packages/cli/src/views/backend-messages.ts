@@ -11,14 +11,14 @@ export function backendChangeText(change: BackendChange, style: TextStyle, diale
     case "changed":
       if (change.to === "cloud") return cloudChangeText(change.from, dialect);
       return change.from === change.to
-        ? `${style.bold("Backend configuration changed!")}\n\n${product} has detected that the configuration specified for the backend\nhas changed. ${product} will now check for existing state in the backends.\n\n\n`
-        : `${style.bold(`${product} detected that the backend type changed from "${change.from}" to "${change.to}".`)}\n\n\n`;
+        ? `${style.bold("Backend configuration changed!")}\n\nLooking for state under the old and the new settings.\n\n\n`
+        : `${style.bold(`The backend changes from "${change.from}" to "${change.to}".`)}\n\n\n`;
     case "leaving":
-      return `${product} has detected you're unconfiguring your previously set "${change.type}" backend.\n\n\n`;
+      return `The "${change.type}" backend is no longer in the configuration.\n\n\n`;
     case "left":
       return `${style.green(`Successfully unset the backend "${change.type}". ${product} will now operate locally.`)}\n`;
     case "configured":
-      return `\n${style.green(`Successfully configured the backend "${change.type}"! ${product} will automatically\nuse this backend unless the backend configuration changes.`)}\n`;
+      return `\n${style.green(`Successfully configured the backend "${change.type}"! It now holds this directory's state.`)}\n`;
   }
 }
 
@@ -32,9 +32,8 @@ function cloudChangeText(from: string, dialect: Dialect): string {
 /** Asked when states move to a backend that has no default workspace. */
 export const namingQuestions = {
   defaultWorkspace: {
-    query: "The new backend requires all workspaces to be given an explicit name.",
-    description:
-      "Please provide a new workspace name (e.g. dev, test) that will be used\nto migrate the existing default workspace.",
+    query: "The new backend has no default workspace.",
+    description: "Enter a name, such as prod, for the workspace that will receive its state.",
   },
   rename: {
     query: "Would you like to rename your workspaces?",
@@ -65,55 +64,27 @@ configured remote workspaces. Enter "yes" to copy it or "no" to leave it.`,
     case "allWorkspaces":
       return {
         query: `Do you want to migrate all workspaces to "${to}"?`,
-        description: `Both the existing "${from}" backend and the newly configured "${to}" backend
-support workspaces. When migrating between backends, ${product} will copy
-all workspaces (with the same names). THIS WILL OVERWRITE any conflicting
-states in the destination.
-
-${product} initialization doesn't currently migrate only select workspaces.
-If you want to migrate a select number of workspaces, you must manually
-pull and push those states.
-
-If you answer "yes", ${product} will migrate all states. If you answer
-"no", ${product} will abort.`,
+        description: `Every workspace of the "${from}" backend will be copied to the "${to}" backend\nunder the same name. A state that is already there WILL BE OVERWRITTEN.\n\nEnter "yes" to copy them all, or "no" to stop. To move only some, use\n"state pull" and "state push".`,
       };
     case "oneWorkspace":
       return {
-        query: `Destination state "${to}" doesn't support workspaces.\nDo you want to copy only your current workspace?`,
-        description: `The existing "${from}" backend supports workspaces and you currently are
-using more than one. The newly configured "${to}" backend doesn't support
-workspaces. If you continue, ${product} will copy your current workspace "${question.workspace}"
-to the default workspace in the new backend. Your existing workspaces in the
-source backend won't be modified. If you want to switch workspaces, back them
-up, or cancel altogether, answer "no" and ${product} will abort.`,
+        query: `The "${to}" backend has no workspaces.\nDo you want to copy only your current workspace?`,
+        description: `Only "${question.workspace}" can be copied, as the one state of the "${to}" backend. All\nworkspaces also stay in the "${from}" backend.\n\nEnter "yes" to copy it, or "no" to stop.`,
       };
     case "toEmpty":
       return {
         query: "Do you want to copy existing state to the new backend?",
-        description: `Pre-existing state was found while migrating the previous "${from}" backend to the
-newly configured "${to}" backend. No existing state was found in the newly
-configured "${to}" backend. Do you want to copy this state to the new "${to}"
-backend? Enter "yes" to copy and "no" to start with an empty state.`,
+        description: `The previous "${from}" backend has a state, and the new "${to}" backend has none.\nEnter "yes" to copy it, or "no" to start with an empty state.`,
       };
     case "overOther":
       return {
         query: "Do you want to copy existing state to the new backend?",
-        description: `Pre-existing state was found while migrating the previous "${from}" backend to the
-newly configured "${to}" backend. An existing non-empty state already exists in
-the new backend.${whereToLook(question)}
-
-Do you want to overwrite the state in the new backend with the previous state?
-Enter "yes" to copy and "no" to start with the existing state in the newly
-configured "${to}" backend.`,
+        description: `The previous "${from}" backend and the new "${to}" backend both have a state.${whereToLook(question)}\n\nEnter "yes" to OVERWRITE the new backend's state with the previous one, or "no"\nto keep the new backend's state.`,
       };
   }
 }
 
 function whereToLook({ from, to, files }: Extract<MigrationQuestion, { readonly kind: "overOther" }>): string {
   if (files === undefined) return "";
-  return ` The two states have been saved to temporary files that will be
-removed after responding to this query.
-
-Previous (type "${from}"): ${files.from}
-New      (type "${to}"): ${files.to}`;
+  return `\nYou can compare these copies until you answer:\n\nPrevious (type "${from}"): ${files.from}\nNew      (type "${to}"): ${files.to}`;
 }

@@ -8,8 +8,6 @@ export function formatAuthenticity(authenticity: Authenticity, { name }: Dialect
 }
 
 /** What is said once where a package was signed by others than HashiCorp. */
-export function signingText(dialect: Dialect["name"]): string {
-  return dialect === "terraform"
-    ? "Partner and community providers are signed by their developers.\nIf you'd like to know more about provider signing, you can read about it here:\nhttps://developer.hashicorp.com/terraform/cli/plugins/signing"
-    : "\nProviders are signed by their developers.\nIf you'd like to know more about provider signing, you can read about it here:\nhttps://opentofu.org/docs/cli/plugins/signing/";
+export function signingText(): string {
+  return "Some providers are signed with their authors' own keys. Compare the key IDs\nabove with those that the authors publish.";
 }

@@ -153,7 +153,7 @@ function textOf(message: InitMessage, { dialect }: CommandContext): string {
   const { name, productName } = dialect;
   switch (message) {
     case "emptyDirectory":
-      return `${productName} initialized in an empty directory!\n\nThe directory has no ${productName} configuration files. You may begin working\nwith ${productName} immediately by creating ${productName} configuration files.`;
+      return `${productName} initialized in an empty directory!\n\nThere are no .tf files here yet. Write one, then run "${name} init" again.`;
     case "backend":
       return "Initializing the backend...";
     case "cloud":
@@ -161,12 +161,7 @@ function textOf(message: InitMessage, { dialect }: CommandContext): string {
     case "cloudSuccess":
       return `${cloudNames(dialect).title} has been successfully initialized!`;
     case "cloudNextSteps":
-      return `
-You may now begin working with ${cloudNames(dialect).service}. Try running "${name} plan" to
-see any changes that are required for your infrastructure.
-
-If you ever set or change modules or ${productName} Settings, run "${name} init"
-again to reinitialize your working directory.`;
+      return `\nRun "${name} plan" to see what would change. Run "${name} init" again after you\nchange modules, providers or the cloud block.`;
     case "modules":
       return "Initializing modules...";
     case "upgradingModules":
@@ -176,25 +171,15 @@ again to reinitialize your working directory.`;
     case "providersOfConfig":
       return "Initializing provider plugins found in the configuration...";
     case "signedByOthers":
-      return signingText(name);
+      return signingText();
     case "lockFileCreated":
-      return `${productName} has created a lock file ${lockFile} to record the provider
-selections it made above. Include this file in your version control repository
-so that ${productName} can guarantee to make the same selections by default when
-you run "${name} init" in the future.`;
+      return `${productName} has created a lock file ${lockFile} with the provider versions\nabove. Commit it, so that every "${name} init" installs the same ones.`;
     case "lockFileChanged":
-      return `${productName} has made some changes to the provider dependency selections recorded
-in the ${lockFile} file. Review those changes and commit them to your
-version control system if they represent changes you intended to make.`;
+      return `The providers in ${lockFile} have changed. Check the difference, and commit it\nif it is what you intended.`;
     case "success":
       return `${productName} has been successfully initialized!`;
     case "nextSteps":
-      return `
-You may now begin working with ${productName}. "${name} plan" shows what is to be done for
-your infrastructure, and all other commands work here now too.
-
-When modules, providers or the backend of this configuration change, run this
-command again; other commands notice and say so.`;
+      return `\nRun "${name} plan" to see what would change. Run "${name} init" again after you\nchange modules, providers or the backend.`;
   }
 }
 
@@ -221,7 +206,7 @@ function providerLine(event: ProviderEvent, { dialect }: CommandContext): string
       return `Installing ${name} v${event.version} to the shared cache directory...`;
     case "installed":
       return event.authenticity.kind === "signingSkipped"
-        ? `Installed ${name} v${event.version}. Signature validation was skipped due to the registry not containing GPG keys for this provider`
+        ? `Installed ${name} v${event.version}. Its signature was not checked, because the registry has no key for it`
         : `Installed ${name} v${event.version} (${formatAuthenticity(event.authenticity, dialect)})`;
   }
 }

@@ -100,13 +100,13 @@ function isError({ severity }: Diagnostic): boolean {
   return severity === "error";
 }
 
-function skipped(failedRun: string | undefined, { isInterrupted, productName }: Stop): string {
+function skipped(failedRun: string | undefined, { isInterrupted }: Stop): string {
   if (isInterrupted) {
-    const text = `${productName} received an interrupt and stopped gracefully. This caused all remaining testcases to be skipped`;
+    const text = "Skipped because the tests were interrupted";
     return element("skipped", "Testcase skipped due to an interrupt", text);
   }
   if (failedRun === undefined) return "<skipped></skipped>";
-  const text = `Previous testcase "${failedRun}" ended in error, which caused the remaining tests in the file to be skipped`;
+  const text = `Skipped because the earlier run "${failedRun}" ended with an error`;
   return element("skipped", "Testcase skipped due to a previous testcase error", text);
 }
 

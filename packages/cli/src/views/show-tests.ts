@@ -158,7 +158,7 @@ function showCleanup(
   const place = `${file}/${run.name}`;
   const say = (text: string) => terminal.err(wrapParagraphs(text, terminal.width));
   if (hasErrors(diagnostics)) {
-    say(`${dialect.productName} encountered an error destroying resources created while executing ${place}.\n`);
+    say(`The cleanup after ${place} failed.\n`);
   }
   report(context, diagnostics, { sources });
   const left = objectsIn(state);
@@ -169,19 +169,10 @@ function showCleanup(
 }
 
 const writingState = `Writing state to file: ${leftoverStateFile}`;
-const seeStateFile = `these left-over resources can be viewed by reading the statefile written to disk(${leftoverStateFile})`;
 
-function leftText({ name, productName }: Dialect, place: string): string {
-  const hint = name === "tofu" ? `${seeStateFile} ` : "";
-  return `${productName} left the following resources in state after executing ${place}, ${hint}and they need to be cleaned up manually:`;
-}
-
-function leftLogMessage({ name, productName }: Dialect, place: string): string {
-  const advice =
-    name === "tofu"
-      ? `${seeStateFile} and they need to be cleaned up manually:`
-      : "they need to be cleaned up manually.";
-  return `${productName} left some resources in state after executing ${place}, ${advice}`;
+function leftText({ name }: Dialect, place: string): string {
+  const record = name === "tofu" ? ` (their state is in ${leftoverStateFile})` : "";
+  return `Objects created by ${place} still exist and must be deleted by hand${record}:`;
 }
 
 /** The plan or state of a run as its command has it; none where it did not come so far. */
@@ -246,7 +237,7 @@ function jsonView(
         const place = { file: event.file, run: run.name };
         const left = objectsIn(state);
         if (left.length > 0) {
-          log.line(testCleanupLine(place, leftLogMessage(dialect, `${event.file}/${run.name}`), left));
+          log.line(testCleanupLine(place, leftText(dialect, `${event.file}/${run.name}`), left));
         }
         tell(place, diagnostics);
         break;

@@ -59,7 +59,7 @@ export function usageDiagnostic(context: CommandContext, usage: Usage, ...diagno
   for (const diagnostic of diagnostics) {
     terminal.err(renderDiagnostic(diagnostic, { sources, style: terminal.style, width: terminal.width }));
   }
-  terminal.err(`\nFor more help on using this command, run:\n  ${program} ${commandName(usage)} -help\n`);
+  terminal.err(`\nFor the options of this command, run:\n  ${program} ${commandName(usage)} -help\n`);
   return 1;
 }
 

@@ -74,8 +74,7 @@ function invalidArgument(given: Arguments, region: string): string | undefined {
   if (missing !== undefined) return `no ${missing} provided`;
   if (keySpecOf(given) === undefined)
     return `invalid key_spec ${given.text("key_spec")}, expected one of [${keySpecs.join(" ")}]`;
-  if (region === "")
-    return 'the "region" attribute or the "AWS_REGION" or "AWS_DEFAULT_REGION" environment variables must be set.';
+  if (region === "") return 'the key\'s region is not known: set "region", or export AWS_REGION or AWS_DEFAULT_REGION';
   if (!/^(?:standard|adaptive|)$/i.test(given.text("retry_mode"))) return 'retry_mode must be "standard" or "adaptive"';
   if (given.texts("allowed_account_ids").length > 0 && given.texts("forbidden_account_ids").length > 0)
     return "only one of allowed_account_ids and forbidden_account_ids can be set";

@@ -70,9 +70,9 @@ function words({
     case "protocol":
       return `external key provider protocol failure: ${message}`;
     case "exit":
-      return `the external command exited with a non-zero exit code (${message})${said}`;
+      return `the key command failed (${message})${said}`;
     case "json":
-      return `the external command returned an invalid JSON response (${message})${said}`;
+      return `the output of the key command is not valid JSON (${message})${said}`;
     default:
       return `the external command exited with an error (${message})${said}`;
   }

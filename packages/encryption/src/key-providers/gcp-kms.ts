@@ -29,11 +29,12 @@ export const gcpKms: KeyProviderType = {
     const keyLength = given.number("key_length");
     if (keyName === "") return keyProblem("kms_key_name must be provided");
     if (keyLength < 1) return keyProblem("key_length must be at least 1");
-    if (keyLength > 1024) return keyProblem("key_length must be less than the GCP limit of 1024");
+    if (keyLength > 1024) return keyProblem("key_length can be at most 1024 with Cloud KMS");
     const data = given.text("additional_authenticated_data");
-    if (!isBase64(data)) return keyProblem("additional_authenticated_data must be valid standard base64");
+    if (!isBase64(data))
+      return keyProblem("additional_authenticated_data is not base64: encode it with base64encode()");
     if (Buffer.from(data, "base64").length > longestData)
-      return keyProblem("additional_authenticated_data must be less than the GCP limit of 64 KiB");
+      return keyProblem("additional_authenticated_data can be at most 64 KiB with Cloud KMS");
     const { env } = context;
     const service = firstNonEmpty(env.GOOGLE_KMS_CUSTOM_ENDPOINT, usualService).replace(/(\/v1)?\/*$/, "");
     if (!URL.canParse(service)) return keyProblem("GOOGLE_KMS_CUSTOM_ENDPOINT is not a URL");

@@ -104,7 +104,7 @@ describe("key providers that ask a service", () => {
     ]);
     answer = () => ({ status: 403, body: { errors: ["permission denied"] } });
     expect(await roundTrip("openbao", given)).toBe(
-      `failed to generate OpenBao data key (check if the configuration valid and OpenBao server accessible): error sending datakey request to OpenBao: Error making API request.\n\nURL: PUT ${origin}/v1/transit/datakey/plaintext/k\nCode: 403. Errors:\n\n* permission denied`,
+      `failed to generate OpenBao data key (check the address, the token and the key name): error sending datakey request to OpenBao: Error making API request.\n\nURL: PUT ${origin}/v1/transit/datakey/plaintext/k\nCode: 403. Errors:\n\n* permission denied`,
     );
   });
 });
@@ -133,12 +133,12 @@ describe("external", () => {
     {
       name: "fails",
       script: `echo '${header}'\necho oh >&2\nexit 3`,
-      want: "the external command exited with a non-zero exit code (exit status 3)\n\nStderr:\n-------\noh\n",
+      want: "the key command failed (exit status 3)\n\nStderr:\n-------\noh\n",
     },
     {
       name: "prints nothing",
       script: `echo '${header}'`,
-      want: "the external command returned an invalid JSON response (EOF)\n\nStderr:\n-------\n",
+      want: "the output of the key command is not valid JSON (EOF)\n\nStderr:\n-------\n",
     },
   ])("a program that $name", async ({ script, want }) => {
     const program = path.join(folder, "program");

@@ -26,7 +26,7 @@ export const openbao: KeyProviderType = {
     if (keyName === "") return keyProblem("no key name found");
     const keyLength = given.number("key_length") === 0 ? 32 : given.number("key_length");
     if (!keyLengths.has(keyLength)) {
-      const problem = `data key length should one of 16, 32 or 64 bytes: got ${keyLength}`;
+      const problem = `key_length is ${keyLength}, but OpenBao makes keys of 16, 32 or 64 bytes`;
       return keyProblem(`invalid key provider configuration: ${problem}`);
     }
     const tls = await openbaoTls(context);
@@ -78,7 +78,7 @@ export const openbao: KeyProviderType = {
   },
 };
 
-const advice = "(check if the configuration valid and OpenBao server accessible)";
+const advice = "(check the address, the token and the key name)";
 
 function undecipherable(reason: string): KeyProblem {
   return keyProblem(`failed to decrypt ciphertext ${advice}: ${reason}`);

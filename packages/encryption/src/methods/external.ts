@@ -52,7 +52,7 @@ async function pass(
 
 const failures = {
   protocol: "external encryption method failure",
-  exit: "external encryption method exited with non-zero exit code",
+  exit: "the external encryption command failed",
   start: "external encryption method exited with an error",
   json: "external encryption method returned an invalid JSON",
 } as const;

@@ -49,12 +49,12 @@ function terraformProblem(path: Path, block: BlockSchema): EphemeralProblem {
   const outermost = path.slice(0, 1);
   const isAttribute = attributeAtPath(block, outermost) !== undefined;
   const reason = isAttribute
-    ? "is not a write-only attribute and must be persisted to state"
-    : "is not an assignable attribute";
+    ? "is stored in the state"
+    : "is a block";
   const place = formatPath(outermost).replace(/^\./, "");
   return {
     summary: "Invalid use of ephemeral value",
-    detail: `Ephemeral values are not valid for "${place}", because it ${reason}.`,
+    detail: `"${place}" ${reason}, so it cannot take an ephemeral value. Use a write-only argument, or a value that is not ephemeral.`,
     at: isAttribute ? outermost : [],
   };
 }

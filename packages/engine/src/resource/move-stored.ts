@@ -24,7 +24,7 @@ export async function moveStored(
     hasFeature(block.dialect, "moveCapabilityRequired") &&
     block.provider.schemas.capabilities.moveResourceState !== true
   ) {
-    const detail = `The provider "${formatProvider(block.provider.address.provider)}" does not support moved operations across resource types and providers.`;
+    const detail = `"${formatProvider(block.provider.address.provider)}" cannot convert an object from another resource type. Use a removed block and an import block instead.`;
     diags.add(errorAt(move.range, "Unsupported `moved` across resource types", detail));
     return undefined;
   }

@@ -51,7 +51,7 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
   }
   if (subject.kind === "run") {
     if (place === "file" && !hasFeature(dialect, "testFileVariables")) {
-      return { summary: invalid, detail: "You can not reference run blocks from within the file variables block." };
+      return { summary: invalid, detail: "A file's variables block is evaluated before any run. Move this variable into a later run block." };
     }
     const value = outputs.get(subject.name);
     if (value !== undefined) {
@@ -72,7 +72,7 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
     summary: invalid,
     detail:
       place === "file"
-        ? "You can only reference global variables within the test file variables block."
+        ? "A file's variables block can refer only to var.NAME."
         : "A run block's variables can refer only to var.NAME and to the outputs of earlier run blocks.",
   };
 }

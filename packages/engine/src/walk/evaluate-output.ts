@@ -82,7 +82,7 @@ function outputValue(
   // The keys of a confidential map are confidential too.
   const place = converted.path.length === 0 || containsMarked(value) ? "" : `${formatPath(converted.path)}: `;
   const reason = conversionErrorMessage({ ...converted, path: [] }, "long");
-  const detail = `The value expression does not match this output value's type constraint: ${place}${reason}.`;
+  const detail = `The value does not have the type that the output declares: ${place}${reason}.`;
   diags.add(errorAt(expression.range, "Invalid output value", detail));
   return undefined;
 }

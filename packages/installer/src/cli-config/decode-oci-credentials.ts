@@ -35,7 +35,7 @@ function credentialsBlocks(item: Hcl1Item): readonly Hcl1Item[] {
 }
 
 function decodeDefaults(block: Hcl1Item, file: string): OciCredentialSettings | Diagnostic {
-  if (block.assigned) return invalid(block, "must not be introduced with an equals sign", block.position);
+  if (block.assigned) return invalid(block, 'is written as an argument. Remove the "="', block.position);
   if (block.keys.length > 1) return invalid(block, "must not have any labels", block.position);
   const discovers = booleanArgument(block, "discover_ambient_credentials") ?? true;
   if (isFailure(discovers)) return wrongType(block, discovers);
@@ -48,7 +48,7 @@ function decodeDefaults(block: Hcl1Item, file: string): OciCredentialSettings | 
   if (!discovers && files !== undefined)
     return invalid(
       block,
-      "disables discovery of ambient credentials, but also sets docker_style_config_files which is relevant only when ambient credentials discovery is enabled",
+      "sets docker_style_config_files, which has no effect with discover_ambient_credentials = false. Remove one of the two",
     );
   const dockerConfigFiles = discovers ? files?.map((name) => path.resolve(path.dirname(file), name)) : [];
   return { rules: source === undefined ? [] : [{ source }], ...(dockerConfigFiles && { dockerConfigFiles }) };
@@ -57,7 +57,7 @@ function decodeDefaults(block: Hcl1Item, file: string): OciCredentialSettings | 
 function decodeRule(block: Hcl1Item): Required<CredentialRule> | Diagnostic {
   const [, prefix, extra] = block.keys;
   if (prefix === undefined || extra !== undefined)
-    return invalid(block, "must have one label, giving an OCI repository address prefix", block.position);
+    return invalid(block, "needs exactly one label: the registry or repository that it applies to", block.position);
   const address = parseRepositoryPrefix(prefix);
   if (isFetchProblem(address)) return invalid(block, `has an invalid block label: ${address.message}`);
   const source = decodeSource(block);
@@ -65,12 +65,12 @@ function decodeRule(block: Hcl1Item): Required<CredentialRule> | Diagnostic {
   if (source.kind !== "helper" || address.name === "") return { prefix, source };
   return invalid(
     block,
-    "cannot set docker_credentials_helper with a repository path: credential helpers only support credentials for whole domains",
+    "names a repository, but a credential helper serves a whole registry. Use only the host name as its label",
   );
 }
 
 const sourceArguments = ["username", "password", "access_token", "refresh_token", "docker_credentials_helper"];
-const sourceGroups = "username+password, access_token+refresh_token, or docker_credentials_helper";
+const sourceGroups = "username with password, access_token with refresh_token, or docker_credentials_helper";
 
 function decodeSource(block: Hcl1Item): CredentialRule["source"] | Diagnostic {
   const values = sourceArguments.map((name) => textArgument(block, name));
@@ -85,15 +85,15 @@ function decodeSource(block: Hcl1Item): CredentialRule["source"] | Diagnostic {
   // OpenTofu requires the refresh token, but never sends it.
   if (token !== undefined && refreshToken !== undefined) return { kind: "accessToken", token };
   return (username ?? password) === undefined
-    ? invalid(block, "must set both access_token and refresh_token together when using OAuth-style credentials")
-    : invalid(block, "must set both username and password together when using static credentials");
+    ? invalid(block, "has only one of access_token and refresh_token. Set both")
+    : invalid(block, "has only one of username and password. Set both");
 }
 
 function helperSource(block: Hcl1Item, name: string): CredentialRule["source"] | Diagnostic {
   if (/^[^/\\]+$/.test(name)) return { kind: "helper", name };
   return invalid(
     block,
-    `specifies the invalid Docker credential helper name ${quoted(name)}. Must be a non-empty string that could be used as part of an executable filename`,
+    `names the credential helper ${quoted(name)}. Give only the part of the program's name after "docker-credential-"`,
   );
 }
 

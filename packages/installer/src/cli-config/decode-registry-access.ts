@@ -25,9 +25,9 @@ function decodeBlocks(items: readonly Hcl1Item[], diags: DiagnosticSink): Regist
   if (block === undefined) return {};
   const { position } = block.value;
   for (const _ of others)
-    diags.add(problem("Duplicate", `The registry protocol settings were already defined at ${position}.`));
+    diags.add(problem("Duplicate", `There is already a registry_protocols block at ${position}. Merge the two.`));
   if (block.value.kind !== "object") {
-    const detail = `The registry_protocols item at ${position} must have an open brace after the block type.`;
+    const detail = `registry_protocols at ${position} is not a block. Write registry_protocols { ... }.`;
     diags.add(problem("Invalid", detail));
     return {};
   }

@@ -135,17 +135,20 @@ credentials_helper "vault" {
     ['credentials_helper "a" {\n args=5\n}', "At 2:7: unknown slice type: *ast.LiteralType"],
     ['credentials_helper "a" {}\ncredentials_helper "b" {}', "No more than one credentials_helper block may be"],
     ['providers {\n a = ["x"]\n}', "At 2:6: root.Providers.a: unknown type for string *ast.ListType"],
-    ["provider_installation = 5", "The provider_installation block at 1:1 must not be introduced with an equals sign."],
+    [
+      "provider_installation = 5",
+      'provider_installation at 1:1 is written as an argument. Write provider_installation { ... }, without "=".',
+    ],
     ["provider_installation {}\nprovider_installation {}", "No more than one provider_installation block may be"],
     [
       "provider_installation {\n  filesystem_mirror {}\n}",
       'Invalid filesystem_mirror block at 1:1: "path" argument is required.',
     ],
     ["provider_installation {\n  bogus {}\n}", 'Unknown provider installation method "bogus" at 2:3.'],
-    ['provider_installation {\n  direct "x" {}\n}', "The blocks inside the provider_installation block at 1:1 may not"],
+    ['provider_installation {\n  direct "x" {}\n}', "method in the block at 1:1 has a label"],
     [
       "provider_installation {\n  direct {}\n  dev_overrides {}\n}",
-      "The dev_overrides block at 3:3 must appear before all other installation methods,",
+      "dev_overrides at 3:3 takes precedence over every other method.",
     ],
     [
       'provider_installation {\n  filesystem_mirror {\n    path    = "/m"\n    include = "x"\n  }\n}',
@@ -161,15 +164,15 @@ credentials_helper "vault" {
     ],
     [
       'provider_installation {\n  network_mirror {\n    url = "http://foo"\n  }\n}',
-      'Cannot use "http://foo" as a URL for a network provider mirror: the mirror must be at an https: URL.',
+      'The network mirror "http://foo" does not use HTTPS. Give a URL that starts with https://.',
     ],
     [
       'provider_installation {\n  direct {\n    exclude = ["x"]\n  }\n}',
-      "CLI config specifies invalid provider exclusion patterns: invalid provider matching pattern",
+      "CLI config specifies invalid provider exclusion patterns: the pattern",
     ],
     [
       'provider_installation {\n  dev_overrides {\n    "a/b/c/d" = "x"\n  }\n}',
-      'The entry "a/b/c/d" in 1:1 is not a valid provider source string.',
+      '"a/b/c/d" in the dev_overrides at 1:1 is not a provider address',
     ],
   ])("%j", async (text, want) => {
     const { problems } = await load(text);
@@ -203,7 +206,7 @@ host "app.example" {}
       {
         severity: "warning",
         summary: "Unable to open CLI configuration file",
-        detail: 'The CLI configuration file at "/nope" does not exist.',
+        detail: 'There is no file "/nope". Create it, or correct TF_CLI_CONFIG_FILE.',
       },
     ]);
   });

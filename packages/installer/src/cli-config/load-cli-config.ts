@@ -35,7 +35,7 @@ async function configFiles(env: Environment, dialect: Dialect, diags: Diagnostic
     diags.add({
       severity: "warning",
       summary: "Unable to open CLI configuration file",
-      detail: `The CLI configuration file at ${quoted(named)} does not exist.`,
+      detail: `There is no file ${quoted(named)}. Create it, or correct TF_CLI_CONFIG_FILE.`,
     });
     return [];
   }

@@ -51,26 +51,26 @@ export async function decodeProviderInstallation(
 
 function itemsOf(block: Hcl1Item, diags: DiagnosticSink): readonly Hcl1Item[] {
   if (block.assigned || block.value.kind !== "object") {
-    const detail = `The provider_installation block at ${block.position} must not be introduced with an equals sign.`;
+    const detail = `provider_installation at ${block.position} is written as an argument. Write provider_installation { ... }, without "=".`;
     diags.add({ severity: "error", summary: "Invalid provider_installation block", detail });
     return [];
   }
   if (block.keys.length > 1) {
-    const detail = `The provider_installation block at ${block.position} must not have any labels.`;
+    const detail = `provider_installation at ${block.position} takes no label. Remove it.`;
     diags.add({ severity: "error", summary: "Invalid provider_installation block", detail });
     return [];
   }
   return block.value.items.filter((item) => {
     if (item.assigned || item.value.kind !== "object") {
       diags.add(
-        invalidMethod(`The items inside the provider_installation block at ${block.position} must all be blocks.`),
+        invalidMethod(
+          `provider_installation at ${block.position} contains an argument. It takes only blocks, such as direct { }.`,
+        ),
       );
       return false;
     }
     if (item.keys.length === 1) return true;
-    diags.add(
-      invalidMethod(`The blocks inside the provider_installation block at ${block.position} may not have any labels.`),
-    );
+    diags.add(invalidMethod(`An installation method in the block at ${block.position} has a label. Remove it.`));
     return false;
   });
 }
@@ -181,7 +181,7 @@ function decodeDevOverrides(
   diags: DiagnosticSink,
 ): void {
   if (!into.isFirst) {
-    const detail = `The dev_overrides block at ${item.position} must appear before all other installation methods, because development overrides always have the highest priority.`;
+    const detail = `dev_overrides at ${item.position} takes precedence over every other method. Move it to the top of provider_installation.`;
     diags.add(invalidMethod(detail));
     return;
   }
@@ -195,7 +195,7 @@ function decodeDevOverrides(
       diags.add({
         severity: "error",
         summary: "Invalid provider installation dev overrides",
-        detail: `The entry ${quoted(address)} in ${block.position} is not a valid provider source string.\n\n${provider.summary}: ${provider.detail}`,
+        detail: `${quoted(address)} in the dev_overrides at ${block.position} is not a provider address such as "hashicorp/aws".\n\n${provider.summary}: ${provider.detail}`,
       });
     } else {
       into.devOverrides.set(formatProvider(provider), { provider, directory: path.normalize(directory) });
@@ -207,7 +207,7 @@ function insecureMirror(url: string): Diagnostic {
   return {
     severity: "error",
     summary: "Invalid URL for provider installation source",
-    detail: `Cannot use ${quoted(url)} as a URL for a network provider mirror: the mirror must be at an https: URL.`,
+    detail: `The network mirror ${quoted(url)} does not use HTTPS. Give a URL that starts with https://.`,
   };
 }
 

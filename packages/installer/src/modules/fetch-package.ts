@@ -71,7 +71,7 @@ async function follow(
   }
   if (subdirectory === "") return fetchPackage(address, target, getters, redirects + 1);
   if (subdirectory.split("/").includes("..")) {
-    return fetchProblem(`subdirectory path "${subdirectory}" leads outside of the module package`);
+    return fetchProblem(`the subdirectory "${subdirectory}" is not inside the package: remove ".." from it`);
   }
   const whole = `${target}.whole`;
   const problem = await fetchPackage(address, whole, getters, redirects + 1);

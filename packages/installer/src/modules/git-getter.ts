@@ -68,5 +68,5 @@ function looksLikeCommit(ref: string): boolean {
 }
 
 function withHint({ message }: FetchProblem): FetchProblem {
-  return fetchProblem(`${message} (note that setting 'depth' requires 'ref' to be a branch or tag name)`);
+  return fetchProblem(`${message} (with "depth", "ref" cannot be a commit ID)`);
 }

@@ -12,7 +12,7 @@ export async function installLocalModule(
 ): Promise<InstalledCode> {
   const { path: callPath, call, parentDirectory, diags, tell } = installation;
   if (call.versionConstraint !== undefined) {
-    const detail = `Cannot apply a version constraint to module "${call.name}" (at ${placeOf(call)}) because it has a relative local path.`;
+    const detail = `Module "${call.name}" (${placeOf(call)}) is a local directory, and only registry modules have versions. Remove "version".`;
     diags.add({ severity: "error", summary: "Invalid version constraint", detail, subject: call.range });
   }
   const found = await resolveLinks(cleanPath(path.posix.join(parentDirectory, source.path)));
@@ -29,8 +29,8 @@ function missingProblems(missing: string, installation: ModuleInstallation): rea
   if (leadingOut !== undefined) return [leadingOut];
   const { call } = installation;
   const summary = "Unreadable module directory";
-  const missed = `Unable to evaluate directory symlink: lstat ${missing}: no such file or directory`;
-  const detail = `The directory  could not be read for module "${call.name}" at ${placeOf(call)}.`;
+  const missed = `The directory ${missing} does not exist.`;
+  const detail = `Check the "source" of module "${call.name}" at ${placeOf(call)}. It is relative to the directory of the calling module.`;
   return [
     { severity: "error", summary, detail: missed },
     { severity: "error", summary, detail },
@@ -53,7 +53,7 @@ function escapeProblem({ path: callPath, sourceOf }: ModuleInstallation): Diagno
       current = cleanPath(path.posix.join(current, step.to));
       if (current !== ".." && !current.startsWith("../")) continue;
       const name = source.kind === "registry" ? packageName(source) : source.address;
-      const detail = `The given source directory for ${formatModule(step.path)} would be outside of its containing package "${name}". Local source addresses starting with "../" must stay within the same package that the calling module belongs to.`;
+      const detail = `The source of ${formatModule(step.path)} leads out of the package "${name}", and nothing outside it was downloaded. Use a path inside the package, or a full remote address.`;
       return { severity: "error", summary: "Local module path escapes module package", detail };
     }
     return undefined;

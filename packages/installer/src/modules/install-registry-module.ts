@@ -15,7 +15,7 @@ export async function installRegistryModule(
   installation: ModuleInstallation,
   sources: ModuleSources,
 ): Promise<InstalledCode | undefined> {
-  const { path: callPath, packageDirectory, diags, tell, dialect } = installation;
+  const { path: callPath, packageDirectory, diags, tell } = installation;
   const version = await chooseVersion(source, installation, sources);
   if (version === undefined) return undefined;
   tell({ kind: "download", path: callPath, source: packageName(source), version });
@@ -37,7 +37,7 @@ export async function installRegistryModule(
   tell({ kind: "installed", path: callPath, directory });
   if (await isDirectory(directory)) return { directory, version };
   const isThere = !isFetchProblem(found);
-  diags.add(isThere ? unreadableProblem(directory, dialect.productName) : noSubdirectory(directory, subdirectory));
+  diags.add(isThere ? unreadableProblem(directory) : noSubdirectory(directory, subdirectory));
   return { directory, version, isMissing: true };
 }
 
@@ -47,7 +47,7 @@ async function chooseVersion(
   installation: ModuleInstallation,
   { registry }: ModuleSources,
 ): Promise<string | undefined> {
-  const { call, diags, dialect } = installation;
+  const { call, diags } = installation;
   const versions = await registry.versionsOf(source);
   if (versions === undefined || "kind" in versions) {
     diags.add(versionsProblem(versions, source, installation));
@@ -55,7 +55,7 @@ async function chooseVersion(
   }
   const { chosen, newest, wrong } = chooseModuleVersion(versions, call.versionConstraint);
   for (const text of wrong) {
-    const detail = `The registry at ${source.hostname} returned an invalid version string "${text}" for module "${call.name}" (${placeOf(call)}), which ${dialect.productName} ignored.`;
+    const detail = `${source.hostname} lists "${text}" for module "${call.name}" (${placeOf(call)}). That is not a version number, so it was skipped.`;
     diags.add({ severity: "warning", summary: invalidAnswer, detail, subject: call.range });
   }
   if (chosen !== undefined) return chosen;
@@ -71,7 +71,7 @@ async function chooseVersion(
       : {
           severity: "error",
           summary: "Unresolvable module version constraint",
-          detail: `There is no available version of module ${module} which matches the given version constraint. The newest available version is ${newest}.`,
+          detail: `No release of module ${module} satisfies its "version". Change the constraint; the newest release is ${newest}.`,
           subject: call.range,
         },
   );
@@ -83,22 +83,18 @@ const invalidAnswer = "Invalid response from remote module registry";
 function versionsProblem(
   problem: undefined | NoSuchModule | FetchProblem,
   { hostname, namespace, name, targetSystem }: RegistryModuleSource,
-  { call, dialect }: ModuleInstallation,
+  { call }: ModuleInstallation,
 ): Diagnostic {
   const subject = call.range;
   if (problem === undefined) {
-    const detail = `The registry at ${hostname} returned an invalid response when ${dialect.productName} requested available versions for module "${call.name}" (${placeOf(call)}).`;
+    const detail = `The answer of ${hostname} about module "${call.name}" (${placeOf(call)}) is not a list of versions. Check that this host is a module registry.`;
     return { severity: "error", summary: invalidAnswer, detail, subject };
   }
   if (problem.kind === "fetchProblem") {
-    const detail = `Failed to retrieve available versions for module "${call.name}" (${placeOf(call)}) from ${hostname}: ${problem.message}.`;
+    const detail = `${hostname} did not list the versions of module "${call.name}" (${placeOf(call)}): ${problem.message}.`;
     return { severity: "error", summary: inaccessible, detail, subject };
   }
-  const where = `cannot be found in the module registry at ${hostname}.`;
-  const detail =
-    dialect.name === "terraform"
-      ? `Module "${call.name}" (from ${placeOf(call)}) ${where}`
-      : `Module ${namespace}/${name}/${targetSystem} ("${call.name}" from ${placeOf(call)}) ${where}`;
+  const detail = `${hostname} has no module ${namespace}/${name}/${targetSystem}. Check the source of "${call.name}" (${placeOf(call)}), and log in if the module is private.`;
   return { severity: "error", summary: "Module not found", detail, subject };
 }
 
@@ -119,7 +115,7 @@ function locationProblem(
     problem.kind === "invalid"
       ? `registry returned invalid package location "${problem.location}": ${problem.message}`
       : problem.message;
-  const detail = `Failed to retrieve a download URL for ${module} from ${source.hostname}: ${message}`;
+  const detail = `${source.hostname} did not say where to download ${module}: ${message}`;
   return { severity: "error", summary: inaccessible, detail };
 }
 
@@ -135,6 +131,6 @@ function fetchFrom(
 }
 
 function noSubdirectory(directory: string, subdirectory: string): Diagnostic {
-  const detail = `The directory ${directory} does not exist. The target submodule ${subdirectory} does not exist within the target module.`;
+  const detail = `The package has no subdirectory ${subdirectory} (looked for at ${directory}). Check the part of the source after "//".`;
   return { severity: "error", summary: "Unreadable module subdirectory", detail };
 }

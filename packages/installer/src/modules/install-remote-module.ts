@@ -14,10 +14,10 @@ export async function installRemoteModule(
   installation: ModuleInstallation,
   sources: ModuleSources,
 ): Promise<InstalledCode | undefined> {
-  const { path: callPath, call, packageDirectory, diags, tell, dialect } = installation;
+  const { path: callPath, call, packageDirectory, diags, tell } = installation;
   tell({ kind: "download", path: callPath, source: redactedAddress(address) });
   if (call.versionConstraint !== undefined) {
-    const detail = `Cannot apply a version constraint to module "${call.name}" (at ${placeOf(call)}) because it doesn't come from a module registry.`;
+    const detail = `Module "${call.name}" (${placeOf(call)}) is not from a registry, and only registry modules have versions. Remove "version"; for Git, add ?ref=TAG to the source.`;
     diags.add({ severity: "error", summary: "Invalid version constraint", detail, subject: call.range });
     return undefined;
   }
@@ -34,7 +34,7 @@ export async function installRemoteModule(
   const directory = path.posix.join(packageDirectory, inside);
   tell({ kind: "installed", path: callPath, directory });
   if (await isDirectory(directory)) return { directory };
-  diags.add(unreadableProblem(directory, dialect.productName));
+  diags.add(unreadableProblem(directory));
   return { directory, isMissing: true };
 }
 
@@ -47,7 +47,7 @@ export async function isDirectory(file: string): Promise<boolean> {
   return (await stat(file).catch(() => undefined))?.isDirectory() === true;
 }
 
-export function unreadableProblem(directory: string, productName: string): Diagnostic {
-  const detail = `The directory ${directory} could not be read. This is a bug in ${productName} and should be reported.`;
+export function unreadableProblem(directory: string): Diagnostic {
+  const detail = `${directory} is not readable after the download. Check the subdirectory in the module's source.`;
   return { severity: "error", summary: "Unreadable module directory", detail };
 }

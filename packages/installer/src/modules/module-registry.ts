@@ -83,7 +83,7 @@ export class ModuleRegistry {
     if (location === "") {
       return fetchProblem(
         readsBody
-          ? "registry did not return a location for this package"
+          ? "the registry's answer has no download address"
           : `failed to get download URL for ${name}: ${answer.statusLine} resp:${body.toString()}`,
       );
     }

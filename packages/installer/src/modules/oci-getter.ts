@@ -10,8 +10,6 @@ export function ociGetter(hosts: ServiceHosts): PackageGetter {
       return pullModule(url, target, hosts);
     },
     file: async () =>
-      fetchProblem(
-        'the "archive" argument is not allowed for OCI sources, because the archive format is detected automatically from the image manifest',
-      ),
+      fetchProblem('an OCI source takes no "archive" argument: remove it, since the manifest gives the format'),
   };
 }

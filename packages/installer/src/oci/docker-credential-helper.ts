@@ -21,9 +21,7 @@ export async function helperCredentials(
   const username = textIn(document, "Username");
   const password = textIn(document, "Secret");
   if (username === "<token>")
-    return problem(
-      "returned OAuth-style credentials, but only username/password-style is allowed from a credential helper",
-    );
+    return problem("returned an identity token, and only a user name with a password can be used");
   return username === "" && password === "" ? undefined : { kind: "password", username, password };
 }
 

@@ -87,18 +87,18 @@ describe("invalid OCI settings", () => {
   const mirror = (template: string) =>
     `provider_installation {\noci_mirror {\nrepository_template = "${template}"\ninclude = ["a/*"]\n}\n}`;
   it.each([
-    [block("a", ""), "at 1:21 must set either username+password"],
-    [block("a", 'username = "u"'), "must set both username and password"],
+    [block("a", ""), "at 1:21 must set either username with password"],
+    [block("a", 'username = "u"'), "has only one of username and password"],
     [block("a", `password = "p"\n${helper("x")}`), "must set only one group"],
-    [block("a/b", helper("x")), "with a repository path"],
-    [block("a", helper("../x")), 'invalid Docker credential helper name "../x"'],
-    [block("a/b:c"), "artifact tag or digest not allowed"],
+    [block("a/b", helper("x")), "a credential helper serves a whole registry"],
+    [block("a", helper("../x")), 'names the credential helper "../x"'],
+    [block("a/b:c"), "includes a tag or digest"],
     [block("a").repeat(2), 'Duplicate oci_credentials block for "a"'],
     [defaults("").repeat(2), "No more than one oci_default_credentials block"],
-    [mirror("r.io/a"), 'must refer to the "type" symbol'],
-    [mirror(`r.io/\${type}/\${os}`), 'the symbol "os" is not available'],
+    [mirror("r.io/a"), 'does not use "type"'],
+    [mirror(`r.io/\${type}/\${os}`), '"os" has no value here'],
     [mirror(`r.io/\${lower(type)}`), "Function calls not allowed"],
-    [mirror(`r.io/\${type}:1`), "must generate a valid OCI repository address"],
+    [mirror(`r.io/\${type}:1`), "does not have the form HOST/REPOSITORY"],
   ])("%j", async (config, want) => {
     const { problems } = await load(config);
     expect(problems.file.map(({ summary, detail }) => `${summary} ${detail}`)).toEqual([expect.stringContaining(want)]);

@@ -46,7 +46,7 @@ function indexProblem(index: Manifest): FetchProblem | undefined {
   if (index.contentType === imageIndexType) return typeProblem(index, imageIndexType, releaseType);
   return fetchProblem(
     index.contentType === imageManifestType
-      ? "selected an OCI image manifest directly, but providers must be selected through a multi-platform index manifest"
+      ? "the tag names a single image, but a provider needs an index with one image for each platform"
       : `unsupported media type ${quoted(index.contentType)} for OCI index manifest`,
   );
 }
@@ -72,12 +72,11 @@ function targetProblem(entry: JsonObject): FetchProblem | undefined {
     return fetchProblem(`provider image manifest has unsupported media type ${quoted(mediaType)}`);
   return entry.has("platform")
     ? undefined
-    : fetchProblem("provider image manifest lacks the required platform constraints");
+    : fetchProblem("an image in the provider's index does not say which platform it is for");
 }
 
 function noTargets(entries: readonly JsonObject[]): FetchProblem {
   const type = entries.map((entry) => textIn(entry, "artifactType")).findLast((one) => one !== "");
-  const end =
-    type === undefined ? "; is this a container image, rather than an OpenTofu provider?" : ` ${quoted(type)}`;
+  const end = type === undefined ? ": it has none, so this may be a container image" : ` ${quoted(type)}`;
   return fetchProblem(`provider image manifest has unsupported artifact type${end}`);
 }

@@ -47,7 +47,6 @@ export function packageLayer(
   const [layer, another] = layers.filter((one) => textIn(one, "mediaType") === zipLayerType);
   if (another !== undefined) return fetchProblem(messages.several);
   if (layer !== undefined) return decodeDescriptor(layer);
-  const hint =
-    ", but has other unsupported formats; this OCI artifact might be intended for a different version of OpenTofu";
+  const hint = ": check that the address names the right kind of artifact";
   return fetchProblem(messages.none + (layers.length > 0 ? hint : ""));
 }

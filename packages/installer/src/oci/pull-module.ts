@@ -15,7 +15,7 @@ export async function pullModule(
   target: string,
   hosts: ServiceHosts,
 ): Promise<FetchProblem | undefined> {
-  if (url.scheme !== "oci") return fetchProblem("oci source type only supports oci URL scheme");
+  if (url.scheme !== "oci") return fetchProblem("an OCI address must start with oci://");
   const address = repositoryAddress(hostOf(url), pathOf(url).slice(1));
   if (isFetchProblem(address)) return address;
   const reference = argumentsProblem(url) ?? referenceOf(url);
@@ -47,11 +47,12 @@ async function findLayer(session: RegistrySession, reference: Reference): Promis
   const manifest = await pullManifest(session, reference);
   if (isFetchProblem(manifest))
     return fetchProblem(`resolving ${typeof reference === "string" ? "tag" : "digest"}: ${manifest.message}`);
-  if (manifest.contentType !== imageManifestType) return fetchProblem("selected object is not an OCI image manifest");
+  if (manifest.contentType !== imageManifestType)
+    return fetchProblem("the tag or digest does not name an image manifest");
   return (
     typeProblem(manifest, imageManifestType, "application/vnd.opentofu.modulepkg") ??
     packageLayer(manifest, {
-      none: "image manifest contains no layers of types supported as module packages by OpenTofu",
+      none: "the image has no layer that is a module package",
       several: `multiple layers with media type "${zipLayerType}"`,
     })
   );

@@ -24,7 +24,7 @@ export function parseRepositoryPrefix(text: string): RepositoryAddress | FetchPr
   if (segments.length === 0 && isRegistry(registry)) return { registry, name: "" };
   const name = segments.join("/");
   return isRegistry(registry) && /^[^/].*[:@]./.test(name)
-    ? fetchProblem("invalid reference: artifact tag or digest not allowed")
+    ? fetchProblem("the repository address includes a tag or digest: remove it")
     : repositoryAddress(registry, name);
 }
 

@@ -36,9 +36,7 @@ export function checkRepositoryTemplate(
   const example = { hostname: "example.com", namespace: "example-namespace", type: "example-type" };
   const diags = new DiagnosticList();
   if (reasons.length === 0 && isFetchProblem(evaluateAddress(expression, example, diags)))
-    reasons.push(
-      "template must generate a valid OCI repository address, including a registry hostname followed by a slash and then a repository name",
-    );
+    reasons.push("the result does not have the form HOST/REPOSITORY");
   if (hasErrors(diags.items)) return diags.items;
   return reasons.map((reason) => ({
     severity: "error",
@@ -62,16 +60,13 @@ function evaluateAddress(
 function unknownSymbols(used: readonly string[]): readonly string[] {
   return used
     .filter((root) => symbols.every(({ name }) => name !== root))
-    .map(
-      (root) =>
-        `the symbol ${quoted(root)} is not available for an OCI mirror repository address template. Only "hostname", "namespace", and "type" are available`,
-    );
+    .map((root) => `${quoted(root)} has no value here. Use hostname, namespace or type`);
 }
 
 function missingSymbols(used: readonly string[], include: readonly ProviderPattern[]): readonly string[] {
   return symbols.flatMap(({ name, noun }) => {
     const values = new Set(include.map((pattern) => pattern[name]).filter((part) => part !== "*"));
     if (used.includes(name) || values.size === 1) return [];
-    return `template must refer to the "${name}" symbol unless the "include" argument selects exactly one ${noun}`;
+    return `the template does not use "${name}", so different providers would share a repository. Use it, or limit "include" to one ${noun}`;
   });
 }

@@ -58,7 +58,7 @@ export async function chooseRelease(
   if (lock !== undefined && !isLockAcceptable(lock, requirement)) {
     const name = formatProviderForDisplay(provider, dialect.registryHost);
     return none(
-      `locked provider ${name} ${lock.version} does not match configured version constraint ${constraintText(requirement)}; must use ${dialect.name} init -upgrade to allow selection of new versions`,
+      `the lock file selects ${name} ${lock.version}, but the configuration requires ${constraintText(requirement)}; run "${dialect.name} init -upgrade" to select another version`,
     );
   }
   const list = await sources.listVersions(provider, { directoriesOnly });
@@ -73,7 +73,7 @@ export async function chooseRelease(
   return none(
     lock === undefined
       ? `no available releases match the given constraints ${constraintText(requirement)}`
-      : `the previously-selected version ${lock.version} is no longer available`,
+      : `version ${lock.version}, which the lock file selects, is not offered any more`,
   );
 }
 

@@ -96,7 +96,7 @@ function decodeHashes(attribute: Attribute | undefined, diags: DiagnosticSink): 
   if (attribute === undefined) return [];
   const elements = asStaticList(attribute.expression, diags);
   if (elements?.length === 0) {
-    const detail = 'The "hashes" argument must either be omitted or contain at least one hash value.';
+    const detail = '"hashes" is empty. Remove it, and "init" records the checksums again.';
     diags.add(lockProblem(attribute.expression.range, "Invalid provider hash set", detail));
   }
   return (elements ?? []).flatMap((element) => decodeHash(element, diags) ?? []);
@@ -105,7 +105,7 @@ function decodeHashes(attribute: Attribute | undefined, diags: DiagnosticSink): 
 function decodeHash(expression: Expression, diags: DiagnosticSink): string | undefined {
   const text = textOf(expression, diags);
   if (text === undefined || text.includes(":")) return text;
-  const detail = `Cannot interpret ${quoted(text)} as a provider hash: hash string must start with a scheme keyword followed by a colon.`;
+  const detail = `${quoted(text)} is not a checksum. A checksum starts with its scheme, such as "h1:" or "zh:".`;
   diags.add(lockProblem(expression.range, "Invalid provider hash string", detail));
   return undefined;
 }

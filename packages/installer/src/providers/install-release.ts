@@ -1,7 +1,7 @@
 import path from "node:path";
 import { formatProvider, formatVersion } from "@landform/addrs";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { hasFeature } from "@landform/dialect";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import type { Authentication } from "./authenticity/authenticate-archive.js";
 import { fetchPackage } from "./fetch-package.js";
@@ -98,20 +98,10 @@ async function checkAgainstLock(location: PackageLocation, release: Release, req
   // A zh: hash is that of an archive, so it says nothing about a directory in an unpacked mirror.
   const hashes = (release.lock?.hashes ?? []).filter((hash) => location.kind === "archive" || !hash.startsWith("zh:"));
   if (hashes.length === 0 || (await matchesHashes(location, hashes, request.hasher))) return;
-  const { name } = request.dialect;
-  const [kind, hint] =
-    location.kind === "directory"
-      ? ["local", " (this might be because the available checksums are for packages targeting different platforms)"]
-      : ["current", ""];
   throw new Error(
-    `the ${kind} package for ${formatProvider(release.provider)} ${formatVersion(release.version)} doesn't match any of the checksums previously recorded in the dependency lock file${hint}; for more information: ${checksumHelp[name]}`,
+    `the package of ${formatProvider(release.provider)} ${formatVersion(release.version)} has none of the checksums in the lock file. If the lock file was written on another platform, add this one with "${request.dialect.name} providers lock"; otherwise the package has changed and should not be trusted`,
   );
 }
-
-const checksumHelp: Readonly<Record<Dialect["name"], string>> = {
-  terraform: "https://developer.hashicorp.com/terraform/language/files/dependency-lock#checksum-verification",
-  tofu: "https://opentofu.org/docs/language/files/dependency-lock/#checksum-verification",
-};
 
 /** What the lock file is to say of a package that is in place; without `authentication` it was not fetched. */
 async function installed(

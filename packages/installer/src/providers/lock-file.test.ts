@@ -45,9 +45,11 @@ describe("lock file", () => {
       ['version = "1.0.0"\n  constraints = "< 5"', '"< 5.0.0".'],
       ['version = "1.0.0"\n  constraints = "what"', "are invalid:"],
       ['version = "1.0.0"\n  constraints = null', "Unsuitable value: null value is not allowed"],
-      ['version = "1.0.0"\n  hashes = []', "must either be omitted or contain"],
+
+      ['version = "1.0.0"\n  hashes = []', '"hashes" is empty'],
       ['version = "1.0.0"\n  hashes = 5', "Write the list here in brackets"],
-      ['version = "1.0.0"\n  hashes = ["x"]', 'Cannot interpret "x" as a provider hash'],
+      ['version = "1.0.0"\n  hashes = ["x"]', '"x" is not a checksum'],
+
     ].map(([body, want]) => [`provider "registry.terraform.io/hashicorp/null" {\n  ${body}\n}\n`, want ?? ""]),
   ])("%j: %s", (source, want) => {
     const { diagnostics } = parseLockFile(source, ".terraform.lock.hcl");

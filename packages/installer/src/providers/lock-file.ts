@@ -59,7 +59,7 @@ export function parseLockFile(text: string, filename: string): WithDiagnostics<L
         lockProblem(
           block.labelRanges[0] ?? block.headerRange,
           "Duplicate provider lock",
-          `This lockfile already declared a lock for provider ${key}.`,
+          `The lock file has two blocks for ${key}. Remove one; a merge may have left both.`,
         ),
       );
     else locks.set(key, lock);

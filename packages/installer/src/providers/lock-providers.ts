@@ -64,7 +64,7 @@ export async function lockProviders(
     );
     const problems = hashed.filter((one) => typeof one === "string");
     if (problems.length > 0) {
-      diags.add(fetchProblem(problems, platform, request.dialect));
+      diags.add(fetchProblem(problems, platform));
       break;
     }
     found.push(...hashed.filter((one) => typeof one === "object"));
@@ -154,7 +154,7 @@ function missingText(
   { methods: [only, ...others], dialect }: Selection,
 ): string {
   return problem.kind === "noPlatform" && only?.source.kind === "networkMirror" && others.length === 0
-    ? `provider mirror ${only.source.url} does not have a package of ${formatProvider(provider)} ${formatVersion(version)} for ${problem.platform}`
+    ? `the mirror ${only.source.url} has no ${problem.platform} package of ${formatProvider(provider)} ${formatVersion(version)}`
     : sourceProblemText(problem, provider, dialect.productName, version);
 }
 
@@ -165,10 +165,10 @@ async function hashesOf(source: ProviderPackage, directory: string, { hosts, dia
   return { hashes: [...hashes].sort(), authenticity: fetched.authenticity, location: fetched.location };
 }
 
-function fetchProblem(problems: readonly string[], platform: Platform, { productName }: Dialect): Diagnostic {
+function fetchProblem(problems: readonly string[], platform: Platform): Diagnostic {
   return {
     severity: "error",
     summary: "Could not retrieve providers for locking",
-    detail: `${productName} failed to fetch the requested providers for ${platform} in order to calculate their checksums: some providers could not be installed:\n${problems.join("\n")}.`,
+    detail: `The checksums for ${platform} could not be computed, because these packages could not be fetched:\n${problems.join("\n")}.`,
   };
 }

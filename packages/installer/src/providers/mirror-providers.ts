@@ -171,7 +171,7 @@ async function copyPackage(source: ProviderPackage, request: MirrorRequest): Pro
 async function writeIndexes(provider: Provider, { directory, hasher }: MirrorRequest, diags: DiagnosticSink) {
   const content = await searchMirror(directory, provider);
   if (isMirrorProblem(content)) {
-    const detail = `Could not scan the output directory to get package metadata for the JSON indexes: ${content.message}.`;
+    const detail = `The mirror's indexes were not updated, because its directory cannot be read: ${content.message}.`;
     diags.add({ severity: "error", summary: "Failed to update indexes", detail });
     return;
   }
@@ -189,7 +189,7 @@ async function writeIndexes(provider: Provider, { directory, hasher }: MirrorReq
     for (const [version, platforms] of versions)
       await writeFileAtomically(path.join(home, `${version}.json`), indexText({ archives: platforms }));
   } catch (error) {
-    const detail = `Failed to write an updated JSON index for ${formatProvider(provider)}: ${fileProblem(error)}.`;
+    const detail = `The mirror's index of ${formatProvider(provider)} could not be written: ${fileProblem(error)}.`;
     diags.add({ severity: "error", summary: "Failed to update indexes", detail });
   }
 }

@@ -11,7 +11,7 @@ export function platformOf({ platform, arch }: { readonly platform: string; read
 /** Why a text is no platform, in the words for the user; undefined when it is one. */
 export function platformProblem(text: string): string | undefined {
   const words = text.split("_");
-  if (words.length !== 2) return "must be two words separated by an underscore";
+  if (words.length !== 2) return "write it as OS_ARCH, such as linux_amd64";
   const [os = "", arch = ""] = words;
   if (/\s/.test(os)) return "OS portion must not contain whitespace";
   return /\s/.test(arch) ? "architecture portion must not contain whitespace" : undefined;

@@ -29,6 +29,6 @@ function rewritten(lines: readonly string[]): Diagnostic {
   return {
     severity: "warning",
     summary: "Dependency lock file entries automatically updated",
-    detail: `OpenTofu automatically rewrote some entries in your dependency lock file:\n${lines.join("")}\nThe version selections were preserved, but the hashes were not because the OpenTofu project's provider releases are not byte-for-byte identical.`,
+    detail: `These providers in the lock file now come from OpenTofu's registry:\n${lines.join("")}\nTheir versions are the same. Their checksums are new, because that registry has its own builds.`,
   };
 }

@@ -10,19 +10,13 @@ describe("parseProviderPattern", () => {
     ["Example.com/*/*", "example.com/*/*"],
     ["*/*/*", "*/*/*"],
     ["acme/*", "registry.terraform.io/acme/*"],
-    ["aws", 'invalid provider matching pattern "aws": must have either two or three slash-separated segments'],
+    ["aws", 'the pattern "aws" is neither NAMESPACE/TYPE nor HOST/NAMESPACE/TYPE'],
     [
       "example.com/*/bar",
-      'invalid provider matching pattern "example.com/*/bar": namespace can be a wildcard only if the provider type is also a wildcard',
+      'invalid provider matching pattern "example.com/*/bar": a * for the namespace needs a * for the type too',
     ],
-    [
-      "*/acme/*",
-      'invalid provider matching pattern "*/acme/*": hostname can be a wildcard only if both namespace and provider type are also wildcards',
-    ],
-    [
-      "acme/b_r",
-      'invalid provider type "b_r" in provider matching pattern "acme/b_r": must either be the wildcard * or a provider type name',
-    ],
+    ["*/acme/*", 'invalid provider matching pattern "*/acme/*": a * for the host needs */*/*'],
+    ["acme/b_r", '"b_r" in the pattern "acme/b_r" is neither a provider type nor *'],
   ])("%s", (text, want) => {
     const pattern = parseProviderPattern(text, host);
     expect(isPatternError(pattern) ? pattern.message : formatProvider(pattern)).toBe(want);

@@ -15,9 +15,7 @@ const wildcard = "*";
 export function parseProviderPattern(text: string, defaultHost: string): ProviderPattern | PatternError {
   const parts = text.split("/");
   if (parts.length < 2 || parts.length > 3) {
-    return patternError(
-      `invalid provider matching pattern ${quoted(text)}: must have either two or three slash-separated segments`,
-    );
+    return patternError(`the pattern ${quoted(text)} is neither NAMESPACE/TYPE nor HOST/NAMESPACE/TYPE`);
   }
   const [givenType = "", givenNamespace = "", givenHost] = parts.toReversed();
   const hostname = givenHost === undefined || givenHost === wildcard ? (givenHost ?? defaultHost) : hostOf(givenHost);
@@ -25,15 +23,11 @@ export function parseProviderPattern(text: string, defaultHost: string): Provide
     return patternError(`invalid hostname in provider matching pattern ${quoted(text)}: ${quoted(givenHost ?? "")}`);
   const type = partOf(givenType);
   if (type === undefined) {
-    return patternError(
-      `invalid provider type ${quoted(givenType)} in provider matching pattern ${quoted(text)}: must either be the wildcard * or a provider type name`,
-    );
+    return patternError(`${quoted(givenType)} in the pattern ${quoted(text)} is neither a provider type nor *`);
   }
   const namespace = partOf(givenNamespace);
   if (namespace === undefined) {
-    return patternError(
-      `invalid registry namespace ${quoted(givenNamespace)} in provider matching pattern ${quoted(text)}: must either be the wildcard * or a literal namespace`,
-    );
+    return patternError(`${quoted(givenNamespace)} in the pattern ${quoted(text)} is neither a namespace nor *`);
   }
   return wildcardProblem(text, { hostname, namespace, type }) ?? { hostname, namespace, type };
 }
@@ -54,12 +48,10 @@ export function matchesPattern(provider: Provider, pattern: ProviderPattern): bo
 function wildcardProblem(text: string, { hostname, namespace, type }: ProviderPattern): PatternError | undefined {
   const start = `invalid provider matching pattern ${quoted(text)}:`;
   if (hostname === wildcard && (namespace !== wildcard || type !== wildcard)) {
-    return patternError(
-      `${start} hostname can be a wildcard only if both namespace and provider type are also wildcards`,
-    );
+    return patternError(`${start} a * for the host needs */*/*`);
   }
   return namespace === wildcard && type !== wildcard
-    ? patternError(`${start} namespace can be a wildcard only if the provider type is also a wildcard`)
+    ? patternError(`${start} a * for the namespace needs a * for the type too`)
     : undefined;
 }
 

@@ -22,7 +22,7 @@ export async function queryProblem(
   const { dialect } = context;
   const name = formatProviderForDisplay(provider, dialect.registryHost);
   const reason = sourceProblemText(problem, provider, dialect.productName);
-  const start = `Could not retrieve the list of available versions for provider ${name}: ${reason}`;
+  const start = `No version of ${name} could be selected: ${reason}`;
   switch (problem.kind) {
     case "notFound": {
       const places = problem.places.map((place) => `  - ${place}`).join("\n");
@@ -31,38 +31,34 @@ export async function queryProblem(
     case "unknownProvider":
       return { severity: "error", summary, detail: `${start}\n\n${await unknownAdvice(provider, context)}` };
     case "noRegistry":
-      return noRegistryProblem(provider, problem.hasOtherVersion, dialect);
+      return noRegistryProblem(provider, problem.hasOtherVersion);
     default:
       if (dialect.name === "tofu")
         return {
           severity: "error",
           summary: "Failed to resolve provider packages",
-          detail: `Could not resolve provider ${name}: ${reason}`,
+          detail: `${start}\n\n${whoRequires(dialect)}`,
         };
       return {
         severity: "error",
         summary,
-        detail: `${start}\n\n${whoWants(name, "and what versions are specified, ", dialect)}`,
+        detail: `${start}\n\n${whoRequires(dialect)}`,
       };
   }
 }
 
-function whoWants(name: string, more: string, dialect: Dialect): string {
-  return `To see which modules are currently depending on ${name} ${more}run the following command:\n    ${dialect.name} providers`;
+function whoRequires(dialect: Dialect): string {
+  return `"${dialect.name} providers" shows which modules require it, and in which versions.`;
 }
 
 async function unknownAdvice(provider: Provider, context: QueryContext): Promise<string> {
   const { dialect } = context;
-  const name = formatProviderForDisplay(provider, dialect.registryHost);
   const other = await alternativeTo(provider, context);
-  const question = whoWants(name, "", dialect).replace(`on ${name} run`, `on ${name}, run`);
   const advice =
     other === undefined
-      ? `All modules should specify their required_providers so that external consumers will get the correct providers when using a module. ${question}`
-      : `Did you intend to use ${formatProviderForDisplay(other, dialect.registryHost)}? If so, you must specify that source address in each module which requires that provider. ${question}`;
-  return dialect.name === "tofu" && provider.hostname === dialect.registryHost
-    ? `${advice}\n\nIf you believe this provider is missing from the registry, please submit a issue on the OpenTofu Registry https://github.com/opentofu/registry/issues/new/choose`
-    : advice;
+      ? "Give its full source address in the required_providers of every module that uses it."
+      : `If you meant ${formatProviderForDisplay(other, dialect.registryHost)}, set that source in the required_providers of every module that uses it.`;
+  return `${advice} ${whoRequires(dialect)}`;
 }
 
 /** A name without a namespace means HashiCorp's, and often another was meant. */
@@ -77,13 +73,13 @@ async function alternativeTo(
   return namespace === undefined || namespace === provider.namespace ? undefined : { ...provider, namespace };
 }
 
-function noRegistryProblem(provider: Provider, hasOtherVersion: boolean, { productName }: Dialect): Diagnostic {
+function noRegistryProblem(provider: Provider, hasOtherVersion: boolean): Diagnostic {
   const { hostname } = provider;
-  const given = `The host "${hostname}" given in provider source address "${formatProvider(provider)}" does not offer a ${productName} provider registry`;
+  const given = `${hostname}, the host in "${formatProvider(provider)}", has no provider registry`;
   const detail = hasOtherVersion
-    ? `${given} that is compatible with this ${productName} version, but it may be compatible with a different ${productName} version.`
+    ? `${given} with a protocol version that landform supports. Install the provider from a mirror.`
     : hostname === "github.com"
-      ? `The given source address "${formatProvider(provider)}" specifies a GitHub repository rather than a ${productName} provider. Refer to the documentation of the provider to find the correct source address to use.`
+      ? `"${formatProvider(provider)}" is the address of a GitHub repository. Use the provider's registry address, such as "integrations/github".`
       : `${given}.`;
   return { severity: "error", summary: "Invalid provider registry host", detail };
 }

@@ -24,7 +24,7 @@ export function releaseProblem(release: ChosenRelease, problem: SourceProblem, d
   switch (problem.kind) {
     case "noPlatform":
       return incompatible(
-        `Provider ${formatProvider(provider)} v${formatVersion(version)} does not have a package available for your current platform, ${problem.platform}.\n\nProvider releases are separate from ${productName} CLI releases, so not all providers are available for all platforms. Other versions of this provider may have different platforms supported.`,
+        `${formatProvider(provider)} v${formatVersion(version)} was not built for ${problem.platform}. Select a version that was, or build the provider and install it from a filesystem mirror.`,
       );
     case "wrongProtocol":
       return incompatible(
@@ -54,16 +54,8 @@ function incompatible(detail: string): Diagnostic {
 }
 
 function otherProtocol({ provider, version, constraints }: ChosenRelease, closest: Version, dialect: Dialect): string {
-  const { productName, registryHost } = dialect;
+  const { registryHost } = dialect;
   const other = formatVersion(closest);
   const isTooNew = compareVersions(version, closest) > 0;
-  return `Provider "${formatProviderForDisplay(provider, registryHost)}" v${formatVersion(version)} is not compatible with ${productName} ${dialect.version}.
-${isTooNew ? `You need to downgrade to v${other} or earlier. Select it with the following constraint:` : `Provider version ${other} is the latest compatible version. Select it with the following version constraint:`}
-\tversion = "${other}"
-
-${productName} checked all of the plugin versions matching the given constraint:
-\t${constraints}
-
-Consult the documentation for this provider for more information on compatibility between provider and ${productName} versions.
-${isTooNew ? `Alternatively, upgrade to the latest version of ${productName} for compatibility with newer provider releases.\n` : ""}`;
+  return `${formatProviderForDisplay(provider, registryHost)} v${formatVersion(version)} uses a plugin protocol that is too ${isTooNew ? "new" : "old"} for landform. The nearest release that works is ${other}. Change the constraint${constraints === "" ? "" : ` "${constraints}"`} to:\n    version = "${other}"`;
 }

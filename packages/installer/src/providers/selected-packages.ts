@@ -41,9 +41,7 @@ export async function selectedProblem(lock: ProviderLock, selected: SelectedPack
   try {
     if (await matchesHashes(location, lock.hashes, selected.hasher)) return undefined;
   } catch (error) {
-    return reason(`failed to verify checksum of ${release} package cached in ${place}: ${fileProblem(error)}`);
+    return reason(`the checksum of ${release} in ${place} could not be computed: ${fileProblem(error)}`);
   }
-  return reason(
-    `the cached package for ${release} (in ${place}) does not match any of the checksums recorded in the dependency lock file`,
-  );
+  return reason(`${release} in ${place} has none of the checksums in the lock file`);
 }

@@ -142,7 +142,7 @@ export interface TestRemains {
 export function testInterruptLine(
   place: TestPlace,
   { made, madeByRuns, planned }: TestRemains,
-  { productName }: Dialect,
+  _dialect?: Dialect,
 ): LogLine {
   const states = Array.from(madeByRuns, ([run, objects]) => [run, objects.map(objectFields)] as const);
   const payload = {
@@ -150,7 +150,7 @@ export function testInterruptLine(
     ...(states.length > 0 && { states: Object.fromEntries(states) }),
     ...(planned.length > 0 && { planned }),
   };
-  const message = `${productName} was interrupted during test execution, and may not have performed the expected cleanup operations.`;
+  const message = "The tests were interrupted, so objects that they created may still exist.";
   return {
     level: "error",
     message,

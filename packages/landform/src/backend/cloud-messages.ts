@@ -19,14 +19,7 @@ export function cloudInitNeeded(previous: string | undefined, dialect: Dialect):
   return {
     severity: "error",
     summary: `${title}${alternative} initialization required: please run "${dialect.name} init"`,
-    detail: `Reason: ${previous === undefined ? `Initial configuration of ${service}${alternative}` : change}.
-
-Changes to the ${service} configuration block require reinitialization, to discover any changes to the available workspaces.
-
-To re-initialize, run:
-  ${dialect.name} init
-
-${dialect.productName} has not yet made changes to your existing configuration or state.`,
+    detail: `Reason: ${previous === undefined ? `Initial configuration of ${service}${alternative}` : change}.\n\nNothing was changed. To connect this directory to its workspaces, run:\n  ${dialect.name} init`,
   };
 }
 
@@ -35,8 +28,6 @@ export function invalidCloudOption(option: string, dialect: Dialect): Diagnostic
   return {
     severity: "error",
     summary: "Invalid command-line option",
-    detail: `The ${option} option is only for state backends, and is not applicable when using ${cloudNames(dialect).service}.
-
-Change the settings in the cloud block and run "${dialect.name} init" without this option. It asks before it migrates any state.`,
+    detail: `${option} applies to a backend block, and this configuration has a cloud block. Change the settings there and run "${dialect.name} init" without the option. It asks before it migrates any state.`,
   };
 }

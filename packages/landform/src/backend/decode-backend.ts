@@ -33,7 +33,7 @@ export function decodeBackend(
 function rejectSecrets(value: Value, { range }: BackendConfig, diags: DiagnosticSink): void {
   const mark = (["sensitive", "ephemeral"] as const).find((candidate) => containsMark(value, candidate));
   if (mark === undefined) return;
-  const detail = `The backend configuration is stored in .terraform/terraform.tfstate as well as plan files. It is recommended to instead supply ${mark} credentials via backend specific environment variables`;
+  const detail = `This ${mark} value will be written in plain text to .terraform/terraform.tfstate and to saved plans. Pass credentials in the backend's environment variables instead.`;
   diags.add({ severity: "error", summary: `Backend config contains ${mark} values`, detail, subject: range });
 }
 

@@ -224,17 +224,6 @@ function forget({ dataDirectory, dialect }: Project): Promise<readonly Diagnosti
 const missingBlock: Diagnostic = {
   severity: "warning",
   summary: "Missing backend configuration",
-  detail: `-backend-config was used without a "backend" block in the configuration.
-
-If you intended to override the default local backend configuration,
-no action is required, but you may add an explicit backend block to your
-configuration to clear this warning:
-
-terraform {
-  backend "local" {}
-}
-
-However, if you intended to override a defined backend, please verify that
-the backend configuration is present and valid.
-`,
+  detail:
+    'There is no backend block, so -backend-config applies to the local backend and the state stays on this machine. Add the block that you meant, or backend "local" {} to silence this warning.',
 };

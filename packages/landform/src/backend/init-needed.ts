@@ -9,26 +9,12 @@ export type OutdatedSetup = Extract<BackendSetup, { readonly kind: "initial" | "
 export function initNeeded(setup: OutdatedSetup, dialect: Dialect): Diagnostic {
   if (setup.kind !== "unset" && setup.given.type.name === "cloud")
     return cloudInitNeeded(setup.kind === "changed" ? setup.record.type : undefined, dialect);
-  const { name, productName } = dialect;
+  const { name } = dialect;
   const separator = setup.kind === "changed" && !hasFeature(dialect, "stateStoreWording") ? ":" : ",";
   return {
     severity: "error",
     summary: `Backend initialization required${separator} please run "${name} init"`,
-    detail: `Reason: ${reasonOf(setup)}
-
-The "backend" is the interface that ${productName} uses to store state,
-perform operations, etc. If this message is showing up, it means that the
-${productName} configuration you're using is using a custom configuration for
-the ${productName} backend.
-
-Changes to backend configurations require reinitialization. This allows
-${productName} to set up the new configuration, copy existing state, etc. Please run
-"${name} init" with either the "-reconfigure" or "-migrate-state" flags to
-use the current configuration.
-
-If the change reason above is incorrect, please verify your configuration
-hasn't changed and try again. At this point, no changes to your existing
-configuration or state have been made.`,
+    detail: `Reason: ${reasonOf(setup)}\n\nNothing was changed. Run "${name} init" to set up the backend. If the directory used another backend before, add -migrate-state to copy the state from it, or -reconfigure to switch without copying.`,
   };
 }
 
@@ -50,9 +36,6 @@ export function choiceNeeded({ name }: Dialect): Diagnostic {
   return {
     severity: "error",
     summary: "Backend configuration changed",
-    detail: `A change in the backend configuration has been detected, which may require migrating existing state.
-
-If you wish to attempt automatic migration of the state, use "${name} init -migrate-state".
-If you wish to store the current configuration with no changes to the state, use "${name} init -reconfigure".`,
+    detail: `The backend settings differ from those that this directory was initialized with. Choose what happens to the state:\n  ${name} init -migrate-state   copies it to the new backend\n  ${name} init -reconfigure     switches without copying`,
   };
 }

@@ -152,10 +152,10 @@ export async function openState(
   { dialect, log, encryption }: Migration,
 ): Promise<OpenedState | Diagnostic[]> {
   const { value: store, diagnostics } = await backend.open(workspace);
-  if (store === undefined) return diagnostics.map((problem) => notLoaded(problem, type, dialect));
+  if (store === undefined) return diagnostics.map((problem) => notLoaded(problem, type));
   const manager = new StateManager(store, dialect, log, encryption);
   const problems = await manager.refresh();
-  return hasErrors(problems) ? problems.map((problem) => notLoaded(problem, type, dialect)) : { store, manager };
+  return hasErrors(problems) ? problems.map((problem) => notLoaded(problem, type)) : { store, manager };
 }
 
 export function isEmpty({ resources, outputs }: State): boolean {
@@ -224,24 +224,16 @@ export function failure(summary: string): Diagnostic {
   return { severity: "error", summary, detail: "" };
 }
 
-function notLoaded(problem: Diagnostic, type: string, { productName }: Dialect): Diagnostic {
+function notLoaded(problem: Diagnostic, type: string): Diagnostic {
   if (problem.severity !== "error") return problem;
-  return failure(`Error loading state:
-    ${reasonOf(problem)}
-
-${productName} failed to load the default state from the "${type}" backend.
-State migration cannot occur unless the state can be loaded. Backend
-modification and state migration has been aborted. The state in both the
-source and the destination remain unmodified. Please resolve the
-above error and try again.`);
+  return failure(
+    `Error loading state:\n    ${reasonOf(problem)}\n\nThe "${type}" backend could not be read, so this state was not migrated. Fix the problem and run "init" again.`,
+  );
 }
 
 function notCopied(problem: Diagnostic, { from, to }: Migration): Diagnostic {
   if (problem.severity !== "error") return problem;
-  return failure(`Error copying state from the previous "${from.type}" backend to the newly configured
-"${to.type}" backend:
-    ${reasonOf(problem)}
-
-The state in the previous backend remains intact and unmodified. Please resolve
-the error above and try again.`);
+  return failure(
+    `Error copying state from "${from.type}" to "${to.type}":\n    ${reasonOf(problem)}\n\nThe previous backend still has the state. Fix the problem and run "init" again.`,
+  );
 }

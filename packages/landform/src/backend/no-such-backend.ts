@@ -14,8 +14,8 @@ export function noSuchBackend(type: string, dialect: Dialect, typeRange?: Source
 
 function reasonFor(type: string, dialect: Dialect): string {
   if (type === "cloud")
-    return `There is no explicit backend type named "cloud". To configure ${cloudNames(dialect).service}, declare a 'cloud' block instead.`;
-  if (type === "azure") return 'The "azure" backend name has been removed, please use "azurerm".';
+    return `"cloud" is not a backend type. Replace this block with cloud { ... } to use ${cloudNames(dialect).service}.`;
+  if (type === "azure") return 'This backend is now called "azurerm".';
   if (removed.has(type)) return `The "${type}" backend is not supported in ${dialect.productName} v1.3 or later.`;
   return `There is no backend type named "${type}".`;
 }

@@ -77,7 +77,7 @@ async function withVariables(body: Body, type: BackendType, project: Project, di
 function readPair(name: string, text: string, type: BackendType, diags: DiagnosticSink): Attribute | undefined {
   const wanted = type.schema.attributes.get(name)?.type;
   if (wanted === undefined) {
-    const detail = `The backend configuration argument "${name}" given on the command line is not expected for the selected backend type.`;
+    const detail = `-backend-config sets "${name}", but this backend has no such argument. Check its spelling.`;
     diags.add({ severity: "error", summary: "Invalid backend configuration argument", detail });
     return undefined;
   }

@@ -57,7 +57,7 @@ export async function hasConfiguration(directory: string, dialect: Dialect): Pro
 export async function copyRootModule(request: CopyRequest): Promise<CopiedModule> {
   const { directory, dialect, env } = request;
   if (await isOccupied(request)) {
-    const detail = `The target directory ${directory} is not empty, so it cannot be initialized with the -from-module=... option.`;
+    const detail = `-from-module copies a module into an empty directory, but ${directory} has files in it. Run it in a new directory.`;
     return refused([{ severity: "error", summary: "Can't populate non-empty directory", detail }]);
   }
   const folder = folderOf(request);
@@ -118,7 +118,7 @@ async function loadModule(
     const why =
       address.maybePath === undefined
         ? address.message
-        : `${dialect.productName} cannot detect a supported external module source type for ${address.maybePath}`;
+        : `${address.maybePath} is not a module address. Start a local path with "./" or "../"`;
     const detail = `Failed to parse module source address: ${why}`;
     diags.add({ severity: "error", summary: "Invalid module source address", detail });
     return { value: undefined, diagnostics: diags.items };
@@ -138,7 +138,7 @@ async function loadModule(
       const above = resolved && (await pathAbove(root.directory, packageDirectory, resolved.directory));
       if (above === undefined) return resolved;
       const better = `${splitSubdirectory(source).address}//${above}`;
-      const detail = `The requested module "${source}" refers to a module via its parent directory. To use this as a new root module this source string must be rewritten as a remote source address, such as "${better}".`;
+      const detail = `"${source}" calls a module outside its own directory, which would not be copied. Copy the enclosing package instead, with a source such as "${better}".`;
       problems.add({ severity: "error", summary: "Root module references parent directory", detail });
       return undefined;
     },

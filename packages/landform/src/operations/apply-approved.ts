@@ -43,6 +43,7 @@ async function saveAbandoned(session: StateSession): Promise<AppliedPlan> {
 function forgottenInstances({ mode, changes }: Plan, dialect: Dialect): readonly Diagnostic[] {
   if (mode !== "destroy" || !hasFeature(dialect, "forgetErrors")) return [];
   if (!changes.some(({ change }) => change.action === "forget")) return [];
-  const detail = `As requested, ${dialect.productName} has not deleted some remote objects that are no longer managed by this configuration. Those objects continue to exist in their remote system and so may continue to incur charges. Refer to the original plan for more information.\nTo suppress this error for the future 'destroy' runs, you can add the CLI flag "-suppress-forget-errors".`;
+  const detail =
+    "Some objects were removed from the state without being destroyed, as the configuration asks. They still exist and may still cost money; the plan above lists them. Use -suppress-forget-errors to treat this as success.";
   return [{ severity: "error", summary: "Destroy was successful but left behind forgotten instances", detail }];
 }

@@ -35,7 +35,7 @@ export function removeInstances(
   const instances = instancesIn(state);
   const found = targets.flatMap((target) => instances.filter((address) => namesInState(target, address)));
   if (found.length === 0) {
-    const detail = `No matching objects found. To view the available instances, use "${dialect.name} state list". Please modify the address to reference a specific instance.`;
+    const detail = `Nothing in the state has this address. "${dialect.name} state list" shows the addresses that exist.`;
     return { removed: [], diagnostics: [{ severity: "error", summary: "Invalid target address", detail }] };
   }
   const working = new WorkingState(state);
@@ -76,7 +76,7 @@ export function taintProblems(
 }
 
 const emptyStateDetail =
-  "The state currently contains no resource instances whatsoever. This may occur if the configuration has never been applied or if it has recently been destroyed.";
+  "The state is empty. Check that the right workspace is selected and that the configuration has been applied.";
 
 /** Taint or untaint the current object of an instance. */
 export function setStatus(
@@ -94,19 +94,19 @@ export function setStatus(
   if (resource === undefined || object === undefined) {
     const summary = "No such resource instance";
     if (state.getInstance(address) !== undefined) {
-      const detail = `Resource instance ${name} is currently part-way through a create_before_destroy replacement action. Run "${dialect.name} apply" to complete its replacement before tainting it.`;
+      const detail = `${name} has only a deposed object, left by an unfinished replacement. Run "${dialect.name} apply" to finish it first.`;
       return { diagnostics: [{ severity: "error", summary, detail }] };
     }
     if (allowMissing) {
-      const detail = `Resource instance ${name} was not found, but this is not an error because -allow-missing was set.`;
+      const detail = `${name} is not in the state. Nothing was changed, as -allow-missing permits.`;
       return { diagnostics: [{ severity: "warning", summary, detail }] };
     }
     if (stored.resources.size === 0) return { diagnostics: [{ severity: "error", summary, detail: emptyStateDetail }] };
-    const detail = `There is no resource instance in the state with the address ${name}. If the resource configuration has just been added, you must run "${dialect.name} apply" once to create the corresponding instance(s) before they can be ${word}.`;
+    const detail = `${name} is not in the state, so it cannot be ${word}. "${dialect.name} state list" shows the addresses that exist.`;
     return { diagnostics: [{ severity: "error", summary, detail }] };
   }
   if (status === "ready" && object.status === "ready") {
-    const detail = `Resource instance ${name} is not currently tainted, and so it cannot be untainted.`;
+    const detail = `${name} is not tainted, so there is nothing to undo.`;
     return { diagnostics: [{ severity: "error", summary: "Resource instance is not tainted", detail }] };
   }
   const { providerKey } = state.getInstance(address) ?? {};

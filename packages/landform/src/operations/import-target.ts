@@ -17,7 +17,7 @@ export function importTargetProblem(
   let node: ModuleNode | undefined = root;
   for (const name of path) node = node?.children.get(name);
   if (node === undefined) {
-    const detail = `${formatModule(path)} is not defined in the configuration. Please add configuration for this module before importing into it.`;
+    const detail = `The configuration does not call ${formatModule(path)}. Add the module block and run "init", then import again.`;
     return { missing: "module", diagnostic: { severity: "error", summary: "Import to non-existent module", detail } };
   }
   if (resource.mode === "managed" && node.module.managedResources.has(`${resource.type}.${resource.name}`))

@@ -62,7 +62,7 @@ export function checkPlanInputs(
 
 function checkRequired(variable: VariableConfig, input: InputValue | undefined, diags: DiagnosticSink): void {
   if (input !== undefined || variable.default !== undefined) return;
-  const detail = `Variable "${variable.name}" is configured as ephemeral. This type of variables need to be given a value during \`tofu plan\` and also during \`tofu apply\`.`;
+  const detail = `var.${variable.name} is ephemeral, so the saved plan does not contain its value. Give it again with -var, -var-file or TF_VAR_${variable.name}.`;
   diags.add({ severity: "error", summary: "No value for required variable", detail, subject: variable.range });
 }
 
@@ -73,11 +73,11 @@ function checkEphemeral(
   diags: DiagnosticSink,
 ): void {
   if (isPlanned && input === undefined) {
-    const detail = `The ephemeral input variable "${name}" was set during the plan phase, and so must also be set during the apply phase.`;
+    const detail = `var.${name} is ephemeral, so the saved plan does not contain its value. Give it again with -var, -var-file or TF_VAR_${name}.`;
     diags.add({ severity: "error", summary: "No value for required variable", detail });
   }
   if (!isPlanned && input !== undefined && input.value.kind !== "null") {
-    const detail = `The ephemeral input variable "${name}" was not set during the planning phase, and so must remain unset during the apply phase.`;
+    const detail = `The plan was made without a value for the ephemeral var.${name}. Apply it without one, or create a new plan.`;
     diags.add({ severity: "error", summary: "Ephemeral variable was not set during planning", detail });
   }
 }
@@ -85,7 +85,7 @@ function checkEphemeral(
 /** This keeps Terragrunt from applying a plan that was made with the mock outputs of a dependency. */
 function checkMatches(variable: VariableConfig, planned: Value, { value }: InputValue, diags: DiagnosticSink): void {
   if (rawEquals(asDeclared(planned, variable), asDeclared(value, variable))) return;
-  const detail = `Value saved in the plan file for variable "${variable.name}" is different from the one given to the current command.`;
+  const detail = `The plan was made with another value for var.${variable.name}. Apply it without setting the variable, or create a new plan.`;
   diags.add({ severity: "error", summary: "Mismatch between input and plan variable value", detail });
 }
 
@@ -101,8 +101,8 @@ function checkUnchanged(
   const before = planned ?? variable.default;
   if (planned === undefined && isFromEnvironment) return;
   if (before !== undefined && rawEquals(asDeclared(before, variable), asDeclared(value, variable))) return;
-  const ephemeralHint = "To declare an ephemeral variable which is not saved in the plan file, use ephemeral = true.";
-  const because = "because a saved plan includes the variable values that were set when it was created.";
+  const ephemeralHint = "Leave the variable out, or create a new plan. A value that must differ between plan and apply needs ephemeral = true.";
+  const because = "because the plan already contains its value.";
   const values = variable.sensitive ? "" : ` ${valuesText(planned, value, source)}`;
   const diagnostic: Diagnostic = isFromEnvironment
     ? {
@@ -113,7 +113,7 @@ function checkUnchanged(
     : {
         severity: "error",
         summary: "Can't change variable when applying a saved plan",
-        detail: `The variable ${name} cannot be set using the -var and -var-file options when applying a saved plan file, ${because}${values} ${ephemeralHint}`,
+        detail: `var.${name} cannot be changed now, ${because}${values} ${ephemeralHint}`,
         ...(range && { subject: range }),
       };
   diags.add(diagnostic);

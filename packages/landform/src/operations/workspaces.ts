@@ -32,7 +32,7 @@ export async function deleteWorkspace(
   const session = opened.value;
   if (session === undefined) return { outcome: "failed", diagnostics: opened.diagnostics };
   const instances = managedInstances(session.manager.state);
-  const refusal = instances.length > 0 && !force ? [notEmpty(name, instances, project.dialect.productName)] : [];
+  const refusal = instances.length > 0 && !force ? [notEmpty(name, instances)] : [];
   const diagnostics = [...opened.diagnostics, ...refusal, ...(await session.close())];
   if (hasErrors(diagnostics)) return { outcome: "failed", diagnostics };
   if (name === defaultWorkspace) return { outcome: "default", diagnostics };
@@ -55,11 +55,11 @@ function managedInstances(state: State): readonly string[] {
     );
 }
 
-function notEmpty(name: string, instances: readonly string[], productName: string): Diagnostic {
+function notEmpty(name: string, instances: readonly string[]): Diagnostic {
   const list = instances.map((instance) => `\n  - ${instance}`).join("");
   return {
     severity: "error",
     summary: "Workspace is not empty",
-    detail: `Workspace "${name}" is currently tracking the following resource instances:${list}\n\nDeleting this workspace would cause ${productName} to lose track of any associated remote objects, which would then require you to delete them manually outside of ${productName}. You should destroy these objects with ${productName} before deleting the workspace.\n\nIf you want to delete this workspace anyway, and have ${productName} forget about these managed objects, use the -force option to disable this safety check.`,
+    detail: `The state of "${name}" still has these objects:${list}\n\nDestroy them first. With -force, the workspace is deleted and the objects continue to exist unmanaged.`,
   };
 }

@@ -8,15 +8,14 @@ import { writeInPlace } from "@landform/system";
 export function generationProblem(
   { mode }: Pick<Plan, "mode">,
   file: string,
-  { productName }: Dialect,
+  _dialect?: Dialect,
 ): Diagnostic | undefined {
   if (mode !== "normal") {
-    const detail =
-      "Config can only be generated during a normal plan operation, and not during a refresh-only or destroy plan.";
+    const detail = "-generate-config-out cannot be combined with -destroy or -refresh-only. Remove one of the options.";
     return { severity: "error", summary: "Invalid generate-config-out flag", detail };
   }
   if (!existsSync(file)) return undefined;
-  const detail = `${productName} can only write generated config into a new file. Either choose a different target location or move all existing configuration out of the target file, delete it and try again.`;
+  const detail = `${file} exists, and generated configuration never overwrites a file. Give -generate-config-out a new file name.`;
   return { severity: "error", summary: "Target generated file already exists", detail };
 }
 
@@ -57,17 +56,17 @@ async function writeSections(
   dialect: Dialect,
 ): Promise<GeneratedConfigFile> {
   if (sections.length === 0) return { isWritten: false, diagnostics: [] };
-  const problem = generationProblem(plan, file, dialect);
+  const problem = generationProblem(plan, file);
   if (problem !== undefined) return { isWritten: false, diagnostics: [problem] };
   const mark = `# __generated__ by ${dialect.productName}`;
   const parts = [
-    `${mark}\n# Please review these resources and move them into your main configuration files.\n`,
+    `${mark}\n# Check these blocks before you apply them or move them to other files.\n`,
     ...sections.map(({ text, id }) => `\n${mark}${id === "" ? "" : ` from ${quoted(id)}`}\n${text}\n`),
   ];
   try {
     await writeInPlace(file, parts.join(""), { mustBeNew: true });
   } catch (error) {
-    return { isWritten: false, diagnostics: [notWritten(file, error, dialect)] };
+    return { isWritten: false, diagnostics: [notWritten(file, error)] };
   }
   return { isWritten: true, diagnostics: [] };
 }
@@ -76,13 +75,10 @@ const experimental: Diagnostic = {
   severity: "warning",
   summary: "Config generation is experimental",
   detail:
-    "Generating configuration during import is currently experimental, and the generated configuration format may change in future versions.",
+    "The generated blocks are a starting point. Check them before you apply: some arguments may conflict or be unnecessary.",
 };
 
-function notWritten(file: string, error: unknown, { productName }: Dialect): Diagnostic {
-  const why = fileProblem(error);
-  const detail = why.endsWith("permission denied")
-    ? `${productName} did not have permission to create the generated file (${file}) in the target directory. Please modify permissions over the target directory, and try again.`
-    : `${productName} could not create the generated file (${file}) in the target directory: ${why}. Depending on the error message, this may be a bug in ${productName} itself. If so, please report it!`;
+function notWritten(file: string, error: unknown): Diagnostic {
+  const detail = `${file} could not be created: ${fileProblem(error)}. Give -generate-config-out a path that you can write to.`;
   return { severity: "error", summary: "Failed to create target generated file", detail };
 }

@@ -201,7 +201,7 @@ function savedSelections(project: Project, { lockFile = "" }: PlanFile): readonl
 }
 
 const directoryGiven =
-  "The specified path is a directory, not a plan file. You can use the global -chdir flag to use this directory as the configuration root.";
+  "This is a directory, but a saved plan was expected. To work in that directory, put -chdir=DIR before the command.";
 
 function unreadable(file: string, { stage, message, isPlan }: PlanFileError, content: Uint8Array): Diagnostic {
   if (stage !== "open") {

@@ -54,15 +54,15 @@ function sourcesEqual(a: Project["sources"], b: Project["sources"]): boolean {
 const otherLineage: Diagnostic = {
   severity: "error",
   summary: "Saved plan does not match the given state",
-  detail: "The given plan file can not be applied because it was created from a different state lineage.",
+  detail:
+    "This plan was made for a state with another lineage. Check the workspace and the backend, or create a new plan.",
   note: "Apply it in the directory where it was created, or create a new plan here.",
 };
 
 const stale: Diagnostic = {
   severity: "error",
   summary: "Saved plan is stale",
-  detail:
-    "The given plan file can no longer be applied because the state was changed by another operation after the plan was created.",
+  detail: "The state has changed since this plan was made, so its actions may be wrong now. Create a new plan.",
   note: "Create a new plan and apply that one.",
 };
 

@@ -32,7 +32,7 @@ export function legacyProviderProblems(root: ModuleNode, state: State | undefine
     .map(({ provider: { type } }) => ({
       severity: "error",
       summary: "Invalid legacy provider address",
-      detail: `This configuration or its associated state refers to the unqualified provider ${quoted(type)}.\n\nYou must complete the Terraform 0.13 upgrade process before upgrading to later versions.`,
+      detail: `The provider ${quoted(type)} has no namespace, as in states from before Terraform 0.13. Give it a full address with "state replace-provider".`,
     }));
 }
 
@@ -51,21 +51,17 @@ export async function selectionProblems(project: ProvidersToCheck): Promise<read
   if (lines.length === 0) return [];
   const advice =
     lockFile.size === 0
-      ? `To make the initial dependency selections that will initialize the dependency lock file, run:\n  ${dialect.name} init`
-      : `To update the locked dependency selections to match a changed configuration, run:\n  ${dialect.name} init -upgrade`;
-  return [
-    inconsistent(
-      `The following dependency selections recorded in the lock file are inconsistent with the current configuration:${listed(lines)}\n\n${advice}`,
-    ),
-  ];
+      ? `To install the providers and create the lock file, run:\n  ${dialect.name} init`
+      : `To select versions that fit the configuration, run:\n  ${dialect.name} init -upgrade`;
+  return [inconsistent(`The lock file does not fit the configuration:${listed(lines)}\n\n${advice}`)];
 }
 
 /** Does the lock file still select what it did when a plan for this configuration was saved? */
 export function savedSelectionProblems(project: ProvidersToCheck, whenSaved: LockFile): readonly Diagnostic[] {
   const lines = unmetRequirements(project);
-  const unmet = `The following dependency selections recorded in the lock file are inconsistent with the configuration in the saved plan:${listed(lines)}\n\nA saved plan can be applied only to the same configuration it was created from. Create a new plan from the updated configuration.`;
+  const unmet = `The lock file does not fit the configuration in the saved plan:${listed(lines)}\n\nRestore the lock file that the plan was made with, or create a new plan.`;
   const different =
-    "The given plan file was created with a different set of external dependency selections than the current configuration. A saved plan can be applied only to the same configuration it was created from.\n\nCreate a new plan from the updated configuration.";
+    "The lock file has changed since this plan was made, so other provider versions would apply it. Restore that lock file, or create a new plan.";
   return [
     ...(lines.length === 0 ? [] : [inconsistent(unmet)]),
     ...(sameSelections(project.lockFile, whenSaved) ? [] : [inconsistent(different)]),
@@ -112,18 +108,17 @@ function selectionProblem(
   if (answer?.kind === "reattached" || answer?.kind === "devOverride") return undefined;
   if (answer?.kind === "embedded" && unmetConstraints(answer.provider, constraints).length === 0) return undefined;
   const lock = lockFile.get(formatProvider(provider));
-  if (lock === undefined)
-    return `provider ${formatProvider(provider)}: required by this configuration but no version is selected`;
+  if (lock === undefined) return `provider ${formatProvider(provider)}: required, but not in the lock file`;
   if (isLockAcceptable(lock, requirement)) return undefined;
-  return `provider ${formatProvider(provider)}: locked version selection ${lock.version} doesn't match the updated version constraints "${constraintText(requirement)}"`;
+  return `provider ${formatProvider(provider)}: locked at ${lock.version}, but the configuration requires "${constraintText(requirement)}"`;
 }
 
 /** The lock file selects packages that are not there or are others. */
-function notInstalled(problems: readonly string[], { name, productName }: Dialect): Diagnostic {
+function notInstalled(problems: readonly string[], { name }: Dialect): Diagnostic {
   return {
     severity: "error",
     summary: "Required plugins are not installed",
-    detail: `The installed provider plugins are not consistent with the packages selected in the dependency lock file:${listed(problems)}\n\n${productName} uses external plugins to integrate with a variety of different infrastructure services. To download the plugins required for this configuration, run:\n  ${name} init`,
+    detail: `Some providers in the lock file are missing or damaged in this directory:${listed(problems)}\n\nTo install them, run:\n  ${name} init`,
   };
 }
 

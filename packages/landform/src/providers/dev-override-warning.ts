@@ -5,8 +5,7 @@ import type { CliConfig } from "@landform/installer";
 
 /** Results may not be those of any release: told by commands that change things or check them. */
 export function devOverrideWarnings(config: CliConfig, dialect: Dialect): readonly Diagnostic[] {
-  const advice =
-    "The behavior may therefore not match any released version of the provider and applying changes may cause the state to become incompatible with published releases.";
+  const advice = "A state written by a development build may not be readable by the provider's releases.";
   return warnings(config, dialect, advice);
 }
 
@@ -14,7 +13,7 @@ export function devOverrideWarnings(config: CliConfig, dialect: Dialect): readon
 export function devOverrideInitWarnings(config: CliConfig, dialect: Dialect): readonly Diagnostic[] {
   const advice = hasFeature(dialect, "initSkipsDevOverrides")
     ? "These providers are not installed, and their entries in the lock file stay as they are."
-    : `Skip ${dialect.name} init when using provider development overrides. It is not necessary and may error unexpectedly.`;
+    : `These providers need no "${dialect.name} init", which fails if they have no published release.`;
   return warnings(config, dialect, advice);
 }
 
@@ -27,7 +26,7 @@ function warnings({ devOverrides }: CliConfig, { registryHost }: Dialect, advice
     {
       severity: "warning",
       summary: "Provider development overrides are in effect",
-      detail: `The following provider development overrides are set in the CLI configuration:\n${lines.join("")}\n${advice}`,
+      detail: `dev_overrides in the CLI configuration replaces these providers with local builds:\n${lines.join("")}\n${advice}`,
     },
   ];
 }

@@ -134,7 +134,7 @@ function builtInProblem(
   const isKnown = embeddedProviderFor(provider, embeddedProviders) !== undefined;
   if (isKnown && constraints.length === 0) return undefined;
   const reason = isKnown
-    ? "built-in providers do not support explicit version constraints"
+    ? "a built-in provider has no versions, so remove its version constraint"
     : `this ${dialect.productName} release has no built-in provider named "${provider.type}"`;
   return {
     severity: "error",

@@ -99,7 +99,7 @@ describe("providers that are part of landform", () => {
     release(randomName, "3.5.0");
     await init(await open());
     write(`mirror/${randomName}/3.5.0/${platform}/terraform-provider-random_v3.5.0`, "changed");
-    expect(rendered(await selectionProblems(await open()))).toContain("does not match any of the checksums");
+    expect(rendered(await selectionProblems(await open()))).toContain("has none of the checksums");
   });
 
   it("leave the lock of another tool alone", async () => {
@@ -140,7 +140,7 @@ describe("providers that are part of landform", () => {
     const project = await open();
     expect((await init(project)).problems).toContain("Failed to query available provider packages");
     expect(rendered(await selectionProblems(project))).toContain(
-      "provider registry.terraform.io/hashicorp/random: required by this configuration but no version is selected",
+      "provider registry.terraform.io/hashicorp/random: required, but not in the lock file",
     );
   });
 

@@ -50,12 +50,12 @@ function readOnlyProblem(before: LockFile, after: LockFile, program: string): Di
     return {
       severity: "warning",
       summary: "Provider lock file not updated",
-      detail: `Changes to the provider selections were detected, but not saved in the .terraform.lock.hcl file. To record these selections, run "${program} init" without the "-lockfile=readonly" flag.`,
+      detail: `-lockfile=readonly kept .terraform.lock.hcl from being updated. Run "${program} init" without it, and commit the result.`,
     };
   }
   return {
     severity: "error",
     summary: "Provider dependency changes detected",
-    detail: `Changes to the required provider dependencies were detected, but the lock file is read-only. To use and record these requirements, run "${program} init" without the "-lockfile=readonly" flag.`,
+    detail: `The configuration needs other providers than the lock file lists, and -lockfile=readonly forbids updating it. Run "${program} init" without that option, and commit the result.`,
   };
 }

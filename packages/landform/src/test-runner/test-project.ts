@@ -61,7 +61,7 @@ function isLocal(directory: string): boolean {
 const foreignTestDirectory: Diagnostic = {
   severity: "error",
   summary: "Invalid testing directory",
-  detail: "The testing directory must be a relative path pointing to a directory local to the configuration directory.",
+  detail: "Give -test-directory a relative path that stays inside the configuration's directory.",
 };
 
 export interface TestOptions extends Omit<RunOptions, "onEvent"> {

@@ -16,31 +16,22 @@ export function noChangesText(plan: PlanDocument, driftShown: boolean, options: 
 }
 
 function calmText(options: PlanRenderOptions): readonly [string, string] {
-  const product = productName(options.dialect);
   switch (options.mode) {
     case "refresh-only":
-      return [
-        "Your infrastructure still matches the configuration.",
-        `${product} has checked that the real remote objects still match the result of your most recent changes, and found no differences.`,
-      ];
+      return ["Your infrastructure still matches the configuration.", "Every object is as the state records it."];
     case "destroy":
-      return [
-        "No objects need to be destroyed.",
-        `Either you have not created any objects yet or the existing objects were already deleted outside of ${product}.`,
-      ];
+      return ["No objects need to be destroyed.", "The state has no objects that still exist."];
     case "normal":
       return [
         "Your infrastructure matches the configuration.",
-        `${product} has compared your real infrastructure against your configuration and found no differences, so no changes are needed.`,
+        "Every object is already as the configuration describes it.",
       ];
   }
 }
 
 /** Below what a refresh-only plan found. */
 export function refreshOnlyText(options: PlanRenderOptions): string {
-  const product = productName(options.dialect);
   const text =
-    `This is a refresh-only plan, so ${product} will not take any actions to undo these. If you were expecting these changes ` +
-    `then you can apply this plan to record the updated values in the ${product} state without changing any remote objects.`;
+    "Applying this refresh-only plan records these changes in the state. It does not touch the objects themselves.";
   return `\n${wrapParagraphs(text, options.width - 1)}\n`;
 }

@@ -10,7 +10,7 @@ export function renderDeferred(
   { style, width }: Pick<PlanRenderOptions, "style" | "width">,
 ): string {
   if (deferred.length === 0) return "";
-  const note = "This is a partial plan, parts can only be known in the next plan / apply cycle.";
+  const note = "Some changes are deferred to a later plan, because they cannot be known yet.";
   const [first = "", ...rest] = wrapParagraphs(`Note: ${note}`, width - 1).split("\n");
   const heading = [`${style.cyan("Note:")}${first.slice("Note:".length)}`, ...rest].map((line) => style.bold(line));
   const changes = deferred.map(({ reason, resource_change: change }) => {

@@ -28,8 +28,7 @@ export function renderDrift(plan: PlanDocument, options: DriftOptions): string {
   const intro = `${product} detected the following changes made outside of ${product} since the last "${program} apply" which may have affected this plan:`;
   const changes = shown.map((change) => `\n${renderDriftedObject(change, plan, options)}\n`).join("");
   const outro =
-    "Unless you have made equivalent changes to your configuration, or ignored the relevant attributes using " +
-    "ignore_changes, the following plan may include actions to undo or respond to these changes.";
+    "Unless you have made equivalent changes to your configuration, the plan below may revert these changes.";
   return `\n${head}\n\n${wrap(intro)}\n${changes}\n${options.mode === "refresh-only" ? "" : `\n${wrap(outro)}\n`}`;
 }
 

@@ -47,7 +47,7 @@ export function renderPlan(plan: PlanDocument, options: PlanRenderOptions): stri
   parts.push(deferred);
   if (outputs !== "") parts.push(`\nChanges to Outputs:\n${outputs}\n`);
   const changesNoObject = changes.every(({ change }) => resourceAction(change.actions) === "no-op");
-  if (outputs !== "" && changesNoObject) parts.push(onlyOutputs(product, options));
+  if (outputs !== "" && changesNoObject) parts.push(onlyOutputs(options));
   return parts.join("");
 }
 
@@ -140,7 +140,7 @@ function countsLine(counts: ChangeCounts, { style, dialect }: Pick<PlanRenderOpt
   return `${style.bold("Plan:")} ${imported}${counts.add} to add, ${counts.change} to change, ${counts.destroy} to destroy${forgotten}.`;
 }
 
-function onlyOutputs(product: string, options: PlanRenderOptions): string {
-  const text = `You can apply this plan to save these new output values to the ${product} state, without changing any real infrastructure.`;
+function onlyOutputs(options: PlanRenderOptions): string {
+  const text = "You can apply this plan to store the new output values,\nwithout changing any real infrastructure.";
   return `\n${wrapParagraphs(text, options.width - 1)}\n`;
 }

@@ -47,7 +47,7 @@ export function readConfigSnapshot(entries: ReadonlyMap<string, Uint8Array>): Co
   const snapshot = new Map<string, ModuleSnapshot>();
   for (const { key, ...module } of records) snapshot.set(key, { ...module, files: files.get(key) ?? new Map() });
   const stray = [...files.keys()].find((key) => !snapshot.has(key));
-  return stray === undefined ? snapshot : `found files for module "${stray}" that isn't recorded in the manifest`;
+  return stray === undefined ? snapshot : `it has files of the module "${stray}", which its manifest does not list`;
 }
 
 function filesByModule(entries: ReadonlyMap<string, Uint8Array>): ReadonlyMap<string, Map<string, Uint8Array>> {

@@ -1,6 +1,6 @@
 /** The reference tools try a file as a local plan and as a bookmark of a cloud plan, and give both reasons. */
 export function planProblem(asPlan: string, asCloudPlan: string): string {
-  return `couldn't load the provided path as either a local plan file (${asPlan}) or a saved cloud plan (${asCloudPlan})`;
+  return `this is neither a saved plan (${asPlan}) nor a reference to a cloud run (${asCloudPlan})`;
 }
 
 /** Why `text` is not a bookmark of a cloud plan. */

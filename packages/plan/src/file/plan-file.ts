@@ -89,18 +89,18 @@ function planFileError(stage: PlanFileError["stage"], message: string, isPlan = 
 
 export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise<PlanFile | PlanFileError> {
   const entries = await readArchive(bytes);
-  if (entries === undefined) return noArchive(bytes, dialect);
+  if (entries === undefined) return noArchive(bytes);
   const message = entries.get("tfplan");
-  if (message === undefined) return planFileError("open", "the given file is not a valid plan file", false);
+  if (message === undefined) return planFileError("open", "the archive has no plan in it", false);
   const plan = readPlanMessage(message, dialect);
   if (typeof plan === "string") return planFileError("read", plan);
   const previousRunState = readState(entries.get("tfstate-prev"), dialect);
   if (typeof previousRunState === "string") {
-    return planFileError("read", `failed to read previous run state from plan file: ${previousRunState}`);
+    return planFileError("read", `the plan's copy of the stored state is damaged: ${previousRunState}`);
   }
   const priorState = readState(entries.get("tfstate"), dialect);
   if (typeof priorState === "string") {
-    return planFileError("read", `failed to read prior state from plan file: ${priorState}`);
+    return planFileError("read", `the plan's copy of the refreshed state is damaged: ${priorState}`);
   }
   const lockFile = entries.get(lockFileName);
   return {
@@ -112,22 +112,15 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   };
 }
 
-function noArchive(bytes: Uint8Array, { name, productName }: Dialect): PlanFileError {
+function noArchive(bytes: Uint8Array): PlanFileError {
   const start = new TextDecoder().decode(bytes.subarray(0, 200));
   if (start.startsWith("tfplan")) {
-    const [by, between] =
-      name === "tofu"
-        ? ["OpenTofu, or an earlier version of Terraform", "OpenTofu or Terraform"]
-        : [productName, productName];
-    return planFileError(
-      "open",
-      `the given plan file was created by an earlier version of ${by}; plan files cannot be shared between different ${between} versions`,
-    );
+    return planFileError("open", "the plan is in the format of Terraform 0.11 or earlier; create a new plan");
   }
   if (isEncrypted(bytes)) {
     return planFileError(
       "open",
-      "the given plan file is encrypted and requires a valid encryption configuration to decrypt",
+      "the plan is encrypted; supply the encryption block or TF_ENCRYPTION that it was made with",
     );
   }
   return planFileError("open", "zip: not a valid zip file", false);

@@ -38,9 +38,7 @@ export function readResourceChange(
     return true;
   });
   if (addressText === "") {
-    problems.add(
-      "no instance address for resource instance change; perhaps this plan was created by a different version of Terraform?",
-    );
+    problems.add("a change in the plan has no resource address; create a new plan");
     return undefined;
   }
   const address = readAddress(addressText, "resource instance address", problems);

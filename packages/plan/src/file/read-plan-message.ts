@@ -58,7 +58,7 @@ class PlanDraft {
 
   finish(): StoredPlan | string {
     const { version: _, timestamp: timestampText, backend, functionResults, invoke, ...rest } = this;
-    if (backend === undefined) return "plan file has no backend settings; backend settings are required";
+    if (backend === undefined) return "the plan does not say which backend holds its state; create a new plan";
     const timestamp = new Date(timestampText);
     if (Number.isNaN(timestamp.getTime())) {
       return `invalid value for timestamp ${timestampText}: parsing time ${quoted(timestampText)} as "2006-01-02T15:04:05Z07:00": cannot parse`;
@@ -75,14 +75,10 @@ class PlanDraft {
 
 function versionProblem({ version, terraformVersion }: PlanDraft, dialect: Dialect): string | undefined {
   if (version !== planFormatVersion) {
-    return `unsupported plan file format version ${version}; only version ${planFormatVersion} is supported`;
+    return `the plan has format version ${version}, and landform reads version ${planFormatVersion}; create a new plan`;
   }
   if (terraformVersion === dialect.version) return undefined;
-  const [by, of] =
-    dialect.name === "tofu"
-      ? ["OpenTofu or Terraform", "OpenTofu / Terraform"]
-      : [dialect.productName, dialect.productName];
-  return `plan file was created by ${by} ${terraformVersion}, but this is ${dialect.version}; plan files cannot be transferred between different versions of ${of}`;
+  return `the plan was made by version ${terraformVersion}, but this run acts as ${dialect.productName} ${dialect.version}; apply it with the program that made it, or create a new plan`;
 }
 
 /** False: not a field that we know. Field 22 means something else to each of the tools. */
@@ -278,7 +274,7 @@ function readCheckResult(bytes: Uint8Array, problems: ProblemSink): CheckResult 
   if (status === undefined) {
     problems.add(`aggregate check results for ${configAddress} have unsupported status ${statusCode}`);
   } else if (objectKind === undefined) {
-    problems.add(`aggregate check results for ${configAddress} have unsupported object kind ${kindCode}`);
+    problems.add(`the check results of ${configAddress} are for an unknown kind of object (${kindCode})`);
   } else return { objectKind, configAddress, status, objects };
   return undefined;
 }

@@ -14,7 +14,7 @@ export function decodedDeferral(
     severity: "error",
     summary: "Invalid Deferred Response",
     detail:
-      "The provider deferred a request that did not allow it. This is a bug in the provider, which should be reported in the provider's own issue tracker.",
+      "The provider postponed a request, although this run does not allow deferrals. Report this to the provider's maintainers.",
   });
   return undefined;
 }

@@ -21,7 +21,7 @@ export function functionCalls(session: ProviderSession): Pick<Provider, "functio
     async callFunction(request) {
       const signature = (await session.schemas()).functions.get(request.name) ?? listed?.functions.get(request.name);
       if (signature === undefined) {
-        return failure(`invalid CallFunctionRequest: function ${request.name} not defined in provider schema`);
+        return failure(`the provider has no function ${request.name}`);
       }
       return unsuitableArguments(request, signature) ?? callFunction(session, request, signature);
     },
@@ -62,18 +62,16 @@ function unsuitableArguments(
 ): CallFunctionResponse | undefined {
   const expected = signature.parameters.length;
   if (args.length < expected) {
-    return failure(
-      `invalid CallFunctionRequest: function ${name} expected ${expected} parameters and got ${args.length} instead`,
-    );
+    return failure(`${name} was given ${args.length} of its ${expected} required arguments`);
   }
   for (const [index, arg] of args.entries()) {
     const parameter = parameterAt(signature, index);
     if (parameter === undefined) {
-      return failure(`invalid CallFunctionRequest: too many arguments passed to non-variadic function ${name}`);
+      return failure(`${name} was given more arguments than it takes`);
     }
     if (parameter.allowUnknown !== true && !isWhollyKnown(arg)) return { result: unknownValue(signature.returnType) };
     if (isNull(arg) && parameter.allowNull !== true) {
-      return failure(`parameter ${parameter.name} is null, which is not allowed for function ${name}`, index);
+      return failure(`${name} does not accept null for ${parameter.name}`, index);
     }
   }
   return undefined;

@@ -45,13 +45,16 @@ export function rpcFailure(
 ): ProviderDiagnostic {
   switch (error.code) {
     case "unavailable": {
-      const detail = `The plugin encountered an error, and failed to respond to the ${callName} call. The plugin logs may contain more details.`;
+      const detail = `The plugin stopped or lost its connection during ${callName}. Run again with TF_LOG=debug to see its last output.`;
       return lostAnswer("Plugin did not respond", crashReport === undefined ? detail : `${detail}\n\n${crashReport}`);
     }
     case "cancelled":
       return lostAnswer("Request cancelled", `The ${callName} request was cancelled.`);
     case "unimplemented":
-      return problem("Unsupported plugin method", `The ${callName} method is not supported by this plugin.`);
+      return problem(
+        "Unsupported plugin method",
+        `The plugin does not implement ${callName}. A newer release of it may.`,
+      );
     default:
       return lostAnswer("Plugin error", `The plugin returned an unexpected error from ${callName}: ${error.message}`);
   }

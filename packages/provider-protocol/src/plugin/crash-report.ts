@@ -7,8 +7,7 @@ export function crashReport(file: string, panic: readonly string[]): string {
     "",
     `Error: The ${file} plugin crashed!`,
     "",
-    "This is always indicative of a bug within the plugin. It would be immensely",
-    "helpful if you could report the crash with the plugin's maintainers so that it",
-    "can be fixed. The output above should help diagnose the issue.",
+    "Try the plugin's latest release. If that crashes too, send the stack trace",
+    "above to its maintainers.",
   ].join("\n");
 }

@@ -36,7 +36,7 @@ describe("parseHandshake", () => {
     },
     {
       line: "2|6|unix|s|grpc",
-      want: { message: expect.stringContaining("core API version with plugin. Plugin version: 2, Core version: 1") },
+      want: { message: expect.stringContaining("handshake version 2, and landform uses version 1") },
     },
     {
       line: "1|y|unix|s|grpc",

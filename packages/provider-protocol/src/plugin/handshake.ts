@@ -88,10 +88,7 @@ function numberError(text: string): string {
 }
 
 function incompatibleCore(version: string): string {
-  return (
-    `Incompatible core API version with plugin. Plugin version: ${version}, Core version: ${coreProtocolVersion}\n\n` +
-    "To fix this, the plugin usually only needs to be recompiled.\nPlease report this to the plugin author."
-  );
+  return `The plugin uses handshake version ${version}, and landform uses version ${coreProtocolVersion}. Install another release of the plugin.`;
 }
 
 const longestShown = 1024;
@@ -101,11 +98,8 @@ export function unrecognized(line: string): HandshakeError {
   const shown = line.length > longestShown ? `${line.slice(0, longestShown)}...` : line;
   const message = [
     `Unrecognized remote plugin message: ${shown}`,
-    "This usually means",
-    "  the plugin was not compiled for this architecture,",
-    "  the plugin is missing dynamic-link libraries necessary to run,",
-    "  the plugin is not executable by this process due to file permissions, or",
-    "  the plugin failed to negotiate the initial go-plugin protocol handshake",
+    "The program did not start as a plugin. Check that it is built for this platform,",
+"that it is executable, and that its shared libraries are installed.",
   ].join("\n");
   return { kind: "handshakeError", isUnrecognized: true, message };
 }

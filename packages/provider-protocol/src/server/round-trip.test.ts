@@ -168,7 +168,7 @@ describe.each([
   it("has calls fail in the block that they are about, or nowhere", async () => {
     const lacking = await connected(protocol, "ReadResource");
     const { diagnostics } = await lacking.readResource({ typeName, currentState: absent, private: noBytes });
-    const detail = `The ${protocol.clientName}.ReadResource method is not supported by this plugin.`;
+    const detail = `The plugin does not implement ${protocol.clientName}.ReadResource. A newer release of it may.`;
     expect(diagnostics).toEqual([{ severity: "error", summary: "Unsupported plugin method", detail, ...place }]);
   });
 

@@ -59,10 +59,8 @@ export async function serveForReattach(
   return { reattach: JSON.stringify(reattach), stop };
 }
 
-const notForPeople = `This binary is a plugin. These are not meant to be executed directly.
-Please execute the program that consumes these plugins, which will
-load any plugins automatically
-`;
+const notForPeople =
+  "This program is a provider plugin, which landform, Terraform or OpenTofu starts.\nTo use it, name it in the required_providers of a configuration.\n";
 
 /** The newest that both sides speak; programs that do not say what they speak are older than version 6. */
 function protocolVersion(offered: string): 5 | 6 {

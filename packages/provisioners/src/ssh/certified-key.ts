@@ -37,12 +37,12 @@ export function certifiedKey(key: ParsedKey, certificate: string): CertifiedKey 
   const algorithm = algorithms.get(type);
   if (algorithm === undefined) {
     throw new Error(
-      `invalid certificate format "${type}": must use a certificate entry type, or leave certificate unset if you don't intend to use a certificate authority`,
+      `"certificate" holds a "${type}" key, not a certificate: give the contents of the -cert.pub file, or remove the argument`,
     );
   }
   const bytes = Buffer.from(base64, "base64");
   if (!isFor(bytes, key)) {
-    throw new Error("failed to create cert signer: ssh: signer and cert have different public key");
+    throw new Error("The certificate was not issued for this private key");
   }
   const shown: ParsedKey = Object.create(key, {
     type: { value: algorithm.shown },

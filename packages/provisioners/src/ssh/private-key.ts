@@ -6,11 +6,10 @@ import { wireString } from "./wire-string.js";
 export function parsePrivateKey(pem: string): ParsedKey {
   const [, label] =
     /-----BEGIN ([A-Z0-9 ]+)-----\r?\n(?:[\w-]+:.*\n)*\s*[A-Za-z0-9+/=\s]*-----END \1-----/.exec(pem) ?? [];
-  if (label === undefined) throw new Error("Failed to read ssh private key: no key found");
+  if (label === undefined)
+    throw new Error("The private key is not in PEM format. Give the contents of the key file, not its path");
   if (/^Proc-Type: 4,ENCRYPTED/m.test(pem)) {
-    throw new Error(
-      "Failed to read ssh private key: password protected keys are\nnot supported. Please decrypt the key prior to use.",
-    );
+    throw new Error("The private key has a passphrase. Load it into an SSH agent, or supply it decrypted");
   }
   const parsed = ssh2.utils.parseKey(label === "PRIVATE KEY" ? fromPkcs8(pem) : pem);
   if (!(parsed instanceof Error)) return parsed;
@@ -26,7 +25,7 @@ function fromPkcs8(pem: string): string {
     const type = key.asymmetricKeyType === "rsa" ? "pkcs1" : "sec1";
     return String(key.export({ format: "pem", type }));
   } catch {
-    throw new Error("Failed to parse ssh private key: ssh: the key is of an unknown kind");
+    throw new Error("The private key is damaged or of an unsupported type");
   }
 }
 

@@ -52,10 +52,10 @@ describe("parsePrivateKey", () => {
   });
 
   it.each([
-    { text: "nonsense", want: "Failed to read ssh private key: no key found" },
+    { text: "nonsense", want: "The private key is not in PEM format. Give the contents of the key file, not its path" },
     {
       text: rsa.export({ ...pem, type: "pkcs1", cipher: "aes-128-cbc", passphrase: "x" }),
-      want: "Failed to read ssh private key: password protected keys are\nnot supported.",
+      want: "The private key has a passphrase.",
     },
     {
       text: "-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n",

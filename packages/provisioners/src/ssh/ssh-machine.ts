@@ -55,9 +55,7 @@ export class SshMachine implements RemoteMachine {
     channel.resume().end();
     const problem = await ended;
     if (problem?.status === 127) {
-      throw new Error(
-        "SCP failed to start. This usually means that SCP is not\nproperly installed on the remote system.",
-      );
+      throw new Error("The remote machine has no scp command, which uploads need. Install it there.");
     }
     if (problem !== undefined) throw new Error(problem.message);
   }

@@ -36,9 +36,7 @@ export function createAesGcm({ keys, additionalData }: AesGcmOptions): Encryptio
 
 function wrongLength({ length }: Uint8Array, use: string): EncryptionProblem | undefined {
   if (ciphers.has(length)) return undefined;
-  return encryptionProblem(
-    `AES-GCM requires the key length to be one of: 16, 24, 32, received ${length} bytes in the ${use} key`,
-  );
+  return encryptionProblem(`the ${use} key has ${length} bytes, but AES-GCM needs 16, 24 or 32`);
 }
 
 /** Also for what must not wait, such as the journal. `key` has one of the lengths of AES. */
@@ -55,8 +53,7 @@ export function unseal(
   additionalData?: Uint8Array,
 ): Uint8Array | EncryptionProblem {
   if (sealed.length === 0) return failed("cannot decrypt empty data");
-  if (sealed.length < nonceLength)
-    return failed("cannot decrypt data because it is too small (likely data corruption)");
+  if (sealed.length < nonceLength) return failed("the encrypted data is cut short");
   if (sealed.length < nonceLength + tagLength) return failed("cipher: message authentication failed");
   const decipher = createDecipheriv(ciphers.get(key.length) ?? "aes-256-gcm", key, sealed.subarray(0, nonceLength), {
     authTagLength: tagLength,

@@ -55,7 +55,7 @@ describe("createAesGcm", () => {
 
   it.each([
     { data: [], want: "decryption failed: cannot decrypt empty data" },
-    { data: [1], want: "decryption failed: cannot decrypt data because it is too small (likely data corruption)" },
+    { data: [1], want: "decryption failed: the encrypted data is cut short" },
     { data: Array<number>(20).fill(1), want: "decryption failed: cipher: message authentication failed" },
   ])("refuses $data.length bytes", async ({ data, want }) => {
     const key = new Uint8Array(16);
@@ -65,7 +65,7 @@ describe("createAesGcm", () => {
 
   it("refuses keys of other lengths", () => {
     expect(createAesGcm({ keys: { encryptionKey: new Uint8Array(20) } })).toMatchObject({
-      message: "AES-GCM requires the key length to be one of: 16, 24, 32, received 20 bytes in the encryption key",
+      message: "the encryption key has 20 bytes, but AES-GCM needs 16, 24 or 32",
     });
   });
 });
@@ -73,7 +73,7 @@ describe("createAesGcm", () => {
 describe("createPbkdf2", () => {
   const passphrase = "correct horse battery staple";
   it.each([
-    { options: {}, want: "no passphrase provided and no chained provider defined" },
+    { options: {}, want: "set either passphrase or chain" },
     { options: { passphrase: "short" }, want: "passphrase is too short (minimum 16 characters)" },
     {
       options: { passphrase, chain: { encryptionKey: new Uint8Array(32) } },
@@ -83,12 +83,12 @@ describe("createPbkdf2", () => {
       options: { chain: { encryptionKey: new Uint8Array(8) } },
       want: "upstream key provider supplied an encryption key that is too short (minimum 16 characters)",
     },
-    { options: { passphrase, keyLength: 0 }, want: "the key length must be larger than zero" },
+    { options: { passphrase, keyLength: 0 }, want: "key_length must be at least 1" },
     {
       options: { passphrase, iterations: 1000 },
-      want: "the number of iterations is dangerously low (<200000), refusing to generate key",
+      want: "iterations must be at least 200000, or the passphrase is too easy to guess",
     },
-    { options: { passphrase, saltLength: -1 }, want: "the salt length must be larger than zero" },
+    { options: { passphrase, saltLength: -1 }, want: "salt_length must be at least 1" },
     {
       options: { passphrase, hashFunction: "md5" },
       want: "invalid key provider configuration: invalid hash function name: md5",

@@ -70,23 +70,23 @@ function derive(secret: string | Uint8Array, { salt, iterations, keyLength, hash
 
 function problemWith(options: Pbkdf2Options): string | undefined {
   const { passphrase, chain, keyLength, iterations, saltLength, hashFunction } = options;
-  if (passphrase === "" && chain === undefined) return "no passphrase provided and no chained provider defined";
+  if (passphrase === "" && chain === undefined) return "set either passphrase or chain";
   if (passphrase !== "" && chain !== undefined) return "passphrase and chain are mutually exclusive";
   const ofChain = chain && problemWithChain(chain);
   if (ofChain !== undefined) return ofChain;
   if (passphrase !== "" && Buffer.byteLength(passphrase) < leastPassphrase)
     return `passphrase is too short (minimum ${leastPassphrase} characters)`;
-  if (keyLength <= 0) return "the key length must be larger than zero";
-  if (iterations <= 0) return "the number of iterations must be larger than zero";
+  if (keyLength <= 0) return "key_length must be at least 1";
+  if (iterations <= 0) return "iterations must be a positive number";
   if (iterations < leastIterations)
-    return `the number of iterations is dangerously low (<${leastIterations}), refusing to generate key`;
-  if (saltLength <= 0) return "the salt length must be larger than zero";
+    return `iterations must be at least ${leastIterations}, or the passphrase is too easy to guess`;
+  if (saltLength <= 0) return "salt_length must be at least 1";
   const ofHash = problemWithHash(hashFunction);
   return ofHash && `invalid key provider configuration: ${ofHash}`;
 }
 
 function problemWithChain({ encryptionKey, decryptionKey }: Keys): string | undefined {
-  if (encryptionKey.length === 0) return "no encryption key provided from upstream key provider";
+  if (encryptionKey.length === 0) return 'the key provider in "chain" gave no encryption key';
   const short = (key: string) =>
     `upstream key provider supplied an ${key} key that is too short (minimum ${leastPassphrase} characters)`;
   if (encryptionKey.length < leastPassphrase) return short("encryption");

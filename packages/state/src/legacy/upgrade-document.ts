@@ -80,7 +80,7 @@ class DocumentUpgrade {
     const wrong = module.find((name) => !/^[\p{ID_Start}_][\p{ID_Continue}-]*$/u.test(name));
     if (wrong !== undefined) {
       this.#fail(
-        `state contains invalid module path ${shown}: ${jsonString(wrong)} is not a valid identifier; rename it in Terraform 0.11 before upgrading to Terraform 0.12`,
+        `the module name ${jsonString(wrong)} in ${shown} is not a valid identifier; rename that module with Terraform 0.11 first`,
       );
       return;
     }

@@ -42,13 +42,11 @@ export async function authenticateArchive(request: AuthenticationRequest): Promi
 
 async function checkHashes(
   { hashes, others }: ArchiveCheck & { readonly kind: "hashes" },
-  { archive, hasher, dialect }: AuthenticationRequest,
+  { archive, hasher }: AuthenticationRequest,
 ): Promise<Authentication> {
   const usable = [...hashes, ...others].filter((hash) => /^(?:h1|zh):/.test(hash));
   if (usable.length === 0)
-    throw new WrongPackage(
-      `this version of ${dialect.productName} does not support any of the checksum formats given for this provider`,
-    );
+    throw new WrongPackage("the provider's checksums are all in formats that landform cannot verify");
   const verified: string[] = [];
   if (usable.some((hash) => hash.startsWith("zh:"))) verified.push(await archiveFileHash(archive.path));
   if (usable.some((hash) => hash.startsWith("h1:"))) verified.push(await hasher.hashOf(archive));
@@ -57,8 +55,8 @@ async function checkHashes(
     return { authenticity: { kind: "verifiedChecksum" }, verified: right, believed: others.length > 0 ? usable : [] };
   throw new WrongPackage(
     usable.length === 1
-      ? `provider package doesn't match the expected checksum "${usable[0]}"`
-      : "provider package doesn't match the any of the expected checksums",
+      ? `the package does not have the checksum "${usable[0]}"`
+      : "the package has none of the published checksums",
   );
 }
 
@@ -81,11 +79,7 @@ async function checkSums(check: SignedSums, request: AuthenticationRequest): Pro
   });
   if ("kind" in signer) {
     const reason = signer.message;
-    throw new WrongPackage(
-      dialect.name === "terraform"
-        ? reason
-        : `the provider is not signed with a valid signing key; please contact the provider author (${reason})`,
-    );
+    throw new WrongPackage(`the provider's signature could not be verified: ${reason}`);
   }
   return { authenticity: { kind: "signed", signer }, verified: [hash], believed };
 }
@@ -101,17 +95,14 @@ async function checkReport(
   if (own.sizeBytes <= 0) throw new WrongPackage(`registry response has invalid package size ${own.sizeBytes}`);
   const { size } = await stat(archive.path);
   if (size !== own.sizeBytes)
-    throw new WrongPackage(
-      `registry response indicates a package of size ${own.sizeBytes}, but received a package of size ${size}`,
-    );
+    throw new WrongPackage(`the download has ${size} bytes, but the registry announced ${own.sizeBytes}`);
   const sums = own.hashes.filter((hash) => hash.startsWith("zh:"));
   const wrong = sums.find((hash) => hash !== `zh:${sha256}`);
   if (wrong !== undefined)
     throw new WrongPackage(
-      `registry response expected sha256sum is "${sha256}", which does not match the platform's value of "${wrong.slice(3)}"`,
+      `the registry gives two different checksums for this package, "${sha256}" and "${wrong.slice(3)}"`,
     );
-  if (sums.length === 0)
-    throw new WrongPackage("registry response does not contain matching sha256sum package entry and is invalid");
+  if (sums.length === 0) throw new WrongPackage("the registry lists no SHA-256 checksum for this package");
   return [...packages.values()].flatMap(({ hashes }) => hashes.filter((hash) => /^(?:h1|zh):/.test(hash)));
 }
 

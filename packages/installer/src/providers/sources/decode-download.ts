@@ -22,19 +22,18 @@ export function decodeDownload(
   platform: Platform,
 ): Download | { readonly queryProblem: string } | string {
   const target = `${textIn(document, "os")}_${textIn(document, "arch")}`;
-  if (target !== platform) return `registry response to request for ${platform} archive has incorrect target ${target}`;
+  if (target !== platform) return `the registry offered a package for ${target} when asked for ${platform}`;
   const url = addressIn(document, "download_url", base);
-  if (url === undefined) return "registry response includes invalid download URL: must use http or https scheme";
+  if (url === undefined) return "the registry's download_url is not an HTTP or HTTPS address";
   const packages = packagesIn(document);
   if (typeof packages === "string") return { queryProblem: packages };
   const sha256 = textIn(document, "shasum").toLowerCase();
   if (!/^[0-9a-f]{64}$/.test(sha256))
     return { queryProblem: `registry response includes invalid SHA256 hash "${textIn(document, "shasum")}"` };
   const sumsUrl = addressIn(document, "shasums_url", base);
-  if (sumsUrl === undefined) return "registry response includes invalid SHASUMS URL: must use http or https scheme";
+  if (sumsUrl === undefined) return "the registry's shasums_url is not an HTTP or HTTPS address";
   const signatureUrl = addressIn(document, "shasums_signature_url", base);
-  if (signatureUrl === undefined)
-    return "registry response includes invalid SHASUMS signature URL: must use http or https scheme";
+  if (signatureUrl === undefined) return "the registry's shasums_signature_url is not an HTTP or HTTPS address";
   const keys = objectsIn(jsonObject(document.get("signing_keys")), "gpg_public_keys").map((key) => ({
     armored: textIn(key, "ascii_armor"),
     trustSignature: textIn(key, "trust_signature"),

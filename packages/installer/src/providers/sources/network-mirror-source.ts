@@ -41,7 +41,7 @@ export function networkMirrorSource({ url, hosts, retries, trustsAllHashes }: Ne
       const [mediaType = ""] = (answer.headers.get("content-type") ?? "").split(";");
       if (mediaType.trim() !== "application/json") {
         discardBody(answer);
-        return queryFailed(provider, "response has invalid Content-Type: must be application/json");
+        return queryFailed(provider, "the mirror's answer does not have the Content-Type application/json");
       }
       const body = await readBytes(answer);
       if (isHttpProblem(body)) return queryFailed(provider, body.message);
@@ -101,7 +101,7 @@ interface Answer {
 }
 
 function noArchiveIndex(provider: Provider, version: Version): string {
-  return `provider mirror does not have archive index for previously-reported ${formatProvider(provider)} version ${formatVersion(version)}`;
+  return `the mirror lists ${formatProvider(provider)} ${formatVersion(version)}, but has no index of its packages`;
 }
 
 function hashesOfOthers(archives: JsonObject | undefined, platform: Platform): readonly string[] {

@@ -92,7 +92,7 @@ export class RegistrySource implements PackageSource {
       if (version === undefined)
         return this.#queryFailed(
           provider,
-          `registry response includes invalid version string "${text}": invalid specification; required format is three positive integers separated by periods`,
+          `the registry lists "${text}", which is not a version such as 1.2.3`,
         );
       releases.push({ version, protocols: textsIn(entry, "protocols") });
     }

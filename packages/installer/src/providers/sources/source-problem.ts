@@ -30,17 +30,17 @@ export function sourceProblemText(
   const release = version === undefined ? name : `${name} ${formatVersion(version)}`;
   switch (problem.kind) {
     case "notFound":
-      return `provider ${name} was not found in any of the search locations`;
+      return `none of these places has ${name}`;
     case "unknownProvider":
-      return `provider registry ${provider.hostname} does not have a provider named ${name}`;
+      return `the registry ${provider.hostname} has no provider ${name}`;
     case "noRegistry":
       return problem.hasOtherVersion
-        ? `host ${provider.hostname} does not support the provider registry protocol required by this ${productName} version, but may be compatible with a different ${productName} version`
+        ? `the provider registry of ${provider.hostname} uses a protocol version that landform does not support`
         : `host ${provider.hostname} does not offer a ${productName} provider registry`;
     case "noPlatform":
       return `provider ${release} is not available for ${problem.platform}`;
     case "wrongProtocol":
-      return `provider ${release} is not supported by this version of ${productName}`;
+      return `${release} uses a plugin protocol that landform does not support`;
     case "failed":
       return problem.message;
   }
