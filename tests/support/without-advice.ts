@@ -25,8 +25,8 @@ const openings = [
   /The resources that were imported|The objects above are now/,
   /You're now on a new, empty|It has its own state, so/,
   /You can create this workspace|Create it with "workspace new"/,
-/This is a partial plan, parts|Some changes are deferred/,
-/For more help on using this|For the options of this command/,
+  /This is a partial plan, parts|Some changes are deferred/,
+  /For more help on using this|For the options of this command/,
   /The \w+ configuration must be valid before|Fix them and run/,
 ];
 
@@ -38,9 +38,9 @@ const lines = [
 
 /** Phrases that end a line whose beginning is compared. */
 const endings = [
-/(?<=^- Obtained \S+ checksums for \w+; ).*/,
-/(?<=^- \S+: )(?:the cached package for|\S+ \S+ in \S+ has none of).*/,
-/(?<=<skipped message="[^"]*">).*/,
+  /(?<=^- Obtained \S+ checksums for \w+; ).*/,
+  /(?<=^- \S+: )(?:the cached package for|\S+ \S+ in \S+ has none of).*/,
+  /(?<=<skipped message="[^"]*">).*/,
 ];
 
 const anyOf = (patterns: readonly RegExp[]) => `(?:${patterns.map(({ source }) => source).join("|")})`;
@@ -55,19 +55,19 @@ export function withoutAdvice(output: string): string {
   const kept: string[] = [];
   let part: "other" | "advice" | "gap" | "list" = "other";
   // Colour codes in removed lines still apply to the text after them.
-let escapes = "";
-for (const line of output.split("\n")) {
+  let escapes = "";
+  for (const line of output.split("\n")) {
     const visible = stripVTControlCharacters(line).replace(/^│ ?/, "");
     if (opening.test(visible)) part = "advice";
     else if (singleLine.test(visible)) part = "list";
     else if (visible === "") part = part === "other" ? "other" : "gap";
     else if (part === "gap" || visible.startsWith("╵") || (part === "list" && /^\s+- /.test(visible))) part = "other";
     if (part !== "other") {
-escapes += line.replaceAll(nonEscapes, "$1");
-continue;
-}
-kept.push(escapes + (line.startsWith('{"') ? line.replaceAll(jsonString, inJsonString) : line.replace(ending, "")));
-escapes = "";
+      escapes += line.replaceAll(nonEscapes, "$1");
+      continue;
+    }
+    kept.push(escapes + (line.startsWith('{"') ? line.replaceAll(jsonString, inJsonString) : line.replace(ending, "")));
+    escapes = "";
   }
   return kept.join("\n");
 }

@@ -21,7 +21,7 @@ describe("logSettings", () => {
     const { core, provider, problems } = logSettings({ TF_LOG: "everything" });
     expect([core, provider]).toEqual(["trace", "trace"]);
     expect(problems).toEqual([
-      '[WARN] Invalid log level: "EVERYTHING". Defaulting to level: TRACE. Valid levels are: [TRACE DEBUG INFO WARN ERROR OFF]',
+      '[WARN] Invalid log level: "EVERYTHING". Logging everything. Choose TRACE, DEBUG, INFO, WARN, ERROR or OFF.',
     ]);
   });
 });

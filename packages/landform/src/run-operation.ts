@@ -88,7 +88,6 @@ export async function planProject(
   if (project.loadErrors.length > 0) return { value: undefined, diagnostics: project.loadErrors };
   const { mode = options.invoke === undefined ? "normal" : "refresh-only" } = options;
   if (project.sources.size === 0 && mode === "normal")
-
     return { value: undefined, diagnostics: [noConfigurationFiles()] };
   if (options.minimalRefresh === true && (mode === "refresh-only" || options.refresh === false))
     return { value: undefined, diagnostics: [minimalRefreshConflict(mode)] };

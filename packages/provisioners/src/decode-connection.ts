@@ -66,7 +66,7 @@ export function decodeWinrmConnection(connection: Value): WinrmSettings | string
   if (port === undefined) return invalidPort;
   if (text("host") === "") return emptyHost;
   if (text("script_path").startsWith("C:/Windows/Temp"))
-    return "\"script_path\" cannot be in C:\\Windows\\Temp. Choose another folder.";
+    return '"script_path" cannot be in C:\\Windows\\Temp. Choose another folder.';
   return {
     host: bracketed(text("host")),
     port: port || (flag("https") ? 5986 : 5985),

@@ -30,11 +30,7 @@ describe("init -json", () => {
     expect(lines.slice(0, -1)).toEqual([
       ["version", undefined, "Terraform 1.11.4"],
       ["init_output", "initializing_backend_message", "Initializing the backend..."],
-      [
-        "log",
-        undefined,
-        'Successfully configured the backend "local"! It now holds this directory\'s state.',
-      ],
+      ["log", undefined, 'Successfully configured the backend "local"! It now holds this directory\'s state.'],
       ["init_output", "initializing_modules_message", "Initializing modules..."],
       ["log", undefined, "- m in m"],
       ["init_output", "initializing_provider_plugin_message", "Initializing provider plugins..."],

@@ -186,7 +186,7 @@ bastion_certificate = file("KEY_OF(certified)-cert.pub")`,
     {
       name: "a port that is none",
       connection: "port = 99999",
-      want: "value must be a whole number, between 0 and 65535",
+      want: "a port is a whole number from 0 to 65535",
     },
     {
       name: "a script that fails",

@@ -96,7 +96,9 @@ class FormatJob {
     } else if (this.#isFormattable(target)) {
       await this.#formatFile(path.normalize(target));
     } else {
-      this.#problem(`${this.#context.dialect.name} fmt formats only configuration, variable and test files, such as .tf, .tfvars and .tftest.hcl`);
+      this.#problem(
+        `${this.#context.dialect.name} fmt formats only configuration, variable and test files, such as .tf, .tfvars and .tftest.hcl`,
+      );
     }
   }
 

@@ -48,9 +48,7 @@ interface EphemeralProblem {
 function terraformProblem(path: Path, block: BlockSchema): EphemeralProblem {
   const outermost = path.slice(0, 1);
   const isAttribute = attributeAtPath(block, outermost) !== undefined;
-  const reason = isAttribute
-    ? "is stored in the state"
-    : "is a block";
+  const reason = isAttribute ? "is stored in the state" : "is a block";
   const place = formatPath(outermost).replace(/^\./, "");
   return {
     summary: "Invalid use of ephemeral value",

@@ -51,7 +51,10 @@ function unavailable(reference: Reference, { place, file, set, outputs, dialect 
   }
   if (subject.kind === "run") {
     if (place === "file" && !hasFeature(dialect, "testFileVariables")) {
-      return { summary: invalid, detail: "A file's variables block is evaluated before any run. Move this variable into a later run block." };
+      return {
+        summary: invalid,
+        detail: "A file's variables block is evaluated before any run. Move this variable into a later run block.",
+      };
     }
     const value = outputs.get(subject.name);
     if (value !== undefined) {

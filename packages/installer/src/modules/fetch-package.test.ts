@@ -152,7 +152,7 @@ describe("a package", () => {
   it.each([
     [() => `git::file://${repository}?ref=-x`, /: invalid ref: "-x"$/],
     [() => `git::file://${repository}?ref=absent`, /git exited with 1: error: pathspec 'absent' did not match/],
-    [() => `git::file://${repository}?ref=1234567&depth=1`, /Cloning into 'TARGET'[\s\S]*\(note that setting 'depth'/],
+    [() => `git::file://${repository}?ref=1234567&depth=1`, /Cloning into 'TARGET'[\s\S]*\(with "depth"/],
     [() => `git::file://${repository}?sshkey=%%`, /illegal base64 data/],
     [() => `git::ext::sh -c touch% ${scratch}/executed`, /transport 'ext' not allowed/],
     [() => `git::file://--upload-pack=touch${scratch}/executed`, /git exited with 128/],

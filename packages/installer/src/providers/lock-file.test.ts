@@ -49,7 +49,6 @@ describe("lock file", () => {
       ['version = "1.0.0"\n  hashes = []', '"hashes" is empty'],
       ['version = "1.0.0"\n  hashes = 5', "Write the list here in brackets"],
       ['version = "1.0.0"\n  hashes = ["x"]', '"x" is not a checksum'],
-
     ].map(([body, want]) => [`provider "registry.terraform.io/hashicorp/null" {\n  ${body}\n}\n`, want ?? ""]),
   ])("%j: %s", (source, want) => {
     const { diagnostics } = parseLockFile(source, ".terraform.lock.hcl");

@@ -101,7 +101,8 @@ function checkUnchanged(
   const before = planned ?? variable.default;
   if (planned === undefined && isFromEnvironment) return;
   if (before !== undefined && rawEquals(asDeclared(before, variable), asDeclared(value, variable))) return;
-  const ephemeralHint = "Leave the variable out, or create a new plan. A value that must differ between plan and apply needs ephemeral = true.";
+  const ephemeralHint =
+    "Leave the variable out, or create a new plan. A value that must differ between plan and apply needs ephemeral = true.";
   const because = "because the plan already contains its value.";
   const values = variable.sensitive ? "" : ` ${valuesText(planned, value, source)}`;
   const diagnostic: Diagnostic = isFromEnvironment

@@ -141,6 +141,7 @@ function countsLine(counts: ChangeCounts, { style, dialect }: Pick<PlanRenderOpt
 }
 
 function onlyOutputs(options: PlanRenderOptions): string {
+  // Terratest matches the second line, so it must not be wrapped.
   const text = "You can apply this plan to store the new output values,\nwithout changing any real infrastructure.";
   return `\n${wrapParagraphs(text, options.width - 1)}\n`;
 }

@@ -99,7 +99,7 @@ export function unrecognized(line: string): HandshakeError {
   const message = [
     `Unrecognized remote plugin message: ${shown}`,
     "The program did not start as a plugin. Check that it is built for this platform,",
-"that it is executable, and that its shared libraries are installed.",
+    "that it is executable, and that its shared libraries are installed.",
   ].join("\n");
   return { kind: "handshakeError", isUnrecognized: true, message };
 }

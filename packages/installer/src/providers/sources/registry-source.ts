@@ -90,10 +90,7 @@ export class RegistrySource implements PackageSource {
       const text = textIn(entry, "version");
       const version = parseVersion(text);
       if (version === undefined)
-        return this.#queryFailed(
-          provider,
-          `the registry lists "${text}", which is not a version such as 1.2.3`,
-        );
+        return this.#queryFailed(provider, `the registry lists "${text}", which is not a version such as 1.2.3`);
       releases.push({ version, protocols: textsIn(entry, "protocols") });
     }
     return { kind: "releases", releases, warnings: textsIn(answer.document, "warnings") };
