@@ -22,6 +22,7 @@ resource "terraform_data" "gone" {
   input    = "\${var.hostile}\\n- item"
 }
 resource "terraform_data" "secret" {
+  input            = { password = var.secret }
   triggers_replace = { (var.secret) = "literal-secret-\${var.secret}" }
 }
 module "app" {
@@ -96,15 +97,15 @@ describe("the summary", () => {
       Destroy (1)
         - terraform_data.gone["</script><img src=x onerror=\\"document.title=1\\"> \`\`\` @someone \\u001b[2J\\u202e"]
             its key is not in for_each
-              /tmp/landform-fc1baf2c-f3f6-40f0-b391-1a0fe1c03308/main.tf:12  for_each = toset(var.round == 1 ? [var.hostile] : [])
+              main.tf:12  for_each = toset(var.round == 1 ? [var.hostile] : [])
 
       Replace (2)
       -/+ terraform_data.base
             triggers_replace can't be changed in place
-              /tmp/landform-fc1baf2c-f3f6-40f0-b391-1a0fe1c03308/main.tf:5  triggers_replace = var.round
+              main.tf:5  triggers_replace = var.round
       -/+ terraform_data.secret
             triggers_replace can't be changed in place
-              /tmp/landform-fc1baf2c-f3f6-40f0-b391-1a0fe1c03308/main.tf:16
+              main.tf:17
 
       Update (5)
         ~ 3 terraform_data.user: input
@@ -198,7 +199,7 @@ describe.skipIf(program === undefined)("the HTML page (skipped where there is no
     await browser.open(page, "#replace/terraform_data.base");
     expect(await browser.texts("main .finding strong")).toEqual([finding.summary]);
     expect(await browser.texts("tbody tr:first-child > *")).toEqual(["triggers_replaceforces replacement", "1", "2"]);
-    expect(await browser.texts(".source code")).toContain("triggers_replace = var.round");
+    expect(await browser.texts(".source")).toContain("triggers_replace = var.round");
     expect(await browser.texts(".node title")).toEqual([
       "terraform_data.base: replace 1",
       "terraform_data.user: update 3",

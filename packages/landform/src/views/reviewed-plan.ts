@@ -1,6 +1,7 @@
+import path from "node:path";
 import { formatCount } from "@landform/diagnostics";
-import { hasEffect, type Plan } from "@landform/plan";
-import type { PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
+import { type Explanation, hasEffect, type OutputExplanation, type Plan } from "@landform/plan";
+import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { explainPlan } from "../plan/explain-plan.js";
 import { planSchemas } from "../plan/plan-schemas.js";
 import type { Project } from "../project.js";
@@ -56,16 +57,27 @@ async function planDetails({ project, plan }: PlanOfProject): Promise<PlanDetail
   const shown = plan.changes.filter(hasEffect);
   const changes = new Map(document.resource_changes?.map((change, index) => [change, shown[index]]));
   const outputs = new Map(plan.outputChanges.map((change) => [change.name, change]));
+  const stepsOf = (explanation: Explanation | OutputExplanation) =>
+    shortened(causeSteps(explanation, project.lookup), project).steps ?? [];
   return {
     ...diffSettings(plan, schemas, project.dialect),
     document,
     causesOf(asked) {
       const change = changes.get(asked);
-      return (change && causeSteps(explainer.resource(change), project.lookup).steps) ?? [];
+      return change === undefined ? [] : stepsOf(explainer.resource(change));
     },
     outputCausesOf(name) {
       const change = outputs.get(name);
-      return (change && causeSteps(explainer.output(change), project.lookup).steps) ?? [];
+      return change === undefined ? [] : stepsOf(explainer.output(change));
     },
   };
+}
+
+/** With file names from the root module, as a reader elsewhere needs them, and without the blanks that align arguments. */
+function shortened(step: CauseStep, project: Project): CauseStep {
+  const { location, text, steps } = step;
+  if (location === undefined)
+    return { ...step, ...(steps && { steps: steps.map((each) => shortened(each, project)) }) };
+  const relative = path.isAbsolute(location) ? path.relative(project.directory, location) : location;
+  return { location: relative, text: text.replace(/^(\S+) +=/, "$1 =") };
 }

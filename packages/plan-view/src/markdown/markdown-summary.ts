@@ -3,7 +3,7 @@ import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js
 import type { ReviewedPlan } from "../review/review.js";
 import { titleOf, totalsOf } from "../review/totals.js";
 import type { ChangeGroup } from "../summary/group-changes.js";
-import { firstFew, type Summary, summarize } from "../summary/summarize.js";
+import { firstFew, groupName, type Summary, summarize } from "../summary/summarize.js";
 import { code, prose } from "./markdown-text.js";
 
 /** Whole lines of the summary, which are kept or left out together. Those with a lower rank are kept first. */
@@ -47,9 +47,9 @@ function findingText({ severity, summary, detail, addresses, location }: Summary
   return `- **${severity === "error" ? "Error" : "Warning"}:** ${prose(summary)}${lines.join("")}`;
 }
 
-function groupText({ kind, block, items, attributes, causes }: ChangeGroup): string {
-  const isNamed = isDestructive(kind) || items.length === 1;
-  const name = isNamed ? listed(items.map(({ address }) => address)) : `${formatCount(items.length)} ${code(block)}`;
+function groupText(group: ChangeGroup): string {
+  const { kind, items, attributes, causes } = group;
+  const name = isDestructive(kind) ? listed(items.map(({ address }) => address)) : groupName(group, code);
   const reasons = causes.map(({ text, steps = [] }) => {
     const sources = steps.map((step) => `: ${code(`${step.location}  ${step.text}`.trimEnd())}`);
     return `\n  - ${prose(text)}${sources.join("")}`;

@@ -6,6 +6,7 @@ import { diffOfOutput, renderOutputChanges } from "../render/render-outputs.js";
 import { diffOptions, isShown } from "../render/render-plan.js";
 import { diffOf, type ResourceRenderOptions, renderResourceChange } from "../render/render-resource.js";
 import { resourceAction } from "../render/resource-header.js";
+import { hideCopies } from "./hide-copies.js";
 import { type ItemKind, itemKinds } from "./item-kinds.js";
 import type { CauseStep, PlanDetails } from "./review.js";
 
@@ -54,6 +55,7 @@ type ItemOptions = PlanDetails & ResourceRenderOptions;
 
 function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: ItemOptions, remark?: string): ReviewItem {
   const address = escapeLine(change.address);
+  const shown = () => hideCopies(change, options.schemaOf(change));
   const comments = remark === undefined ? undefined : [`  # ${address} (${remark})`];
   return {
     kind,
@@ -63,8 +65,8 @@ function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: Ite
     type: escapeLine(change.type),
     remarks: remark === undefined ? [] : [remark],
     change,
-    diff: () => diffOf(change, options),
-    text: (style) => renderResourceChange(change, { ...options, style }, comments),
+    diff: () => diffOf(shown(), options),
+    text: (style) => renderResourceChange(shown(), { ...options, style }, comments),
     causes: () => [],
   };
 }

@@ -3,7 +3,7 @@ import { isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
 import { titleOf, totalsOf } from "../review/totals.js";
 import type { ChangeGroup } from "./group-changes.js";
-import { firstFew, type Summary, type SummarySection, summarize } from "./summarize.js";
+import { firstFew, groupName, type Summary, type SummarySection, summarize } from "./summarize.js";
 
 export interface SummaryOptions {
   readonly style: TextStyle;
@@ -41,10 +41,11 @@ function sectionLines({ kind, count, groups, rest }: SummarySection, style: Text
   ];
 }
 
-function groupLines({ kind, block, items, attributes, causes }: ChangeGroup, style: TextStyle): readonly string[] {
+function groupLines(group: ChangeGroup, style: TextStyle): readonly string[] {
+  const { kind, block, items, attributes, causes } = group;
   const symbol = style[itemKinds[kind].color](itemKinds[kind].symbol.padStart(3));
   if (!isDestructive(kind)) {
-    const name = items.length === 1 ? items[0]?.address : `${formatCount(items.length)} ${block}`;
+    const name = groupName(group, (address) => address);
     return [`${symbol} ${name}${attributes.length === 0 ? "" : `: ${listed(attributes)}`}`];
   }
   const { shown, more } = firstFew(items.map(({ address }) => address));

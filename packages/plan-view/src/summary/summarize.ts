@@ -50,12 +50,33 @@ export function firstFew(names: readonly string[], most = 5): { shown: readonly 
   return { shown: names.slice(0, most - 1), more: `and ${formatCount(names.length - most + 1)} more` };
 }
 
-function sectionOf(kind: ItemKind, groups: readonly ChangeGroup[]): SummarySection {
+/** What a line of the summary says about a group that is not destructive. `code` marks up an address. */
+export function groupName({ items, block }: ChangeGroup, code: (address: string) => string): string {
+  const blocks = blockCount(items);
+  if (blocks > 1) return `${counted(items.length, "object")} in ${counted(blocks, "block")}`;
+  return items.length === 1 ? code(items[0]?.address ?? block) : `${formatCount(items.length)} ${code(block)}`;
+}
+
+function blockCount(items: ChangeGroup["items"]): number {
+  return new Set(items.map(({ block }) => block)).size;
+}
+
+/** A change to the same attributes of many blocks, such as a new tag, is one line. */
+function mergedUpdates(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
+  return [...groupBy(groups, ({ attributes }) => attributes.join()).values()].flatMap((alike) =>
+    alike.length < 4
+      ? alike
+      : alike.slice(0, 1).map((first) => ({ ...first, items: alike.flatMap(({ items }) => items) })),
+  );
+}
+
+function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection {
+  const groups = kind === "update" ? mergedUpdates(all) : all;
   const size = (some: readonly ChangeGroup[]): number => some.reduce((sum, { items }) => sum + items.length, 0);
   if (isDestructive(kind) || groups.length <= mostGroups) return { kind, count: size(groups), groups, rest: "" };
   const largestFirst = groups.toSorted((a, b) => b.items.length - a.items.length);
   const rest = largestFirst.slice(mostGroups - 1);
-  const blocks = counted(new Set(rest.map(({ block }) => block)).size, "block");
+  const blocks = counted(blockCount(rest.flatMap(({ items }) => items)), "block");
   return {
     kind,
     count: size(groups),

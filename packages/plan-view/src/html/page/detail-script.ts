@@ -73,9 +73,9 @@ function cell(row, side) {
   return html("td", { class: side }, row.action === "update" && other ? markDifference(text, other) : text);
 }
 
-// Marks what lies between the common start and the common end of two values.
+// Marks the words between the common start and the common end of two values.
 function markDifference(text, other) {
-  const [own, theirs] = [[...text], [...other]];
+  const [own, theirs] = [text, other].map((value) => value.match(/[A-Za-z0-9]+|./gsu));
   const shorter = Math.min(own.length, theirs.length);
   let [start, end] = [0, 0];
   while (start < shorter && own[start] === theirs[start]) start++;
@@ -86,17 +86,30 @@ function markDifference(text, other) {
 }
 
 function causesSection(plan, causes) {
-  return causes.length > 0 && html("section", { class: "causes" }, html("h3", {}, "Why"), stepList(plan, causes));
+  const causeView = ({ text, steps, isDecisive }, index) =>
+    steps === undefined
+      ? html("p", { class: isDecisive ? "decisive" : "" }, text)
+      : html("details", isDecisive || index === 0 ? { open: "" } : {},
+          html("summary", { class: isDecisive ? "decisive" : "" }, text),
+          stepList(plan, steps));
+  return causes.length > 0 && html("section", { class: "causes" }, html("h3", {}, "Why"), causes.map(causeView));
 }
 
 function stepList(plan, steps) {
-  const item = (step) =>
-    html("li", { class: step.isDecisive ? "decisive" : "" }, stepText(plan, step), step.steps && stepList(plan, step.steps));
-  return html("ul", {}, steps.map(item));
+  return html("ul", {}, steps.map((step) => stepView(plan, step)));
 }
 
-function stepText(plan, { text, location, address }) {
-  if (location) return html("div", { class: "source" }, html("code", { class: "location" }, location), html("code", {}, text));
-  return html("div", {}, address ? [addressLink(plan, address), text.slice(address.length)] : text);
+// A value and the line that defines it share a row.
+function stepView(plan, step) {
+  const { text, address, steps = [] } = step;
+  const source = [step, steps[0]].find((each) => each?.location);
+  const below = steps.filter((each) => each !== source);
+  const name = address ? [addressLink(plan, address), text.slice(address.length)] : text;
+  return html("li", {},
+    html("div", { class: "step" },
+      source !== step && html("span", {}, name),
+      source?.text && html("code", { class: "source" }, source.text),
+      source && html("code", { class: "location" }, source.location)),
+    below.length > 0 && stepList(plan, below));
 }
 `;

@@ -93,12 +93,13 @@ mark { color: inherit; border-radius: 2px; background: color-mix(in srgb, var(--
 .line.delete::before { content: "- "; }
 #all-rows { width: 100%; padding: 5px 10px; text-align: left; font-size: 12.5px; color: var(--accent); background: var(--panel); border-width: 1px 0 0; border-radius: 0; }
 
-.causes ul { margin: 0; padding: 0; list-style: none; }
-.causes > ul > li { margin-bottom: 6px; }
-.causes ul ul { margin: 2px 0 2px 4px; padding-left: 14px; border-left: 1px solid var(--line); font: 12.5px/1.7 var(--mono); }
-.decisive > div { color: var(--red); font-weight: 600; }
-.source { display: flex; gap: 12px; width: fit-content; max-width: 100%; margin: 2px 0; padding: 1px 8px; border-radius: 4px; background: var(--panel); }
-.source .location { flex: none; max-width: 50%; }
+.causes ul { margin: 0 0 0 4px; padding-left: 14px; list-style: none; border-left: 1px solid var(--line); font: 12.5px/1.5 var(--mono); }
+.causes summary, .causes p { margin: 3px 0; font-weight: 400; }
+.causes p { padding-left: 15px; }
+.causes .decisive { color: var(--red); font-weight: 600; }
+.step { display: flex; flex-wrap: wrap; gap: 0 10px; align-items: baseline; padding: 2px 0; }
+.source { padding: 1px 6px; border-radius: 4px; background: var(--panel); box-shadow: inset 0 0 0 1px var(--line); }
+.step .location { font-size: 11.5px; }
 
 .graph { overflow-x: auto; }
 svg { display: block; max-width: 100%; }
