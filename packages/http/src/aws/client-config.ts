@@ -1,4 +1,3 @@
-import process from "node:process";
 import type { Environment } from "@landform/system";
 import type { HttpHandler } from "@smithy/core/protocols";
 import type { HttpClient } from "../http-client.js";
@@ -6,9 +5,6 @@ import type { Profile, SharedConfig } from "./aws-profile.js";
 import type { AwsService, AwsSettings } from "./aws-settings.js";
 import type { AwsCredentials } from "./aws-signature.js";
 import { requestHandler } from "./request-handler.js";
-
-// The SDK would warn that its future releases need a newer Node. It has no option for this besides the variable.
-process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= "true";
 
 /** Everything that decides where requests go and who signs them. */
 export interface AwsContext {
