@@ -35,6 +35,8 @@ export class S3Bucket {
   readonly isAws: boolean;
   /** Cleared once the server is seen to reject or ignore conditions. */
   supportsConditions = true;
+  /** Set once a listing has named neither the bucket, the prefix, a count nor a key, which a real one does. */
+  hasStubListing = false;
   readonly #client: S3Client;
   readonly #settings: S3Settings["object"];
 
@@ -106,6 +108,7 @@ export class S3Bucket {
       });
       const page = await callAws("S3: ListObjectsV2", this.#client.send(command));
       if (isAwsProblem(page)) return page;
+      this.hasStubListing ||= (page.Name ?? page.Prefix ?? page.KeyCount ?? page.Contents) === undefined;
       keys.push(...(page.Contents ?? []).flatMap(({ Key }) => Key ?? []));
       token = page.NextContinuationToken;
     } while (token);

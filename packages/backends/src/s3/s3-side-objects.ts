@@ -7,13 +7,29 @@ export function s3SideObjects(bucket: S3Bucket, stateKey: string, tags: Readonly
   const prefix = `${stateKey}.landform.`;
   const options = { tags, contentType: "application/octet-stream" };
   const nameOf = (key: string) => key.slice(prefix.length);
+  let listing: Promise<unknown> | undefined;
+  const listKeys = () => {
+    const keys = bucket.list(prefix);
+    listing ??= keys;
+    return keys;
+  };
+  /** Recovery finds side objects only by listing them, so none is used before a custom endpoint has answered a listing. */
+  const request = async <T, U>(send: () => Promise<T | AwsProblem>, decode: (value: T) => U) => {
+    if (!bucket.isAws) await (listing ?? listKeys());
+    return bucket.hasStubListing ? noListing : storeResult(await send(), decode);
+  };
   return {
-    put: async (name, data) => storeResult(await bucket.put(prefix + name, data, options), () => undefined),
-    get: async (name) => storeResult(await bucket.get(prefix + name), (object) => object?.body),
-    list: async () => storeResult(await bucket.list(prefix), (keys) => keys.map(nameOf).filter(isSideObjectName)),
-    delete: async (name) => storeResult(await bucket.delete(prefix + name), () => undefined),
+    put: (name, data) => request(() => bucket.put(prefix + name, data, options), () => undefined),
+    get: (name) => request(() => bucket.get(prefix + name), (object) => object?.body),
+    async list() {
+      const answer = await listKeys();
+      return bucket.hasStubListing ? noListing : storeResult(answer, (keys) => keys.map(nameOf).filter(isSideObjectName));
+    },
+    delete: (name) => request(() => bucket.delete(prefix + name), () => undefined),
   };
 }
+
+const noListing: StoreResult<never> = { kind: "denied", message: "the server does not list objects" };
 
 function isSideObjectName(name: string): boolean {
   return /^[a-z0-9-]{1,63}$/.test(name);
