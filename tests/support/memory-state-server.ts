@@ -9,6 +9,8 @@ export class MemoryStateServer {
   lock: LockInfo | undefined;
   /** The answer to every request for side objects. */
   sideFailure: "denied" | "failed" | undefined;
+  /** The credentials do not allow deleting side objects. */
+  deniesDelete = false;
   /** Called before the state or a side object changes. */
   beforeChange: (() => void) | undefined;
 
@@ -45,7 +47,7 @@ export class MemoryStateServer {
       },
       sideObjects: {
         put: (name, data) => side(() => void this.objects.set(name, data), true),
-        delete: (name) => side(() => void this.objects.delete(name), true),
+        delete: async (name) => this.deniesDelete ? { kind: "denied", message: "refused" } : side(() => void this.objects.delete(name), true),
         get: (name) => side(() => this.objects.get(name)),
         list: () => side(() => [...this.objects.keys()]),
       },

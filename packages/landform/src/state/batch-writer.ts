@@ -8,8 +8,10 @@ export interface BatchSource {
   readonly cipher: JournalCipher | undefined;
   readonly progress: () => { readonly position: number; readonly running: readonly OpenOperation[] };
   /** Called once, for the first write that fails. Nothing is written after it. */
-  readonly onFailure: (failure: Exclude<StoreResult<void>, { kind: "done" }>) => void;
+  readonly onFailure: (failure: Failure) => void;
 }
+
+type Failure = Exclude<StoreResult<void>, { kind: "done" }>;
 
 /** How long a result waits for an intent to share a batch with. */
 const resultDelayMs = 250;
@@ -91,10 +93,21 @@ export class BatchWriter {
   }
 
   async #put(parts: ReadonlyMap<string, Uint8Array>): Promise<boolean> {
-    const results = await Promise.all(Array.from(parts, ([name, bytes]) => this.#objects.put(name, bytes)));
-    const failure = results.find((result) => result.kind !== "done");
+    const failure = (this.#hasStored ? undefined : await this.#checkDelete(parts)) ?? (await this.#store(parts));
     if (failure !== undefined) this.#source.onFailure(failure);
     this.#hasStored ||= failure === undefined;
     return failure === undefined;
+  }
+
+  /** Batches that cannot be deleted would pile up, and every later run would take them for an interrupted one. */
+  async #checkDelete(parts: ReadonlyMap<string, Uint8Array>): Promise<Failure | undefined> {
+    const [unusedName = ""] = parts.keys();
+    const result = await this.#objects.delete(unusedName);
+    return result.kind === "done" ? undefined : result;
+  }
+
+  async #store(parts: ReadonlyMap<string, Uint8Array>): Promise<Failure | undefined> {
+    const results = await Promise.all(Array.from(parts, ([name, bytes]) => this.#objects.put(name, bytes)));
+    return results.find((result) => result.kind !== "done");
   }
 }

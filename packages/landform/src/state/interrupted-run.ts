@@ -14,7 +14,7 @@ export function interrupted(wasChanged: boolean, open: readonly OpenOperation[],
     );
   }
   if (created.some(({ action }) => action === "replace")) {
-    parts.push("For a replacement, the state still has the old object. Look for a second one beside it.");
+    parts.push("For a replacement, the state has another object at that address. Look for a second one beside it.");
   }
   if (others.length > 0)
     parts.push(`It is not known how these operations ended; the objects are looked at again:\n${list(others)}`);
@@ -35,6 +35,12 @@ export const incompleteJournal: Diagnostic = {
     "Part of the journal is cut off or damaged, for example by a full disk. That run may have changed objects that are neither in the state nor named here. Compare the next plan with what exists before you apply it.",
   extra: { kind: "journalFailure" },
 };
+
+/** The snapshot refers to side objects that this run's credentials may not list. */
+export function hiddenJournal(problem: string): Diagnostic {
+  const detail = `Its last changes are recorded in objects beside the state, which this run may not list: ${problem}\n\nBefore you apply, run a plan with the credentials of that run. Otherwise its last objects are created again.`;
+  return { ...incompleteJournal, detail };
+}
 
 export function undecryptable(place: string, problem: string): Diagnostic {
   return warning(

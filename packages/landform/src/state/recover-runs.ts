@@ -48,8 +48,11 @@ export async function recoverRuns(runs: readonly RunRemains[], manager: StateMan
     const wasChanged = !statesEqual(state, manager.state);
     // A journal file is not shortened after snapshots, so it also lists objects that others have since removed.
     const created = fits || run.stored !== undefined ? open.filter((each) => mayHaveCreated(each, state)) : [];
-    if (fits || wasChanged || created.length > 0) {
-      const problems = await save(run, state, distinct([...unresolvedCreates(manager), ...created]), fits, manager);
+    const known = unresolvedCreates(manager);
+    const unresolved = distinct([...known, ...created]);
+    // Batches that this run may not delete come up again. A new serial each time would make every saved plan stale.
+    if (fits || wasChanged || unresolved.length > known.length) {
+      const problems = await save(run, state, unresolved, fits, manager);
       if (hasErrors(problems)) return [...diagnostics, ...problems];
     }
     if (isIncomplete) diagnostics.push(incompleteJournal);

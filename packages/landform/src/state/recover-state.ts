@@ -2,7 +2,7 @@ import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { JournalEncryption } from "@landform/encryption";
 import type { SideObjects, StateManager, StoreResult } from "@landform/state";
-import { interrupted, undecryptable } from "./interrupted-run.js";
+import { hiddenJournal, interrupted, undecryptable } from "./interrupted-run.js";
 import { deleteBatches, isBatchName, journalNotRead, readRuns } from "./journal-batches.js";
 import { removeJournal } from "./journal-file.js";
 import { type JournalTarget, loadJournal, recoverJournal } from "./recover-journal.js";
@@ -55,7 +55,8 @@ export async function recoverState(recovery: Recovery): Promise<readonly Diagnos
     stored: stored.find((run) => run.id === id),
     local: local?.start.run === id ? local : undefined,
   }));
-  const diagnostics = [...(await recoverRuns(runs, manager))];
+  const isHidden = batches.kind === "denied" && (manager.journal?.run?.batches ?? 0) > 0 && local === undefined;
+  const diagnostics = [...(isHidden ? [hiddenJournal(batches.message)] : []), ...(await recoverRuns(runs, manager))];
   if (hasErrors(diagnostics)) return diagnostics;
   for (const { id, problem, names } of read?.value ?? []) {
     if (problem !== undefined) diagnostics.push(undecryptable(`the objects journal-${id}-* beside the state`, problem));

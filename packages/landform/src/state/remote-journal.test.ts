@@ -1,7 +1,8 @@
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { LocalBackend } from "@landform/backends";
 import { type Diagnostic, invariant } from "@landform/diagnostics";
+import { emptyState } from "@landform/state";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
 import { MemoryStateServer } from "../../../../tests/support/memory-state-server.js";
@@ -193,6 +194,46 @@ describe("side objects", () => {
     expect(kinds((await recover(left)).diagnostics)).toContain("journalFailure");
   });
 
+  it("keep on record the objects that another tool has created a second time", async () => {
+    const left = await killedHalfway(new MemoryStateServer());
+    const other = new MemoryStateServer();
+    await apply(other, counted(6));
+    left.state = other.state;
+    const { unknown } = await recover(left);
+    expect(unknown.filter(({ action }) => action === "replace")).not.toEqual([]);
+    expect((await recover(left)).unknown).toEqual(unknown.filter(({ action }) => action === "replace"));
+  });
+
+  it("are not written if they cannot be deleted", async () => {
+    const server = Object.assign(new MemoryStateServer(), { deniesDelete: true });
+    expect((await recover(await killedHalfway(server))).unknown).not.toEqual([]);
+    await apply(server, counted(0));
+    expect([[...server.objects.keys()], (await recover(server)).diagnostics]).toEqual([["heartbeat"], []]);
+  });
+
+  it("do not make every plan stale if the run that recovers them cannot delete them", async () => {
+    const left = Object.assign(await killedHalfway(new MemoryStateServer()), { deniesDelete: true });
+    await recover(left);
+    const recovered = left.text;
+    await recover(left);
+    expect(left.text).toBe(recovered);
+  });
+
+  it("are reported if the snapshot refers to them and the credentials may not list them", async () => {
+    const server = new MemoryStateServer();
+    const stop = new AbortController();
+    writeFileSync("main.tf", counted(1));
+    const { project, session } = await open(server, { ...locked, signal: stop.signal });
+    const { value: plan } = await planProject(project, session, { variables });
+    const address = plan?.changes[0]?.address ?? expect.unreachable();
+    await session.startApply(session.manager.state)?.begin({ address, action: "create" });
+    session.checkpoint(() => session.manager.state);
+    stop.abort();
+    await session.close();
+    server.sideFailure = "denied";
+    expect(kinds((await recover(server)).diagnostics)).toContain("journalFailure");
+  });
+
   it("hold an object that is larger than one of them", async () => {
     const { crashes } = await apply(new MemoryStateServer(), counted(1, 'input = format("%500000s", "x")'));
     const left = crashes.findLast((crash) => crash.left.state === undefined)?.left ?? expect.unreachable();
@@ -212,4 +253,17 @@ describe("side objects", () => {
     const { objects, unknown } = await recover(server);
     expect([objects.size, unknown]).toEqual([6, []]);
   });
+});
+
+it("writes an errored.tfstate that cannot replace a later run's state, however often it has retried", async () => {
+  const server = new MemoryStateServer();
+  await apply(server, counted(1));
+  const { serial } = JSON.parse(server.text);
+  const write = vi.fn(async () => [{ severity: "error", summary: "Failed to save state", detail: "" } as const]);
+  const store = { ...server.connect(), write };
+  vi.spyOn(server, "connect").mockReturnValueOnce(store);
+  const { session } = await open(server);
+  for (let retry = 0; retry < 5; retry++) await session.save(emptyState);
+  await session.close();
+  expect(JSON.parse(readFileSync("errored.tfstate", "utf8")).serial).toBe(serial + 2);
 });

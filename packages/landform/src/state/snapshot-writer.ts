@@ -47,7 +47,7 @@ export class SnapshotWriter {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   #isFailing = false;
-  /** The summaries of the warnings so far, which each snapshot may repeat. */
+  /** The kinds of the warnings so far, which each snapshot may repeat. */
   readonly #warned = new Set<string>();
   #lastWriteMs = 0;
   #lastWriteEnd = Number.NEGATIVE_INFINITY;
@@ -137,7 +137,10 @@ export class SnapshotWriter {
   /** The snapshot that could not be written, with a serial that `state push` accepts over the run's own. */
   unsavedFile(): StateFile {
     const file = this.#manager.file();
-    return { ...file, serial: Math.max(this.#attemptedSerial, file.serial, this.#manager.storedSerial + 1) };
+    const { storedSerial } = this.#manager;
+    const serial = Math.max(this.#attemptedSerial, file.serial, storedSerial + 1);
+    // Each retry during an outage takes a serial. The file must not outrank a later run that recovers and then applies.
+    return { ...file, serial: this.#store.writesUnchanged ? serial : Math.min(serial, storedSerial + 2) };
   }
 
   #dueAt(): number {
@@ -176,12 +179,10 @@ export class SnapshotWriter {
   }
 
   #report(diagnostics: readonly Diagnostic[], wasAwaited: boolean): void {
-    const warnings = diagnostics.filter(
-      ({ severity, summary }) => severity === "warning" && !this.#warned.has(summary),
-    );
-    for (const warning of warnings) {
-      this.#warned.add(warning.summary);
-      this.#options.notify(warning);
+    for (const warning of diagnostics.filter(({ severity }) => severity === "warning")) {
+      const kind = warning.extra?.kind ?? JSON.stringify(warning);
+      if (!this.#warned.has(kind)) this.#options.notify(warning);
+      this.#warned.add(kind);
     }
     const error = diagnostics.find(({ severity }) => severity === "error");
     // Operations that waited report the error themselves.

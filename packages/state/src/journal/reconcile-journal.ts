@@ -22,9 +22,10 @@ export function reconcileJournal(records: readonly JournalRecord[], state: State
     const current = state.resources.get(formatAbsResource(address))?.instances.get(address.key)?.current;
     const identity = identityOf(address.resource.type, object);
     if (current !== undefined && identityOf(address.resource.type, current) === identity) continue;
-    if (adopts && !maybeSaved && current === undefined && !known.has(identity))
-      working.setObject(address, object, provider);
-    else open.set(journaledName(record), { kind: "begin", address, action: "create" });
+    const isUntracked = adopts && !maybeSaved && !known.has(identity);
+    if (isUntracked && current === undefined) working.setObject(address, object, provider);
+    // As after a replacement, the object at the address does not account for this one, which so stays on record.
+    else open.set(journaledName(record), { kind: "begin", address, action: isUntracked ? "replace" : "create" });
   }
   return { state: working.snapshot(), open: [...open.values()] };
 }
