@@ -22,7 +22,9 @@ export async function lossyProxy(target: string): Promise<LossyProxy> {
     const [, status] = [...refusals].find(([refused]) => refused.test(line)) ?? [];
     if (status !== undefined) {
       const code = status === 403 ? "AccessDenied" : "InvalidRequest";
-      return void request.resume().on("end", () => response.writeHead(status).end(`<Error><Code>${code}</Code></Error>`));
+      return void request
+        .resume()
+        .on("end", () => response.writeHead(status).end(`<Error><Code>${code}</Code></Error>`));
     }
     const loses = pattern?.test(line) === true;
     if (loses) pattern = undefined;

@@ -47,7 +47,8 @@ export class MemoryStateServer {
       },
       sideObjects: {
         put: (name, data) => side(() => void this.objects.set(name, data), true),
-        delete: async (name) => this.deniesDelete ? { kind: "denied", message: "refused" } : side(() => void this.objects.delete(name), true),
+        delete: async (name) =>
+          this.deniesDelete ? { kind: "denied", message: "refused" } : side(() => void this.objects.delete(name), true),
         get: (name) => side(() => this.objects.get(name)),
         list: () => side(() => [...this.objects.keys()]),
       },

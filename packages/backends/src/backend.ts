@@ -32,6 +32,8 @@ export interface BackendContext {
   readonly directory?: string;
   /** States are only read: a backend need not create or change the workspace that is opened. */
   readonly readOnly?: boolean;
+  /** Called with warnings that must not wait for the end of a call, such as that the backend is not answering. */
+  readonly onNotice?: ((warning: Diagnostic) => void) | undefined;
   readonly findService?: FindService;
   readonly stateJson?: (state: State, withResources: boolean) => Promise<StateJson>;
 }

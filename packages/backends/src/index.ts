@@ -17,4 +17,5 @@ export type { LocalStatePaths } from "./local/local-state-store.js";
 export { newLockInfo } from "./new-lock-info.js";
 export { createProviderBackend } from "./provider/provider-backend.js";
 export { reasonOf } from "./remote-problems.js";
+export { formatSeconds, longestSeconds, readSeconds } from "./seconds.js";
 export { formatTags, type WorkspaceMapping, withPrefix } from "./tfe/workspace-mapping.js";

@@ -2,6 +2,7 @@ import process from "node:process";
 import { currentWorkspace, type ProjectOptions } from "landform";
 import type { CommandContext } from "./command.js";
 import type { Terminal } from "./terminal.js";
+import { showNotice } from "./views/report.js";
 
 /** How a command opens the project in the working directory. */
 export async function projectOptions(context: CommandContext): Promise<ProjectOptions> {
@@ -13,6 +14,7 @@ export async function projectOptions(context: CommandContext): Promise<ProjectOp
     providers,
     workspace: await currentWorkspace(env),
     log,
+    onNotice: showNotice({ ...context, printsDocument: true }),
     pluginLog: { ...pluginLog, crashed: (report) => printOnExit(report, terminal) },
     ...(cliConfig && { cliConfig }),
     ...(variables && { variables }),

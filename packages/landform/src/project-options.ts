@@ -1,7 +1,7 @@
 import type { Backend } from "@landform/backends";
 import type { ConfigFiles, ResolveModule } from "@landform/config";
 import type { Value } from "@landform/cty";
-import type { Log } from "@landform/diagnostics";
+import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { FindEncryption } from "@landform/encryption";
 import type { AskProviderArgument } from "@landform/engine";
@@ -52,6 +52,8 @@ export interface ProjectOptions {
   readonly providers?: readonly EmbeddedProvider[];
   /** Development overrides, mirrors and the plugin cache. Empty by default. */
   readonly cliConfig?: CliConfig;
+  /** Called with warnings that must not wait for the end of a step, such as a backend that does not answer. */
+  readonly onNotice?: (warning: Diagnostic) => void;
   /** The debug log. Nothing is logged by default. */
   readonly log?: Log;
   /** Receives the logs of provider plugins. */

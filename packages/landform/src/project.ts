@@ -95,6 +95,7 @@ export interface Project extends LoadedConfig {
   /** Of all operations on this project. */
   readonly log: Log;
   readonly pluginLog: PluginLog | undefined;
+  readonly onNotice?: ProjectOptions["onNotice"];
   /** For rendering the diagnostics of every operation on this project. */
   readonly lookup: SourceLookup;
 }
@@ -152,11 +153,11 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     ...loaded.diagnostics,
     ...inputs.diagnostics,
   ];
-  const { cliConfig = emptyCliConfig } = options;
+  const { cliConfig = emptyCliConfig, onNotice } = options;
   const findService = createServiceFinder({ dialect, env, cliConfig });
   const providers = {
     ownProviders: options.providers ?? [],
-    embeddedProviders: embeddedProviders({ dialect, env, log, directory, encryption, findService }),
+    embeddedProviders: embeddedProviders({ dialect, env, log, directory, encryption, findService, onNotice }),
     reattached: reattached.value,
     packages: selectedPackages(dataDirectory, env),
     cliConfig,
@@ -191,6 +192,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     askForInputs,
     log,
     pluginLog: options.pluginLog,
+    onNotice,
     lookup: sourceLookup(new Map([...loaded.value.sources, ...inputs.sources])),
   };
   return { value, diagnostics };

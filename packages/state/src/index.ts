@@ -23,6 +23,7 @@ export {
   type ObjectSchemas,
   unknownAsNull,
 } from "./object-codec.js";
+export { overrideStore } from "./override-store.js";
 export { isEncryptedState, readStateFile } from "./read-state-file.js";
 export type {
   CheckObjectResult,

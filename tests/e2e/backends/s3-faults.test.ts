@@ -131,7 +131,12 @@ it("reports side objects as denied if the policy allows only the state's key", a
 it("uses no side objects on a server whose listing is a stub", async () => {
   const { store, objects } = await standIn();
   const { sideObjects: side } = store;
-  const results = [await side?.put("a", Buffer.from("1")), await side?.get("a"), await side?.list(), await side?.delete("a")];
+  const results = [
+    await side?.put("a", Buffer.from("1")),
+    await side?.get("a"),
+    await side?.list(),
+    await side?.delete("a"),
+  ];
   expect([results.map((result) => result?.kind), objects.size]).toEqual([Array(4).fill("denied"), 0]);
 });
 

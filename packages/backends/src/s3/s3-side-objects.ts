@@ -19,13 +19,27 @@ export function s3SideObjects(bucket: S3Bucket, stateKey: string, tags: Readonly
     return bucket.hasStubListing ? noListing : storeResult(await send(), decode);
   };
   return {
-    put: (name, data) => request(() => bucket.put(prefix + name, data, options), () => undefined),
-    get: (name) => request(() => bucket.get(prefix + name), (object) => object?.body),
+    put: (name, data) =>
+      request(
+        () => bucket.put(prefix + name, data, options),
+        () => undefined,
+      ),
+    get: (name) =>
+      request(
+        () => bucket.get(prefix + name),
+        (object) => object?.body,
+      ),
     async list() {
       const answer = await listKeys();
-      return bucket.hasStubListing ? noListing : storeResult(answer, (keys) => keys.map(nameOf).filter(isSideObjectName));
+      return bucket.hasStubListing
+        ? noListing
+        : storeResult(answer, (keys) => keys.map(nameOf).filter(isSideObjectName));
     },
-    delete: (name) => request(() => bucket.delete(prefix + name), () => undefined),
+    delete: (name) =>
+      request(
+        () => bucket.delete(prefix + name),
+        () => undefined,
+      ),
   };
 }
 

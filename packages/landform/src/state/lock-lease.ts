@@ -1,3 +1,4 @@
+import { formatSeconds } from "@landform/backends";
 import { isRecord, sleepUnlessEnded } from "@landform/diagnostics";
 import {
   type Heartbeat,
@@ -7,7 +8,7 @@ import {
   type SideObjects,
   type StateLocking,
 } from "@landform/state";
-import { formatSeconds, type Notify } from "./recovery-settings.js";
+import type { Notify } from "./recovery-settings.js";
 
 export const heartbeatName = "heartbeat";
 

@@ -4,6 +4,7 @@ import type { Encryption, JournalCipher } from "@landform/encryption";
 import {
   type ApplyJournal,
   isStateConflict,
+  overrideStore,
   type State,
   type StateFile,
   StateManager,
@@ -23,7 +24,6 @@ import { carriedReminder, hasRemoteJournal, listBatches, recoverState } from "./
 import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
 import { RunJournal } from "./run-journal.js";
 import { SnapshotWriter } from "./snapshot-writer.js";
-import { Watchdog, watchStore } from "./watch-store.js";
 
 export { type FoundLocking, findLocking } from "./find-locking.js";
 
@@ -95,14 +95,15 @@ export class StateSession {
   #saving: Promise<SavedState> | undefined;
   #isClosed = false;
 
-  private constructor(parts: SessionParts, watchdog: Watchdog, notices: Diagnostic[]) {
+  private constructor(parts: SessionParts, notices: Diagnostic[]) {
     const { project, options, settings, encryption, store } = parts;
     const { dialect, log } = project;
     this.#parts = parts;
     this.#notices = notices;
     this.#notify = notifier(options, notices);
-    const checkLock = async () => ((await this.#lock?.confirm()) === "lost" ? [lockLost] : []);
-    this.#store = store.writesUnchanged ? store : watchStore(store, watchdog, checkLock);
+    const write: StateStore["write"] = async (snapshot, details) =>
+      (await this.#lock?.confirm()) === "lost" ? [lockLost] : store.write(snapshot, details);
+    this.#store = store.writesUnchanged ? store : overrideStore(store, { write });
     this.manager = new StateManager(this.#store, dialect, log, encryption.state);
     this.#snapshots = new SnapshotWriter(this.manager, this.#store, {
       dialect,
@@ -122,11 +123,10 @@ export class StateSession {
     const encryption = await usableEncryption(project, options);
     if (encryption.value === undefined) return { value: undefined, diagnostics: encryption.diagnostics };
     const notices: Diagnostic[] = [];
-    const watchdog = new Watchdog(settings.backendTimeoutMs, notifier(options, notices));
-    const opened = await openStore(project, options, watchdog);
+    const opened = await openStore({ ...project, onNotice: notifier(options, notices) }, options);
     if (opened.value === undefined) return { value: undefined, diagnostics: opened.diagnostics };
     const parts = { project, options, settings, encryption: encryption.value, ...opened.value };
-    const session = new StateSession(parts, watchdog, notices);
+    const session = new StateSession(parts, notices);
     const opening = [...opened.diagnostics, ...(options.uses ?? []).flatMap((use) => session.checkUse(use))];
     if (hasErrors(opening)) return { value: undefined, diagnostics: opening };
     const lockProblems = await session.#acquireLock();
@@ -287,7 +287,9 @@ export class StateSession {
   async #save(state: State, previous: Promise<SavedState> | undefined): Promise<SavedState> {
     const { project, encryption } = this.#parts;
     const written = await this.#snapshots.writeFinal(state, previous);
-    const isNew = (cause: Diagnostic) => !written.some(({ summary }) => summary === cause.summary);
+    // Errors without a kind are failed requests to the store, of which the last one is enough.
+    const isNew = (cause: Diagnostic) =>
+      !written.some(({ severity, extra }) => severity === cause.severity && extra?.kind === cause.extra?.kind);
     const diagnostics = [...this.#notices.splice(0), ...(this.#journal?.haltCause.filter(isNew) ?? []), ...written];
     if (!hasErrors(written)) return { diagnostics };
     const errored = await saveErroredState(
@@ -305,7 +307,7 @@ export class StateSession {
    */
   #erroredFile(errors: readonly Diagnostic[]): StateFile {
     const file = this.#snapshots.unsavedFile();
-    if (errors.some((error) => isStateConflict(error) || error === lockLost))
+    if (errors.some((error) => isStateConflict(error) || error.extra?.kind === "lockLost"))
       return { ...file, serial: this.manager.storedSerial + 1 };
     return this.#journal?.isPartial === true ? { ...file, serial: file.serial + 1 } : file;
   }
@@ -318,17 +320,13 @@ function notifier({ onNotice }: StateOptions, notices: Diagnostic[]): Notify {
 async function openStore(
   project: Project,
   options: StateOptions,
-  watchdog: Watchdog,
 ): Promise<WithDiagnostics<Pick<SessionParts, "store" | "target"> | undefined>> {
   const isDetached = options.bypassesBackend === true && (backendBlock(project)?.type ?? "local") !== "local";
   const settings = isDetached ? { value: defaultSettings(), diagnostics: [] } : await settingsInUse(project);
   if (settings.value === undefined) return { value: undefined, diagnostics: settings.diagnostics };
   const { value: backend, diagnostics } = await createBackend(settings.value, project, options.local);
   if (backend === undefined) return { value: undefined, diagnostics };
-  const store = await watchdog.watch(
-    () => backend.open(isDetached ? defaultWorkspace : project.workspace),
-    (error) => ({ value: undefined, diagnostics: [error] }),
-  );
+  const store = await backend.open(isDetached ? defaultWorkspace : project.workspace);
   if (store.value === undefined) return { value: undefined, diagnostics: [...diagnostics, ...store.diagnostics] };
   // The backend's journal must not be replayed into another file.
   const hasFile = options.journal !== false && !isDetached;

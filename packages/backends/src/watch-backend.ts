@@ -1,0 +1,79 @@
+import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
+import { overrideStore, type SideObjects, type StateLocking, type StateStore } from "@landform/state";
+import type { Backend } from "./backend.js";
+import type { Watchdog } from "./watchdog.js";
+
+/** A backend whose calls all end in time, as do those of its remote stores. */
+export function watchBackend(backend: Backend, watchdog: Watchdog): Backend {
+  const { hasWorkspaces, mapping } = backend;
+  return {
+    hasWorkspaces,
+    ...(mapping && { mapping }),
+    workspaces: () =>
+      watchdog.watch(
+        () => backend.workspaces(),
+        (error) => ({ value: [], diagnostics: [error] }),
+      ),
+    async open(workspace) {
+      const { value: store, diagnostics } = await watchdog.watch(() => backend.open(workspace), withoutValue);
+      return { value: store === undefined || store.writesUnchanged ? store : watchStore(store, watchdog), diagnostics };
+    },
+    deleteWorkspace: (workspace, options) =>
+      watchdog.watch(
+        () => backend.deleteWorkspace(workspace, options),
+        (error) => [error],
+      ),
+  };
+}
+
+export function withoutValue(error: Diagnostic): WithDiagnostics<undefined> {
+  return { value: undefined, diagnostics: [error] };
+}
+
+function watchStore(store: StateStore, watchdog: Watchdog): StateStore {
+  const { locking, sideObjects } = store;
+  /** Set while a write that timed out could still arrive, and replace a later one. */
+  let abandoned: readonly Diagnostic[] | undefined;
+  return overrideStore(store, {
+    read: () => watchdog.watch(() => store.read(), withoutValue),
+    async write(snapshot, details) {
+      if (abandoned !== undefined) return abandoned;
+      const cancel = new AbortController();
+      const write = () =>
+        store.write(snapshot, details && { ...details, signal: cancel.signal }).finally(() => {
+          abandoned = undefined;
+        });
+      return watchdog.watch(write, (error) => {
+        abandoned = [error];
+        cancel.abort();
+        return [error];
+      });
+    },
+    ...(locking && { locking: watchLocking(locking, watchdog) }),
+    ...(sideObjects && { sideObjects: watchSideObjects(sideObjects, watchdog) }),
+  });
+}
+
+function watchLocking(locking: StateLocking, watchdog: Watchdog): StateLocking {
+  const { holder, confirm } = locking;
+  return {
+    hidesHolder: locking.hidesHolder === true,
+    tryLock: (info) => watchdog.watch(() => locking.tryLock(info), failed),
+    unlock: (id) => watchdog.watch(() => locking.unlock(id), failed),
+    ...(holder && { holder: () => watchdog.watch(holder.bind(locking), failed) }),
+    ...(confirm && { confirm: () => watchdog.watch(confirm.bind(locking), () => "unknown" as const) }),
+  };
+}
+
+function watchSideObjects(objects: SideObjects, watchdog: Watchdog): SideObjects {
+  return {
+    put: (name, data) => watchdog.watch(() => objects.put(name, data), failed),
+    get: (name) => watchdog.watch(() => objects.get(name), failed),
+    list: () => watchdog.watch(() => objects.list(), failed),
+    delete: (name) => watchdog.watch(() => objects.delete(name), failed),
+  };
+}
+
+function failed({ detail }: Diagnostic): { readonly kind: "failed"; readonly message: string } {
+  return { kind: "failed", message: detail };
+}

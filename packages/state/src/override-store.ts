@@ -1,0 +1,26 @@
+import type { StateStore } from "./state-store.js";
+
+/** `store` with some members replaced. The others follow it, because a store learns about its server during a run. */
+export function overrideStore(
+  store: StateStore,
+  overrides: Partial<Pick<StateStore, "read" | "write" | "locking" | "sideObjects">>,
+): StateStore {
+  const { locking, sideObjects, writeBackup, checkWritable, checkUse } = store;
+  return {
+    writesUnchanged: store.writesUnchanged,
+    get writesConditionally() {
+      return store.writesConditionally === true;
+    },
+    get snapshotIntervalMs() {
+      return store.snapshotIntervalMs ?? 0;
+    },
+    read: () => store.read(),
+    write: (snapshot, details) => store.write(snapshot, details),
+    ...(checkUse && { checkUse: checkUse.bind(store) }),
+    ...(checkWritable && { checkWritable: checkWritable.bind(store) }),
+    ...(writeBackup && { writeBackup: writeBackup.bind(store) }),
+    ...(locking && { locking }),
+    ...(sideObjects && { sideObjects }),
+    ...overrides,
+  };
+}
