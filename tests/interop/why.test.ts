@@ -22,6 +22,6 @@ it.skipIf(fixtures === "")("why hides write-only arguments and does not trace co
   expect(text.slice(text.indexOf("raw_thing.a must")).trimEnd()).toBe(`raw_thing.a must be replaced:
   - token can't be changed in place
         main.tf:8
-  - part[0].label is to change
+  - part[0].label changes
         main.tf:9  label = "y"`);
 });

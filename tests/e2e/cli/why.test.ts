@@ -30,11 +30,11 @@ describe("why", () => {
     expect(code).toBe(0);
     expect(stdout).toMatchInlineSnapshot(`
       "terraform_data.b will be updated in-place:
-        - input is to change (known after apply)
+        - input changes (known after apply)
               main.tf:13  input = terraform_data.a.id
               terraform_data.a.id
                 terraform_data.a must be replaced
-        - the provider sets output anew
+        - the provider recomputes output
 
       terraform_data.a must be replaced:
         - triggers_replace can't be changed in place
@@ -79,13 +79,13 @@ data "local_file" "later" {
     });
     expect((await box.run(["why", "terraform_data.read"])).stdout).toMatchInlineSnapshot(`
       "terraform_data.read[0] will be updated in-place:
-        - input.changing is to change
+        - input.changing changes
               main.tf:12  changing = "\${local.settings.text} \${count.index}"
               local.settings.text
                 main.tf:5  text = data.local_file.conf.content
                 data.local_file.conf.content
                   main.tf:1  data "local_file" "conf" {
-        - the provider sets output anew
+        - the provider recomputes output
       "
     `);
     box.write(changed);
@@ -109,7 +109,7 @@ data "local_file" "later" {
     box.write({ "main.tf": "" });
     expect((await box.run(["why", "terraform_data.a", "plan"])).stdout).toMatchInlineSnapshot(`
       "terraform_data.a will be created:
-        - there is no such object yet
+        - the object does not exist yet
               main.tf:8  resource "terraform_data" "a" {
       "
     `);
@@ -186,7 +186,7 @@ output "id" {
   it("is part of plan where that is asked for", async () => {
     const box = sandbox({ "main.tf": before });
     const { stdout } = await box.run(["plan", "-explain"]);
-    expect(stdout).toContain("terraform_data.b will be created:\n  - there is no such object yet\n");
+    expect(stdout).toContain("terraform_data.b will be created:\n  - the object does not exist yet\n");
   });
 
   it("adds one message for each change to the JSON output of plan", async () => {
@@ -213,7 +213,7 @@ output "id" {
     await box.run(["apply", "-auto-approve"]);
     box.write({ "main.tf": secret("hush-2") });
     const { stdout } = await box.run(["why", "terraform_data.s"]);
-    expect(stdout).toContain("  - input is to change\n        main.tf:2\n");
+    expect(stdout).toContain("  - input changes\n        main.tf:2\n");
     expect(stdout).not.toContain("hush");
   });
 
@@ -345,11 +345,11 @@ data "local_file" "d" { filename = terraform_data.a.output.other }
         .filter((line) => /^(- input|main.tf:[35])/.test(line)),
     ).toEqual([
       "main.tf:5  filename = terraform_data.a.output.other",
-      '- input["a \\"b"] is to change',
+      '- input["a \\"b"] changes',
       'main.tf:3  "a \\"b" = var.v',
-      "- input.größe is to change",
+      "- input.größe changes",
       "main.tf:3  größe = var.v",
-      '- input["kubernetes.io/role"] is to change',
+      '- input["kubernetes.io/role"] changes',
       'main.tf:3  "kubernetes.io/role" = var.v',
     ]);
   });

@@ -27,7 +27,7 @@ import { projectOptions } from "../project-options.js";
 import { closingSession, openState } from "../session.js";
 import { appliedSummary, resultLine } from "../views/apply-result.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
-import { showsText } from "../views/output-mode.js";
+import { both, showsText } from "../views/output-mode.js";
 import { outputLines } from "../views/outputs.js";
 import { showProgress } from "../views/progress.js";
 import { report, reportError } from "../views/report.js";
@@ -35,6 +35,7 @@ import { reviewText } from "../views/show-plan.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 import { withDifferences } from "../views/with-differences.js";
 import { withJsonLog } from "../views/with-json-log.js";
+import { withOperationStatus } from "../views/with-status.js";
 
 export const flags = {
   ...planFlags,
@@ -285,9 +286,12 @@ async function reviewAndApply(
     signal: interrupts.graceful,
     abandon: interrupts.forced,
     allowForgotten: values["suppress-forget-errors"],
-    onEvent: showProgress(context),
   };
-  const result = await interrupts.during(() => applyApproved(approved, session, options));
+  const result = await withOperationStatus(context, { kind: "apply", plan }, (status) =>
+    interrupts.during(() =>
+      applyApproved(approved, session, { ...options, onEvent: both(status, showProgress(context)) }),
+    ),
+  );
   if (result.stateJson !== undefined) context.terminal.err(result.stateJson);
   const failed = report(context, [...warnings, ...findings, ...result.diagnostics], sources);
   if (!failed && !interrupts.forced.aborted) showResult(job, result.counts, result.state.outputs);

@@ -6,6 +6,7 @@ import type { Command, CommandContext } from "../command.js";
 import { projectOptions } from "../project-options.js";
 import { loadProject } from "../session.js";
 import { operationDot, resourceDot } from "../views/graph-dot.js";
+import { operationJson, resourceJson } from "../views/graph-json.js";
 import { operationMermaid, resourceMermaid } from "../views/graph-mermaid.js";
 import { report, reportError } from "../views/report.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
@@ -16,11 +17,13 @@ const flags = {
   "draw-cycles": flag.bool(),
   "module-depth": flag.integer(-1),
   verbose: flag.bool(),
+  json: flag.bool(),
 };
 
 const formats = {
   dot: { resources: resourceDot, operation: operationDot },
   mermaid: { resources: resourceMermaid, operation: operationMermaid },
+  json: { resources: resourceJson, operation: operationJson },
 };
 
 export const graph: Command = {
@@ -38,6 +41,7 @@ export const graph: Command = {
         text: "With -type, keep all edges and highlight cycles in red instead of reporting them as errors.",
       },
       { flag: "-format=FORMAT", text: "dot (the default) or mermaid (dialect terraform-1.16)." },
+      { flag: "-json", text: "Print the graph as a JSON document." },
       { flag: "-module-depth=n", text: "(deprecated) Ignored." },
     ],
   },
@@ -47,7 +51,13 @@ export const graph: Command = {
     if (parsed.error !== undefined) return usageError(context, graph.usage, parsed.error);
     if (parsed.args.length > 0) return tooManyArguments(context, graph.usage);
     const { plan, type, "draw-cycles": withCycles, verbose } = parsed.flags;
-    const format = ("format" in parsed.flags ? parsed.flags.format : undefined) ?? "dot";
+    const given = "format" in parsed.flags ? parsed.flags.format : undefined;
+    const options = { planFile: plan, type, withCycles, verbose };
+    if (parsed.flags.json) {
+      if (given !== undefined) return usageError(context, graph.usage, "Use either -json or -format, not both.");
+      return drawTo({ ...context, printsDocument: true }, { ...options, format: "json" });
+    }
+    const format = given ?? "dot";
     if (format !== "dot" && format !== "mermaid") {
       return reportError(
         context,
@@ -55,7 +65,7 @@ export const graph: Command = {
         'The -format=... argument must be either "dot" or "mermaid".',
       );
     }
-    return drawTo(context, { format, planFile: plan, type, withCycles, verbose });
+    return drawTo(context, { ...options, format });
   },
 };
 
@@ -73,7 +83,7 @@ async function drawTo(
 ): Promise<number> {
   const subject = planFile === "" ? await subjectHere(context) : await subjectOfPlan(context, planFile);
   if (subject === undefined) return 1;
-  const wanted = type === "" ? defaultType(context, subject) : type;
+  const wanted = type === "" ? defaultType(context, subject, format) : type;
   const operation = operationOf(wanted);
   if (operation === undefined) {
     report(context, [unsupportedType(wanted)]);
@@ -86,7 +96,7 @@ async function drawTo(
   if (report(context, diagnostics, { sources: project.lookup }) || value === undefined) return 1;
   const view = formats[format];
   const text = wanted === resourcesOnly ? view.resources(resourceGraph(value)) : view.operation(value, verbose);
-  context.terminal.out(context.dialect.name === "tofu" ? `${text}\n` : text);
+  context.terminal.out(context.dialect.name === "tofu" && format !== "json" ? `${text}\n` : text);
   return 0;
 }
 
@@ -112,10 +122,10 @@ async function subjectOfPlan(context: CommandContext, file: string): Promise<Sub
 
 const resourcesOnly = "";
 
-/** OpenTofu draws the steps of planning when no type is given. */
-function defaultType({ dialect }: CommandContext, { plan }: Subject): string {
+/** OpenTofu draws the steps of planning when no type is given. JSON is the same in every dialect. */
+function defaultType({ dialect }: CommandContext, { plan }: Subject, format: DrawOptions["format"]): string {
   if (plan !== undefined) return "apply";
-  return hasFeature(dialect, "planGraphByDefault") ? "plan" : resourcesOnly;
+  return hasFeature(dialect, "planGraphByDefault") && format !== "json" ? "plan" : resourcesOnly;
 }
 
 function operationOf(type: string): DrawRequest["operation"] | undefined {

@@ -30,8 +30,8 @@ import { neitherStateNorPlan, noPlan, unreadableFile, unreadablePlan } from "../
 import { stateText } from "../views/show-state.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 
-const flags = { json: flag.bool(), summary: flag.bool(), markdown: flag.bool() };
-const formats = ["json", "summary", "markdown"] as const;
+const flags = { json: flag.bool(), summary: flag.bool(), markdown: flag.bool(), html: flag.bool() };
+const formats = ["json", "summary", "markdown", "html"] as const;
 type Format = "text" | (typeof formats)[number];
 
 /** OpenTofu's ways to say what to show. */
@@ -46,6 +46,7 @@ export const show: Command = {
       { flag: "-json", text: "Print a JSON document." },
       { flag: "-summary", text: "Print a short summary of a saved plan." },
       { flag: "-markdown", text: "Print a saved plan as a comment for a pull request." },
+      { flag: "-html", text: "Print a saved plan as one self-contained web page." },
       { flag: "-no-color", text: "Disable coloured output." },
       { flag: "-state", text: "OpenTofu: show the current state, which is the default." },
       { flag: "-plan=FILE", text: "OpenTofu: show a saved plan." },

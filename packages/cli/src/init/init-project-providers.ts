@@ -18,6 +18,7 @@ import { endOnInterrupt } from "../end-on-interrupt.js";
 import { readStateOnly } from "../read-state.js";
 import type { InitView } from "../views/init-view.js";
 import { report } from "../views/report.js";
+import { withDownloadStatus } from "../views/with-status.js";
 
 export interface InitProviderFlags {
   readonly testDirectory: string;
@@ -69,15 +70,18 @@ async function install(
   if (report(context, legacyProviderProblems(project.root, scope.state), { sources: project.lookup })) return false;
   view.message(hasFeature(context.dialect, "uiVersion13") ? "providersOfConfig" : "providers");
   const initialized = await endOnInterrupt(context, interrupted, () =>
-    initProviders(project, {
-      ...scope,
-      upgrade,
-      testDirectory,
-      env,
-      launchDirectory: originalDirectory,
-      ...(pluginDirectories.length > 0 && { pluginDirectories: pluginDirectories.filter((one) => one !== "") }),
-      onEvent: view.provider,
-    }),
+    withDownloadStatus(context, (onDownload) =>
+      initProviders(project, {
+        ...scope,
+        upgrade,
+        testDirectory,
+        env,
+        launchDirectory: originalDirectory,
+        ...(pluginDirectories.length > 0 && { pluginDirectories: pluginDirectories.filter((one) => one !== "") }),
+        onEvent: view.provider,
+        onDownload,
+      }),
+    ),
   );
   const sources = { sources: project.lookup };
   if (initialized.isSignedByOthers) view.message("signedByOthers");

@@ -29,10 +29,11 @@ import {
   readInputs,
 } from "../session.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
-import { showsText, watchedScreen } from "../views/output-mode.js";
+import { both, showsText, watchedScreen } from "../views/output-mode.js";
 import { showProgress } from "../views/progress.js";
 import { report } from "../views/report.js";
 import { type PlanOfProject, planText, reviewText } from "../views/show-plan.js";
+import { withOperationStatus } from "../views/with-status.js";
 
 /** A command that begins with a plan: `plan`, and `apply` in its forms. */
 export interface PlanningJob {
@@ -122,10 +123,14 @@ async function showPlan(
     limits: flags["parallelism-for"],
     originalDirectory: context.originalDirectory,
     signal: interrupts.graceful,
-    onEvent: showProgress(isSummary ? { ...context, concise: true } : context),
     ...(generateConfigPath !== undefined && { generateConfigPath }),
   };
-  const planning = () => interrupts.unlessForced(planProject(project, session, options));
+  const progress = showProgress(isSummary ? { ...context, concise: true } : context);
+  const refreshesAll = args.refresh && args.targets.length + args.excludes.length === 0 && args.invoke === undefined;
+  const planning = () =>
+    withOperationStatus(context, { kind: "plan", state: refreshesAll ? session.manager.state : undefined }, (status) =>
+      interrupts.unlessForced(planProject(project, session, { ...options, onEvent: both(status, progress) })),
+    );
   const result = await interrupts.during(planning);
   if (result === "abandoned") {
     report(context, [operationCanceled]);

@@ -79,9 +79,9 @@ async function fetchInto(
   release: Release,
   request: InstallRequest,
 ): Promise<Authentication> {
-  const { dialect, hasher, env, hosts } = request;
+  const { dialect, hasher, env, hosts, onDownload } = request;
   const fetchAndPlace = async (directory: string): Promise<Authentication> => {
-    const fetched = await fetchPackage(source, { http: hosts.http, dialect, hasher, env, directory });
+    const fetched = await fetchPackage(source, { http: hosts.http, dialect, hasher, env, directory, onDownload });
     await checkAgainstLock(fetched.location, release, request);
     await placePackage(fetched.location, place);
     hasher.forget(place);

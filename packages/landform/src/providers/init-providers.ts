@@ -9,6 +9,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { hasFeature } from "@landform/dialect";
 import {
   type CliConfig,
+  type DownloadProgress,
   type EmbeddedProvider,
   embeddedProviderFor,
   type InstallationMethod,
@@ -44,6 +45,7 @@ export interface InitProvidersOptions {
   readonly launchDirectory: string;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly onEvent?: (event: ProviderEvent) => void;
+  readonly onDownload?: (progress: DownloadProgress) => void;
 }
 
 export type ProviderEvent =
@@ -115,6 +117,7 @@ export async function initProviders(project: Project, options: InitProvidersOpti
     ...(cliConfig.sharedDirectory !== undefined && { sharedDirectory: cliConfig.sharedDirectory }),
     embeddedVersion: (requirement) => standInFor(requirement)?.version,
     onEvent: emit,
+    onDownload: options.onDownload,
   });
   for (const requirement of installed.standIns) {
     emit({ kind: "embedded", provider: requirement.provider, version: standInFor(requirement)?.version ?? "" });

@@ -76,17 +76,17 @@ function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
   const at = (written: Written | undefined) => writtenSteps(written, sources);
   switch (cause.kind) {
     case "new":
-      return step("there is no such object yet", [...at(cause.declared), ...at(cause.repetition)]);
+      return step("the object does not exist yet", [...at(cause.declared), ...at(cause.repetition)]);
     case "vanished":
-      return step("the object that was there is gone: it was deleted or replaced outside");
+      return step("the object was deleted or replaced outside");
     case "moved":
       return cause.statement === undefined
         ? step(`it was ${cause.from} before its count was changed`)
         : step(`it was ${cause.from} before it was moved`, [sourceStep(cause.statement, sources)]);
     case "imported":
-      return step("an object that is there already is imported");
+      return step("an existing object is imported");
     case "tainted":
-      return step("the object is tainted: it was not made completely, or somebody marked it");
+      return step("the object is tainted: its creation failed, or it was marked with taint");
     case "requested":
       return step("-replace asks for it");
     case "triggered":
@@ -94,23 +94,23 @@ function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
     case "attribute":
       return step(attributeWords(cause), writtenSteps(cause.written, cause.isSensitive ? noSources : sources));
     case "sensitivity":
-      return step("other parts of it are sensitive than before");
+      return step("different attributes are now sensitive");
     case "computed":
-      return step(`the provider sets ${cause.paths.map(attributeName).join(", ")} anew`);
+      return step(`the provider recomputes ${cause.paths.map(attributeName).join(", ")}`);
     case "noPlace":
       return step(
         cause.reason === undefined ? "the configuration has no place for it" : reasonWords[cause.reason],
         at(cause.written),
       );
     case "leftOver":
-      return step("it is left over from a replacement that did not come to its end");
+      return step("it is left over from an unfinished replacement");
     case "readLater":
       return step(
         reasonWords[cause.reason],
         cause.waitsFor.map((origin) => originStep(origin, sources)),
       );
     case "destroyAll":
-      return step("everything is to be destroyed");
+      return step("the plan destroys everything");
   }
 }
 
@@ -133,7 +133,7 @@ function attributeWords({ path, forcesReplacement, isUnknown, changedOutside, wr
     ...(changedOutside ? ["changed outside since the last run"] : []),
     ...(written === undefined ? ["not set by the configuration"] : []),
   ];
-  const change = forcesReplacement ? "can't be changed in place" : "is to change";
+  const change = forcesReplacement ? "can't be changed in place" : "changes";
   return `${attributeName(path)} ${change}${notes.length === 0 ? "" : ` (${notes.join("; ")})`}`;
 }
 

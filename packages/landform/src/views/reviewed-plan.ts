@@ -9,7 +9,7 @@ import { causeSteps } from "./cause-steps.js";
 import { diffSettings, shownDocument } from "./plan-text.js";
 import type { ReviewOptions } from "./review-views.js";
 
-interface PlanOfProject {
+export interface PlanOfProject {
   readonly project: Project;
   readonly plan: Plan;
 }

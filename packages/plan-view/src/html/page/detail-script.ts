@@ -58,8 +58,9 @@ function toggleAllRows() {
 
 function rowView(row, sides) {
   const line = ([action, text]) => html("div", { class: "line " + action }, text);
+  const path = row.path.split(/(?=[.[])/).map((step) => [html("wbr", {}), step]);
   return html("tr", { class: row.action === "no-op" ? "same" : "changed" },
-    html("th", { scope: "row" }, row.path, row.forces && html("span", { class: "forces" }, "forces replacement")),
+    html("th", { scope: "row" }, path, row.forces && html("span", { class: "forces" }, "forces replacement")),
     row.lines
       ? html("td", { class: "lines", colspan: sides.length }, row.lines.map(line))
       : sides.map((side) => cell(row, side)));

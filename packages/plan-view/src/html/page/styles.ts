@@ -79,7 +79,7 @@ section { margin-top: 18px; }
 table { width: 100%; table-layout: fixed; border-collapse: collapse; }
 th, td { padding: 4px 10px; text-align: left; vertical-align: top; font-weight: 400; white-space: pre-wrap; }
 thead th { background: var(--panel); color: var(--muted); font-size: 12px; text-transform: capitalize; }
-thead th:first-child { width: 36%; }
+thead th:first-child:nth-last-child(3) { width: 38%; }
 tbody tr { border-top: 1px solid var(--line); }
 .same, .placeholder { color: var(--muted); }
 .placeholder { font-style: italic; }

@@ -1,0 +1,32 @@
+import type { EngineEvent } from "@landform/engine";
+import type { DownloadProgress } from "@landform/installer";
+import type { CommandContext } from "../command.js";
+import type { Operation } from "./live/operation-status.js";
+import { watchedScreen } from "./output-mode.js";
+
+type Work<Event, Result> = (onEvent: (event: Event) => void) => Promise<Result>;
+
+/** Run a plan or an apply. In a terminal, the events that it reports update a status below the output. */
+export function withOperationStatus<T>(context: CommandContext, operation: Operation, work: Work<EngineEvent, T>) {
+  return withStatus(context, work, async () => (await import("./live/operation-status.js")).operationStatus(operation));
+}
+
+/** The same for the installation of providers. */
+export function withDownloadStatus<T>(context: CommandContext, work: Work<DownloadProgress, T>) {
+  const { registryHost } = context.dialect;
+  return withStatus(context, work, async () =>
+    (await import("./live/download-status.js")).downloadStatus(registryHost),
+  );
+}
+
+async function withStatus<Event, Result>(
+  context: CommandContext,
+  work: Work<Event, Result>,
+  load: () => Promise<{ readonly onEvent: (event: Event) => void; readonly lines: () => readonly string[] }>,
+): Promise<Result> {
+  const screen = watchedScreen(context);
+  // Whoever turns colours off wants no other escape sequences either.
+  if (screen === undefined || !context.terminal.style.enabled || context.concise) return work(() => {});
+  const [status, { showStatus }] = await Promise.all([load(), import("./live/status-area.js")]);
+  return work(status.onEvent).finally(showStatus(screen, status.lines));
+}

@@ -1,0 +1,126 @@
+import { spawnSync } from "node:child_process";
+import { describe, expect, it } from "vitest";
+import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
+
+const files = {
+  "main.tf": `variable "round" { default = 1 }
+resource "terraform_data" "base" {
+  triggers_replace = var.round
+}
+module "app" {
+  source   = "./app"
+  for_each = toset(["a", "b"])
+  base     = terraform_data.base.id
+}
+`,
+  "app/main.tf": 'variable "base" {}\nresource "terraform_data" "item" {\n  count = 2\n  input = var.base\n}\n',
+};
+
+const summary = `
+Plan: 1 to add, 4 to change, 1 to destroy.
+
+Replace (1)
+-/+ terraform_data.base
+      triggers_replace can't be changed in place
+        main.tf:3  triggers_replace = var.round
+
+Update (4)
+  ~ 4 module.app.terraform_data.item: input
+`;
+
+async function initialized(): Promise<Sandbox> {
+  const box = sandbox(files);
+  await box.run(["init"]);
+  return box;
+}
+
+describe("views for reviewers", () => {
+  it("show a plan in each format, and explain blocks of module instances", async () => {
+    const box = await initialized();
+    const output = async (...argv: string[]) => (await box.run(argv, { env: { NO_COLOR: "1" } })).stdout;
+    await output("apply", "-auto-approve");
+    expect((await output("plan", "-summary", "-var=round=2", "-out=plan")).slice(0, summary.length)).toBe(summary);
+    expect(await output("show", "-summary", "plan")).toBe(summary);
+    expect(await output("show", "-markdown", "plan")).toContain("<summary>Replace <code>terraform_data.base</code>");
+    expect(await output("show", "-html", "plan")).toContain(
+      '["module.app.terraform_data.item",["terraform_data.base"]]',
+    );
+    for (const [address, count] of [
+      ["module.app", 4],
+      ["module.app.terraform_data.item", 4],
+      ["module.app.terraform_data.item[1]", 2],
+      ['module.app["a"].terraform_data.item', 2],
+    ] as const)
+      expect((await output("why", address, "plan")).match(/^module\.app/gm), address).toHaveLength(count);
+    expect((await output("apply", "-summary", "plan")).slice(0, summary.length)).toBe(summary);
+  });
+
+  it.each([
+    { argv: ["-html"], problem: "Saved plan required" },
+    { argv: ["-json", "-markdown", "plan"], problem: "Conflicting output formats" },
+  ])("show $argv is an error", async ({ argv, problem }) => {
+    expect(await sandbox().run(["show", ...argv])).toMatchObject({ code: 1, stderr: expect.stringContaining(problem) });
+  });
+
+  it("graph -json is the same in both dialects", async () => {
+    const box = await initialized();
+    const resource = { mode: "managed", type: "terraform_data" };
+    const [item, base] = ["module.app.terraform_data.item", "terraform_data.base"];
+    for (const dialect of ["terraform", "tofu"] as const)
+      expect(JSON.parse((await box.run(["graph", "-json"], { dialect })).stdout)).toEqual({
+        format_version: "1.0",
+        nodes: [
+          {
+            id: 0,
+            name: item,
+            resource: { ...resource, address: item, module_address: "module.app", name: "item" },
+            depends_on: [1],
+          },
+          { id: 1, name: base, resource: { ...resource, address: base, name: "base" }, depends_on: [] },
+        ],
+      });
+  });
+});
+
+const haveTerminal = spawnSync("script", ["--version"]).status === 0;
+
+describe.skipIf(!haveTerminal)("in a terminal (skipped where there is no script command)", () => {
+  /** Types Ctrl-C once the output has `until`. */
+  function atTerminal(box: Sandbox, command: string, env: Record<string, string>, until = "\0") {
+    let seen = "";
+    return box.run(["-qec", `stty rows 20 cols 100; exec ${landform} ${command}`, "/dev/null"], {
+      program: "script",
+      env: { CI: "", TERM: "xterm", ...env },
+      endInput: false,
+      onStart: (child) =>
+        child.stdout?.on("data", (chunk: Buffer) => {
+          if (!seen.includes(until) && (seen + chunk).includes(until)) child.stdin?.write("\u0003");
+          seen += chunk;
+        }),
+    });
+  }
+
+  it("a long plan ends with its summary before the prompt, but not in CI", async () => {
+    const box = await initialized();
+    const apply = async (CI: string) => (await atTerminal(box, "apply -no-color", { CI }, "Enter a value")).stdout;
+    expect(await apply("")).toMatch(/will be created.*Create \(5\).*Do you want to perform/s);
+    expect(await apply("true")).not.toContain("Create (5)");
+  });
+
+  it("an apply shows how much is done and what is running", async () => {
+    const box = sandbox({
+      "main.tf": `resource "terraform_data" "first" {}
+resource "time_sleep" "slow" {
+  create_duration = "120s"
+  depends_on      = [terraform_data.first]
+}
+`,
+    });
+    await box.run(["init"]);
+    const { stdout } = await atTerminal(box, "apply -auto-approve", {}, "Creating time_sleep.slow");
+    expect(stdout).toMatch(
+      /Applying: \[#{10}-{10}\] 1 of 2 done, 1 running, \d+s\r\n +\d+s {2}Creating time_sleep\.slow/,
+    );
+    expect(stdout).toContain("Interrupt received.");
+  });
+});
