@@ -91,6 +91,44 @@ const splats = (count) => ({
   "users.tf": `resource "terraform_data" "b" {\n  count = ${count}\n  input = element(terraform_data.a[*].id, count.index)\n}\n`,
 });
 
+/** Blocks as in real modules: templates, conditionals, function calls and `for` expressions over variables and locals. */
+function expressive(count) {
+  const one = (index) => `resource "terraform_data" "r${index}" {
+  input = {
+    name    = lower("\${var.prefix}-\${local.region}-${index}")
+    size    = var.large ? ${index} * 2 : max(${index}, 1)
+    tags    = merge(local.tags, { Name = format("%s-%03d", var.prefix, ${index}), Index = tostring(${index}) })
+    subnets = [for at, zone in local.zones : "\${zone}=\${cidrsubnet("10.0.0.0/16", 8, at)}" if zone != ""]
+    owner   = lookup(var.owners, "r${index}", coalesce(var.prefix, "nobody"))
+    after   = ${index % 10 === 0 ? "null" : `try(terraform_data.r${index - 1}.id, null)`}
+  }
+}
+
+`;
+  return {
+    "main.tf": range(count).map(one).join(""),
+    "inputs.tf": `variable "prefix" { default = "app" }
+variable "large" { default = false }
+variable "owners" {
+  type    = map(string)
+  default = {}
+}
+locals {
+  region = "north"
+  zones  = ["a", "b", "c"]
+  tags   = { Team = "core", Stage = "test" }
+}
+`,
+  };
+}
+
+/** One large local that an output reads through many paths, each of which a saved plan follows. */
+const paths = (count) => ({
+  "main.tf": `locals {\n  word  = "w"\n  table = {\n${range(count)
+    .map((index) => `    k${index} = { a = "\${local.word}-${index}", b = upper(local.word) }\n`)
+    .join("")}  }\n}\noutput "size" {\n  value = length([${range(count).map((index) => `local.table.k${index}.a`)}])\n}\n`,
+});
+
 const plan = ["plan", "-no-color"];
 const validate = ["validate", "-no-color"];
 const apply = ["apply", "-auto-approve", "-no-color"];
@@ -108,7 +146,9 @@ const hugeState = { ...applied(100_000), command: plan, large: true };
 export const workloads = {
   version: { files: {}, command: ["version"], aim: 1.5 },
   "plan-empty": { files: { "main.tf": "" }, command: plan, aim: 1.5 },
+  "plan-one": { files: blocks(1), command: plan, aim: 1.3 },
   "validate-1000": { files: blocks(1000), command: validate, aim: 0.5 },
+  "validate-expressions-1000": { files: expressive(1000), command: validate, aim: 0.5 },
   "validate-5000": { files: blocks(5000), command: validate, aim: 0.3 },
   "validate-modules-300": { files: modules(3000), command: validate, large: true },
   "validate-5mb": { files: largeFile(5), command: validate, aim: 0.7, large: true },
@@ -124,6 +164,7 @@ export const workloads = {
   "plan-updates-2000": { files: counted(2000, "other"), applied: counted(2000), command: plan, aim: 0.4, large: true },
   "plan-moved-1000": { files: moved(1000), applied: counted(1000), command: plan, large: true },
   "plan-splats-1000": { files: splats(1000), command: plan, large: true },
+  "plan-paths-1000": { files: paths(1000), command: [...plan, "-out=saved"] },
   "refresh-only-3000": { ...applied(3000), command: [...plan, "-refresh-only"], large: true },
   "apply-1000": { files: counted(1000), command: apply, aim: 0.05 },
   "apply-3000": { files: counted(3000), command: apply, aim: 0.015, large: true },
