@@ -126,7 +126,9 @@ locals {
 const paths = (count) => ({
   "main.tf": `locals {\n  word  = "w"\n  table = {\n${range(count)
     .map((index) => `    k${index} = { a = "\${local.word}-${index}", b = upper(local.word) }\n`)
-    .join("")}  }\n}\noutput "size" {\n  value = length([${range(count).map((index) => `local.table.k${index}.a`)}])\n}\n`,
+    .join(
+      "",
+    )}  }\n}\noutput "size" {\n  value = length([${range(count).map((index) => `local.table.k${index}.a`)}])\n}\n`,
 });
 
 const plan = ["plan", "-no-color"];

@@ -50,18 +50,19 @@ function collect(
   options: ReferenceOptions | undefined,
 ): void {
   if (expression.kind === "literal") return;
-  for (const traversal of traversalsIn(expression)) {
+  const functions: Reference[] = [];
+  const traversals = traversalsIn(expression, ({ name, nameRange }) => {
+    const reference = name.startsWith("provider::") ? providerFunction(name, nameRange) : undefined;
+    if (reference !== undefined) functions.push(reference);
+  });
+  for (const traversal of traversals) {
     if (except.has(traversal.root)) continue;
     const reference = isTypeKeyword(traversal, expression)
       ? rejectWithoutConvert(traversal, diags, options)
       : parseReference(traversal, diags, options);
     if (reference !== undefined) references.push(reference);
   }
-  if (expression.kind === "traversal") return;
-  for (const call of functionCallsIn(expression)) {
-    const reference = call.name.startsWith("provider::") ? providerFunction(call.name, call.nameRange) : undefined;
-    if (reference !== undefined) references.push(reference);
-  }
+  for (const reference of functions) references.push(reference);
 }
 
 const typeKeywords: ReadonlySet<string> = new Set(["any", "bool", "number", "string"]);

@@ -1,6 +1,7 @@
-import type { Stats } from "node:fs";
-import { type FileHandle, open, rm, stat } from "node:fs/promises";
+import { close, open, type Stats } from "node:fs";
+import { rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
+import { promisify } from "node:util";
 import { type Diagnostic, fileProblem, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { LockAttempt, LockInfo, StateLocking, StateStore, UnlockResult } from "@landform/state";
@@ -9,6 +10,10 @@ import { tryExclusiveLock } from "./exclusive-lock.js";
 import { readLockInfo, removeLockInfo, writeLockInfo } from "./lock-info-file.js";
 import { type PosixLock, tryPosixLock } from "./posix-lock.js";
 import { readSnapshot, recoverSnapshot, writeSnapshot } from "./snapshot-file.js";
+
+/** The lock needs only a descriptor, and the code of a `FileHandle` takes a millisecond or two to load. */
+const openDescriptor = promisify(open);
+const closeDescriptor = promisify(close);
 
 export interface LocalStatePaths {
   /** Where the first snapshot is read; after a write, `writePath` is. */
@@ -115,7 +120,7 @@ export class LocalStateStore implements StateStore, StateLocking {
       if (held.created) await removeIfEmpty(this.#paths.writePath);
     } finally {
       await held.posixLock?.release();
-      await held.file.close();
+      await closeDescriptor(held.file);
     }
     return { kind: "unlocked" };
   }
@@ -127,7 +132,7 @@ export class LocalStateStore implements StateStore, StateLocking {
     }
     const created = (await statusOf(path)) === undefined;
     await makeDirectory(dirname(path));
-    const file = await open(path, "a+", 0o666);
+    const file = await openDescriptor(path, "a+", 0o666);
     let locked = false;
     try {
       const taken = await takeLock(file, path, info, this.#log);
@@ -136,7 +141,7 @@ export class LocalStateStore implements StateStore, StateLocking {
       locked = true;
       return { kind: "locked", id: info.id, diagnostics: await recover(path) };
     } finally {
-      if (!locked) await file.close();
+      if (!locked) await closeDescriptor(file);
     }
   }
 
@@ -144,7 +149,7 @@ export class LocalStateStore implements StateStore, StateLocking {
   async #stillHeld(): Promise<boolean> {
     const held = this.#held;
     if (held?.file === undefined || held.posixLock?.isLost !== true) return true;
-    const again = await tryPosixLock(held.file.fd);
+    const again = await tryPosixLock(held.file);
     if (again.kind !== "locked") return false;
     this.#held = { ...held, posixLock: again.lock };
     return true;
@@ -153,8 +158,8 @@ export class LocalStateStore implements StateStore, StateLocking {
 
 interface HeldLock {
   readonly id: string;
-  /** None for a pipe or a device, which needs no lock. */
-  readonly file: FileHandle | undefined;
+  /** A descriptor. None for a pipe or a device, which needs no lock. */
+  readonly file: number | undefined;
   /** None where the info file alone is the lock. */
   readonly posixLock: PosixLock | undefined;
   /** Was there no state file before? Then none must stay if nothing is written. */
@@ -165,8 +170,8 @@ type Taken =
   | { readonly kind: "taken"; readonly posixLock: PosixLock | undefined }
   | { readonly kind: "refused"; readonly attempt: LockAttempt };
 
-async function takeLock(file: FileHandle, path: string, info: LockInfo, log: Log): Promise<Taken> {
-  const result = await tryPosixLock(file.fd);
+async function takeLock(file: number, path: string, info: LockInfo, log: Log): Promise<Taken> {
+  const result = await tryPosixLock(file);
   switch (result.kind) {
     case "locked":
       await writeLockInfo(path, info).catch(async (error: unknown) => {

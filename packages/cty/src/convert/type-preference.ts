@@ -5,6 +5,7 @@ import type { ObjectType, TupleType, Type } from "../types/type.js";
  * tuple before set, map before object, `dynamic` last. Those that don't compare keep their order as far as it goes.
  */
 export function preferenceOrder(types: readonly Type[]): readonly Type[] {
+  if (types.every((type) => type === types[0])) return types;
   const followers = types.map((): number[] => []);
   const waitingFor = types.map(() => 0);
   for (const [i, a] of types.entries()) {

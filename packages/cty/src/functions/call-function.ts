@@ -67,7 +67,9 @@ function prepare(fn: CtyFunction, args: readonly Value[]): PreparedArguments | F
   let marks: Marks = noMarks;
   let isUnknown = false;
   let isTypeUnknown = false;
-  for (const [index, argument] of args.entries()) {
+  let index = -1;
+  for (const argument of args) {
+    index++;
     const parameter = fn.parameters[index] ?? fn.variadic;
     if (parameter === undefined) continue;
     const prepared = prepareArgument(parameter, index, argument, isTypeUnknown);

@@ -24,7 +24,8 @@ export function refine(value: Value, refinement: Refinement): Value {
 
 export function refineNotNull(value: Value): Value {
   if (value.kind !== "unknown" || value.refinement.notNull === true) return value;
-  return refine(value, notNull);
+  if (value.refinement !== noRefinement || value.type.kind === "dynamic") return refine(value, notNull);
+  return { kind: "unknown", type: value.type, refinement: notNull, marks: value.marks };
 }
 const notNull: Refinement = { notNull: true };
 

@@ -20,8 +20,9 @@ export function walkExpressions(
   const waiting = new Waiting();
   waiting.push(expression, undefined);
   for (let current = waiting.pop(); current !== undefined; current = waiting.pop()) {
-    visit(current.expression, current.locals);
-    pushChildren(waiting, current.expression, current.locals);
+    const locals = waiting.popLocals();
+    visit(current, locals);
+    pushChildren(waiting, current, locals);
   }
 }
 
@@ -40,10 +41,13 @@ class Waiting {
     for (let index = expressions.length - 1; index >= 0; index--) this.push(expressions[index], locals);
   }
 
-  pop(): { readonly expression: Expression; readonly locals: LocalNames | undefined } | undefined {
-    const expression = this.#expressions.pop();
-    const locals = this.#locals.pop();
-    return expression === undefined ? undefined : { expression, locals };
+  /** Call `popLocals` next. A pair would be an allocation for each expression. */
+  pop(): Expression | undefined {
+    return this.#expressions.pop();
+  }
+
+  popLocals(): LocalNames | undefined {
+    return this.#locals.pop();
   }
 }
 

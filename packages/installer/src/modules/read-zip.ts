@@ -1,4 +1,4 @@
-import zlib from "node:zlib";
+import { crc32 } from "node:zlib";
 import type { Entry, ZipFile } from "yauzl";
 import type { ArchiveEntry } from "./archive-entry.js";
 import { ArchiveLimits } from "./archive-limits.js";
@@ -43,7 +43,7 @@ function describe({ fileNameRaw, versionMadeBy, externalFileAttributes }: Entry)
 async function* contentOf(archive: ZipFile, entry: Entry): AsyncGenerator<Buffer> {
   let checksum = 0;
   for await (const chunk of await archive.openReadStreamPromise(entry)) {
-    checksum = zlib.crc32(chunk, checksum);
+    checksum = crc32(chunk, checksum);
     yield chunk;
   }
   if (entry.crc32 !== 0 && checksum !== entry.crc32) throw new Error("zip: checksum error");

@@ -1,4 +1,4 @@
-import { open } from "node:fs/promises";
+import { open, writeFile } from "node:fs/promises";
 import { writeToDescriptor } from "./open-output.js";
 import { sharedDescriptor, writeTargetOf } from "./write-target.js";
 
@@ -22,10 +22,12 @@ export async function writeInPlace(
 ): Promise<void> {
   const shared = mustBeNew ? undefined : sharedDescriptor(writeTargetOf(file));
   if (shared !== undefined) return writeToDescriptor(shared, content);
-  const handle = await open(file, mustBeNew ? "wx" : "w", mode);
+  const flag = mustBeNew ? "wx" : "w";
+  if (!isDurable) return writeFile(file, content, { flag, mode });
+  const handle = await open(file, flag, mode);
   try {
     await handle.writeFile(content);
-    if (isDurable && (await handle.stat()).isFile()) await handle.sync();
+    if ((await handle.stat()).isFile()) await handle.sync();
   } finally {
     await handle.close();
   }
