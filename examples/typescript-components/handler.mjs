@@ -1,0 +1,3 @@
+export async function handler() {
+  return { bucket: process.env.UPLOADS_BUCKET, table: process.env.NOTES_TABLE };
+}

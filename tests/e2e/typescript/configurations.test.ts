@@ -1,0 +1,240 @@
+import { cpSync, existsSync, rmSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { librarySandbox, repository, runProgram } from "../../support/library-program.js";
+import { haveTerraform, haveTofu, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { manualFiles, typeErrors } from "../../support/typescript-manual.js";
+
+const imports = `import { allowTypeScript, check, count, each, expr, fn, importResource, local, module, moved, output, ref, removed, resource, self, t, terraform, variable } from "landform/config";\n`;
+const apply = ["apply", "-auto-approve"];
+
+async function succeed(box: Sandbox, ...argv: string[]): Promise<string> {
+  const { code, stdout, stderr } = await box.run(argv, { env: { NO_COLOR: "1" } });
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+
+async function fail(box: Sandbox, argv: string[], env: Record<string, string> = {}): Promise<string> {
+  const { code, stderr } = await box.run([argv[0] ?? "", "-no-color", ...argv.slice(1)], { env });
+  expect(code, stderr).toBe(1);
+  return stderr;
+}
+
+function outputs(box: Sandbox): Record<string, unknown> {
+  const state: { outputs: Record<string, { value: unknown }> } = JSON.parse(box.read("terraform.tfstate"));
+  return Object.fromEntries(Object.entries(state.outputs).map(([name, { value }]) => [name, value]));
+}
+
+describe("the manual and the example", () => {
+  it("applies and type-checks the manual's files, and rejects mistakes at compile time", async () => {
+    const box = sandbox(Object.fromEntries(Object.entries(manualFiles()).filter(([name]) => !name.startsWith("aws/"))));
+    await succeed(box, "init");
+    await succeed(box, "types");
+    await succeed(box, ...apply);
+    expect(outputs(box)).toEqual({
+      url: expect.stringMatching(/^https:\/\/dev-\w+-\w+\.example\.com$/),
+      api: expect.stringMatching(/^http:\/\/api\.dev-\w+-\w+:8080$/),
+      workers: ["ALERTS x4", "MAIL x2"],
+      banner: "* dev * on 8000",
+    });
+    const mistakes = [
+      `resource("random_pets", "a", {});`,
+      `resource("random_pet", "a", { lenght: 2 });`,
+      `resource("random_pet", "a", { length: "2" });`,
+      `resource("random_pet", "a", { id: "computed" });`,
+      `resource("random_password", "a", {});`,
+      `resource("random_pet", "a", { length: ref("random_pet.site").id });`,
+      `resource("random_pet", "a", {}).name;`,
+      `resource("random_pet", "a", { count: 2 }).id;`,
+      `resource("random_pet", "a", { lifecycle: { ignore_changes: ["size"] } });`,
+      `module("a", { source: "./banner" });`,
+      `module("a", { source: "./banner", text: "x", color: "red" });`,
+      `module("a", { source: "./banner", text: "x" }).lines;`,
+      `variable("a", { type: t.list(t.number), default: ["x"] });`,
+      `fn.uper("x");`,
+    ];
+    box.write({ "wrong.tf.ts": imports + mistakes.map((line) => `// @ts-expect-error\n${line}\n`).join("") });
+    expect(typeErrors(box.directory)).toBe("");
+  });
+
+  it("applies and type-checks examples/typescript", async () => {
+    const box = sandbox();
+    cpSync(path.join(repository, "examples", "typescript"), box.directory, { recursive: true });
+    await succeed(box, "init");
+    await succeed(box, "types");
+    await succeed(box, ...apply);
+    expect(box.read("out/README.md")).toContain(`- [api](http://${outputs(box).api_host}:8080)`);
+    expect(typeErrors(box.directory)).toBe("");
+  });
+});
+
+describe("Terraform and OpenTofu", () => {
+  const literals = ["${x}", "$${x}", "$$${x}", "%{ if }", "%%{", "$%{", "a$", "100%", '"\\n\n\t', "é😀", ""];
+  const program = `${imports}
+    const literals = ${JSON.stringify(literals)};
+    terraform({ required_version: ">= 1.0" });
+    const word = variable("word", { type: t.string, default: "\${w}", description: "\${d}" });
+    const many = resource("terraform_data", "many", { count: 2, input: count.index });
+    const keyed = resource("terraform_data", "keyed", {
+      for_each: ["a", "b c"],
+      input: each.key,
+      depends_on: [many],
+      lifecycle: { replace_triggered_by: [many[0]], postcondition: { condition: expr\`\${self.input} != ""\`, error_message: "Empty." } },
+      provisioner: [{ "local-exec": { command: "true" } }],
+    });
+    check("word", { condition: fn.startswith(word, "$"), error_message: "No dollar." });
+    output("plain", literals);
+    output("in_function", fn.concat(literals));
+    output("before_reference", literals.map((text) => \`\${text}\${word}\${text}\`));
+    output("keys", Object.fromEntries(literals.map((text) => [text, 1])));
+    output("steps", [keyed["b c"].output, many[1].output, \`\${many[1].output}\`, keyed[local("key", "a")].output]);
+    output("big", fn.tostring(2n ** 64n));`;
+
+  it.skipIf(!haveTerraform || !haveTofu)(
+    "are stopped until synth, then plan nothing (skipped without them)",
+    async () => {
+      const box = sandbox({ "main.tf.ts": program });
+      await succeed(box, ...apply);
+      expect(outputs(box)).toEqual({
+        plain: literals,
+        in_function: literals,
+        before_reference: literals.map((text) => `${text}\${w}${text}`),
+        keys: Object.fromEntries(literals.map((text) => [text, 1])),
+        steps: ["b c", 1, "1", "a"],
+        big: "18446744073709551616",
+      });
+      const plan = ["plan", "-no-color", "-detailed-exitcode"];
+      const stopped = { code: 1, stderr: expect.stringContaining("run `landform synth` first") };
+      expect([box.terraform(plan), box.tofu(plan)]).toMatchObject([stopped, stopped]);
+
+      await succeed(box, "synth");
+      expect([box.terraform(plan), box.tofu(plan)]).toMatchObject([{ code: 0 }, { code: 0 }]);
+
+      box.write({ "more.tf.ts": `${imports}resource("terraform_data", "more", {});` });
+      await succeed(box, ...apply);
+      expect(box.terraform(plan)).toMatchObject({ code: 0 });
+
+      for (const name of ["main.tf.ts", "more.tf.ts"]) rmSync(path.join(box.directory, name));
+      await succeed(box, ...plan);
+    },
+  );
+});
+
+describe("diagnostics", () => {
+  it.each([
+    [`resource("terraform_data", "a", {\n  input: 1,\n  inptu: 2,\n});`, "Extraneous JSON object property", 4],
+    [
+      `resource("terraform_data", "a", {\n  input: \`a long text before \${ref("var.no")}\`,\n});`,
+      "undeclared input variable",
+      3,
+    ],
+    [`for (const n of [1, 2])\n  resource("terraform_data", "a", {});`, "already declared at main.tf.ts:3", 3],
+    [`\nthrow new Error("no budget");`, "no budget", 3],
+    [`async function main() {\n  await 1;\n  throw new Error("later");\n}\nmain();`, "later", 4],
+    [`output("a", \`\${ref("var.a")}\`.toUpperCase());`, "was changed by JavaScript", 2],
+    [`output("a", [...ref("var.a")]);`, "cannot iterate over it", 2],
+    [`output("a", Promise.resolve(1));`, "found a promise", 2],
+    [`variable("a", { default: ref("var.b") });`, "must be a constant", 2],
+  ])("%j", async (source, message, line) => {
+    const stderr = await fail(sandbox({ "main.tf.ts": imports + source }), ["validate"]);
+    expect(stderr.replace(/\s+/g, " ")).toContain(message);
+    expect(stderr).toContain(`on main.tf.ts line ${line}:`);
+  });
+
+  it("stops a program that hangs", async () => {
+    const box = sandbox({ "main.tf.ts": "while (true) {}" });
+    expect(await fail(box, apply, { LANDFORM_TYPESCRIPT_TIMEOUT: "0.3" })).toContain("TypeScript code timed out");
+    expect(existsSync(path.join(box.directory, "terraform.tfstate"))).toBe(false);
+  });
+
+  it("hides the default of a sensitive variable", async () => {
+    const source = `variable("a", { type: t.number, default: "hunter2", sensitive: true });`;
+    expect(await fail(sandbox({ "main.tf.ts": imports + source }), ["validate"])).not.toContain("hunter2");
+  });
+});
+
+describe("operations", () => {
+  it("waits for what a program does not await, and keeps its logs out of JSON", async () => {
+    const source = `const pause = () => new Promise((resolve) => setTimeout(resolve, 20));
+      ["a"].forEach(async (name) => { await pause(); console.log("noise"); output(name, 1); });
+      pause().then(pause).then(() => output("b", 2));`;
+    const box = sandbox({ "main.tf.ts": imports + source });
+    expect(await succeed(box, ...apply, "-json")).not.toContain("noise");
+    expect(outputs(box)).toEqual({ a: 1, b: 2 });
+  });
+
+  it("moves, imports, removes, explains and tests", async () => {
+    const box = sandbox({
+      "main.tf.ts": `${imports}resource("terraform_data", "old", { input: "a" });\nresource("terraform_data", "gone", {});`,
+    });
+    await succeed(box, ...apply);
+    box.write({
+      "main.tf.ts": `${imports}const renamed = resource("terraform_data", "new", {
+        input: "b",
+      });
+      moved({ from: "terraform_data.old", to: renamed });
+      removed({ from: "terraform_data.gone", destroy: false });
+      importResource({ to: resource("terraform_data", "found", {}), id: "x" });`,
+    });
+    expect(await succeed(box, "plan", "-no-color")).toContain("1 to import, 0 to add, 1 to change, 0 to destroy");
+    expect(await succeed(box, "why", "terraform_data.new")).toContain(`main.tf.ts:3  input: "b"`);
+
+    box.write({
+      "main.tf.ts": `${imports}output("double", expr\`\${variable("n")} * 2\`);`,
+      "main.tftest.hcl": `run "a" {\n variables {\n n = 2\n }\n assert {\n condition = output.double == 4\n error_message = "no"\n }\n}`,
+    });
+    expect(await succeed(box, "test", "-no-color")).toContain("1 passed, 0 failed");
+  });
+
+  it("applies a saved plan only if the program still gives its configuration", async () => {
+    const box = sandbox({ "main.tf.ts": `${imports}console.error("ran");\noutput("a", process.env.VALUE ?? "same");` });
+    await succeed(box, "plan", "-out=saved");
+    expect(await box.run(["show", "saved"])).toMatchObject({ code: 0, stderr: "" });
+    expect(await fail(box, ["apply", "saved"], { VALUE: "other" })).toContain("differs from the saved plan");
+    await succeed(box, "apply", "saved");
+    expect(outputs(box)).toEqual({ a: "same" });
+  });
+
+  it("runs a downloaded module's TypeScript only with permission", async () => {
+    const remote = sandbox({
+      "main.tf": `module "inner" {\n source = "./inner"\n}\noutput "a" {\n value = module.inner.a\n}`,
+      "inner/main.tf.ts": `${imports}console.error("module ran");\noutput("a", 1);`,
+    });
+    const source = JSON.stringify(`file://${remote.directory}`);
+    const box = sandbox({ "main.tf": `module "m" {\n source = ${source}\n}\noutput "a" {\n value = module.m.a\n}` });
+    const refusal = await fail(box, ["init"]);
+    expect(refusal).toContain(`allowTypeScript(${source});`);
+    expect(refusal).not.toContain("module ran");
+
+    box.write({ "trust.tf.ts": `${imports}allowTypeScript(${source});` });
+    await succeed(box, "init");
+    await succeed(box, ...apply);
+    expect(outputs(box)).toEqual({ a: 1 });
+
+    await succeed(box, "synth");
+    rmSync(path.join(box.directory, "trust.tf.ts"));
+    expect(await box.run(["plan", "-detailed-exitcode"])).toMatchObject({ code: 0, stderr: "" });
+  });
+
+  it("works in the library, for concurrent projects, in memory and with a package of components", async () => {
+    const box = librarySandbox({
+      "components/index.js": `import { output } from "landform/config";\nexport const greet = (name) => output(name, name);`,
+      "a/main.tf.ts": `import { greet } from "../components/index.js";\nawait new Promise((resolve) => setTimeout(resolve, 50));\ngreet("a");`,
+      "package.json": `{ "type": "module" }`,
+    });
+    const lines = await runProgram(
+      box,
+      `import { open } from "landform";
+      const files = { "main.tf.ts": ${JSON.stringify(`${imports}output("b", fn.upper("b"));`)} };
+      const results = await Promise.all([{ directory: "a" }, { files }].map(async (options) => {
+        const project = await open(options);
+        const { outputs } = await project.apply(await project.plan());
+        await project.close();
+        return outputs;
+      }));
+      console.log(JSON.stringify(results));`,
+    );
+    expect(lines).toEqual(['[{"a":"a"},{"b":"B"}]']);
+    await succeed(box, "-chdir=a", "plan", "-detailed-exitcode");
+  });
+});
