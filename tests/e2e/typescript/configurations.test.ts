@@ -122,7 +122,7 @@ describe("Terraform and OpenTofu", () => {
 
 describe("diagnostics", () => {
   it.each([
-    [`resource("terraform_data", "a", {\n  input: 1,\n  inptu: 2,\n});`, "Extraneous JSON object property", 4],
+    [`resource("terraform_data", "a", {\n  input: 1,\n  inptu: 2,\n});`, "Unsupported argument", 4],
     [
       `resource("terraform_data", "a", {\n  input: \`a long text before \${ref("var.no")}\`,\n});`,
       "undeclared input variable",

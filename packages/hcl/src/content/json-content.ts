@@ -3,6 +3,7 @@ import { jsonBody } from "../json/parse-json.js";
 import { didYouMean } from "../suggestions.js";
 import type { Attribute, Block, BlockRule, BodyContent, BodySchema, JsonBody } from "../syntax/body.js";
 import type { JsonMember, JsonNode } from "../syntax/expression.js";
+import { GeneratedRange } from "../syntax/generated-range.js";
 import { startOfNode } from "../syntax/start-range.js";
 import type { PartialContent } from "./content.js";
 import { reportMissingAttribute } from "./native-content.js";
@@ -18,7 +19,7 @@ export function contentOfJson(body: JsonBody, schema: BodySchema, diags: Diagnos
     if (name === commentName) continue;
     diags.add({
       severity: "error",
-      summary: "Extraneous JSON object property",
+      summary: nameRange instanceof GeneratedRange ? "Unsupported argument" : "Extraneous JSON object property",
       detail: `This block takes no property ${quoted(name)}.${didYouMean(name, names)}`,
       subject: nameRange,
       extra: { kind: "unexpectedName", name },

@@ -36,12 +36,14 @@ function hasPrograms({ sources }: LoadedConfig): boolean {
 
 /** Write each program's declarations as a `.tf.json` file beside it. The value lists the files. */
 export async function synthProject(project: Project): Promise<WithDiagnostics<readonly string[]>> {
+  if (project.loadErrors.length > 0) return { value: [], diagnostics: project.loadErrors };
   const { writeGeneratedFiles } = await import("./generated-files.js");
   return writeGeneratedFiles(project, "synth");
 }
 
 /** Write TypeScript declarations for the project's providers and modules. The value lists the files. */
 export async function writeProjectTypes(project: Project): Promise<WithDiagnostics<readonly string[]>> {
+  if (project.loadErrors.length > 0) return { value: [], diagnostics: project.loadErrors };
   const { writeTypes } = await import("./write-types.js");
   return writeTypes(project);
 }
