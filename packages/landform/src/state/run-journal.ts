@@ -53,7 +53,7 @@ export class RunJournal implements ApplyJournal, SnapshotJournal {
   readonly #options: RunJournalOptions;
   readonly #id = crypto.randomUUID().replaceAll("-", "").slice(-16);
   readonly #halt = new AbortController();
-  readonly halted = this.#halt.signal;
+  readonly halted: AbortSignal = this.#halt.signal;
   readonly #file: JournalFile | undefined;
   readonly #batches: BatchWriter | undefined;
   /** What holds the journal besides the file. */
