@@ -49,8 +49,8 @@ export interface CopiedModule {
 
 /** Whether there is a configuration in `directory`, which a copy would get mixed up with. */
 export async function hasConfiguration(directory: string, dialect: Dialect): Promise<boolean> {
-  const { primary, overrides } = selectFiles((await nodeConfigFiles.list(directory)) ?? [], dialect);
-  return primary.length + overrides.length > 0;
+  const { primary, overrides, programs } = selectFiles((await nodeConfigFiles.list(directory)) ?? [], dialect);
+  return primary.length + overrides.length + programs.length > 0;
 }
 
 /** Make a copy of a module the configuration of `directory`. Where the module has errors, nothing is copied. */
@@ -131,6 +131,8 @@ async function loadModule(
     dialect,
     stateStores: hasExperiment(request.env ?? {}, "state-stores"),
     files: nodeConfigFiles,
+    // The TypeScript runs once the copy is the root module.
+    loadProgram: async () => ({ sources: new Map(), diagnostics: [] }),
     functions: functionTable({ dialect: languageOf(dialect), baseDirectory: root.directory, ...functionAccess }),
     onLoaded: (callPath) => installer.onLoaded([rootCall, ...callPath]),
     async resolveModule(called, problems) {

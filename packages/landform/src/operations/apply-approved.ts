@@ -1,6 +1,7 @@
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { Plan } from "@landform/plan";
+import { guardPrograms } from "../programs/lazy-programs.js";
 import { type ApplyPlanOptions, applyPlan } from "../run-operation.js";
 import type { AppliedPlan } from "../state/change-state.js";
 import type { StateSession } from "../state/state-session.js";
@@ -21,6 +22,7 @@ export async function applyApproved(
   session: StateSession,
   { abandon, allowForgotten = false, onEvent, ...options }: ApplyApprovedOptions,
 ): Promise<AppliedPlan & { readonly counts: AppliedCounts }> {
+  const unguarded = await guardPrograms(project, "refresh");
   const counter = countApplied();
   const applying = applyPlan(project, session, plan, {
     ...options,
@@ -31,7 +33,7 @@ export async function applyApproved(
   });
   const result = (await unlessAborted(applying, abandon)) ?? (await saveAbandoned(session));
   const forgotten = hasErrors(result.diagnostics) || allowForgotten ? [] : forgottenInstances(plan, project.dialect);
-  return { ...result, counts: counter.counts, diagnostics: [...result.diagnostics, ...forgotten] };
+  return { ...result, counts: counter.counts, diagnostics: [...unguarded, ...result.diagnostics, ...forgotten] };
 }
 
 async function saveAbandoned(session: StateSession): Promise<AppliedPlan> {

@@ -20,6 +20,7 @@ import {
 } from "@landform/plan";
 import { isEncryptionProblem } from "@landform/state";
 import { encryptionOfDirectory } from "../encryption-of-directory.js";
+import { changedPrograms } from "../programs/lazy-programs.js";
 import { openProject, type Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import { savedSelectionProblems, validationProblems } from "../providers/check-providers.js";
@@ -80,13 +81,13 @@ export interface OpenedPlan {
   mismatches(session: StateSession): readonly Diagnostic[];
 }
 
-export interface PlanFileOptions extends Omit<ProjectOptions, "installer" | "resolveModule" | "encryption"> {
+export interface PlanFileOptions extends Omit<ProjectOptions, "installer" | "resolveModule" | "encryption" | "savedPrograms"> {
   /**
    * The project's directory, which has the state, the providers and the encryption settings. Defaults to the directory
    * that has the plan's configuration, among the one recorded in the plan, the plan file's and the working directory.
    */
   readonly directory?: string;
-  /** Also check that the installed providers are those that the plan was made with. */
+  /** Also check that the installed providers are those that the plan was made with, and that its TypeScript gives the same result. */
   readonly toApply?: boolean;
 }
 
@@ -165,12 +166,15 @@ async function decodeOpened(
     workspace: read.plan.backend.workspace,
     plannedVariables: read.plan.variables,
     files: snapshotFiles(config),
+    savedPrograms: true,
     resolveModule: resolveInstalledModules(installedIn(config), options),
   });
   const notInstalled = await validationProblems(opened.value);
   if (notInstalled.length > 0) return { value: undefined, diagnostics: notInstalled };
   const selections = options.toApply === true ? savedSelections(opened.value, read) : [];
   if (selections.length > 0) return { value: undefined, diagnostics: selections };
+  const reprogrammed = options.toApply === true ? await changedPrograms(opened.value, options) : [];
+  if (reprogrammed.length > 0) return failed(...reprogrammed);
   const states = { priorState: read.priorState.state, previousRunState: read.previousRunState.state };
   const changed = changedIn(read.plan).map(({ provider }) => provider.provider);
   const required = providerRequirements(opened.value.root, states.priorState);
