@@ -81,7 +81,8 @@ export interface OpenedPlan {
   mismatches(session: StateSession): readonly Diagnostic[];
 }
 
-export interface PlanFileOptions extends Omit<ProjectOptions, "installer" | "resolveModule" | "encryption" | "savedPrograms"> {
+export interface PlanFileOptions
+  extends Omit<ProjectOptions, "installer" | "resolveModule" | "encryption" | "savedPrograms"> {
   /**
    * The project's directory, which has the state, the providers and the encryption settings. Defaults to the directory
    * that has the plan's configuration, among the one recorded in the plan, the plan file's and the working directory.
