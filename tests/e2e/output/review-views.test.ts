@@ -55,6 +55,23 @@ describe("views for reviewers", () => {
     expect((await output("apply", "-summary", "plan")).slice(0, summary.length)).toBe(summary);
   });
 
+  it("count drift and moves, and list drift in a refresh-only plan", async () => {
+    const file = 'resource "local_file" "f" {\n  filename = "f.txt"\n  content  = "a"\n}\n';
+    const tagged = (input: number) =>
+      [..."abcd"].map((name) => `resource "terraform_data" "${name}" {\n  input = ${input}\n}\n`).join("");
+    const box = sandbox({ "main.tf": `${file}${tagged(1)}resource "terraform_data" "old" {}\n` });
+    await box.run(["init"]);
+    await box.run(["apply", "-auto-approve"]);
+    const moved = "moved {\n  from = terraform_data.old\n  to   = terraform_data.new\n}\n";
+    box.write({ "f.txt": "edited", "main.tf": `${file}${tagged(2)}${moved}resource "terraform_data" "new" {}\n` });
+    const { stdout } = await box.run(["plan", "-summary", "-no-color"]);
+    expect(stdout).toContain("~ 4 objects in 4 blocks: input\n");
+    expect(stdout).toMatch(/Also: 1 object changed outside, 1 move\.\n/);
+    expect((await box.run(["plan", "-summary", "-no-color", "-refresh-only"])).stdout).toContain(
+      "! local_file.f (deleted)",
+    );
+  });
+
   it.each([
     { argv: ["-html"], problem: "Saved plan required" },
     { argv: ["-json", "-markdown", "plan"], problem: "Conflicting output formats" },

@@ -87,7 +87,7 @@ function parseAddress(text: string, diags: DiagnosticList): Subject | undefined 
 
 /** Standard output has only the answer. Warnings go to standard error. */
 function withoutProgress(context: CommandContext): CommandContext {
-  return { ...context, terminal: { ...context.terminal, out: () => undefined } };
+  return { ...context, concise: true, terminal: { ...context.terminal, out: () => undefined } };
 }
 
 type Tell = (project: Project, plan: Plan) => Promise<number>;

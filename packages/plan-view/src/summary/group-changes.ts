@@ -10,7 +10,7 @@ export interface ChangeGroup {
   readonly kind: ItemKind;
   readonly block: string;
   readonly items: readonly ReviewItem[];
-  /** Of an update: the attributes and nested blocks that change. */
+  /** Of an update, planned or found as drift: the attributes and nested blocks that change. */
   readonly attributes: readonly string[];
   /** Of a destructive change: its decisive causes, each with at most one step, its source line. */
   readonly causes: readonly CauseStep[];
@@ -23,7 +23,7 @@ export const groupChanges = memoize((details: PlanDetails): readonly ChangeGroup
     shared: {
       kind: item.kind,
       block: item.block,
-      attributes: item.kind === "update" ? changedAttributes(item, details) : [],
+      attributes: isUpdate(item) ? changedAttributes(item, details) : [],
       causes: isDestructive(item.kind) && details.mode !== "destroy" ? decisiveCauses(item) : [],
     },
   }));
@@ -42,6 +42,10 @@ function changedAttributes(item: ReviewItem, { schemaOf }: PlanDetails): readonl
   const blocks = [...diff.blocks].filter(([, group]) => group.some((block) => changes(block.diff)));
   const own = attributes.filter(([name, node]) => !isUnknown(node) || schema?.attributes.get(name)?.computed !== true);
   return (own.length + blocks.length > 0 ? [...own, ...blocks] : attributes).map(([name]) => attributeName(name));
+}
+
+function isUpdate({ kind, change }: ReviewItem): boolean {
+  return kind === "update" || (kind === "drift" && change?.change.actions[0] === "update");
 }
 
 function isUnknown(node: DiffNode): boolean {

@@ -51,12 +51,13 @@ export function firstFew(names: readonly string[], most = 5): { shown: readonly 
 }
 
 /** What a line of the summary says about a group that is not destructive. `code` marks up an address. */
-export function groupName({ items, block }: ChangeGroup, code: (address: string) => string): string {
+export function groupName({ kind, items, block }: ChangeGroup, code: (address: string) => string): string {
   const blocks = blockCount(items);
   const [module = "", ...others] = new Set(items.map((item) => item.module));
   const where = module === "" || others.length > 0 ? "" : ` of ${code(module)}`;
   if (blocks > 1) return `${counted(items.length, "object")} in ${counted(blocks, "block")}${where}`;
-  return items.length === 1 ? code(items[0]?.address ?? block) : `${formatCount(items.length)} ${code(block)}`;
+  const name = items.length === 1 ? code(items[0]?.address ?? block) : `${formatCount(items.length)} ${code(block)}`;
+  return kind === "drift" && items[0]?.change?.change.actions[0] === "delete" ? `${name} (deleted)` : name;
 }
 
 function blockCount(items: ChangeGroup["items"]): number {

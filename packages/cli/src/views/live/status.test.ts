@@ -2,6 +2,7 @@ import { parseAbsResourceInstance } from "@landform/addrs";
 import { invariant } from "@landform/diagnostics";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Screen } from "../../terminal.js";
+import { downloadStatus } from "./download-status.js";
 import { operationStatus } from "./operation-status.js";
 import { showStatus } from "./status-area.js";
 
@@ -34,6 +35,24 @@ describe("operationStatus", () => {
     expect(lines()).toEqual([]);
     onEvent({ kind: "provisionFailed", address: a, provisioner: "local-exec" });
     expect(lines()).toEqual(expected);
+  });
+});
+
+describe("downloadStatus", () => {
+  it("has a bar where the size is known, until the download ends", () => {
+    const { onEvent, lines } = downloadStatus("example.com", () => 0);
+    const progress = (type: string, totalBytes: number | undefined, isDone = false) =>
+      onEvent({
+        provider: { hostname: "example.com", namespace: "acme", type },
+        receivedBytes: 2e6,
+        totalBytes,
+        isDone,
+      });
+    progress("a", 8e6);
+    progress("b", undefined);
+    expect(lines()).toEqual(["  acme/a [#####---------------] 2.0 of 8.0 MB, 0s", "  acme/b 2.0 MB, 0s"]);
+    progress("a", 8e6, true);
+    expect(lines()).toEqual(["  acme/b 2.0 MB, 0s"]);
   });
 });
 

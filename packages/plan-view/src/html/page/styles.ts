@@ -52,7 +52,7 @@ summary { cursor: pointer; font-weight: 600; }
 
 nav { display: flex; flex-direction: column; min-height: 0; background: var(--panel); border-right: 1px solid var(--line); }
 #filters { display: flex; flex-wrap: wrap; gap: 6px; padding: 10px 12px; border-bottom: 1px solid var(--line); }
-#filters > * { flex: 1 1 0; min-width: 0; padding: 5px 8px; }
+#filters > * { flex: 1 1 120px; min-width: 0; padding: 5px 8px; }
 #filters > input { flex-basis: 100%; }
 #list { flex: 1; overflow-y: auto; outline: none; }
 #entries { position: relative; }
