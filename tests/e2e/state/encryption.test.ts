@@ -1,6 +1,6 @@
-import { spawnSync } from "node:child_process";
+import { dialects } from "landform/dialects";
 import { describe, expect, it } from "vitest";
-import { type CommandResult, cleanEnvironment, sandbox } from "../../support/sandbox.js";
+import { type CommandResult, haveTofu, sandbox } from "../../support/sandbox.js";
 
 /** Settings with one key provider, method and so on; `rest` is what is encrypted how. */
 function settings(rest: string, { passphrase = "correct horse battery staple", method = "m" } = {}): string {
@@ -138,22 +138,27 @@ describe("encryption of states and plans", () => {
   });
 });
 
-const realTofu = spawnSync("tofu", ["version"]).status === 0;
-
-describe.skipIf(!realTofu)("encryption, in turns with the real tofu (skipped where it is not installed)", () => {
-  it("shares states and saved plans", async () => {
+describe.skipIf(!haveTofu)("encryption, in turns with the real tofu (skipped where it is not installed)", () => {
+  it("shares states", async () => {
     const box = sandbox(project(settings(encryptAll)));
-    const theirs = (...argv: readonly string[]) =>
-      spawnSync("tofu", argv, { cwd: box.directory, encoding: "utf8", env: cleanEnvironment() });
-    expect(theirs("init").status).toBe(0);
+    const theirs = (...argv: readonly string[]) => box.tofu(argv);
+    expect(theirs("init").code).toBe(0);
     expect(await box.run(apply, tofu)).toMatchObject({ code: 0 });
     expect(theirs("output", "-raw", "o").stdout).toBe("a-secret");
-    expect(theirs("apply", "-auto-approve", "-replace=terraform_data.a").status).toBe(0);
+    expect(theirs("apply", "-auto-approve", "-replace=terraform_data.a").code).toBe(0);
     expect(await box.run(["output", "-raw", "o"], tofu)).toMatchObject({ code: 0, stdout: "a-secret" });
-    expect(theirs("plan", "-out=theirs", "-replace=terraform_data.a").status).toBe(0);
+  });
+
+  it("shares saved plans", async ({ skip }) => {
+    const box = sandbox(project(settings(encryptAll)));
+    const theirs = (...argv: readonly string[]) => box.tofu(argv);
+    const { version } = dialects.tofu;
+    skip(!theirs("version").stdout.includes(`v${version}`), `a saved plan needs exactly OpenTofu ${version}`);
+    expect(await box.run(apply, tofu)).toMatchObject({ code: 0 });
+    expect(theirs("plan", "-out=theirs", "-replace=terraform_data.a").code).toBe(0);
     expect((await box.run(["show", "-no-color", "theirs"], tofu)).stdout).toContain("will be replaced");
     expect(await box.run(["apply", "theirs"], tofu)).toMatchObject({ code: 0 });
     expect(await box.run(["plan", "-out=ours", "-replace=terraform_data.a"], tofu)).toMatchObject({ code: 0 });
-    expect(theirs("apply", "ours").status).toBe(0);
+    expect(theirs("apply", "ours").code).toBe(0);
   });
 });
