@@ -1,4 +1,4 @@
-import { nullValue } from "@landform/cty";
+import { nullValue, type Value } from "@landform/cty";
 import type {
   DiagnosticsResponse,
   ReadDataSourceRequest,
@@ -34,10 +34,12 @@ export interface DataSourceDefinition<S extends SchemaDefinition, Client> {
 }
 
 /** A data source, ready to be called by an engine. */
-export interface DataSource<in Client = undefined> {
+export interface DataSource<in Client = undefined, out State = unknown> {
   readonly kind: "dataSource";
   readonly typeName: string;
   readonly schema: Schema;
+  /** An object of this type as hooks see it. */
+  readonly decodeState: (value: Value) => State;
   readonly validate: (request: TypedConfigRequest) => Promise<DiagnosticsResponse>;
   readonly read: (request: ReadDataSourceRequest, call: Call<Client>) => Promise<ReadDataSourceResponse>;
 }
@@ -45,7 +47,7 @@ export interface DataSource<in Client = undefined> {
 /** Define a data source. */
 export function defineDataSource<const S extends SchemaDefinition, Client = undefined>(
   definition: DataSourceDefinition<S, Client>,
-): DataSource<Client> {
+): DataSource<Client, StateOf<S>> {
   const { type, schema, description, deprecated } = definition;
   const model = createModel(schema, { description, deprecated });
   checkReservedNames("data source", definition.type, model.block);
@@ -53,6 +55,7 @@ export function defineDataSource<const S extends SchemaDefinition, Client = unde
     kind: "dataSource",
     typeName: type,
     schema: { version: 0, block: model.block },
+    decodeState: model.state,
     validate: (request) => validateConfig(model, definition, request.config),
     async read(request, call) {
       const report = new Report(request);

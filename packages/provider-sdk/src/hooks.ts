@@ -1,5 +1,6 @@
 import type { PrivateData } from "./private-data.js";
 import type { ProviderLog } from "./provider/provider-log.js";
+import type { ReadProviderMeta } from "./provider/provider-meta.js";
 import type { Place, Reporter } from "./report.js";
 import type { IdentityOf } from "./resource/identity.js";
 import type { ConfigOf, DraftOf, PlannedOf, SchemaDefinition, StateOf } from "./schema/view.js";
@@ -14,6 +15,7 @@ export interface HookContext<Client> extends Reporter {
   /** Aborted when the user interrupts. The hook should return promptly with what it knows. */
   readonly signal: AbortSignal;
   readonly log: ProviderLog;
+  readonly providerMeta: ReadProviderMeta;
 }
 
 export interface StoredContext<Client> extends HookContext<Client> {

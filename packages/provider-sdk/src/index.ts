@@ -15,6 +15,7 @@ export type {
 export type { PrivateData } from "./private-data.js";
 export { createProvider, defineProvider, type ProviderDefinition } from "./provider/provider-definition.js";
 export type { Hidden, LogFields, ProviderLog } from "./provider/provider-log.js";
+export type { ReadProviderMeta } from "./provider/provider-meta.js";
 export type { Configure, ConfigureContext, ProviderOptions } from "./provider/provider-options.js";
 export { type ClientBound, withClient } from "./provider/with-client.js";
 export {

@@ -29,7 +29,7 @@ export interface Types<Client> {
 }
 
 /** Throws for two types of one kind with the same name. */
-export function createCatalog<Client>(provider: BlockSchema, types: Types<Client>): Catalog<Client> {
+export function createCatalog<Client>(provider: BlockSchema, types: Types<Client>, meta?: BlockSchema): Catalog<Client> {
   const resources = byName(types.resources ?? [], ({ typeName }) => typeName);
   const listResources = new Map([...resources].flatMap(([name, { list }]) => (list ? [[name, list]] : [])));
   const dataSources = byName(types.dataSources ?? [], ({ typeName }) => typeName);
@@ -45,6 +45,7 @@ export function createCatalog<Client>(provider: BlockSchema, types: Types<Client
     functions,
     schemas: {
       provider: { version: 0, block: provider },
+      ...(meta && { providerMeta: { version: 0, block: meta } }),
       resourceTypes: schemasOf(resources),
       dataSources: schemasOf(dataSources),
       ephemeralResourceTypes: schemasOf(ephemeralResources),

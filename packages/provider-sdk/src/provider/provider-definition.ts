@@ -31,10 +31,10 @@ function createDefinition<S extends SchemaDefinition, Client>(
   configure: Configure<S, Client>,
   initial?: { readonly client: Client },
 ): ProviderDefinition {
-  const { name, version, schema, description } = options;
+  const { name, version, schema, metaSchema, description } = options;
   const model = createModel<S>(schema ?? noMembers, { description });
   checkReservedNames("provider", name, model.block);
-  const catalog = createCatalog(model.block, options);
+  const catalog = createCatalog(model.block, options, metaSchema && createModel(metaSchema).block);
   const parts = { model, catalog, options, configure, ...(initial !== undefined && { initial }) };
   return { name, version, open: (log) => new ProviderSession(parts, providerLog(name, log)) };
 }

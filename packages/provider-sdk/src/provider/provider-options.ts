@@ -11,6 +11,8 @@ export interface ProviderOptions<S extends SchemaDefinition, Client> extends Typ
   readonly version: string;
   /** The schema of the `provider` block. Empty by default. */
   readonly schema?: S;
+  /** The schema of the `provider_meta` block, with which a module identifies itself. Hooks read it with `providerMeta`. */
+  readonly metaSchema?: SchemaDefinition;
   /** Documentation, in Markdown. */
   readonly description?: string;
   readonly validate?: ValidateHook<S>;

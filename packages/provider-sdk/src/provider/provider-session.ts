@@ -1,4 +1,5 @@
 import { setMaxListeners } from "node:events";
+import type { Value } from "@landform/cty";
 import { invariant, noBytes } from "@landform/diagnostics";
 import type {
   ActionEvent,
@@ -44,6 +45,7 @@ import type { Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import { validateConfig } from "../validation/validate-object.js";
 import type { Catalog } from "./catalog.js";
+import { providerMetaReader } from "./provider-meta.js";
 import type { ProviderLog } from "./provider-log.js";
 import type { Configure, ProviderOptions } from "./provider-options.js";
 
@@ -51,7 +53,7 @@ import type { Configure, ProviderOptions } from "./provider-options.js";
 export interface SessionParts<S extends SchemaDefinition, Client> {
   readonly model: Model<S>;
   readonly catalog: Catalog<Client>;
-  readonly options: Pick<ProviderOptions<S, Client>, "name" | "validate">;
+  readonly options: Pick<ProviderOptions<S, Client>, "name" | "validate" | "metaSchema">;
   readonly configure: Configure<S, Client>;
   /** The client where none has to be made. */
   readonly initial?: { readonly client: Client };
@@ -109,7 +111,7 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
   readResource(request: ReadResourceRequest): Promise<ReadResourceResponse> {
     if (this.#deferral)
       return deferredResponse(this.#deferral, request, { newState: request.currentState, private: request.private });
-    return this.#resource(request).read(request, this.#call());
+    return this.#resource(request).read(request, this.#call(request.providerMeta));
   }
 
   planResourceChange(request: PlanResourceRequest): Promise<PlanResourceResponse> {
@@ -119,13 +121,13 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
         requiresReplace: [],
         plannedPrivate: request.priorPrivate,
       });
-    return this.#resource(request).plan(request, this.#call());
+    return this.#resource(request).plan(request, this.#call(request.providerMeta));
   }
 
   applyResourceChange(request: ApplyResourceRequest): Promise<ApplyResourceResponse> {
     if (this.#deferral)
       return deferredResponse(this.#deferral, {}, { newState: request.priorState, private: request.plannedPrivate });
-    return this.#resource(request).apply(request, this.#call());
+    return this.#resource(request).apply(request, this.#call(request.providerMeta));
   }
 
   importResourceState(request: ImportRequest): Promise<ImportResponse> {
@@ -155,7 +157,7 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
 
   readDataSource(request: ReadDataSourceRequest): Promise<ReadDataSourceResponse> {
     if (this.#deferral) return deferredResponse(this.#deferral, request, { state: request.config });
-    return named(this.#parts.catalog.dataSources, request.typeName).read(request, this.#call());
+    return named(this.#parts.catalog.dataSources, request.typeName).read(request, this.#call(request.providerMeta));
   }
 
   validateEphemeralConfig(request: TypedConfigRequest): Promise<DiagnosticsResponse> {
@@ -208,9 +210,10 @@ export class ProviderSession<S extends SchemaDefinition, Client> implements Prov
     return named(this.#parts.catalog.ephemeralResources, typeName);
   }
 
-  #call(): Call<Client> {
+  #call(meta?: Value): Call<Client> {
     invariant(this.#configured !== undefined, "a provider is configured before it is used");
-    return { client: this.#configured.client, signal: this.#stop.signal, log: this.#log };
+    const providerMeta = providerMetaReader(this.#parts.options.metaSchema, meta);
+    return { client: this.#configured.client, signal: this.#stop.signal, log: this.#log, providerMeta };
   }
 }
 

@@ -4,16 +4,16 @@ import { defineEphemeral, type EphemeralDefinition, type EphemeralResource } fro
 import { defineResource, type Resource } from "../resource/resource.js";
 import type { ListableDefinition } from "../resource/resource-definition.js";
 import type { noMembers } from "../schema/model.js";
-import type { SchemaDefinition } from "../schema/view.js";
+import type { SchemaDefinition, StateOf } from "../schema/view.js";
 
 /** The `define…` functions for types whose hooks get a `Client`, which the provider's `configure` makes. */
 export interface ClientBound<Client> {
   readonly defineResource: <const S extends SchemaDefinition, const L extends SchemaDefinition = typeof noMembers>(
     definition: ListableDefinition<S, Client, L>,
-  ) => Resource<Client>;
+  ) => Resource<Client, StateOf<S>>;
   readonly defineDataSource: <const S extends SchemaDefinition>(
     definition: DataSourceDefinition<S, Client>,
-  ) => DataSource<Client>;
+  ) => DataSource<Client, StateOf<S>>;
   readonly defineEphemeral: <const S extends SchemaDefinition>(
     definition: EphemeralDefinition<S, Client>,
   ) => EphemeralResource<Client>;

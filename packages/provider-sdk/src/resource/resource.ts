@@ -1,3 +1,4 @@
+import type { Value } from "@landform/cty";
 import type {
   ApplyResourceRequest,
   ApplyResourceResponse,
@@ -22,7 +23,7 @@ import type { IdentitySchema, Schema } from "@landform/schema";
 import type { Call } from "../call.js";
 import { createModel, type noMembers } from "../schema/model.js";
 import { checkReservedNames } from "../schema/reserved-names.js";
-import type { SchemaDefinition } from "../schema/view.js";
+import type { SchemaDefinition, StateOf } from "../schema/view.js";
 import { validateConfig } from "../validation/validate-object.js";
 import { applyResource } from "./apply-resource.js";
 import { generateConfig } from "./generate-config.js";
@@ -36,10 +37,12 @@ import type { ListableDefinition } from "./resource-definition.js";
 import { moveState, upgradeState } from "./stored-state.js";
 
 /** A resource type, ready to be called by an engine. */
-export interface Resource<in Client = undefined> {
+export interface Resource<in Client = undefined, out State = unknown> {
   readonly kind: "resource";
   readonly typeName: string;
   readonly schema: Schema;
+  /** An object of this type as hooks see it. */
+  readonly decodeState: (value: Value) => State;
   readonly identitySchema?: IdentitySchema;
   readonly list?: ListResource<Client>;
   readonly plansDeletes: boolean;
@@ -63,7 +66,7 @@ export function defineResource<
   const S extends SchemaDefinition,
   Client = undefined,
   const L extends SchemaDefinition = typeof noMembers,
->(definition: ListableDefinition<S, Client, L>): Resource<Client> {
+>(definition: ListableDefinition<S, Client, L>): Resource<Client, StateOf<S>> {
   const { type, schema, version = 0, description, deprecated } = definition;
   const model = createModel<S>(schema, { description, deprecated });
   checkReservedNames("resource", definition.type, model.block);
@@ -72,6 +75,7 @@ export function defineResource<
     kind: "resource",
     typeName: type,
     schema: { version, block: model.block },
+    decodeState: model.state,
     ...(identity !== undefined && { identitySchema: identity.schema }),
     ...(definition.list && { list: createListResource(model, identity, definition.list) }),
     plansDeletes: definition.planDelete !== undefined,

@@ -17,6 +17,7 @@ import {
   numberType,
   stringType,
 } from "./scalar-types.js";
+import { type TupleElements, type TupleView, tupleType } from "./tuple-type.js";
 import type { Part, ValueType } from "./value-type.js";
 import type { ConfigOf, PlannedOf, StateOf } from "./view.js";
 
@@ -62,6 +63,12 @@ export const attr = {
     options: O & OnlyOptions<O>,
   ): Attribute<ObjectView<F>["whole"], ObjectView<F>["planned"], ObjectView<F>["config"], PresenceOf<O>> =>
     createAttribute(objectType(fields), options),
+  /** `attr.tuple([types.string, types.integer], { required: true })` */
+  tuple: <const E extends TupleElements, const O extends AttributeOptions<TupleView<E>["whole"], TupleView<E>["config"]>>(
+    elements: E,
+    options: O & OnlyOptions<O>,
+  ): Attribute<TupleView<E>["whole"], TupleView<E>["planned"], TupleView<E>["config"], PresenceOf<O>> =>
+    createAttribute(tupleType(elements), options),
 
   /** An object whose attributes have options of their own (protocol 6), and collections of such objects. */
   singleNested: <S extends Attributes, const O extends AttributeOptions<StateOf<S>, ConfigOf<S>>>(

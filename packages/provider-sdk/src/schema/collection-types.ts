@@ -73,9 +73,9 @@ export function keyedType<W, P, C>(
 }
 
 export type Fields = Readonly<Record<string, ValueType<unknown, unknown, unknown>>>;
-type WholeOf<T> = T extends ValueType<infer W, infer _P, infer _C> ? W : never;
-type PlannedOf<T> = T extends ValueType<infer _W, infer P, infer _C> ? P : never;
-type ConfigOf<T> = T extends ValueType<infer _W, infer _P, infer C> ? C : never;
+export type WholeOf<T> = T extends ValueType<infer W, infer _P, infer _C> ? W : never;
+export type PlannedOf<T> = T extends ValueType<infer _W, infer P, infer _C> ? P : never;
+export type ConfigOf<T> = T extends ValueType<infer _W, infer _P, infer C> ? C : never;
 
 /** What an object with these fields is in TypeScript. */
 export interface ObjectView<F extends Fields> {
@@ -186,7 +186,7 @@ function elementCheck(element: ValueType<unknown, unknown, unknown>): Pick<Value
 
 type FieldValue = readonly [field: ValueType<unknown, unknown, unknown>, part: Value | undefined];
 
-function firstProblem(parts: readonly FieldValue[]): string | undefined {
+export function firstProblem(parts: readonly FieldValue[]): string | undefined {
   for (const [field, part] of parts) {
     const message = part?.kind === "known" ? field.check?.(part) : undefined;
     if (message !== undefined) return message;

@@ -9,6 +9,7 @@ import {
   numberType,
   stringType,
 } from "./scalar-types.js";
+import { tupleType } from "./tuple-type.js";
 
 /** The types of elements, function parameters and results; attributes have them through `attr`. */
 export const types = {
@@ -31,4 +32,5 @@ export const types = {
   set: setType,
   map: mapType,
   object: objectType,
+  tuple: tupleType,
 } as const;
