@@ -22,7 +22,7 @@ const libraries = [
 
 /** Libraries that stay installed packages: large vendor SDKs, which users may need to update, and LGPL code. */
 export const installedLibraries =
-  /^(@aws-sdk\/|@smithy\/|@azure\/|@opentelemetry\/|(google-auth-library|jiti|openpgp)($|\/))/;
+  /^(@aws-sdk\/|@smithy\/|@azure\/|@opentelemetry\/|(esbuild-wasm|google-auth-library|jiti|openpgp)($|\/))/;
 
 const common = {
   platform: "node",

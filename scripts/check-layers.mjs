@@ -25,7 +25,7 @@ const layers = [
     "provider-local",
     "provider-time",
   ],
-  ["program", "plan-view"],
+  ["program", "plan-view", "policy"],
   ["landform"],
   ["cli"],
 ];

@@ -1,6 +1,6 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { attr, defineFunction, defineProvider, parameter, types, withClient } from "@landform/provider-sdk";
+import { attr, defineFunction, defineProvider, parameter, types, withClient } from "landform/provider-sdk";
 
 /** What `configure` makes, and all hooks get: the folder that has the notes. */
 interface Notebook {

@@ -82,7 +82,11 @@ function mergeKeyOf({ severity, summary, detail, subject, extra }: Diagnostic): 
 }
 
 function standsAlone({ extra }: Diagnostic): boolean {
-  return extra?.kind === "lostObject" || (extra?.kind === "check" && extra.objectKind === "check");
+  return (
+    extra?.kind === "lostObject" ||
+    extra?.kind === "policy" ||
+    (extra?.kind === "check" && extra.objectKind === "check")
+  );
 }
 
 function isGroup(entry: Diagnostic | readonly Diagnostic[]): entry is readonly Diagnostic[] {

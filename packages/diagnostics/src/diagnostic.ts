@@ -94,6 +94,8 @@ export type DiagnosticExtra =
   | { readonly kind: "lockLost" | "backendTimeout" | "journalFailure" }
   /** An earlier run was killed. `unknown` lists its operations whose results are not in the state. */
   | { readonly kind: "interruptedRun"; readonly unknown: readonly UnknownOutcome[] }
+  /** A finding or a failure of the policy with this name. */
+  | { readonly kind: "policy"; readonly policy: string }
   /** Terraform: a value comes from `origin`, a deprecated output or resource attribute. */
   | { readonly kind: "deprecatedValue"; readonly origin: string }
   /**

@@ -48,6 +48,7 @@ export {
   providerRequirements,
   stateRequirements,
 } from "./providers/provider-requirements.js";
+export { bundleProgram } from "./providers/release/bundle-program.js";
 export { packRelease, type ReleaseRequest } from "./providers/release/pack-release.js";
 export {
   isSelectedInstalled,
@@ -59,4 +60,5 @@ export { type DiscoveryError, type HostServices, serviceUrl } from "./services/d
 export { type LoginService, loginServiceOf } from "./services/login-service.js";
 export { ServiceHosts, type ServiceHostsOptions } from "./services/service-hosts.js";
 export { findTokenStorage, keepToken, type TokenStorage } from "./services/token-storage.js";
+export { withTemporaryDirectory } from "./temporary-directory.js";
 export { isMissing, readFileIfExists, replaceFile, writeFileAtomically } from "./write-file.js";

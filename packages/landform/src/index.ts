@@ -17,6 +17,7 @@ export type {
   InProcessProvider,
   OpenOptions,
   PlanSettings,
+  PolicyOptions,
   Reviewer,
 } from "./api/options.js";
 export type { LandformPlan, PlannedChange, PlanSummary, TextOptions } from "./api/plan.js";
@@ -26,6 +27,7 @@ export type { TestRunOutcome, TestSettings } from "./api/run-tests.js";
 export type { ProjectState, StateResource } from "./api/state.js";
 export type { PlainObject, PlainValue, Variables } from "./api/values.js";
 export type { ProjectWorkspaces } from "./api/workspaces.js";
+export type { PolicySource } from "./operations/policies.js";
 export type { Verdict } from "./operations/review-plan.js";
 export type { ReviewOptions } from "./views/review-views.js";
 
@@ -80,6 +82,7 @@ export {
 } from "./operations/edit-state.js";
 export { importTargetProblem } from "./operations/import-target.js";
 export { type Move, moveObjects } from "./operations/move-objects.js";
+export { openPolicies, type Policies } from "./operations/policies.js";
 export { pullState, pushState, readPushedState } from "./operations/push-state.js";
 export { type ApprovedPlan, type PlanReviewer, reviewPlan } from "./operations/review-plan.js";
 export { readSavedPlanInputs } from "./operations/saved-plan-inputs.js";
@@ -106,6 +109,8 @@ export {
   initProviders,
   type ProviderEvent,
 } from "./providers/init-providers.js";
+export type { LoadedProviders, SourceProvider } from "./providers/load-source-providers.js";
+export { loadProviderTools } from "./providers/provider-tools.js";
 export type { ProviderResolver, ResolvedProvider } from "./providers/resolve-provider.js";
 export { type SavedLocks, saveLocks } from "./providers/save-locks.js";
 export { SchemaCatalog } from "./providers/schema-catalog.js";

@@ -54,6 +54,7 @@ import { embeddedProviders } from "./providers/embedded-providers.js";
 import { openProviders } from "./providers/open-providers.js";
 import { parseReattachedProviders, type ReattachedProviders } from "./providers/reattach-providers.js";
 import { createProviderResolver, type ProviderResolver } from "./providers/resolve-provider.js";
+import { sourceProviders } from "./providers/source-providers.js";
 
 /** A loaded configuration, with the providers, settings and paths that operations on it need. */
 export interface Project extends LoadedConfig {
@@ -67,7 +68,7 @@ export interface Project extends LoadedConfig {
   readonly providers: ProviderSource;
   /** Resolves a provider address to its implementation. */
   readonly answers: ProviderResolver;
-  /** In-process providers supplied by the caller. */
+  /** In-process providers that the caller supplied or `package.json` lists. */
   readonly ownProviders: readonly EmbeddedProvider[];
   /** The providers that ship with landform, used when no package is installed. */
   readonly embeddedProviders: readonly EmbeddedProvider[];
@@ -146,17 +147,19 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
   const encryption =
     options.encryption ?? once(() => findEncryption({ config, evaluator, askForInputs, env, dialect, directory }));
   const reattached = parseReattachedProviders(env.TF_REATTACH_PROVIDERS, dialect.registryHost);
+  const listed = await sourceProviders(loaded.value.root, { directory, dialect, env });
   const diagnostics: readonly Diagnostic[] = [
     ...manifest.diagnostics,
     ...lockFile.diagnostics,
     ...reattached.diagnostics,
+    ...listed.diagnostics,
     ...loaded.diagnostics,
     ...inputs.diagnostics,
   ];
   const { cliConfig = emptyCliConfig, onNotice } = options;
   const findService = createServiceFinder({ dialect, env, cliConfig });
   const providers = {
-    ownProviders: options.providers ?? [],
+    ownProviders: [...(options.providers ?? []), ...listed.value],
     embeddedProviders: embeddedProviders({ dialect, env, log, directory, encryption, findService, onNotice }),
     reattached: reattached.value,
     packages: selectedPackages(dataDirectory, env),
@@ -193,7 +196,7 @@ async function loadProject(options: ProjectOptions): Promise<WithDiagnostics<Pro
     log,
     pluginLog: options.pluginLog,
     onNotice,
-    lookup: sourceLookup(new Map([...loaded.value.sources, ...inputs.sources])),
+    lookup: sourceLookup(new Map([...listed.sources, ...loaded.value.sources, ...inputs.sources])),
   };
   return { value, diagnostics };
 }

@@ -7,6 +7,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 /** The entries that users' files share with the running code. Each becomes a chunk of the command line's bundles. */
 const modules = {
   "landform/config": () => import("./config.js"),
+  "landform/policy": () => import("./policy.js"),
   "landform/provider-sdk": () => import("./provider-sdk.js"),
 };
 

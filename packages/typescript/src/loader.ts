@@ -32,6 +32,8 @@ export interface Loader {
   readonly files: UserFiles;
   /** The exports of a `.ts` or `.js` file, or one error. Diagnostics name files in the way that `file` does. */
   load(file: string, options: LoadOptions): Promise<WithDiagnostics<Readonly<Record<string, unknown>> | undefined>>;
+  /** With `awaitsBackgroundWork`, waits for what loaded code has started since. Call it under a time limit. */
+  finishBackgroundWork(): Promise<void>;
 }
 
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
@@ -41,6 +43,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const cache: ModuleCache = {};
   return {
     files,
+    finishBackgroundWork: async () => work?.finished(),
     async load(file, { source, ...run }) {
       let bytes: Uint8Array;
       try {

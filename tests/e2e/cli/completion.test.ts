@@ -12,7 +12,7 @@ describe("completion", () => {
     { line: "x st", want: "state" },
     { line: "x state ", want: "identities list mv pull push replace-provider rm show" },
     { line: "x state s", want: "show" },
-    { line: "x providers ", want: "lock mirror pack schema" },
+    { line: "x providers ", want: "docs lock mirror new pack schema test" },
     { line: "x -in", want: "-install-autocomplete" },
     { line: "x init -backend-", want: "-backend-config" },
     { line: "x init -backend=", want: "false true" },

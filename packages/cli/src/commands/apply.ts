@@ -22,6 +22,7 @@ import { withVariablePrompts } from "../ask-variable.js";
 import type { Command, CommandContext, Usage } from "../command.js";
 import { type Interrupts, watchInterrupts } from "../interrupts.js";
 import { approvalPrompt } from "../operations/approval.js";
+import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { type PlannedProject, withPlan } from "../operations/run-plan.js";
 import { projectOptions } from "../project-options.js";
 import { closingSession, openState } from "../session.js";
@@ -39,6 +40,7 @@ import { withOperationStatus } from "../views/with-status.js";
 
 export const flags = {
   ...planFlags,
+  ...policyFlag,
   ...changeLimitFlags,
   "auto-approve": flag.bool(),
   summary: flag.bool(),
@@ -50,6 +52,7 @@ const applyOptions = [
   { flag: "-auto-approve", text: "Skip the approval prompt." },
   { flag: "-suppress-forget-errors", text: "Succeed even if a destroy only forgets some objects." },
   summaryOption,
+  policyOption,
   ...changeLimitOptions,
   jsonLogOption,
   ...planOptions,
@@ -184,6 +187,7 @@ function planAndApply(job: ApplyJob): Promise<number> {
     noConfiguration,
     isShown: command !== "refresh",
     isSummary: values.summary,
+    policyPaths: values.policy,
   } as const;
   return withPlan(planning, async (project, session, planned) => {
     if (interrupts.graceful.aborted) return 1;
@@ -240,11 +244,16 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   if (report(context, await workspaceProblems(context, value.plan))) return 1;
   const inputs = await readSavedPlanInputs(value.project, value.plan, args.variables);
   if (report(context, inputs.diagnostics, { sources: sourceLookup(inputs.sources) })) return 1;
+  const policies = await loadPolicies(context, values.policy);
+  if (policies === undefined) return 1;
   const session = await openState(context, value.project, values, "OperationTypeApply", interrupts.graceful);
   if (session === undefined) return 1;
   return closingSession(context, session, async () => {
     if (report(context, value.mismatches(session))) return 1;
-    if (values.summary && showsText(context)) context.terminal.out(`${await reviewText("summary", value, context)}\n`);
+    const { diagnostics: findings } = await reviewPlan(value, policies.reviewers);
+    if (values.summary && showsText(context))
+      context.terminal.out(`${await reviewText("summary", value, context, { findings })}\n`);
+    if (report(context, findings, { sources: policies.withSources(value.project.lookup) })) return 1;
     if (context.jsonLog !== undefined) savedPlanLines(value.plan, context.dialect).forEach(context.jsonLog.line);
     return reviewAndApply(job, value.project, session, { plan: value.plan, variables: inputs.value }, [], diagnostics);
   });

@@ -34,6 +34,7 @@ const operate = () => import("../groups/operate.js");
 const inspect = () => import("../groups/inspect.js");
 const manage = () => import("../groups/manage.js");
 const account = () => import("../groups/account.js");
+const author = () => import("../groups/author.js");
 const text = () => import("../groups/text.js");
 
 function entry(summary: string, load: () => Promise<Command>, primary = false): CommandEntry {
@@ -82,13 +83,19 @@ export const commands: CommandTable = {
       "Shows which provider each module of the configuration needs. The subcommands are about their packages and schemas.",
     load: async () => (await manage()).providers,
     members: {
+      docs: entry(
+        "Write the registry documentation of a TypeScript provider",
+        async () => (await author()).providersDocs,
+      ),
       lock: entry("Add provider checksums to the lock file", async () => (await manage()).providersLock),
       mirror: entry(
         "Download the required providers into a mirror directory",
         async () => (await manage()).providersMirror,
       ),
-      pack: entry("Pack a JavaScript provider for mirrors and registries", async () => (await manage()).providersPack),
+      new: entry("Start a provider in TypeScript", async () => (await author()).providersNew),
+      pack: entry("Pack a TypeScript provider for mirrors and registries", async () => (await author()).providersPack),
       schema: entry("Print the providers' schemas as JSON", async () => (await manage()).providersSchema),
+      test: entry("Run the tests of a TypeScript provider", async () => (await author()).providersTest),
     },
   },
   query: entry("Search and list remote infrastructure", async () => (await manage()).query),

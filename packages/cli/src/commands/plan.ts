@@ -7,6 +7,7 @@ import { jsonLogOption, planFlags, planOptions, summaryOption } from "../argumen
 import { type PlanArguments, planArguments } from "../arguments/plan-arguments.js";
 import type { Command, CommandContext } from "../command.js";
 import { type Interrupts, watchInterrupts } from "../interrupts.js";
+import { policyFlag, policyOption } from "../operations/load-policies.js";
 import { type PlanningJob, withPlan } from "../operations/run-plan.js";
 import { afterPlanNote } from "../views/after-plan.js";
 import { explanationText } from "../views/explanation.js";
@@ -18,6 +19,7 @@ import { withJsonLog } from "../views/with-json-log.js";
 
 export const flags = {
   ...planFlags,
+  ...policyFlag,
   out: flag.optionalString(),
   "detailed-exitcode": flag.bool(),
   "generate-config-out": flag.optionalString(),
@@ -45,6 +47,7 @@ export const plan: Command = withDifferences({
       },
       { flag: "-explain", text: "After the plan, explain the cause of each change." },
       summaryOption,
+      policyOption,
       jsonLogOption,
       ...planOptions,
     ],
@@ -92,6 +95,7 @@ function planHere(
     operation: "OperationTypePlan",
     noConfiguration,
     isSummary: values.summary,
+    policyPaths: values.policy,
     ...(generateConfigPath !== undefined && { generateConfigPath }),
     ...(out !== undefined && { save: (project, made) => writeProjectPlan(project, made, out) }),
   };

@@ -16,11 +16,13 @@ import {
   openPlanFile,
   openProject,
   type Project,
+  reviewPlan,
   SchemaCatalog,
   selectionProblems,
 } from "landform";
 import { type FlagValues, flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
+import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { projectOptions } from "../project-options.js";
 import { openForState, openToRead } from "../read-state.js";
 import { loadProject } from "../session.js";
@@ -30,9 +32,14 @@ import { neitherStateNorPlan, noPlan, unreadableFile, unreadablePlan } from "../
 import { stateText } from "../views/show-state.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 
-const flags = { json: flag.bool(), summary: flag.bool(), markdown: flag.bool(), html: flag.bool() };
+const flags = { ...policyFlag, json: flag.bool(), summary: flag.bool(), markdown: flag.bool(), html: flag.bool() };
 const formats = ["json", "summary", "markdown", "html"] as const;
 type Format = "text" | (typeof formats)[number];
+
+interface View {
+  readonly format: Format;
+  readonly policyPaths: readonly string[];
+}
 
 /** OpenTofu's ways to say what to show. */
 const targetFlags = { state: flag.bool(), plan: flag.string(), config: flag.bool(), module: flag.string() };
@@ -47,6 +54,7 @@ export const show: Command = {
       { flag: "-summary", text: "Print a short summary of a saved plan." },
       { flag: "-markdown", text: "Print a saved plan as a comment for a pull request." },
       { flag: "-html", text: "Print a saved plan as one self-contained web page." },
+      policyOption,
       { flag: "-no-color", text: "Disable coloured output." },
       { flag: "-state", text: "OpenTofu: show the current state, which is the default." },
       { flag: "-plan=FILE", text: "OpenTofu: show a saved plan." },
@@ -61,23 +69,29 @@ export const show: Command = {
     const [file, ...extra] = parsed.args;
     if (extra.length > 0)
       return wrongUsage(context, "Too many command line arguments", "Expected at most one positional argument.");
-    const format = chosenFormat(context, parsed.flags);
-    if (format === undefined) return 1;
-    return file === undefined || file === "" ? showCurrentState(context, format) : showFile(context, file, format);
+    const view = chosenView(context, parsed.flags);
+    if (view === undefined) return 1;
+    return file === undefined || file === "" ? showCurrentState(context, view) : showFile(context, file, view);
   },
 };
 
-/** Undefined, after an error, if more than one is chosen. */
-function chosenFormat(context: CommandContext, values: FlagValues<typeof flags>): Format | undefined {
+/** Undefined, after an error, if more than one format is chosen. */
+function chosenView(context: CommandContext, values: FlagValues<typeof flags>): View | undefined {
   const chosen = formats.filter((format) => values[format]);
-  if (chosen.length <= 1) return chosen[0] ?? "text";
+  if (chosen.length <= 1) return { format: chosen[0] ?? "text", policyPaths: values.policy };
   const names = chosen.map((format) => `-${format}`).join(" and ");
   wrongUsage(context, "Conflicting output formats", `The options ${names} each select a format. Use only one of them.`);
   return undefined;
 }
 
-function needsPlan(context: CommandContext, format: Format): number {
-  const detail = `The -${format} option shows a saved plan, not a state. Save one with "plan -out=FILE", then run "show -${format} FILE".`;
+function planOnlyOption({ format, policyPaths }: View): string | undefined {
+  if (format !== "text" && format !== "json") return `-${format}`;
+  return policyPaths.length > 0 ? `-policy=${policyPaths[0]}` : undefined;
+}
+
+function needsPlan(context: CommandContext, view: View): number {
+  const option = planOnlyOption(view);
+  const detail = `The ${option} option is only for a saved plan. Save one with "plan -out=FILE", then run "show ${option} FILE".`;
   return wrongUsage(context, "Saved plan required", detail);
 }
 
@@ -90,8 +104,8 @@ async function showChosen(context: CommandContext, argv: readonly string[]): Pro
   const parsed = parseFlags(argv, { ...flags, ...targetFlags });
   if (parsed.error !== undefined) return wrongUsage(context, "Failed to parse command-line options", parsed.error);
   const { json, state, plan, config, module } = parsed.flags;
-  const format = chosenFormat(context, parsed.flags);
-  if (format === undefined) return 1;
+  const view = chosenView(context, parsed.flags);
+  if (view === undefined) return 1;
   const chosen = [state, plan !== "", config, module !== ""].filter((isChosen) => isChosen).length;
   if (chosen > 1) {
     const detail = '"show" prints one thing at a time. Give only one of -state, -plan, -config and -module.';
@@ -114,10 +128,11 @@ async function showChosen(context: CommandContext, argv: readonly string[]): Pro
     );
   if (module !== "" && !json)
     return wrongUsage(context, "JSON output required for module", "A module can be shown only as JSON. Add -json.");
+  if ((config || module !== "") && planOnlyOption(view) !== undefined) return needsPlan(context, view);
   if (config) return showConfiguration(context);
   if (module !== "") return showModule(context, module);
-  if (plan !== "") return showPlan(context, plan, format);
-  return file === undefined || file === "" ? showCurrentState(context, format) : showFile(context, file, format);
+  if (plan !== "") return showPlan(context, plan, view);
+  return file === undefined || file === "" ? showCurrentState(context, view) : showFile(context, file, view);
 }
 
 /** The configuration here, with all modules that it calls. */
@@ -155,18 +170,18 @@ async function showModule(context: CommandContext, given: string): Promise<numbe
 }
 
 /** A file that must be a plan. */
-async function showPlan(context: CommandContext, file: string, format: Format): Promise<number> {
+async function showPlan(context: CommandContext, file: string, view: View): Promise<number> {
   const { info, bytes } = await readIfFile(file);
   if (bytes === undefined) {
     report(context, [unreadablePlan(file, info)]);
     return 1;
   }
-  if (isArchive(bytes)) return showPlanFile(context, file, format);
+  if (isArchive(bytes)) return showPlanFile(context, file, view);
   const encryption = await encryptionOfDirectory(await projectOptions(context));
   if (report(context, encryption.diagnostics)) return 1;
   const decrypted = await encryption.value?.plan?.decrypt(bytes);
   if (decrypted !== undefined && !isEncryptionProblem(decrypted) && isArchive(decrypted.plain))
-    return showPlanFile(context, file, format);
+    return showPlanFile(context, file, view);
   report(context, [noPlan(bytes)]);
   return 1;
 }
@@ -177,14 +192,19 @@ async function readIfFile(file: string) {
   return { info, bytes };
 }
 
-async function showCurrentState(context: CommandContext, format: Format): Promise<number> {
-  if (format !== "text" && format !== "json") return needsPlan(context, format);
+async function showCurrentState(context: CommandContext, view: View): Promise<number> {
+  if (planOnlyOption(view) !== undefined) return needsPlan(context, view);
   const project = await openForState(context);
   if (project === undefined) return 1;
   const { value: session, diagnostics } = await openToRead(context, project);
   if (report(context, diagnostics, { sources: project.lookup }) || session === undefined) return 1;
   report({ ...context, printsDocument: true }, session.journalWarnings);
-  return showState(context, project, session.manager.exists ? session.manager.state : undefined, format === "json");
+  return showState(
+    context,
+    project,
+    session.manager.exists ? session.manager.state : undefined,
+    view.format === "json",
+  );
 }
 
 /** Even a configuration with errors has providers to look values up with. */
@@ -193,20 +213,20 @@ async function projectHere(context: CommandContext): Promise<Project> {
   return value;
 }
 
-async function showFile(context: CommandContext, file: string, format: Format): Promise<number> {
+async function showFile(context: CommandContext, file: string, view: View): Promise<number> {
   const { info, bytes } = await readIfFile(file);
   if (bytes === undefined) {
     report(context, [unreadableFile(file, info)]);
     return 1;
   }
-  if (isArchive(bytes)) return showPlanFile(context, file, format);
+  if (isArchive(bytes)) return showPlanFile(context, file, view);
   const encryption = await encryptionOfDirectory(await projectOptions(context));
   if (report(context, encryption.diagnostics) || encryption.value === undefined) return 1;
   const { plan, state } = encryption.value;
   const asPlan = await plan?.decrypt(bytes);
   // A state may be encrypted in the same way.
   if (asPlan !== undefined && !isEncryptionProblem(asPlan) && isArchive(asPlan.plain))
-    return showPlanFile(context, file, format);
+    return showPlanFile(context, file, view);
   const decrypted = await (state?.decrypt(bytes) ?? { plain: bytes });
   if (isEncryptionProblem(decrypted)) {
     report(context, [neitherStateNorPlan(file, problemsOf(decrypted), bytes)]);
@@ -217,8 +237,8 @@ async function showFile(context: CommandContext, file: string, format: Format): 
     report(context, [neitherStateNorPlan(file, diagnostics, bytes)]);
     return 1;
   }
-  if (format !== "text" && format !== "json") return needsPlan(context, format);
-  return showState(context, await projectHere(context), value.state, format === "json");
+  if (planOnlyOption(view) !== undefined) return needsPlan(context, view);
+  return showState(context, await projectHere(context), value.state, view.format === "json");
 }
 
 /** Plans are ZIP files. */
@@ -251,18 +271,23 @@ async function showState(
   return 0;
 }
 
-async function showPlanFile(context: CommandContext, file: string, format: Format): Promise<number> {
+async function showPlanFile(context: CommandContext, file: string, { format, policyPaths }: View): Promise<number> {
+  const policies = await loadPolicies(context, policyPaths);
+  if (policies === undefined) return 1;
   const { value, diagnostics } = await openPlanFile(file, await projectOptions(context));
   // Warnings were shown when the plan was made; a program that reads the document has no use for them.
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
+  const { diagnostics: findings } = await reviewPlan(value, policies.reviewers);
   if (format === "text") context.terminal.out(planText(value.plan, value.schemas, context));
-  else if (format !== "json") context.terminal.out(await reviewText(format, value, context));
+  else if (format !== "json") context.terminal.out(await reviewText(format, value, context, { findings }));
+  const sources = policies.withSources(value.project.lookup);
+  const code = report({ ...context, printsDocument: format !== "text" }, findings, { sources }) ? 1 : 0;
   const writeJson = format === "json" ? context.terminal.out : context.jsonInto;
-  if (writeJson === undefined) return 0;
+  if (writeJson === undefined) return code;
   const document = planDocument(value.plan, value.project.root, value.schemas, context.dialect);
   if (report(context, document.diagnostics)) return 1;
   writeJson(formatDocument(document.value));
-  return 0;
+  return code;
 }
 
 function isError({ severity }: Diagnostic): boolean {

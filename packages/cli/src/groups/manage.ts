@@ -10,7 +10,6 @@ export { modules } from "../commands/modules.js";
 export { providers } from "../commands/providers.js";
 export { providersLock } from "../commands/providers-lock.js";
 export { providersMirror } from "../commands/providers-mirror.js";
-export { providersPack } from "../commands/providers-pack.js";
 export { providersSchema } from "../commands/providers-schema.js";
 export { query } from "../commands/query.js";
 export { stateMv } from "../commands/state-mv.js";

@@ -7,9 +7,11 @@ import { rule } from "@landform/plan-view";
 import {
   generationProblem,
   operationCanceled,
+  type Policies,
   type Project,
   type ProjectPlan,
   planProject,
+  reviewPlan,
   SchemaCatalog,
   type StateSession,
   writeGeneratedConfig,
@@ -34,6 +36,7 @@ import { showProgress } from "../views/progress.js";
 import { report } from "../views/report.js";
 import { type PlanOfProject, planText, reviewText } from "../views/show-plan.js";
 import { withOperationStatus } from "../views/with-status.js";
+import { loadPolicies } from "./load-policies.js";
 
 /** A command that begins with a plan: `plan`, and `apply` in its forms. */
 export interface PlanningJob {
@@ -49,6 +52,8 @@ export interface PlanningJob {
   readonly isShown?: boolean;
   /** Show the summary instead of the whole plan, and no line for each object that is read. */
   readonly isSummary?: boolean;
+  /** The files and directories of `-policy`. A plan that they deny counts as one with errors. */
+  readonly policyPaths?: readonly string[];
   /** Called with each plan before it is shown, also with one that has errors. */
   readonly save?: (project: Project, plan: ProjectPlan) => Promise<readonly Diagnostic[]>;
   /** Where configuration is written for what is imported without being declared. */
@@ -85,6 +90,8 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
     return fail(job.noConfiguration);
   const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath);
   if (cannotGenerate) return fail(cannotGenerate);
+  const policies = await loadPolicies(context, job.policyPaths ?? []);
+  if (policies === undefined) return fail();
   const inputs = await readInputs(context, project, { options: args.variables, missing: "require" });
   if (inputs === undefined) return fail();
   const session = await openState(context, project, flags, job.operation, signal);
@@ -92,7 +99,7 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
   return closingSession(context, session, async () => {
     // Without a configuration, a normal plan would destroy everything.
     const mode = isEmptyConfiguration(project) && args.mode === "normal" ? "refresh-only" : args.mode;
-    const planned = await showPlan({ ...job, args: { ...args, mode } }, project, session, {
+    const planned = await showPlan({ ...job, args: { ...args, mode } }, project, session, policies, {
       ...inputs,
       warnings: [...diagnostics, ...inputs.warnings],
     });
@@ -114,6 +121,7 @@ async function showPlan(
   }: PlanningJob,
   project: Project,
   session: StateSession,
+  policies: Policies,
   { values: variables, warnings }: ReadInputs,
 ): Promise<PlannedProject | undefined> {
   const options = {
@@ -137,22 +145,30 @@ async function showPlan(
     return undefined;
   }
   const { value: plan, diagnostics } = result;
-  const saving = plan === undefined || save === undefined ? [] : await save(project, plan);
+  const isComplete = plan !== undefined && !hasErrors(diagnostics);
+  const findings = isComplete ? (await reviewPlan({ project, plan }, policies.reviewers)).diagnostics : [];
+  // No tool applies an errored plan, and saving it replaces an earlier one that could be mistaken for this.
+  const saving = (plan && (await save?.(project, hasErrors(findings) ? { ...plan, errored: true } : plan))) ?? [];
   const generated =
     plan === undefined || generateConfigPath === undefined
       ? undefined
       : await writeGeneratedConfig(plan, generateConfigPath, project.dialect);
   const writing = [...saving, ...(generated?.diagnostics ?? [])];
   if (isShown && plan !== undefined && !hasErrors(writing) && isWorthShowing(plan, operation)) {
-    await presentPlan(context, { project, plan }, isSummary);
+    await presentPlan(context, { project, plan }, isSummary, findings);
   }
   const dropsRepeats = operation === "OperationTypePlan" && hasFeature(project.dialect, "uniquePlanWarnings");
-  const found = [...warnings, ...(dropsRepeats ? withoutRepeatedWarnings(diagnostics) : diagnostics), ...writing];
+  const found = [
+    ...warnings,
+    ...(dropsRepeats ? withoutRepeatedWarnings(diagnostics) : diagnostics),
+    ...findings,
+    ...writing,
+  ];
   if (plan !== undefined && !hasErrors(found)) {
     const generatedTo = generated?.isWritten === true ? generateConfigPath : undefined;
     return { plan, variables, warnings: found, ...(generatedTo !== undefined && { generatedTo }) };
   }
-  report(context, found, { sources: project.lookup });
+  report(context, found, { sources: policies.withSources(project.lookup) });
   return undefined;
 }
 
@@ -161,7 +177,12 @@ function isWorthShowing({ errored, changes, outputChanges }: Plan, operation: Pl
   return !errored || operation === "OperationTypePlan" || changes.length > 0 || outputChanges.length > 0;
 }
 
-async function presentPlan(context: CommandContext, planned: PlanOfProject, isSummary: boolean): Promise<void> {
+async function presentPlan(
+  context: CommandContext,
+  planned: PlanOfProject,
+  isSummary: boolean,
+  findings: readonly Diagnostic[],
+): Promise<void> {
   const { jsonLog, terminal } = context;
   const { project, plan } = planned;
   if (showsText(context)) {
@@ -170,7 +191,7 @@ async function presentPlan(context: CommandContext, planned: PlanOfProject, isSu
     const screen = watchedScreen(context);
     const isLong = screen !== undefined && text.split("\n").length > screen.size.rows;
     if (isLong) terminal.out(`\n${rule(terminal)}\n`);
-    if (isSummary || isLong) terminal.out(await reviewText("summary", planned, context));
+    if (isSummary || isLong) terminal.out(await reviewText("summary", planned, context, { findings }));
   }
   if (jsonLog !== undefined) for (const line of planLines(plan, context.dialect)) jsonLog.line(line);
 }

@@ -29,6 +29,7 @@ const openKeys: readonly (keyof OpenOptions)[] = [
   "env",
   "providers",
   "backend",
+  "policies",
   "review",
   "init",
   "lockTimeoutMs",

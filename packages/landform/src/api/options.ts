@@ -5,6 +5,7 @@ import type { ResourceLimit } from "@landform/engine";
 import type { EmbeddedProvider } from "@landform/installer";
 import type { PlanMode } from "@landform/plan";
 import type { InitOptions } from "../init/init-project.js";
+import type { PolicySource } from "../operations/policies.js";
 import type { Verdict } from "../operations/review-plan.js";
 import { errorDiagnostic } from "./error.js";
 import type { ProjectEvent } from "./events.js";
@@ -12,7 +13,7 @@ import type { LandformPlan } from "./plan.js";
 import { isPlainObject, type Variables } from "./values.js";
 
 /** The options of `open`. */
-export interface OpenOptions extends CallOptions {
+export interface OpenOptions extends CallOptions, PolicyOptions {
   /** The root module's directory, relative to the working directory. Defaults to the working directory. */
   readonly directory?: string | undefined;
   /**
@@ -61,6 +62,14 @@ export interface InProcessProvider {
 /** Decides whether a plan may be applied. One that throws denies it. */
 export type Reviewer = (plan: LandformPlan) => Verdict | Promise<Verdict>;
 
+export interface PolicyOptions {
+  /**
+   * Policies, or the paths of their files or directories, relative to the project's directory. They check each plan when
+   * it is made and when it is applied. An operation's own are added to those given to `open`.
+   */
+  readonly policies?: readonly PolicySource[] | undefined;
+}
+
 /** The options of every operation. */
 export interface CallOptions {
   /** Stops the operation. Running provider calls finish and their results are saved; then the operation throws. */
@@ -81,7 +90,7 @@ export interface EvaluateOptions extends CallOptions {
 }
 
 /** The options of `project.plan`. */
-export interface PlanSettings extends EvaluateOptions {
+export interface PlanSettings extends EvaluateOptions, PolicyOptions {
   readonly mode?: PlanMode | undefined;
   /** `false` plans from the stored state without reading remote objects. */
   readonly refresh?: boolean | undefined;
@@ -100,7 +109,7 @@ export interface PlanSettings extends EvaluateOptions {
 }
 
 /** The options of `project.apply`. With a plan, `variables` may only supply ephemeral values. */
-export interface ApplySettings extends EvaluateOptions {
+export interface ApplySettings extends EvaluateOptions, PolicyOptions {
   /** Reviewers of this plan, which run after those given to `open`. */
   readonly review?: Reviewer | readonly Reviewer[] | undefined;
   /** Succeed even if a destroy only forgets some objects. */
@@ -119,9 +128,17 @@ export const planKeys = [
   "invoke",
   "allowDeferral",
 ] as const;
-export const applyKeys = [...evaluateKeys, "review", "allowForgotten"] as const;
+export const applyKeys = [...evaluateKeys, "policies", "review", "allowForgotten"] as const;
 
-const listKeys: ReadonlySet<string> = new Set(["targets", "excludes", "replace", "variableFiles", "limits", "filter"]);
+const listKeys: ReadonlySet<string> = new Set([
+  "targets",
+  "excludes",
+  "replace",
+  "variableFiles",
+  "limits",
+  "filter",
+  "policies",
+]);
 
 /** Reject unknown options: ignoring a misspelled `targets` would destroy everything. */
 export function optionProblems(options: object, known: readonly string[]): readonly Diagnostic[] {

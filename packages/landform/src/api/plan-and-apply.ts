@@ -1,9 +1,11 @@
+import path from "node:path";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { lacksProviders } from "../init/needs-init.js";
 import { readVariables } from "../inputs/read-variables.js";
 import { applyApproved } from "../operations/apply-approved.js";
 import { unlessAborted } from "../operations/cancellation.js";
+import { openPolicies } from "../operations/policies.js";
 import { type ApprovedPlan, type PlanReviewer, reviewPlan } from "../operations/review-plan.js";
 import { readSavedPlanInputs } from "../operations/saved-plan-inputs.js";
 import type { StateOperation } from "../operations/state-access.js";
@@ -16,7 +18,7 @@ import type { StateSession } from "../state/state-session.js";
 import type { Call } from "./call.js";
 import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
-import type { ApplySettings, EvaluateOptions, PlanSettings } from "./options.js";
+import type { ApplySettings, EvaluateOptions, PlanSettings, PolicyOptions } from "./options.js";
 import { LandformPlan, type PlanContent, type PlanSummary } from "./plan.js";
 import type { Runner } from "./runner.js";
 import { outputsOf, type PlainObject } from "./values.js";
@@ -148,7 +150,11 @@ export async function reviewAndApply(
   { session, variables }: Run,
   options: ApplySettings,
 ): Promise<ApplyOutcome> {
-  const approved = await review(runner, call, content, options);
+  const reviewers = [
+    ...(await policyReviewers(runner, call, options)),
+    ...ownReviewers(runner, call, content, options),
+  ];
+  const approved = await review(runner, call, content, reviewers);
   const { allowForgotten = false } = options;
   const result = await applyApproved(approved, session, { ...runOptions(call, options), variables, allowForgotten });
   call.checkSaved(result);
@@ -157,15 +163,42 @@ export async function reviewAndApply(
   return { outputs: outputsOf(result.state), summary, warnings: call.warnings };
 }
 
-async function review(runner: Runner, call: Call, content: PlanContent, options: ApplySettings): Promise<ApprovedPlan> {
+export async function policyReviewers(
+  { settings: { options, project, isTemporary } }: Runner,
+  call: Call,
+  { policies = [] }: PolicyOptions,
+): Promise<readonly PlanReviewer[]> {
+  const sources = [...(options.policies ?? []), ...policies].map((source) =>
+    typeof source === "string" ? path.resolve(isTemporary ? "." : project.directory, source) : source,
+  );
+  const opened = await openPolicies(sources, project.env ?? {});
+  call.sources = opened.value.withSources(call.sources);
+  return call.take(opened).reviewers;
+}
+
+function ownReviewers(
+  runner: Runner,
+  call: Call,
+  content: PlanContent,
+  options: ApplySettings,
+): readonly PlanReviewer[] {
   let plan: LandformPlan | undefined;
-  const reviewers = [runner.settings.options.review ?? [], options.review ?? []].flat().map(
+  return [runner.settings.options.review ?? [], options.review ?? []].flat().map(
     (reviewer): PlanReviewer =>
       () => {
         plan ??= new LandformPlan(content, call.warnings);
         return reviewer(plan);
       },
   );
+}
+
+/** Ends the call unless every reviewer approves. */
+export async function review(
+  runner: Runner,
+  call: Call,
+  content: PlanContent,
+  reviewers: readonly PlanReviewer[],
+): Promise<ApprovedPlan> {
   runner.isReviewing = reviewers.length > 0;
   const reviewed = await unlessAborted(reviewPlan(content, reviewers), call.signal);
   runner.isReviewing = false;

@@ -18,6 +18,8 @@ import {
   applyEarlierPlan,
   createPlan,
   loadPlan,
+  policyReviewers,
+  review,
   reviewAndApply,
   runOptions,
   withRun,
@@ -64,9 +66,10 @@ export class LandformProject {
 
   /** Plan the changes that would make the infrastructure match the configuration. Changes nothing. */
   plan(options: PlanSettings = {}): Promise<LandformPlan> {
-    return this.#runner.queue(options, [...evaluateKeys, ...planKeys], (call) =>
+    return this.#runner.queue(options, [...evaluateKeys, ...planKeys, "policies"], (call) =>
       withRun(this.#runner, call, options, "OperationTypePlan", async (run) => {
         const content = await createPlan(call, run, options);
+        await review(this.#runner, call, content, await policyReviewers(this.#runner, call, options));
         return new LandformPlan(content, call.warnings);
       }),
     );

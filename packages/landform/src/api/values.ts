@@ -54,7 +54,7 @@ export function withSecrets(members: readonly Member[]): PlainObject {
   return Object.defineProperty(object, inspect.custom, { value: redacted });
 }
 
-function plainValue(json: Json): PlainValue {
+export function plainValue(json: Json): PlainValue {
   if (isJsonArray(json)) return json.map(plainValue);
   if (isJsonObject(json)) return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, plainValue(item)]));
   if (json instanceof ExactNumber) return exactNumber(json.text);
@@ -68,7 +68,11 @@ function exactNumber(text: string): PlainValue {
 
 /** Encode values as a JSON variables file, in which strings are literal and numbers exact. */
 export function variablesOption(variables: Variables, diags: DiagnosticSink): VariableOption {
-  return { kind: "file", path: variablesFile, content: Buffer.from(encodeObject(variables, "var", [], diags)) };
+  return { kind: "file", path: variablesFile, content: Buffer.from(encodeVariables(variables, diags)) };
+}
+
+export function encodeVariables(variables: Variables, diags: DiagnosticSink): string {
+  return encodeObject(variables, "var", [], diags);
 }
 
 function encode(value: unknown, name: string, ancestors: readonly object[], diags: DiagnosticSink): string {

@@ -29,7 +29,11 @@ export interface Types<Client> {
 }
 
 /** Throws for two types of one kind with the same name. */
-export function createCatalog<Client>(provider: BlockSchema, types: Types<Client>, meta?: BlockSchema): Catalog<Client> {
+export function createCatalog<Client>(
+  provider: BlockSchema,
+  types: Types<Client>,
+  meta?: BlockSchema,
+): Catalog<Client> {
   const resources = byName(types.resources ?? [], ({ typeName }) => typeName);
   const listResources = new Map([...resources].flatMap(([name, { list }]) => (list ? [[name, list]] : [])));
   const dataSources = byName(types.dataSources ?? [], ({ typeName }) => typeName);

@@ -45,8 +45,8 @@ import type { Model } from "../schema/model.js";
 import type { SchemaDefinition } from "../schema/view.js";
 import { validateConfig } from "../validation/validate-object.js";
 import type { Catalog } from "./catalog.js";
-import { providerMetaReader } from "./provider-meta.js";
 import type { ProviderLog } from "./provider-log.js";
+import { providerMetaReader } from "./provider-meta.js";
 import type { Configure, ProviderOptions } from "./provider-options.js";
 
 /** What all sessions of a provider share. */

@@ -64,7 +64,10 @@ export const attr = {
   ): Attribute<ObjectView<F>["whole"], ObjectView<F>["planned"], ObjectView<F>["config"], PresenceOf<O>> =>
     createAttribute(objectType(fields), options),
   /** `attr.tuple([types.string, types.integer], { required: true })` */
-  tuple: <const E extends TupleElements, const O extends AttributeOptions<TupleView<E>["whole"], TupleView<E>["config"]>>(
+  tuple: <
+    const E extends TupleElements,
+    const O extends AttributeOptions<TupleView<E>["whole"], TupleView<E>["config"]>,
+  >(
     elements: E,
     options: O & OnlyOptions<O>,
   ): Attribute<TupleView<E>["whole"], TupleView<E>["planned"], TupleView<E>["config"], PresenceOf<O>> =>

@@ -1,0 +1,17 @@
+import { openPolicies, type Policies } from "landform";
+import { flag } from "../arguments/flags.js";
+import type { CommandContext, OptionHelp } from "../command.js";
+import { report } from "../views/report.js";
+
+export const policyFlag = { policy: flag.list() };
+
+export const policyOption: OptionHelp = {
+  flag: "-policy=FILE_OR_DIR",
+  text: "Check the plan with these TypeScript policies, and fail if one denies it. Can be repeated.",
+};
+
+/** The policies that `-policy` names. Undefined after an error has been shown. */
+export async function loadPolicies(context: CommandContext, paths: readonly string[]): Promise<Policies | undefined> {
+  const { value, diagnostics } = await openPolicies(paths, context.env);
+  return report(context, diagnostics, { sources: value.withSources() }) ? undefined : value;
+}

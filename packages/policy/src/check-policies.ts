@@ -1,0 +1,62 @@
+import { type Diagnostic, isRecord, quoted, type Severity } from "@landform/diagnostics";
+import { runUserCode } from "@landform/typescript";
+import { secretHider } from "./hide-secrets.js";
+import type { PolicyRuntime } from "./load-policies.js";
+import type { Policy, ReportFinding } from "./policy.js";
+import { type PlanToCheck, type PolicyInput, policyInput } from "./policy-input.js";
+
+/** Run every policy, in order, and return their findings. The first that fails gives an error and ends the check. */
+export async function checkPolicies(
+  policies: readonly Policy[],
+  subject: PlanToCheck,
+  runtime: PolicyRuntime,
+): Promise<readonly Diagnostic[]> {
+  const input = policyInput(subject);
+  const findings: (readonly Diagnostic[])[] = [];
+  for (const policy of policies) {
+    const { reported, failures } = await checkPolicy(policy, input, runtime);
+    const extra = { kind: "policy", policy: policy.name } as const;
+    findings.push([...reported, ...failures].map((finding) => ({ ...finding, extra })));
+    // What it left running would count against the next policy.
+    if (failures.length > 0) break;
+  }
+  if (findings.every(({ length }) => length === 0)) return [];
+  const hide = secretHider(subject);
+  return findings.flat().map((finding) => ({ ...finding, detail: hide(finding.detail) }));
+}
+
+async function checkPolicy(policy: Policy, input: PolicyInput, { loader, timeoutMs }: PolicyRuntime) {
+  const name = quoted(policy.name);
+  const reported: Diagnostic[] = [];
+  const reporter =
+    (severity: Severity, summary: string): ReportFinding =>
+    (...args: readonly unknown[]) => {
+      reported.push({ severity, summary, ...findingOf(args, input) });
+    };
+  const deny = reporter("error", `Denied by policy ${name}`);
+  const warn = reporter("warning", `Warning from policy ${name}`);
+  const check = async (): Promise<void> => {
+    if ((await policy.check({ ...input.data, deny, warn })) === false) deny("The check returned false.");
+    // A finding from `changes.forEach(async …)` must count too.
+    await loader.finishBackgroundWork();
+  };
+  const { diagnostics } = await runUserCode(check, { what: `The policy ${name}`, timeoutMs, files: loader.files });
+  const failures = diagnostics.map((failure) => ({
+    ...failure,
+    detail: `${failure.detail}\n\nA policy that fails denies the plan.`,
+  }));
+  return { reported, failures };
+}
+
+/** Policies are not type-checked when they run, so the arguments of `deny` and `warn` may be anything. */
+function findingOf(
+  [first, message]: readonly unknown[],
+  { ranges }: PolicyInput,
+): Pick<Diagnostic, "detail" | "address" | "subject"> {
+  if (typeof first === "string" && message === undefined) return { detail: first };
+  const address = isRecord(first) ? first.address : undefined;
+  if (typeof address !== "string" || !ranges.has(address) || typeof message !== "string")
+    throw new TypeError("deny and warn take a message, or an item of the plan and a message.");
+  const subject = ranges.get(address);
+  return { detail: message, address, ...(subject && { subject }) };
+}

@@ -1,0 +1,3 @@
+export { checkPolicies } from "./check-policies.js";
+export { loadPolicies } from "./load-policies.js";
+export type { PlanToCheck } from "./policy-input.js";

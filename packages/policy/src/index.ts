@@ -1,0 +1,11 @@
+export {
+  definePolicy,
+  type Policy,
+  type PolicyAction,
+  type PolicyChange,
+  type PolicyContext,
+  type PolicyInvocation,
+  type PolicyOutput,
+  type ReportFinding,
+} from "./policy.js";
+export { isUnknown, type PolicyObject, type PolicyValue, type Unknown, valueAt } from "./policy-value.js";

@@ -1,0 +1,84 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { librarySandbox, repository, runProgram } from "../../support/library-program.js";
+import { haveTerraform, sandbox } from "../../support/sandbox.js";
+
+const manual = readFileSync(path.join(repository, "docs", "policies.md"), "utf8");
+const blocks = Array.from(manual.matchAll(/```ts\n(?:\/\/ (\S+)\n)?(.*?)```/gs), ([, name, code]) => ({ name, code }));
+const policies = Object.fromEntries(blocks.filter(({ name }) => name).map(({ name, code }) => [name, code]));
+const denial = /```text\n(.*?)```/s.exec(manual)[1];
+const database = (input = '{ owner = "ops" }') => `resource "terraform_data" "database" {\n  input = ${input}\n}\n`;
+
+it("stops a destroy, also one that was saved without policies", async () => {
+  const box = sandbox({ ...policies, "main.tf": database() });
+  expect(await box.run(["apply", "-auto-approve", "-policy=policies"])).toMatchObject({ code: 0, stderr: "" });
+  const state = box.read("terraform.tfstate");
+
+  const asked = await box.run(["destroy", "-no-color", "-policy=policies"], { input: "yes\n" });
+  expect(asked).toMatchObject({ code: 1, stderr: expect.stringContaining(denial) });
+  expect(asked.stdout).toContain("1 to destroy");
+  expect(asked.stdout).not.toContain("Enter a value");
+
+  await box.run(["plan", "-destroy", "-out=saved"]);
+  const saved = await box.run(["apply", "-no-color", "-policy=policies/keep-databases.ts", "saved"]);
+  expect(saved).toMatchObject({ code: 1, stderr: expect.stringContaining(denial) });
+  expect(box.read("terraform.tfstate")).toBe(state);
+});
+
+it("replaces an earlier saved plan with one that can be shown but not applied", async () => {
+  const box = sandbox({ ...policies, "main.tf": database("{}") });
+  await box.run(["plan", "-out=saved"]);
+  const planned = await box.run(["plan", "-summary", "-detailed-exitcode", "-out=saved", "-policy=policies"]);
+  expect(planned).toMatchObject({ code: 1, stdout: expect.stringContaining("Name an owner.") });
+  expect(await box.run(["apply", "saved"])).toMatchObject({ code: 1, stderr: expect.stringContaining("Cannot apply") });
+  if (haveTerraform) expect(box.terraform(["apply", "saved"]).stderr).toContain("Cannot apply incomplete plan");
+  for (const format of ["-summary", "-markdown", "-html"]) {
+    const { code, stdout } = await box.run(["show", format, "-policy=policies", "saved"]);
+    expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringContaining("Name an owner") });
+    expect(stdout).toContain("main.tf:1");
+  }
+});
+
+it("warns of an unknown value, and applies", async () => {
+  const box = sandbox({ ...policies, "main.tf": database("{ owner = uuid() }") });
+  const { code, stdout } = await box.run(["apply", "-auto-approve", "-json", "-policy=policies"]);
+  const lines = stdout
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  expect(code).toBe(0);
+  expect(lines.flatMap(({ diagnostic }) => diagnostic ?? [])).toMatchObject([
+    { severity: "warning", address: "terraform_data.database", detail: "The owner is not known until apply." },
+  ]);
+});
+
+it.each([
+  { name: "throws", body: 'throw new Error("broken");', want: /2: +throw new Error.*failed: broken/s },
+  { name: "hangs", body: "while (true) {}", want: /did not finish within 5 s/ },
+  {
+    name: "denies later, without awaiting that",
+    body: '[1].forEach(async () => { await new Promise((done) => setTimeout(done, 200)); deny("Late."); });',
+    want: /Late\./,
+  },
+  { name: "has a syntax error", body: "const = 1;", want: /Invalid TypeScript syntax.*2: +const = 1/s },
+])("denies if a policy $name", async ({ name, body, want }) => {
+  const box = sandbox({
+    "main.tf": database(),
+    "p.ts": `export default { name: "p", check({ deny }) {\n  ${body}\n} };`,
+  });
+  const env = name === "hangs" ? { LANDFORM_TYPESCRIPT_TIMEOUT: "5" } : {};
+  const result = await box.run(["apply", "-auto-approve", "-no-color", "-policy=p.ts"], { env });
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringMatching(want) });
+  expect(result.stdout).not.toContain("Creating");
+});
+
+it("refuses -policy where there is no plan to check", async () => {
+  const result = await sandbox(policies).run(["show", "-policy=policies"]);
+  expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining("Saved plan required") });
+});
+
+it("runs the manual's library example", async () => {
+  const { code } = blocks.find(({ name }) => name === undefined);
+  expect(await runProgram(librarySandbox({}), code)).toEqual([/console\.log.*\/\/ (.*)/.exec(code)[1]]);
+});
