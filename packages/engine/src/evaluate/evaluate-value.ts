@@ -27,12 +27,12 @@ export function convertArgument(
   value: Value,
   type: Type,
   expression: Expression,
-  scope: ModuleScope,
+  
   diags: DiagnosticSink,
 ): Value | undefined {
   const converted = convert(value, type);
   if (!isConversionError(converted)) return converted;
-  const detail = `Invalid expression value: ${conversionMessage(converted, scope)}.`;
+  const detail = `Invalid expression value: ${conversionMessage(converted)}.`;
   diags.add(errorAt(expression.range, "Incorrect value type", detail));
   return undefined;
 }

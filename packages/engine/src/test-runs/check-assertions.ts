@@ -118,7 +118,7 @@ function checkAssertion(
   }
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
-    const why = conversionMessage(converted, { dialect });
+    const why = conversionMessage(converted);
     return refuse("Invalid condition run", `Invalid condition run value: ${why}.`);
   }
   if (asBool(converted)) return "pass";

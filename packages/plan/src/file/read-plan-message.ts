@@ -78,7 +78,7 @@ function versionProblem({ version, terraformVersion }: PlanDraft, dialect: Diale
     return `the plan has format version ${version}, and landform reads version ${planFormatVersion}; create a new plan`;
   }
   if (terraformVersion === dialect.version) return undefined;
-  return `the plan was made by version ${terraformVersion}, but this run acts as ${dialect.productName} ${dialect.version}; apply it with the program that made it, or create a new plan`;
+  return `the plan was made by version ${terraformVersion}, but this run acts as ${dialect.productName} ${dialect.version}`;
 }
 
 /** False: not a field that we know. Field 22 means something else to each of the tools. */

@@ -72,7 +72,7 @@ export function checkCondition(
   if (result.kind === "null") return invalid("The condition is null. Change it so that it is always true or false.");
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
-    return invalid(`Invalid condition result value: ${conversionMessage(converted, context)}.`);
+    return invalid(`Invalid condition result value: ${conversionMessage(converted)}.`);
   }
   if (converted.kind !== "known" || asBool(converted))
     return { status: converted.kind === "known" ? "pass" : "unknown" };
@@ -117,7 +117,7 @@ export function errorMessage(
     diags.add(valueError(rule.errorMessage, context.scope, "Invalid error message", detail));
     return "";
   };
-  if (isConversionError(converted)) return unsuitable(conversionMessage(converted, context));
+  if (isConversionError(converted)) return unsuitable(conversionMessage(converted));
   if (converted.kind === "unknown") return "";
   if (converted.kind === "null") return unsuitable("must not be null");
   for (const mark of ["sensitive", "ephemeral"] as const) {

@@ -97,7 +97,7 @@ function validate(
   }
   const converted = convert(withoutMarks(result).value, bool);
   if (isConversionError(converted)) {
-    return invalid(`Invalid validation condition result value: ${conversionMessage(converted, { dialect })}.`);
+    return invalid(`Invalid validation condition result value: ${conversionMessage(converted)}.`);
   }
   if (converted.kind !== "known") return { status: "unknown" };
   if (asBool(converted)) return { status: "pass" };
@@ -143,7 +143,7 @@ function failureText(
   if (value.kind === "null") return "";
   const converted = convert(value, string);
   if (isConversionError(converted)) {
-    const why = conversionMessage(converted, { dialect });
+    const why = conversionMessage(converted);
     report("Invalid error message", `Unsuitable value for error message: ${why}.`);
     return "";
   }

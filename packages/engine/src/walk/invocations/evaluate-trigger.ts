@@ -84,7 +84,7 @@ export function conditionHolds(
   if (value === undefined) return false;
   const result = convert(withoutMarksDeep(value).value, bool);
   if (isConversionError(result))
-    return refuse("Incorrect value type", `Invalid expression value: ${conversionMessage(result, scope)}.`);
+    return refuse("Incorrect value type", `Invalid expression value: ${conversionMessage(result)}.`);
   if (result.kind !== "unknown") return result.kind === "known" && asBool(result);
   const detail =
     "The condition is not known until apply, but it decides what is planned. Use values that are known when planning.";
