@@ -78,7 +78,7 @@ function environment(directory: string, providers: string, breaks: string): Read
 function withoutNoise(text: string, directory: string): string {
   return text
     .replaceAll(directory, "DIR")
-    .replaceAll(/\n?Warning: Provider development overrides are in effect\n[\s\S]*?published\nreleases\.\n/g, "")
+    .replaceAll(/\n?Warning: Provider development overrides are in effect\n[\s\S]*?\sreleases\.\n/g, "")
     .replaceAll(/Acquiring state lock\..*\n/g, "")
     .replaceAll(/after \d+s/g, "after Ns")
     .replaceAll(/(?<=Client versions:\s)\[6(\s)5\]/g, (_, space) => `[5${space}6]`)

@@ -26,6 +26,8 @@ const openings = [
   /You're now on a new, empty|It has its own state, so/,
   /You can create this workspace|Create it with "workspace new"/,
   /This is a partial plan, parts|Some changes are deferred/,
+  /As a result of the above problems|Fix these problems: until then/,
+  /The provider for \w+ produced an inconsistent result/,
   /For more help on using this|For the options of this command/,
   /The \w+ configuration must be valid before|Fix them and run/,
 ];
@@ -39,7 +41,8 @@ const lines = [
 /** Phrases that end a line whose beginning is compared. */
 const endings = [
   /(?<=^- Obtained \S+ checksums for \w+; ).*/,
-  /(?<=^- \S+: )(?:the cached package for|\S+ \S+ in \S+ has none of).*/,
+  /(?<=- \S+: )(?:the cached package for|\S+ \S+ in \S+ has none of).*/,
+  /(?<=^Error: )(?:an object with \d+ attributes is required|the object has \d+ attributes).*/,
   /(?<=<skipped message="[^"]*">).*/,
 ];
 

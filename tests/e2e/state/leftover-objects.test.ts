@@ -27,7 +27,7 @@ describe("an instance with only a deposed object", () => {
   it("is listed, but cannot be tainted", async () => {
     const box = project("", deposed);
     expect((await box.run(["state", "list"])).stdout).toBe("terraform_data.a\n");
-    expect((await box.run(["taint", "terraform_data.a"])).stderr).toContain("part-way");
+    expect((await box.run(["taint", "terraform_data.a"])).stderr).toContain("has only a deposed object");
   });
 
   it("is described as in Terraform when it is moved and forgotten", async () => {

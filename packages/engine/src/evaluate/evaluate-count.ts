@@ -32,7 +32,7 @@ export function evaluateCount(
     diags.add({ ...problem, extra: { kind: "expression", causedByUnknown: true } });
     return undefined;
   }
-  const converted = convertArgument(value, number, expression,  diags);
+  const converted = convertArgument(value, number, expression, diags);
   if (converted === undefined) return undefined;
   const given = asNumber(converted);
   if (compareNumbers(given, maxCount) > 0) return refuse(unsuitable(`it must be at most ${maxCount}`));

@@ -27,7 +27,7 @@ export function convertArgument(
   value: Value,
   type: Type,
   expression: Expression,
-  
+
   diags: DiagnosticSink,
 ): Value | undefined {
   const converted = convert(value, type);

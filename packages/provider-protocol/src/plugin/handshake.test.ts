@@ -5,7 +5,7 @@ const certificate = Buffer.alloc(61, 7).toString("base64").replace(/=+$/, "");
 const notRecognized = (line: string) => ({
   kind: "handshakeError",
   isUnrecognized: true,
-  message: expect.stringMatching(new RegExp(`^Unrecognized remote plugin message: ${line}\nThis usually means\n`)),
+  message: expect.stringMatching(new RegExp(`^Unrecognized remote plugin message: ${line}\nThe program did not start`)),
 });
 
 describe("parseHandshake", () => {

@@ -34,7 +34,7 @@ describe.skipIf(process.platform === "win32")("PluginProcess", () => {
     {
       title: "prints rubbish",
       script: "echo hello world; exec sleep 30",
-      want: /^Unrecognized remote plugin message: hello world\nThis usually means\n[\s\S]*\n {2}Mode: -rwxr-xr-x\n/,
+      want: /^Unrecognized remote plugin message: hello world\nThe program did not start[\s\S]*\n {2}Mode: -rwxr-xr-x\n/,
     },
     {
       title: "exits at once",

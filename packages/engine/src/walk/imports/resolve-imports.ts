@@ -76,7 +76,7 @@ export function importId(
 ): string | undefined {
   const value = importValue(expression, "id", data, run, diags, allowUnknown);
   if (value === undefined) return undefined;
-  const converted = convertArgument(value, string, expression,  diags);
+  const converted = convertArgument(value, string, expression, diags);
   if (converted === undefined) return undefined;
   const refuse = (detail: string): undefined => {
     diags.add(errorAt(expression.range, "Invalid import id argument", detail));
@@ -106,7 +106,7 @@ export function importIdentity(
   if (schema === undefined) return value;
   const optional = [...schema.attributes].flatMap(([name, { requiredForImport }]) => (requiredForImport ? [] : [name]));
   const type = objectOf(identityType(schema).attributes, new Set(optional));
-  return convertArgument(value, type, expression,  diags);
+  return convertArgument(value, type, expression, diags);
 }
 
 /** The value of `id` or `identity`: known, not ephemeral, and in OpenTofu nobody's secret. */

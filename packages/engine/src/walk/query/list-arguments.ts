@@ -113,7 +113,7 @@ function evaluateOption(
   diags: DiagnosticSink,
 ): Value | undefined {
   const given = evaluateValue(expression, scope, diags);
-  const value = given && convertArgument(given, type, expression,  diags);
+  const value = given && convertArgument(given, type, expression, diags);
   if (value === undefined || (value.kind === "unknown" && allowUnknown)) return undefined;
   if (value.kind === "known") return withoutMarks(value).value;
   const wanted = value.kind === "null" ? type.kind : `known ${type.kind}`;
