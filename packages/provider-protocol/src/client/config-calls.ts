@@ -1,4 +1,4 @@
-import { dynamicNull } from "@landform/cty";
+import { dynamicNull, rawEquals, type Value } from "@landform/cty";
 import { impliedType } from "@landform/schema";
 import type { DiagnosticsResponse, Provider, ProviderDiagnostic, ValidateResourceRequest } from "../provider.js";
 import {
@@ -31,8 +31,11 @@ type ConfigCalls = Pick<
 
 /** Calls that hand a configuration to the provider and get little but diagnostics. */
 export function configCalls(session: ProviderSession): ConfigCalls {
+  /** A plan validates a provider's configuration in two walks, and the AWS provider can take seconds each time. */
+  let accepted: Value | undefined;
   return {
     async validateProviderConfig({ config }) {
+      if (accepted !== undefined && rawEquals(accepted, config)) return { diagnostics: [] };
       const diags: ProviderDiagnostic[] = [];
       const type = impliedType((await session.schemas()).provider.block);
       await session.exchange(
@@ -42,6 +45,7 @@ export function configCalls(session: ProviderSession): ConfigCalls {
         validateProviderResponse,
         diags,
       );
+      if (diags.length === 0) accepted = config;
       return { diagnostics: diags };
     },
     async configure({ terraformVersion, config, ...request }) {

@@ -27,6 +27,7 @@ describe("createDiskSchemaStore", () => {
     [{ HOME: "/h" }, false],
     [{ HOME: "/h", TOKEN: "" }, false],
     [{ TOKEN: "t", HOME: "/h", PWD: "/other", TF_VAR_a: "1" }, true],
+    [{ TOKEN: "t", HOME: "/h", TRACEPARENT: "00-1-2-01", OTEL_TRACES_EXPORTER: "otlp" }, true],
   ])("is valid only in an equivalent environment: %j", async (env, isHit) => {
     const schemas = { schemas: Buffer.from("abc") };
     await createDiskSchemaStore(directory, "env", { HOME: "/h", TOKEN: "t" }).save(schemas);

@@ -42,8 +42,9 @@ const noIdentities = 0xffffffff;
 const digestLength = 32;
 const headerLength = 8;
 
-/** Variables of the shell and of the command line itself, which often change between commands. */
-const irrelevantVariable = /^(_|PWD|OLDPWD|SHLVL|TF_DATA_DIR|TF_WORKSPACE|TF_(CLI_ARGS|LOG|VAR_).*)$/;
+/** Variables of the shell, of tracing and of the command line itself, which often change between commands. */
+const irrelevantVariable =
+  /^(_|PWD|OLDPWD|SHLVL|TRACEPARENT|TRACESTATE|OTEL_.*|TF_DATA_DIR|TF_WORKSPACE|TF_(CLI_ARGS|LOG|VAR_).*)$/;
 
 function environmentDigest(env: Environment): Buffer {
   const names = Object.keys(env).filter((name) => !irrelevantVariable.test(name));
