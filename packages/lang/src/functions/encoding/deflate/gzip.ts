@@ -85,14 +85,18 @@ function concatenate(parts: readonly Uint8Array[]): Uint8Array {
   return whole;
 }
 
-const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
+/** Built on first use, because every command loads this file. */
+let crcTable: Uint32Array | undefined;
+
+function crcOfByte(_: unknown, byte: number): number {
   let remainder = byte;
   for (let bit = 0; bit < 8; bit++)
     remainder = (remainder & 1) === 1 ? 0xedb88320 ^ (remainder >>> 1) : remainder >>> 1;
   return remainder;
-});
+}
 
 function crc32(bytes: Uint8Array): number {
+  crcTable ??= Uint32Array.from({ length: 256 }, crcOfByte);
   let crc = 0xffffffff;
   for (const byte of bytes) crc = (crcTable[(crc ^ byte) & 0xff] ?? 0) ^ (crc >>> 8);
   return (crc ^ 0xffffffff) >>> 0;

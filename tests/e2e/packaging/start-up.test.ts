@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { sandbox } from "../../support/sandbox.js";
+
+const listModules = `process.on("exit", () => require("node:fs").writeFileSync("loaded", process.moduleLoadList.join("\\n")));`;
+
+it("plans one resource without the parts of Node that are slow to load", async () => {
+  const box = sandbox({ "main.tf": 'resource "terraform_data" "a" {}\n', "list.cjs": listModules });
+  const { code } = await box.run(["plan"], { env: { NODE_OPTIONS: "--require ./list.cjs" } });
+  expect(code).toBe(0);
+  const loaded = box.read("loaded").split("\n");
+  expect(loaded).toContain("NativeModule child_process");
+  const slow = ["crypto", "zlib", "perf_hooks", "fs/promises", "http", "http2", "tls"];
+  expect(slow.filter((name) => loaded.includes(`NativeModule ${name}`))).toEqual([]);
+});
