@@ -2,7 +2,7 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { BlockSchema } from "@landform/schema";
-import type { State, StateStore } from "@landform/state";
+import type { State, StateEncryption, StateStore } from "@landform/state";
 import type { WorkspaceMapping } from "./tfe/workspace-mapping.js";
 
 /** The workspace that always exists, unless a `WorkspaceMapping` says otherwise. */
@@ -34,6 +34,8 @@ export interface BackendContext {
   readonly readOnly?: boolean;
   /** Called with warnings that must not wait for the end of a call, such as that the backend is not answering. */
   readonly onNotice?: ((warning: Diagnostic) => void) | undefined;
+  /** The encryption of the empty state that a new workspace gets. Its value is undefined if there is none. */
+  readonly stateEncryption?: () => Promise<WithDiagnostics<StateEncryption | undefined>>;
   readonly findService?: FindService;
   readonly stateJson?: (state: State, withResources: boolean) => Promise<StateJson>;
 }

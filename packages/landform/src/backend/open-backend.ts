@@ -113,6 +113,10 @@ export async function createBackend(
   }
   const { value, diagnostics: problems } = await createBackendOf(type, config, {
     ...project,
+    async stateEncryption() {
+      const { value: encryption, diagnostics } = await project.encryption();
+      return { value: encryption?.state, diagnostics };
+    },
     stateJson: async (state, withResources) =>
       (await import("./state-json.js")).stateJson(state, withResources, project),
   });
