@@ -1,20 +1,18 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { type Backend, defaultWorkspace, newLockInfo, reasonOf } from "@landform/backends";
+import { type Backend, defaultWorkspace, reasonOf } from "@landform/backends";
 import { type Diagnostic, hasErrors, type Log } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
 import {
-  acquireStateLock,
   formatStateFile,
-  releaseStateLock,
   type State,
-  type StateEncryption,
   StateManager,
-  type StateStore,
   statesEqual,
 } from "@landform/state";
 import { writeInPlace } from "@landform/system";
+import { type HeldLock, lockLost } from "../state/held-lock.js";
+import { unresolvedCreates } from "../state/recover-runs.js";
+import { lockAndRecover, type MigrationAccess, type OpenedState } from "./migration-lock.js";
 
 /** What people are asked before states are copied. */
 export type MigrationQuestion = { readonly from: string; readonly to: string } & (
@@ -35,17 +33,12 @@ export type NameQuestion = "defaultWorkspace" | "pattern";
 /** `undecided`: why nobody could be asked. */
 export type MigrationAnswer = "yes" | "no" | { readonly undecided: string };
 
-export interface Migration {
+export interface Migration extends MigrationAccess {
   readonly from: NamedBackend;
   readonly to: NamedBackend;
   /** The selected workspace. */
   readonly workspace: string;
-  readonly dialect: Dialect;
   readonly log: Log;
-  /** Of the states in both places. */
-  readonly encryption?: StateEncryption;
-  /** None: do not lock. */
-  readonly lock?: { readonly timeoutMs: number };
   /** Not called where nothing is to be copied. */
   readonly ask: (question: MigrationQuestion) => Promise<MigrationAnswer>;
   /** Absent if nobody can be asked. */
@@ -84,11 +77,13 @@ export async function migrateStates(migration: Migration): Promise<MigrationResu
   const refusal = refusalIn(await migration.ask({ kind: "allWorkspaces", ...namesOf(migration) }));
   if (refusal !== undefined) return refusal;
   const agreed: Migration = { ...migration, ask: async () => "yes" };
+  const warnings: Diagnostic[] = [];
   for (const name of [...names].sort()) {
     const result = await migrateState(agreed, name);
-    if (hasErrors(result.diagnostics)) return result;
+    if (hasErrors(result.diagnostics)) return { ...result, diagnostics: [...warnings, ...result.diagnostics] };
+    warnings.push(...result.diagnostics);
   }
-  return { diagnostics: [], isDeclined: false };
+  return { diagnostics: warnings, isDeclined: false };
 }
 
 /** The state of the selected workspace, to a backend that has no others than the default one. */
@@ -114,14 +109,9 @@ export async function hasAnyState(migration: Migration, names: readonly string[]
   for (const name of names) {
     const opened = await openState(migration.from, name, migration);
     // What can't be read is told when it is to be copied.
-    if (Array.isArray(opened) || !isEmpty(opened.manager.state)) return true;
+    if (Array.isArray(opened) || hasContent(opened.manager)) return true;
   }
   return false;
-}
-
-interface OpenedState {
-  readonly store: StateStore;
-  readonly manager: StateManager;
 }
 
 export async function migrateState(
@@ -132,14 +122,14 @@ export async function migrateState(
   const { from, to, ignoreRemoteVersion = false } = migration;
   const source = await openState(from, workspace, migration);
   if (Array.isArray(source)) return { diagnostics: source, isDeclined: false };
-  if (isEmpty(source.manager.state)) return nothingToDo;
+  if (!hasContent(source.manager)) return nothingToDo;
   const target = await openState(to, toWorkspace, migration);
   if (Array.isArray(target)) return { diagnostics: target, isDeclined: false };
   if (isSame(source.manager, target.manager)) return nothingToDo;
   const conflicts = target.store.checkUse?.({ kind: "edit", ignoreRemoteVersion }) ?? [];
   if (hasErrors(conflicts)) return { diagnostics: conflicts, isDeclined: false };
-  const result = await withLock(migration, source, "migration source state", () =>
-    withLock(migration, target, "migration destination state", () => copyState(migration, source, target)),
+  const result = await withLock(migration, source, "migration source state", (first) =>
+    withLock(migration, target, "migration destination state", (second) => copyState(migration, source, target, [first, second])),
   );
   return { ...result, diagnostics: [...conflicts, ...result.diagnostics] };
 }
@@ -162,35 +152,39 @@ export function isEmpty({ resources, outputs }: State): boolean {
   return resources.size === 0 && outputs.size === 0;
 }
 
+/** A state without objects is still worth copying if it names some that an interrupted run may have created. */
+function hasContent(manager: StateManager): boolean {
+  return !isEmpty(manager.state) || unresolvedCreates(manager).length > 0;
+}
+
 function isSame(a: StateManager, b: StateManager): boolean {
   return b.exists && a.lineage === b.lineage && statesEqual(a.state, b.state);
 }
 
-export async function withLock(
-  { dialect, lock }: Migration,
-  { store: { locking }, manager }: OpenedState,
+async function withLock(
+  migration: Migration,
+  opened: OpenedState,
   operation: string,
-  work: () => Promise<MigrationResult>,
+  work: (lock: HeldLock | undefined) => Promise<MigrationResult>,
 ): Promise<MigrationResult> {
-  if (locking === undefined || lock === undefined) return work();
-  const taken = await acquireStateLock(locking, newLockInfo(operation, dialect), { dialect, ...lock });
-  if (taken.value === undefined) return { diagnostics: taken.diagnostics, isDeclined: false };
-  const problems = await manager.refresh();
-  const result = hasErrors(problems) ? { diagnostics: problems, isDeclined: false } : await work();
-  const unlocking = await releaseStateLock(locking, taken.value, { dialect });
-  return { ...result, diagnostics: [...result.diagnostics, ...unlocking] };
+  const { lock, diagnostics } = await lockAndRecover(migration, opened, operation);
+  const result = hasErrors(diagnostics) ? nothingToDo : await work(lock);
+  return { ...result, diagnostics: [...diagnostics, ...result.diagnostics, ...((await lock?.release()) ?? [])] };
 }
 
 async function copyState(
   migration: Migration,
   { manager: source }: OpenedState,
   { manager: target }: OpenedState,
+  locks: readonly (HeldLock | undefined)[],
 ): Promise<MigrationResult> {
   const answer = isEmpty(target.state)
     ? await migration.ask({ kind: "toEmpty", ...namesOf(migration) })
     : await askAboutBoth(migration, source, target);
   if (answer === "no") return { diagnostics: [], isDeclined: true };
   if (answer !== "yes") return { diagnostics: [failure(answer.undecided)], isDeclined: true };
+  // The question may have been open for long, and the copy replaces whatever is there.
+  for (const lock of locks) if ((await lock?.confirm()) === "lost") return { diagnostics: [lockLost], isDeclined: false };
   target.replace(source.file(), { force: true });
   const problems = await target.persist({ isCopy: true });
   return { diagnostics: problems.map((problem) => notCopied(problem, migration)), isDeclined: false };

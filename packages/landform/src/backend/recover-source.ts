@@ -1,13 +1,11 @@
 import { existsSync, renameSync } from "node:fs";
 import { LocalBackend } from "@landform/backends";
 import { type Diagnostic, fileProblem, hasErrors } from "@landform/diagnostics";
-import type { JournalEncryption } from "@landform/encryption";
 import type { Project } from "../project.js";
 import { journalBackend, journalPath, journalStatus } from "../state/find-journal.js";
-import { HeldLock } from "../state/held-lock.js";
-import { hasRemoteJournal, listBatches, recoverState } from "../state/recover-state.js";
-import { recoverySettings } from "../state/recovery-settings.js";
+import { listBatches, needsRecovery } from "../state/recover-state.js";
 import { type Migration, openState } from "./migrate-states.js";
+import { lockAndRecover } from "./migration-lock.js";
 
 /**
  * Recover the journals of killed applies into the source of a migration. Afterwards they could not be found, because
@@ -16,7 +14,6 @@ import { type Migration, openState } from "./migrate-states.js";
 export async function recoverSource(
   migration: Migration,
   project: Project,
-  encryption: JournalEncryption | undefined,
 ): Promise<readonly Diagnostic[]> {
   const { backend } = migration.from;
   if (backend instanceof LocalBackend && !existsSync(project.dataDirectory.journals)) return [];
@@ -24,7 +21,7 @@ export async function recoverSource(
   if (hasErrors(listed.diagnostics)) return listed.diagnostics;
   const diagnostics: Diagnostic[] = [];
   for (const workspace of listed.value) {
-    diagnostics.push(...(await recoverWorkspace(migration, { ...project, workspace }, encryption)));
+    diagnostics.push(...(await recoverWorkspace(migration, { ...project, workspace })));
     if (hasErrors(diagnostics)) break;
   }
   return diagnostics;
@@ -33,9 +30,8 @@ export async function recoverSource(
 async function recoverWorkspace(
   migration: Migration,
   project: Project,
-  encryption: JournalEncryption | undefined,
 ): Promise<readonly Diagnostic[]> {
-  const { from, dialect, lock } = migration;
+  const { from, dialect } = migration;
   const file = await journalPath(project, from.backend);
   const status = journalStatus(file, dialect);
   // With `-reconfigure` or without a record of the backend, the source is local whichever backend was in use.
@@ -44,28 +40,10 @@ async function recoverWorkspace(
   const source = await openState(from, project.workspace, migration);
   // The migration reports a state that it needs and cannot read.
   if (Array.isArray(source)) return hasFile ? source : [];
-  const { store, manager } = source;
-  const { sideObjects } = store;
-  if (!hasFile && !hasRemoteJournal(manager, await listBatches(sideObjects))) return [];
-  const diagnostics: Diagnostic[] = [];
-  const held =
-    lock &&
-    (await HeldLock.acquire(store, {
-      ...lock,
-      dialect,
-      operation: "migration source state",
-      leaseMs: recoverySettings(project.env).value.leaseMs,
-      encryption: migration.encryption,
-      notify: (warning) => diagnostics.push(warning),
-    }));
-  if (held !== undefined && hasErrors(held.diagnostics)) return held.diagnostics;
-  diagnostics.push(...(await manager.refresh()));
-  if (!hasErrors(diagnostics)) {
-    const target = hasFile ? { file, backend: from.digest } : undefined;
-    const batches = await listBatches(sideObjects);
-    diagnostics.push(...(await recoverState({ manager, sideObjects, batches, target, dialect, encryption })));
-  }
-  return [...diagnostics, ...((await held?.value?.release()) ?? [])];
+  if (!hasFile && !needsRecovery(source.manager, await listBatches(source.store.sideObjects))) return [];
+  const target = hasFile ? { file, backend: from.digest } : undefined;
+  const { lock, diagnostics } = await lockAndRecover(migration, source, "migration source state", target);
+  return [...diagnostics, ...((await lock?.release()) ?? [])];
 }
 
 /** After the migration: a list of objects that may have been created follows its state to a local file with another name. */

@@ -31,6 +31,11 @@ export function hasRemoteJournal(manager: StateManager, batches: BatchList): boo
   return manager.journal?.run !== undefined || (batches.kind === "done" && batches.value.length > 0);
 }
 
+/** Like `hasRemoteJournal`, but also true if the listing failed, which `recoverState` then reports. */
+export function needsRecovery(manager: StateManager, batches: BatchList): boolean {
+  return batches.kind === "failed" || hasRemoteJournal(manager, batches);
+}
+
 /** For runs that only read: the objects that an earlier run may have created, according to the snapshot. */
 export function carriedReminder(manager: StateManager): readonly Diagnostic[] {
   const unresolved = unresolvedCreates(manager);

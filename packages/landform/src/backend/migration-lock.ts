@@ -1,0 +1,52 @@
+import { type Diagnostic, hasErrors } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
+import type { JournalEncryption } from "@landform/encryption";
+import type { StateEncryption, StateManager, StateStore } from "@landform/state";
+import { HeldLock } from "../state/held-lock.js";
+import type { JournalTarget } from "../state/recover-journal.js";
+import { listBatches, needsRecovery, recoverState } from "../state/recover-state.js";
+
+/** How a migration locks and reads the states in both places. */
+export interface MigrationAccess {
+  readonly dialect: Dialect;
+  readonly encryption?: StateEncryption | undefined;
+  readonly journalEncryption?: JournalEncryption | undefined;
+  /** None: do not lock. */
+  readonly lock?: { readonly timeoutMs: number };
+  readonly leaseMs: number;
+}
+
+export interface OpenedState {
+  readonly store: StateStore;
+  readonly manager: StateManager;
+}
+
+export interface LockedState {
+  /** Release it also after errors. Undefined if the state is not locked. */
+  readonly lock: HeldLock | undefined;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/**
+ * Lock a state as a run does, read it again, and recover its interrupted runs. A journal that stayed behind would be
+ * lost in the source, and be mixed into the copy in the destination.
+ */
+export async function lockAndRecover(
+  { dialect, encryption, journalEncryption, lock: options, leaseMs }: MigrationAccess,
+  { store, manager }: OpenedState,
+  operation: string,
+  target?: JournalTarget,
+): Promise<LockedState> {
+  const diagnostics: Diagnostic[] = [];
+  const notify = (warning: Diagnostic) => diagnostics.push(warning);
+  const held = options && (await HeldLock.acquire(store, { ...options, dialect, operation, leaseMs, encryption, notify }));
+  if (held !== undefined && hasErrors(held.diagnostics)) return { lock: undefined, diagnostics: held.diagnostics };
+  const { sideObjects } = store;
+  const [problems, batches] = await Promise.all([manager.refresh(), listBatches(sideObjects)]);
+  if (hasErrors(problems)) diagnostics.push(...problems);
+  else if (target !== undefined || needsRecovery(manager, batches)) {
+    const recovery = { manager, sideObjects, batches, target, dialect, encryption: journalEncryption };
+    diagnostics.push(...(await recoverState(recovery)));
+  }
+  return { lock: held?.value, diagnostics };
+}

@@ -1,0 +1,129 @@
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { backendBlock } from "../../support/loopback-service.js";
+import { lossyProxy } from "../../support/lossy-proxy.js";
+import { haveMoto, type MotoServer, startMoto } from "../../support/moto-server.js";
+import { sandbox } from "../../support/sandbox.js";
+
+const env = {
+  AWS_ACCESS_KEY_ID: "a",
+  AWS_SECRET_ACCESS_KEY: "b",
+  LANDFORM_LOCK_LEASE: "1.5",
+  LANDFORM_SNAPSHOT_INTERVAL: "0.2",
+  TF_CLI_ARGS: "-no-color",
+};
+const encryption = `terraform {
+  encryption {
+    key_provider "pbkdf2" "k" {
+      passphrase = "a long enough passphrase"
+      iterations = 200000
+    }
+    method "aes_gcm" "m" { keys = key_provider.pbkdf2.k }
+    state { method = method.aes_gcm.m }
+  }
+}
+`;
+/** The apply is killed while it creates `b`. */
+const resources = `resource "terraform_data" "a" {}
+resource "terraform_data" "b" {
+  input = terraform_data.a.id
+  provisioner "local-exec" { command = "kill -9 $PPID" }
+}
+`;
+const migrate = "init -force-copy -lock-timeout=60s";
+
+describe.skipIf(!haveMoto)("recovery on S3 (needs moto_server)", () => {
+  let moto: MotoServer;
+  beforeAll(async () => {
+    moto = await startMoto();
+    await moto.ask("/states", { method: "PUT" });
+  });
+  afterAll(() => moto?.close());
+
+  const settings = (key: string, url = moto.url) => ({
+      bucket: "states",
+      key,
+      region: "us-east-1",
+      endpoints: { s3: url },
+      use_path_style: true,
+      use_lockfile: true,
+      skip_credentials_validation: true,
+      skip_requesting_account_id: true,
+    });
+  const s3 = (key: string, url?: string) => backendBlock("s3", settings(key, url));
+
+  /** A fresh directory. */
+  async function checkout(blocks: string) {
+    const box = sandbox();
+    const configure = (text: string) => box.write({ "main.tf": text + resources });
+    const run = (command: string) => box.run(command.split(" "), { env, dialect: "tofu" });
+    configure(blocks);
+    expect((await run("init")).code).toBe(0);
+    return { configure, run };
+  }
+
+  async function killApply(blocks: string): Promise<void> {
+    expect((await (await checkout(blocks)).run("apply -auto-approve")).code).toBeNull();
+  }
+
+  async function keysBeside(key: string): Promise<readonly string[]> {
+    return (await moto.ask(`/states?list-type=2&prefix=${key}.landform.`)).match(/(?<=<Key>)[^<]+/g) ?? [];
+  }
+
+  it.each([
+    { policy: "only the state's key", key: "own", denied: /\.landform\./ },
+    { policy: "no deletion of side objects", key: "kept", denied: /^DELETE .*\.landform\./ },
+  ])("uses snapshots if the credentials allow $policy", async ({ key, denied }) => {
+    const proxy = await lossyProxy(moto.url);
+    proxy.refuse(denied, 403);
+    await killApply(s3(key, proxy.url));
+    expect((await keysBeside(key)).filter((name) => name.includes("journal"))).toEqual([]);
+    const { code, stdout } = await (await checkout(s3(key, proxy.url))).run("plan -lock-timeout=60s");
+    expect([code, stdout]).toEqual([0, expect.stringContaining("- terraform_data.b (create)")]);
+  });
+
+  it("encrypts the journal, and recovers it before a migration", async () => {
+    await killApply(encryption + s3("secret"));
+    const stored = await Promise.all((await keysBeside("secret")).map((key) => moto.ask(`/states/${key}`)));
+    expect([/"sealed"/.test(stored.join()), /terraform_data/.test(stored.join())]).toEqual([true, false]);
+    const box = await checkout(encryption + s3("secret"));
+    box.configure(encryption);
+    expect((await box.run(migrate)).stdout).toContain("- terraform_data.b (create)");
+    expect((await box.run("state list")).stdout).toContain("terraform_data.a");
+    expect(await keysBeside("secret")).toEqual([]);
+  });
+
+  it("encrypts a new workspace, also after another configuration has tried to read it", async () => {
+    const reader = sandbox({
+      "main.tf": `data "terraform_remote_state" "a" {
+        backend   = "s3"
+        workspace = "new"
+        config    = ${JSON.stringify(settings("fresh"))}
+        defaults  = { o = "none yet" }
+      }
+      output "o" { value = data.terraform_remote_state.a.outputs.o }`,
+    });
+    expect((await reader.run(["plan"], { env })).stdout).toContain("none yet");
+    const box = await checkout(encryption + s3("fresh"));
+    expect(await box.run("workspace new new")).toMatchObject({ code: 0, stderr: "" });
+    expect(await box.run("plan")).toMatchObject({ code: 0, stderr: "" });
+  });
+
+  it("stops a migration that cannot look for the source's journal", async () => {
+    await killApply(s3("unlisted"));
+    const proxy = await lossyProxy(moto.url);
+    const box = await checkout(s3("unlisted", proxy.url));
+    proxy.refuse(/prefix=unlisted/, 400);
+    box.configure("");
+    expect(await box.run(migrate)).toMatchObject({ code: 1, stderr: expect.stringContaining("Failed to read the journal") });
+  });
+
+  it("takes over a dead lock in the destination of a migration, and does not mix its journal into the copy", async () => {
+    await killApply(s3("destination"));
+    const box = await checkout("");
+    await box.run("apply -auto-approve -target=terraform_data.a");
+    box.configure(s3("destination"));
+    const { code, stdout } = await box.run(migrate);
+    expect([code, stdout]).toEqual([0, expect.stringContaining("Took over an expired state lock")]);
+    expect(await keysBeside("destination")).toEqual([]);
+  });
+});
