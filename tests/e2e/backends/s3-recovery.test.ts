@@ -40,15 +40,15 @@ describe.skipIf(!haveMoto)("recovery on S3 (needs moto_server)", () => {
   afterAll(() => moto?.close());
 
   const settings = (key: string, url = moto.url) => ({
-      bucket: "states",
-      key,
-      region: "us-east-1",
-      endpoints: { s3: url },
-      use_path_style: true,
-      use_lockfile: true,
-      skip_credentials_validation: true,
-      skip_requesting_account_id: true,
-    });
+    bucket: "states",
+    key,
+    region: "us-east-1",
+    endpoints: { s3: url },
+    use_path_style: true,
+    use_lockfile: true,
+    skip_credentials_validation: true,
+    skip_requesting_account_id: true,
+  });
   const s3 = (key: string, url?: string) => backendBlock("s3", settings(key, url));
 
   /** A fresh directory. */
@@ -114,7 +114,10 @@ describe.skipIf(!haveMoto)("recovery on S3 (needs moto_server)", () => {
     const box = await checkout(s3("unlisted", proxy.url));
     proxy.refuse(/prefix=unlisted/, 400);
     box.configure("");
-    expect(await box.run(migrate)).toMatchObject({ code: 1, stderr: expect.stringContaining("Failed to read the journal") });
+    expect(await box.run(migrate)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("Failed to read the journal"),
+    });
   });
 
   it("takes over a dead lock in the destination of a migration, and does not mix its journal into the copy", async () => {

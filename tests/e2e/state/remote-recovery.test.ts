@@ -40,7 +40,10 @@ it("takes over a killed run's lock in a fresh directory, and names what it may h
 it("migrates the list of objects that may have been created, although the state has none", async () => {
   const box = await checkout(chain("true"));
   const journal = { version: 1, unresolved: [{ action: "create", address: "terraform_data.a" }] };
-  server.states.set("/s", JSON.stringify({ version: 4, serial: 2, lineage: "a", resources: [], landform_journal: journal }));
+  server.states.set(
+    "/s",
+    JSON.stringify({ version: 4, serial: 2, lineage: "a", resources: [], landform_journal: journal }),
+  );
   box.write({ "main.tf": chain("true") });
   await box.run(["init", "-force-copy"]);
   expect((await box.run(["plan", "-no-color"])).stdout).toContain("- terraform_data.a (create)");

@@ -3,12 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { type Backend, defaultWorkspace, reasonOf } from "@landform/backends";
 import { type Diagnostic, hasErrors, type Log } from "@landform/diagnostics";
-import {
-  formatStateFile,
-  type State,
-  StateManager,
-  statesEqual,
-} from "@landform/state";
+import { formatStateFile, type State, StateManager, statesEqual } from "@landform/state";
 import { writeInPlace } from "@landform/system";
 import { type HeldLock, lockLost } from "../state/held-lock.js";
 import { unresolvedCreates } from "../state/recover-runs.js";
@@ -129,7 +124,9 @@ export async function migrateState(
   const conflicts = target.store.checkUse?.({ kind: "edit", ignoreRemoteVersion }) ?? [];
   if (hasErrors(conflicts)) return { diagnostics: conflicts, isDeclined: false };
   const result = await withLock(migration, source, "migration source state", (first) =>
-    withLock(migration, target, "migration destination state", (second) => copyState(migration, source, target, [first, second])),
+    withLock(migration, target, "migration destination state", (second) =>
+      copyState(migration, source, target, [first, second]),
+    ),
   );
   return { ...result, diagnostics: [...conflicts, ...result.diagnostics] };
 }
@@ -184,7 +181,8 @@ async function copyState(
   if (answer === "no") return { diagnostics: [], isDeclined: true };
   if (answer !== "yes") return { diagnostics: [failure(answer.undecided)], isDeclined: true };
   // The question may have been open for long, and the copy replaces whatever is there.
-  for (const lock of locks) if ((await lock?.confirm()) === "lost") return { diagnostics: [lockLost], isDeclined: false };
+  for (const lock of locks)
+    if ((await lock?.confirm()) === "lost") return { diagnostics: [lockLost], isDeclined: false };
   target.replace(source.file(), { force: true });
   const problems = await target.persist({ isCopy: true });
   return { diagnostics: problems.map((problem) => notCopied(problem, migration)), isDeclined: false };

@@ -39,7 +39,8 @@ export async function lockAndRecover(
 ): Promise<LockedState> {
   const diagnostics: Diagnostic[] = [];
   const notify = (warning: Diagnostic) => diagnostics.push(warning);
-  const held = options && (await HeldLock.acquire(store, { ...options, dialect, operation, leaseMs, encryption, notify }));
+  const held =
+    options && (await HeldLock.acquire(store, { ...options, dialect, operation, leaseMs, encryption, notify }));
   if (held !== undefined && hasErrors(held.diagnostics)) return { lock: undefined, diagnostics: held.diagnostics };
   const { sideObjects } = store;
   const [problems, batches] = await Promise.all([manager.refresh(), listBatches(sideObjects)]);

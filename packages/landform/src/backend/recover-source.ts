@@ -11,10 +11,7 @@ import { lockAndRecover } from "./migration-lock.js";
  * Recover the journals of killed applies into the source of a migration. Afterwards they could not be found, because
  * they are named after the workspace and the state file.
  */
-export async function recoverSource(
-  migration: Migration,
-  project: Project,
-): Promise<readonly Diagnostic[]> {
+export async function recoverSource(migration: Migration, project: Project): Promise<readonly Diagnostic[]> {
   const { backend } = migration.from;
   if (backend instanceof LocalBackend && !existsSync(project.dataDirectory.journals)) return [];
   const listed = await backend.workspaces();
@@ -27,10 +24,7 @@ export async function recoverSource(
   return diagnostics;
 }
 
-async function recoverWorkspace(
-  migration: Migration,
-  project: Project,
-): Promise<readonly Diagnostic[]> {
+async function recoverWorkspace(migration: Migration, project: Project): Promise<readonly Diagnostic[]> {
   const { from, dialect } = migration;
   const file = await journalPath(project, from.backend);
   const status = journalStatus(file, dialect);

@@ -2,6 +2,7 @@ import type { Diagnostic } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { CarriedJournal, State, StateFile, StateManager, StateStore } from "@landform/state";
 import type { Notify, RecoverySettings } from "./recovery-settings.js";
+import { repeatKey } from "./repeat-key.js";
 
 /** The journal's part in writing snapshots. */
 export interface SnapshotJournal {
@@ -47,7 +48,7 @@ export class SnapshotWriter {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   #isFailing = false;
-  /** The kinds of the warnings so far, which each snapshot may repeat. */
+  /** The `repeatKey` of each warning so far, which every snapshot may repeat. */
   readonly #warned = new Set<string>();
   #lastWriteMs = 0;
   #lastWriteEnd = Number.NEGATIVE_INFINITY;
@@ -180,7 +181,7 @@ export class SnapshotWriter {
 
   #report(diagnostics: readonly Diagnostic[], wasAwaited: boolean): void {
     for (const warning of diagnostics.filter(({ severity }) => severity === "warning")) {
-      const kind = warning.extra?.kind ?? JSON.stringify(warning);
+      const kind = repeatKey(warning);
       if (!this.#warned.has(kind)) this.#options.notify(warning);
       this.#warned.add(kind);
     }

@@ -22,6 +22,7 @@ import { removeJournal } from "./journal-file.js";
 import { type JournalTarget, readReminder } from "./recover-journal.js";
 import { carriedReminder, hasRemoteJournal, listBatches, recoverState } from "./recover-state.js";
 import { type Notify, type RecoverySettings, recoverySettings } from "./recovery-settings.js";
+import { repeatKey } from "./repeat-key.js";
 import { RunJournal } from "./run-journal.js";
 import { SnapshotWriter } from "./snapshot-writer.js";
 
@@ -287,9 +288,7 @@ export class StateSession {
   async #save(state: State, previous: Promise<SavedState> | undefined): Promise<SavedState> {
     const { project, encryption } = this.#parts;
     const written = await this.#snapshots.writeFinal(state, previous);
-    // Errors without a kind are failed requests to the store, of which the last one is enough.
-    const isNew = (cause: Diagnostic) =>
-      !written.some(({ severity, extra }) => severity === cause.severity && extra?.kind === cause.extra?.kind);
+    const isNew = (cause: Diagnostic) => !written.map(repeatKey).includes(repeatKey(cause));
     const diagnostics = [...this.#notices.splice(0), ...(this.#journal?.haltCause.filter(isNew) ?? []), ...written];
     if (!hasErrors(written)) return { diagnostics };
     const errored = await saveErroredState(
