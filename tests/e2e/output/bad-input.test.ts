@@ -71,7 +71,7 @@ const cases: readonly BadInput[] = [
     name: "a target that is no resource",
     files: { "main.tf": one },
     argv: ["-dialect=terraform", "plan", "-target=var.x"],
-    says: ['Error: Invalid target "var.x"', 'The keyword "var" is reserved', "For the options of this command, run:"],
+    says: ['Error: Invalid target "var.x"', '"var" is a reserved word', "For the options of this command, run:"],
   },
   {
     name: "a value for a variable that is not declared",
