@@ -121,6 +121,13 @@ for (const { name, source, isGlobal, skip } of [
       expect(run(project, "provider.mjs")).toEqual({ status: 0, stdout: "function create\n", stderr: "" });
     });
 
+    it.skipIf(!isGlobal)("starts, tests and packs a provider (only with -g)", () => {
+      const elsewhere = mkdtempSync(path.join(scratch, "provider-"));
+      for (const argv of ["providers new acme", "-chdir=acme providers test", "-chdir=acme providers pack"])
+        expect(run(elsewhere, command, ...argv.split(" "))).toMatchObject({ status: 0, stderr: "" });
+      expect(readdirSync(path.join(elsewhere, "acme/dist/example.com/local/acme"))).toHaveLength(3);
+    });
+
     it("has declarations that satisfy a strict compiler", () => {
       const tsc = path.join(root, "node_modules", "typescript", "bin", "tsc");
       const types = ["--types", "node", "--typeRoots", path.join(root, "node_modules", "@types")];

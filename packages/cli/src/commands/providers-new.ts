@@ -12,7 +12,7 @@ export const providersNew: Command = {
     summary: "Start a provider in TypeScript",
     description: [
       "Writes a directory with a provider for a small REST service, its test and an example. Nothing is downloaded.",
-      "The name may be a whole source address, such as acme/notes. Otherwise the address is example.com/local/NAME.",
+      "The name may be a whole source address, such as registry.terraform.io/acme/notes. Otherwise the address is example.com/local/NAME.",
     ],
     options: [],
   },

@@ -49,7 +49,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const { plan } = request;
   if (plan.errored) {
     const detail =
-      "This plan is incomplete, because planning ended with an error. Fix that error and create a new plan.";
+      "Planning ended with an error, or a policy denied this plan. Fix that and create a new plan.";
     diags.add(errorAt(undefined, "Cannot apply incomplete plan", detail));
     return;
   }

@@ -3,7 +3,8 @@ import path from "node:path";
 import process from "node:process";
 import { formatProvider, type Provider } from "@landform/addrs";
 import { type Diagnostic, fileProblem, quoted, type WithDiagnostics } from "@landform/diagnostics";
-import { installationDirectory } from "./installation.js";
+import { replaceFile } from "@landform/system";
+import { resolveOwnEntry } from "./installation.js";
 import { scaffoldFiles } from "./scaffold-files.js";
 import { writeFiles } from "./write-files.js";
 
@@ -20,16 +21,22 @@ export async function scaffoldProvider(
   return written.diagnostics.length > 0 ? written : { ...written, diagnostics: await linkInstallation(directory) };
 }
 
+const linkManifest = { name: "landform", type: "module", exports: { ".": "./lib/index.js", "./*": "./lib/*.js" } };
+
 /**
  * Gives editors the types and `npm test` the command. `package.json` does not name landform as a dependency, because npm
- * would fetch whatever has that name on the registry.
+ * would fetch whatever has that name on the registry. Only parts of the installation are linked: npm would write the path of
+ * a linked package into the lock file, and run its scripts.
  */
 async function linkInstallation(directory: string): Promise<readonly Diagnostic[]> {
   const modules = path.join(directory, "node_modules");
   try {
     await mkdir(path.join(modules, ".bin"), { recursive: true });
-    await symlink(installationDirectory(), path.join(modules, "landform"), "junction");
-    if (process.platform !== "win32") await symlink("../landform/bin/landform", path.join(modules, ".bin", "landform"));
+    await mkdir(path.join(modules, "landform"));
+    await replaceFile(path.join(modules, "landform", "package.json"), JSON.stringify(linkManifest));
+    await symlink(path.dirname(resolveOwnEntry("landform")), path.join(modules, "landform", "lib"), "junction");
+    const command = path.join(path.dirname(resolveOwnEntry("landform/package.json")), "bin", "landform");
+    if (process.platform !== "win32") await symlink(command, path.join(modules, ".bin", "landform"));
     return [];
   } catch (error) {
     const detail = `The project works without the link, but editors will not find the SDK's types: ${fileProblem(error)}.`;
