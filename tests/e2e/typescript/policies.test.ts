@@ -29,9 +29,19 @@ it("stops a destroy, also one that was saved without policies", async () => {
 it("replaces an earlier saved plan with one that can be shown but not applied", async () => {
   const box = sandbox({ ...policies, "main.tf": database("{}") });
   await box.run(["plan", "-out=saved"]);
-  const planned = await box.run(["-dialect=terraform", "plan", "-summary", "-detailed-exitcode", "-out=saved", "-policy=policies"]);
+  const planned = await box.run([
+    "-dialect=terraform",
+    "plan",
+    "-summary",
+    "-detailed-exitcode",
+    "-out=saved",
+    "-policy=policies",
+  ]);
   expect(planned).toMatchObject({ code: 1, stdout: expect.stringContaining("Name an owner.") });
-  expect(await box.run(["-dialect=terraform", "apply", "saved"])).toMatchObject({ code: 1, stderr: expect.stringContaining("Cannot apply") });
+  expect(await box.run(["-dialect=terraform", "apply", "saved"])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("Cannot apply"),
+  });
   if (haveTerraform) expect(box.terraform(["apply", "saved"]).stderr).toContain("Cannot apply incomplete plan");
   for (const format of ["-summary", "-markdown", "-html"]) {
     const { code, stdout } = await box.run(["-dialect=terraform", "show", format, "-policy=policies", "saved"]);

@@ -78,7 +78,9 @@ it("writes the project that the guide shows, which type-checks and passes its te
   box.write({ "acme/src/item.ts": box.read("acme/src/item.ts").replace("signal, { text }", "signal, {}") });
   const broken = await box.run(["-chdir=acme", "providers", "test", "test/item.test.ts"]);
   expect(broken).toMatchObject({ code: 1, stdout: expect.stringContaining("Step 4 of 5 failed") });
-  expect(await box.run(["--prefix=acme", "--offline", "--no-audit", "install"], { program: "npm" })).toMatchObject({ code: 0 });
+  expect(await box.run(["--prefix=acme", "--offline", "--no-audit", "install"], { program: "npm" })).toMatchObject({
+    code: 0,
+  });
   expect(Object.keys(JSON.parse(box.read("acme/package-lock.json")).packages)).toEqual([""]);
   expect(existsSync(path.join(repository, "dist", "lib", "index.js"))).toBe(true);
   expect(await box.run(["providers", "new", "acme"])).toMatchObject({

@@ -48,8 +48,7 @@ async function applyTo(working: WorkingState, applying: Applying, diags: Diagnos
   const { context, request, providers } = applying;
   const { plan } = request;
   if (plan.errored) {
-    const detail =
-      "Planning ended with an error, or a policy denied this plan. Fix that and create a new plan.";
+    const detail = "Planning ended with an error, or a policy denied this plan. Fix that and create a new plan.";
     diags.add(errorAt(undefined, "Cannot apply incomplete plan", detail));
     return;
   }

@@ -38,7 +38,8 @@ const noGraph = 'Dependencies are not shown, because the graph could not be buil
 /** What a reviewer must know about how the plan was made. */
 function planNotes({ errored, mode, targets, excludes, unreadObjects = 0 }: Plan): readonly string[] {
   const notes: string[] = [];
-  if (errored) notes.push("Planning failed or a policy denied this plan, so it cannot be applied and may be incomplete.");
+  if (errored)
+    notes.push("Planning failed or a policy denied this plan, so it cannot be applied and may be incomplete.");
   if (mode === "destroy") notes.push("This is a destroy plan.");
   if (mode === "refresh-only") notes.push("This is a refresh-only plan.");
   if (targets.length > 0) notes.push(`The plan is limited to ${targets.join(", ")}.`);
