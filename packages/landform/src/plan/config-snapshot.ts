@@ -72,13 +72,14 @@ export async function directoryOfSnapshot(
   if (path.isAbsolute(recorded) && (await nodeConfigFiles.list(recorded)) !== undefined) return recorded;
   const matches = new Map<string, string>();
   for (const directory of [...nearby, recorded]) {
-    if (await hasFiles(directory, config.get("")?.files ?? new Map())) matches.set(path.resolve(directory), directory);
+    if (await hasRootModule(directory, config)) matches.set(path.resolve(directory), directory);
   }
   return matches.size === 1 ? [...matches.values()][0] : undefined;
 }
 
-async function hasFiles(directory: string, files: ModuleSnapshot["files"]): Promise<boolean> {
-  for (const [name, content] of files) {
+/** Whether `directory` has every file of the snapshot's root module, unchanged. */
+export async function hasRootModule(directory: string, config: ConfigSnapshot): Promise<boolean> {
+  for (const [name, content] of config.get("")?.files ?? []) {
     if (name === generatedFileName || name === programRecordName) continue;
     const found = await nodeConfigFiles.read(path.join(directory, name));
     if (found === undefined || Buffer.compare(found, content) !== 0) return false;

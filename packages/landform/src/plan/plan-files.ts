@@ -26,7 +26,14 @@ import type { ProjectOptions } from "../project-options.js";
 import { savedSelectionProblems, validationProblems } from "../providers/check-providers.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
 import type { StateSession } from "../state/state-session.js";
-import { directoryOfSnapshot, installedIn, relocateSnapshot, snapshotFiles, snapshotOf } from "./config-snapshot.js";
+import {
+  directoryOfSnapshot,
+  hasRootModule,
+  installedIn,
+  relocateSnapshot,
+  snapshotFiles,
+  snapshotOf,
+} from "./config-snapshot.js";
 import { type ProjectPlan, stateMismatches } from "./plan-origin.js";
 
 /** Save a plan with everything that applying it needs: the configuration, the state and the lock file. */
@@ -101,6 +108,7 @@ export async function openPlanFile(
   const located = { ...options, directory: directory ?? "." };
   const { value, diagnostics } = await readSavedPlan(file, located);
   if (value === undefined) return failed(...diagnostics);
+  if (typeof file === "string" && (await belongsBesideFile(file, value, located))) return failed(otherDirectory(file));
   const config = relocateSnapshot(value.config, located.directory);
   const encryption = async () => ({ value: value.encryption, diagnostics });
   const opened = await decodeOpened(value.read, config, { ...located, encryption }, directory !== undefined);
@@ -114,6 +122,29 @@ async function findDirectory(file: string | Uint8Array, options: PlanFileOptions
     if (value !== undefined) return directoryOfSnapshot(value.config, nearby);
   }
   return undefined;
+}
+
+/**
+ * Whether applying would start a local state in one directory for the configuration in the plan file's directory. Only a
+ * first plan needs this check: a later one is refused because of its lineage.
+ */
+async function belongsBesideFile(
+  file: string,
+  { read, config }: SavedPlan,
+  { directory = ".", toApply, backend }: PlanFileOptions,
+): Promise<boolean> {
+  const startsLocalState =
+    backend === undefined && read.plan.backend.type === "local" && read.priorState.lineage === "";
+  if (toApply !== true || !startsLocalState) return false;
+  return !(await hasRootModule(directory, config)) && hasRootModule(path.dirname(file), config);
+}
+
+function otherDirectory(file: string): Diagnostic {
+  const directory = path.dirname(file);
+  return problem(
+    "Plan is for another directory",
+    `The plan was made from the configuration in "${directory}", so its state belongs there. Apply it in that directory, for example with -chdir=${directory}.`,
+  );
 }
 
 const unknownDirectory = problem(
