@@ -14,16 +14,15 @@ const usualRedirects = 10;
 /** An HTTP client that behaves like Go's. It keeps connections open, so share one within a run. */
 export class HttpClient {
   readonly #options: HttpClientOptions;
-  readonly #pause: (ms: number) => Promise<unknown>;
   #transport: Promise<Transport> | undefined;
 
   constructor(options: HttpClientOptions) {
     this.#options = options;
-    this.#pause = options.pause ?? setTimeout;
   }
 
   /** Never rejects: a failure is a problem. Every status is an answer, except 429 and 5xx when `retries` is set. */
-  async send(request: HttpRequest): Promise<HttpAnswer | HttpProblem> {
+  async send(given: HttpRequest): Promise<HttpAnswer | HttpProblem> {
+    const request = { ...given, signal: given.signal ?? this.#options.signal };
     for (let attempts = 1; ; attempts++) {
       const outcome = await this.#follow(request);
       if (request.retries === undefined || !isTemporary(outcome)) return outcome;
@@ -35,8 +34,13 @@ export class HttpClient {
         return { kind: "httpProblem", message, status, attempts, isTemporary: true };
       }
       if (!isHttpProblem(outcome)) discardBody(outcome);
-      await this.#pause(waitMs(outcome, attempts));
+      await this.#pause(waitMs(outcome, attempts), request.signal);
     }
+  }
+
+  /** Ends early after an abort, which the next attempt reports. */
+  #pause(ms: number, signal: AbortSignal | undefined): Promise<unknown> {
+    return this.#options.pause?.(ms) ?? setTimeout(ms, undefined, { signal }).catch(() => undefined);
   }
 
   async #follow(request: HttpRequest): Promise<HttpAnswer | HttpProblem> {

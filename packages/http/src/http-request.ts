@@ -45,6 +45,8 @@ export interface HttpClientOptions {
   readonly tls?: TlsSettings;
   /** Use one connection for each host, for authentication that belongs to a connection, such as NTLM. */
   readonly singleConnection?: boolean;
+  /** Cancels every request that has no signal of its own. */
+  readonly signal?: AbortSignal | undefined;
   /** Waits between attempts. */
   readonly pause?: (ms: number) => Promise<unknown>;
 }

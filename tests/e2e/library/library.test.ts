@@ -63,6 +63,21 @@ describe.each([
   });
 });
 
+it("refuses a first plan outside its directory, where its state would go astray", async () => {
+  const box = librarySandbox({ "infra/main.tf": main, "other/main.tf": "" });
+  const program = `
+    import { open } from "landform";
+    await (await (await open({ directory: "infra" })).plan()).save("infra/tfplan");
+    await (await open({ directory: "other" })).apply("infra/tfplan").catch((error) => console.log(error.diagnostics[0].summary));`;
+  expect(await runProgram(box, program)).toEqual(["Plan is for another directory"]);
+  expect(await box.run(["apply", "infra/tfplan"])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining("-chdir=infra"),
+  });
+  expect(await box.run(["-chdir=infra", "apply", "tfplan"])).toMatchObject({ code: 0, stderr: "" });
+  expect(statesIn(box)).toEqual(["infra/terraform.tfstate"]);
+});
+
 describe("the lower level", () => {
   const steps = `
     import { applyPlan, dialects, initProject, openPlanFile, planProject, StateSession, writeProjectPlan } from "landform";
@@ -98,7 +113,7 @@ describe("the lower level", () => {
   });
 
   it("reads the CLI configuration that `env` names", async () => {
-    const box = librarySandbox({ "infra/main.tf": main, "cli.tfrc": 'plugin_cache_dir = "node_modules"' });
+    const box = librarySandbox({ "infra/main.tf": main, "cli.tfrc": 'plugin_cache_dir = "../node_modules"' });
     const program = `
       const { value } = await initProject({ dialect, directory: "infra", env: { TF_CLI_CONFIG_FILE: "cli.tfrc" } });
       console.log(value.cliConfig.sharedDirectory);`;

@@ -37,6 +37,8 @@ export interface AwsSessionOptions {
   readonly directory?: string | undefined;
   /** Ask STS whether the credentials are valid, even if the settings do not restrict the account. */
   readonly validates?: boolean;
+  /** Cancels every request of the session. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export async function createAwsSession(
@@ -71,14 +73,19 @@ const nothingFound =
 
 async function createContext(
   settings: AwsSettings,
-  { dialect, directory, ...options }: AwsSessionOptions,
+  { dialect, directory, signal, ...options }: AwsSessionOptions,
 ): Promise<AwsContext | AwsSessionProblem> {
   const env = { ...options.env, ...settings.env };
   const shared = await loadSharedConfig(env, settings.files, directory);
   const bundle = settings.caBundle || env.AWS_CA_BUNDLE || selectedProfile({ settings, env, shared }).get("ca_bundle");
   const ca = bundle ? await readFile(located(directory, bundle), "utf8").catch(() => "") : undefined;
   if (ca === "") return invalid(`failed to load custom CA bundle PEM file ${bundle}`);
-  const http = new HttpClient({ dialect, env, tls: { verifies: !settings.insecure, ...(ca !== undefined && { ca }) } });
+  const http = new HttpClient({
+    dialect,
+    env,
+    signal,
+    tls: { verifies: !settings.insecure, ...(ca !== undefined && { ca }) },
+  });
   return { settings, env, http, shared, directory };
 }
 

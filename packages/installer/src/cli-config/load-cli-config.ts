@@ -17,13 +17,17 @@ export interface LoadedCliConfig {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Read the CLI configuration of the user whose environment this is. What cannot be read is left out and reported. */
-export async function loadCliConfig(env: Environment, dialect: Dialect): Promise<LoadedCliConfig> {
+/**
+ * Read the CLI configuration of the user whose environment this is. What cannot be read is left out and reported.
+ * With `base`, relative paths of mirrors, development overrides and the plugin cache start in that directory.
+ */
+export async function loadCliConfig(env: Environment, dialect: Dialect, base?: string): Promise<LoadedCliConfig> {
   const diags = new DiagnosticList();
   const files: ConfigFile[] = [];
   for (const file of await configFiles(env, dialect, diags)) files.push(await readConfigFile(file, diags));
   const { value, problems } = await decode(files, dialect, diags);
-  const config = await withEnvironment(value, env, diags);
+  const locate: Locate = (directory) => (base === undefined ? directory : path.resolve(base, directory));
+  const config = await withEnvironment(withDirectories(value, locate), env, locate, diags);
   return { value: config, problems: { file: diags.items, installation: problems } };
 }
 
@@ -109,12 +113,32 @@ function decodeSettings({ items }: ConfigFile): Partial<CliConfig> {
   return settings;
 }
 
+type Locate = (directory: string) => string;
+
+function withDirectories(config: CliConfig, locate: Locate): CliConfig {
+  const located = <T extends { readonly directory: string }>(item: T): T => ({
+    ...item,
+    directory: locate(item.directory),
+  });
+  const methods = config.methods?.map((method) =>
+    method.source.kind === "filesystemMirror" ? { ...method, source: located(method.source) } : method,
+  );
+  const devOverrides = new Map([...config.devOverrides].map(([name, override]) => [name, located(override)]));
+  return { ...config, ...(methods && { methods }), devOverrides };
+}
+
 /** Environment variables win over files. */
-async function withEnvironment(config: CliConfig, env: Environment, diags: DiagnosticSink): Promise<CliConfig> {
+async function withEnvironment(
+  config: CliConfig,
+  env: Environment,
+  locate: Locate,
+  diags: DiagnosticSink,
+): Promise<CliConfig> {
   const mayBreak = env.TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE ?? "";
   const mayBreakLocks = config.mayBreakLocks || !["", "0"].includes(mayBreak);
-  const sharedDirectory = env.TF_PLUGIN_CACHE_DIR || expandVariables(config.sharedDirectory ?? "", env);
-  if (sharedDirectory === "") return { ...withoutCache(config), mayBreakLocks };
+  const given = env.TF_PLUGIN_CACHE_DIR || expandVariables(config.sharedDirectory ?? "", env);
+  if (given === "") return { ...withoutCache(config), mayBreakLocks };
+  const sharedDirectory = locate(given);
   const found = await stat(sharedDirectory).catch((error: unknown) => fileProblem(error));
   if (typeof found !== "string") return { ...config, mayBreakLocks, sharedDirectory };
   diags.add(summaryOnly(`The specified plugin cache dir ${sharedDirectory} cannot be opened: ${found}`));

@@ -5,18 +5,22 @@ import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import { fileFromRepository } from "./file-from-repository.js";
 import type { PackageGetter } from "./package-getter.js";
 import { formatPackageUrl, type PackageUrl, parameterOf, withoutParameters } from "./package-url.js";
-import { type Environment, findProgram, runProgram } from "./run-program.js";
+import { type Environment, findProgram, type ProgramOptions, runProgram } from "./run-program.js";
 
 /**
  * Repositories of Git, by the user's `git` with all of its settings. Parameters: `ref` is a branch, tag or commit,
  * `depth` the number of commits to fetch, `sshkey` a private key in base64.
  */
-export function gitGetter(env: Environment): PackageGetter {
-  const directory = (url: PackageUrl, target: string) => clone(url, target, env);
+export function gitGetter(env: Environment, signal?: AbortSignal): PackageGetter {
+  const directory = (url: PackageUrl, target: string) => clone(url, target, { env, signal });
   return { directory, file: fileFromRepository(directory) };
 }
 
-async function clone(url: PackageUrl, target: string, env: Environment): Promise<FetchProblem | undefined> {
+async function clone(
+  url: PackageUrl,
+  target: string,
+  { env, signal }: ProgramOptions,
+): Promise<FetchProblem | undefined> {
   const git = await findProgram("git", env);
   if (git === undefined) return fetchProblem("git must be available and on the PATH");
   const ref = parameterOf(url, "ref");
@@ -26,7 +30,7 @@ async function clone(url: PackageUrl, target: string, env: Environment): Promise
   const key = await placeKey(parameterOf(url, "sshkey"), path.resolve(`${target}.key`));
   if (typeof key === "object") return key;
   try {
-    const options = { env: key === undefined ? env : withKey(env, key) };
+    const options = { env: key === undefined ? env : withKey(env, key), signal };
     const depth = depthOf(url);
     const shallow = depth === 0 ? [] : ["--depth", String(depth), ...(ref === "" ? [] : ["--branch", ref])];
     const address = formatPackageUrl(withoutParameters(url, "ref", "depth", "sshkey"));

@@ -25,19 +25,19 @@ export class ModuleSources {
   readonly #getters: PackageGetters;
   readonly #store = new PackageStore();
 
-  constructor(hosts: ServiceHosts, env: Environment) {
+  constructor(hosts: ServiceHosts, env: Environment, signal?: AbortSignal) {
     this.registry = new ModuleRegistry(hosts);
     this.#hosts = hosts;
     const http = httpGetter(hosts.http, env);
     this.#getters = new Map<string, PackageGetter>([
       ["file", fileGetter],
       ["gcs", gcsGetter(hosts.http, env)],
-      ["git", gitGetter(env)],
-      ["hg", mercurialGetter(env)],
+      ["git", gitGetter(env, signal)],
+      ["hg", mercurialGetter(env, signal)],
       ["http", http],
       ["https", http],
       ...(hasFeature(hosts.dialect, "ociRegistries") ? [["oci", ociGetter(hosts)] as const] : []),
-      ["s3", s3Getter({ dialect: hosts.dialect, env })],
+      ["s3", s3Getter({ dialect: hosts.dialect, env, signal })],
     ]);
   }
 

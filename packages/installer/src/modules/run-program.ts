@@ -6,6 +6,8 @@ export type { Environment };
 export interface ProgramOptions {
   readonly directory?: string;
   readonly env: Environment;
+  /** Kills the program. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The absolute path of a program in the user's `PATH`. */

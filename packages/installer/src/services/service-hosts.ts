@@ -14,6 +14,8 @@ export interface ServiceHostsOptions {
   readonly cliConfig?: CliConfig;
   /** In the place of a new one. */
   readonly http?: HttpClient;
+  /** Cancels requests and downloads. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /**
@@ -32,8 +34,8 @@ export class ServiceHosts {
   readonly #ociSessions = new Map<string, Promise<RegistrySession>>();
   #helper: Promise<CredentialsHelper | undefined> | undefined;
 
-  constructor({ dialect, env, cliConfig = emptyCliConfig, http }: ServiceHostsOptions) {
-    this.http = http ?? new HttpClient({ dialect, env });
+  constructor({ dialect, env, cliConfig = emptyCliConfig, http, signal }: ServiceHostsOptions) {
+    this.http = http ?? new HttpClient({ dialect, env, signal });
     this.limits = registryLimits(env, cliConfig.registryProtocols);
     this.dialect = dialect;
     this.#env = env;

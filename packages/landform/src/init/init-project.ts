@@ -4,6 +4,7 @@ import { loadCliConfig, type ModuleEvent, type ModuleInstaller, writeModuleManif
 import { stateStoreProvider } from "../backend/backend-block.js";
 import { initBackend } from "../backend/init-backend.js";
 import type { MigrationAnswer } from "../backend/migrate-states.js";
+import { operationCanceled } from "../operations/cancellation.js";
 import { openProject, type Project } from "../project.js";
 import type { ProjectOptions } from "../project-options.js";
 import { legacyProviderProblems } from "../providers/check-providers.js";
@@ -30,6 +31,8 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
   readonly readOnlyLockFile?: boolean;
   /** Look for provider packages in these directories and nowhere else. */
   readonly pluginDirectories?: readonly string[];
+  /** Cancels downloads and skips the remaining steps. A state migration that has started is completed. */
+  readonly signal?: AbortSignal | undefined;
   readonly onModule?: (event: ModuleEvent) => void;
   readonly onProvider?: (event: ProviderEvent) => void;
 }
@@ -41,7 +44,7 @@ export interface InitOptions extends Omit<ProjectOptions, "installer" | "resolve
 export async function initProject(options: InitOptions): Promise<WithDiagnostics<Project>> {
   // Without `env`, the user's home directory is not consulted either.
   if (options.cliConfig !== undefined || options.env === undefined) return initialize(options);
-  const { value: cliConfig, problems } = await loadCliConfig(options.env, options.dialect);
+  const { value: cliConfig, problems } = await loadCliConfig(options.env, options.dialect, options.directory);
   const { value, diagnostics } = await initialize({ ...options, cliConfig });
   return { value, diagnostics: [...problems.file, ...problems.installation, ...diagnostics] };
 }
@@ -58,10 +61,10 @@ async function initialize(options: InitOptions): Promise<WithDiagnostics<Project
     options,
     installer,
   );
-  if (hasErrors(diagnostics)) return { value: loaded, diagnostics };
+  if (hasErrors(diagnostics)) return { value: loaded, diagnostics: unlessCanceled(diagnostics, options) };
   const problems: Diagnostic[] = [];
   for (const step of [recordModules, prepareEncryption, setUpBackend, installProvidersOf]) {
-    problems.push(...(await step(loaded, options, installer)));
+    problems.push(...(options.signal?.aborted ? [operationCanceled] : await step(loaded, options, installer)));
     if (hasErrors(problems)) return { value: loaded, diagnostics: [...diagnostics, ...problems] };
   }
   // Which packages are selected is read when a project is opened. That tells all about the configuration once more.
@@ -132,10 +135,16 @@ async function install(
     upgrade,
     launchDirectory: path.resolve(project.directory),
     env: project.env,
+    signal: options.signal,
     ...(pluginDirectories && { pluginDirectories }),
     ...(onProvider && { onEvent: onProvider }),
   });
-  if (hasErrors(diagnostics)) return diagnostics;
+  if (hasErrors(diagnostics)) return unlessCanceled(diagnostics, options);
   const saved = await saveLocks(project, locks, { readOnly: readOnlyLockFile });
   return [...diagnostics, ...saved.diagnostics];
+}
+
+/** The errors of interrupted downloads would read like network failures. */
+function unlessCanceled(errors: readonly Diagnostic[], { signal }: InitOptions): readonly Diagnostic[] {
+  return signal?.aborted ? [operationCanceled] : errors;
 }

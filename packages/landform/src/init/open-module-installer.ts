@@ -26,21 +26,25 @@ export interface ModuleInstallOptions {
   readonly installed?: ModuleManifest;
   /** Where packages go, inside of the data directory: `modules`. */
   readonly folder?: string;
+  /** Cancels downloads. */
+  readonly signal?: AbortSignal | undefined;
   readonly onEvent?: (event: ModuleEvent) => void;
 }
 
 /** Get ready to install the modules that a configuration calls, while `openProject` loads it. */
 export async function openModuleInstaller(options: ModuleInstallOptions): Promise<ModuleInstaller> {
-  const { dialect, directory = ".", env = {}, cliConfig, upgrade, onEvent, folder = "modules" } = options;
+  const { dialect, directory = ".", env = {}, cliConfig, upgrade, onEvent, signal, folder = "modules" } = options;
   const dataDirectory = dataDirectoryOf(directory, env);
   const parent = path.isAbsolute(dataDirectory.name) ? dataDirectory.name : path.join(directory, dataDirectory.name);
-  const hosts = options.mayFetch ? new ServiceHosts({ dialect, env, ...(cliConfig && { cliConfig }) }) : undefined;
+  const hosts = options.mayFetch
+    ? new ServiceHosts({ dialect, env, signal, ...(cliConfig && { cliConfig }) })
+    : undefined;
   return new ModuleInstaller({
     dialect,
     directory: path.join(parent, folder),
     installed: options.installed ?? (await readModuleManifest(dataDirectory.modulesManifest, directory)).value,
     ...(upgrade !== undefined && { upgrade }),
-    ...(hosts && { sources: new ModuleSources(hosts, env) }),
+    ...(hosts && { sources: new ModuleSources(hosts, env, signal) }),
     ...(onEvent && { onEvent }),
   });
 }

@@ -44,6 +44,8 @@ export interface InitProvidersOptions {
   /** Where the program was started: directories that are searched unasked are relative to it. */
   readonly launchDirectory: string;
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** Cancels downloads. */
+  readonly signal?: AbortSignal | undefined;
   readonly onEvent?: (event: ProviderEvent) => void;
   readonly onDownload?: (progress: DownloadProgress) => void;
 }
@@ -106,7 +108,7 @@ export async function initProviders(project: Project, options: InitProvidersOpti
     requirements: toInstall,
     locks: locks.value,
     methods: methodsOf(cliConfig, project, options),
-    hosts: new ServiceHosts({ dialect, env: options.env, cliConfig }),
+    hosts: new ServiceHosts({ dialect, env: options.env, cliConfig, signal: options.signal }),
     env: options.env,
     upgrade: options.upgrade === true,
     directory: project.dataDirectory.providers,
