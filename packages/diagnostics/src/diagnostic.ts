@@ -88,6 +88,8 @@ export type DiagnosticExtra =
   | { readonly kind: "missingSchema"; readonly reason: string }
   /** The note names an object that may exist without being in the state. */
   | { readonly kind: "lostObject" }
+  /** Another run holds the state lock. `id` is what releases it by force. */
+  | { readonly kind: "lockHeld"; readonly id: string; readonly who: string }
   /** A write was refused because the stored state is newer than the one that the run read. */
   | { readonly kind: "stateConflict" }
   /** The run no longer holds the state lock, the backend stopped answering, or a journal could not be written or read. */

@@ -27,7 +27,8 @@ export async function acquireStateLock(
   if (attempt.kind === "locked") return { value: attempt.id, diagnostics: attempt.diagnostics };
   const holder = attempt.kind === "held" ? attempt.holder : undefined;
   const message = messageWithHolder(attempt.message, holder);
-  return { value: undefined, diagnostics: [lockError(message)] };
+  const extra = holder && ({ kind: "lockHeld", id: holder.id, who: holder.who } as const);
+  return { value: undefined, diagnostics: [{ ...lockError(message), ...(extra && { extra }) }] };
 }
 
 /** Give the lock up. `onSlow` as for taking it. */

@@ -14,6 +14,7 @@ import {
 import { guardListener } from "../guard-listener.js";
 import { operationCanceled } from "../operations/cancellation.js";
 import type { SavedState } from "../state/state-session.js";
+import { optionProblems } from "./check-options.js";
 import { errorDiagnostic, LandformError } from "./error.js";
 import type { ProjectEvent } from "./events.js";
 import type { CallOptions } from "./options.js";
@@ -38,12 +39,17 @@ export class Call {
     this.#listeners = listeners.flatMap((each) => (each ? [guardListener(each, this.#listenerErrors)] : []));
   }
 
+  /** Check `options`, of which `keys` are allowed, and run `work`. `onEvent` is the project's listener. */
   static async run<T>(
-    directory: string,
-    { signal, listeners }: Pick<CallOptions, "signal"> & { readonly listeners: readonly CallOptions["onEvent"][] },
+    { directory, onEvent }: Pick<CallOptions, "onEvent"> & { readonly directory: string },
+    options: CallOptions,
+    keys: readonly string[],
     work: (call: Call) => Promise<T>,
   ): Promise<T> {
-    const call = new Call(directory, listeners);
+    const problems = optionProblems(options, keys);
+    if (problems.length > 0) throw new LandformError(problems);
+    const { signal } = options;
+    const call = new Call(directory, [onEvent, options.onEvent]);
     // The operation listens to a signal of its own, so that a long-lived one does not retain it.
     const abort = (): void => call.#controller.abort();
     signal?.addEventListener("abort", abort);
@@ -88,6 +94,11 @@ export class Call {
   checkSaved({ diagnostics, stateJson }: SavedState): void {
     this.#unsavedState ??= stateJson;
     this.check(diagnostics);
+  }
+
+  /** For arguments of callers without type checking. `subject` starts a sentence. */
+  checkString(subject: string, value: unknown): void {
+    if (typeof value !== "string") this.fail("Invalid argument", `${subject} must be a string, not ${typeof value}.`);
   }
 
   checkSignal(): void {

@@ -1,5 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
+import { platformOf } from "@landform/installer";
 import { attr, defineProvider, defineResource } from "@landform/provider-sdk";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
@@ -217,6 +219,17 @@ describe("nothing is applied", () => {
     ["a saved plan is denied", async (p) => p.apply(await (await p.plan()).bytes(), { review: () => deny }), "Denied"],
     ["an option is misspelled", (p) => p.apply({ target: ["terraform_data.x"] }), "Invalid option"],
     ["the targets are empty", (p) => p.apply({ targets: [] }), "Invalid option"],
+    ["the variables were not awaited", (p) => p.apply({ variables: Promise.resolve({ names: [] }) }), "Invalid option"],
+    ["the variables are a Map", (p) => p.apply({ variables: new Map([["names", []]]) }), "Invalid option"],
+    ["a switch is a string", (p) => p.apply({ refresh: "false" }), "Invalid option"],
+    ["the parallelism is no number", (p) => p.apply({ parallelism: Number.NaN }), "Invalid option"],
+    ["the signal is its controller", (p) => p.apply({ signal: new AbortController() }), "Invalid option"],
+    ["the options are null", (p) => p.destroy(null), "Invalid option"],
+    ["a target is no address", (p) => p.apply({ targets: ["a b"] }), 'Invalid address "a b"'],
+    ["an import has no ID", (p) => p.import('terraform_data.item["a"]'), "Invalid argument"],
+    ["a workspace has no name", (p) => p.workspaces.select(undefined, { create: true }), "Invalid argument"],
+    ["a move has no destination", (p) => p.state.move("terraform_data.item"), "Invalid argument"],
+    ["a pushed state is parsed", (p) => p.state.push({ version: 4 }), "Invalid argument"],
     ["the plan is undefined", (p) => p.apply(undefined), "Invalid plan"],
     ["the plan was not awaited", (p) => p.apply(p.plan()), "Invalid option"],
     ["the bytes are no plan", (p) => p.apply(new Uint8Array(3)), 'Failed to load "<bytes>" as a plan file'],
@@ -240,6 +253,32 @@ describe("nothing is applied", () => {
     expect(await project.state.list()).toEqual([]);
     expect((await project.apply()).summary.add).toBe(1);
   });
+});
+
+it.each([
+  [null, "The options must be a plain object"],
+  [{ init: { upgrde: true } }, 'There is no option "init.upgrde"'],
+  [{ init: { backendConfig: { bucket: "b" } } }, '"init.backendConfig" must be an array of strings'],
+  [{ backend: memoryBackend }, '"backend" must be a Backend'],
+  [{ files: { "main.tf.json": {} } }, '"files" must be an object with the text'],
+  [{ lockTimeoutMs: "5m" }, '"lockTimeoutMs" must be a number'],
+])("open rejects %j", async (options, message) => {
+  expect((await failure(open(options))).message).toContain(message);
+});
+
+it("takes a file URL as the directory, where the paths of the CLI configuration start", async () => {
+  const mirror = `infra/mirror/example.test/acme/x/1.0.0/${platformOf(process)}`;
+  mkdirSync(mirror, { recursive: true });
+  mkdirSync("infra/cache");
+  writeFileSync(`${mirror}/terraform-provider-x`, "", { mode: 0o755 });
+  writeFileSync("infra/main.tf", 'terraform {\n required_providers { x = { source = "example.test/acme/x" } }\n}');
+  writeFileSync(
+    "cli.tfrc",
+    'plugin_cache_dir = "cache"\nprovider_installation {\n filesystem_mirror { path = "mirror" }\n}',
+  );
+  await open({ directory: pathToFileURL("infra"), env: { TF_CLI_CONFIG_FILE: "cli.tfrc" } });
+  expect(readFileSync("infra/.terraform.lock.hcl", "utf8")).toContain('"1.0.0"');
+  expect(readdirSync("infra/cache")).toContain("example.test");
 });
 
 it("throws an error that reads like the command line's", async () => {

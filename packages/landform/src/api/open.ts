@@ -3,6 +3,7 @@ import { realpath } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { fileURLToPath } from "node:url";
 import { isProviderSourceError, parseProviderSource } from "@landform/addrs";
 import { type Backend, defaultWorkspace } from "@landform/backends";
 import { type Dialect, dialects } from "@landform/dialect";
@@ -13,7 +14,7 @@ import { Call } from "./call.js";
 import { guardBackend } from "./guard-backend.js";
 import { memoryBackend } from "./memory-backend.js";
 import { memoryFiles } from "./memory-files.js";
-import { callKeys, type OpenOptions, optionProblems } from "./options.js";
+import { callKeys, type OpenOptions } from "./options.js";
 import { LandformProject } from "./project.js";
 import { Runner, type RunnerSettings } from "./runner.js";
 import { checkWorkspaceName } from "./workspaces.js";
@@ -48,10 +49,9 @@ const openKeys: readonly (keyof OpenOptions)[] = [
  * await project.close();
  */
 export async function open(options: OpenOptions = {}): Promise<LandformProject> {
-  const { signal, onEvent } = options;
-  const runner = new Runner(await Call.run(".", { signal, listeners: [onEvent] }, (call) => resolve(call, options)));
+  const runner = new Runner(await Call.run({ directory: "." }, options, openKeys, (call) => resolve(call, options)));
   try {
-    await runner.queue({ signal }, callKeys, async (call) => {
+    await runner.queue({ signal: options.signal }, callKeys, async (call) => {
       const variables = runner.variables(call, {});
       if (options.init) await runner.init(call, variables, true);
       else if (runner.mayInit) await runner.load(call, variables);
@@ -64,21 +64,23 @@ export async function open(options: OpenOptions = {}): Promise<LandformProject> 
 }
 
 async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings> {
-  call.check(optionProblems(options, openKeys));
   const { files, tracer } = options;
   const log = tracer === undefined ? options.log : { ...options.log, tracer };
   const isTemporary = files !== undefined && options.directory === undefined;
-  const given = path.resolve(options.directory ?? ".");
+  const given = path.resolve(
+    options.directory instanceof URL ? fileURLToPath(options.directory) : (options.directory ?? "."),
+  );
   // Installed modules are recorded by their real paths, and `path.module` is relative to the root's.
   const directory = isTemporary
     ? path.join(await realpath(tmpdir()), `landform-${randomUUID()}`)
     : await realpath(given).catch(() => given);
+  const base = isTemporary ? given : directory;
   const env = { ...process.env, ...(isTemporary && { TF_DATA_DIR: undefined }), ...options.env };
   const detected = await detectDialect({ ...(options.dialect && { asked: options.dialect }), directory, env });
   const dialect = "unknownName" in detected ? unknownDialect(call, detected.unknownName) : detected;
   const workspace = options.workspace ?? (files ? defaultWorkspace : await currentWorkspace(env, directory));
   checkWorkspaceName(call, workspace);
-  const { value: cliConfig, problems } = await loadCliConfig(env, dialect);
+  const { value: cliConfig, problems } = await loadCliConfig(env, dialect, base);
   // The command line also continues after these.
   call.record([...problems.file, ...problems.installation].map((problem) => ({ ...problem, severity: "warning" })));
   const memory = files && memoryFiles(directory, files);
@@ -94,7 +96,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     ...(backend && { backend }),
     ...(log && { log }),
   };
-  return { options, project, memory, isTemporary };
+  return { options, project, memory, isTemporary, base };
 }
 
 function unknownDialect(call: Call, name: string): never {

@@ -1,5 +1,5 @@
 import type { Backend } from "@landform/backends";
-import type { Diagnostic, Log, Tracer } from "@landform/diagnostics";
+import type { Log, Tracer } from "@landform/diagnostics";
 import type { dialects } from "@landform/dialect";
 import type { ResourceLimit } from "@landform/engine";
 import type { EmbeddedProvider } from "@landform/installer";
@@ -7,15 +7,14 @@ import type { PlanMode } from "@landform/plan";
 import type { InitOptions } from "../init/init-project.js";
 import type { PolicySource } from "../operations/policies.js";
 import type { Verdict } from "../operations/review-plan.js";
-import { errorDiagnostic } from "./error.js";
 import type { ProjectEvent } from "./events.js";
 import type { LandformPlan } from "./plan.js";
-import { isPlainObject, type Variables } from "./values.js";
+import type { Variables } from "./values.js";
 
 /** The options of `open`. */
 export interface OpenOptions extends CallOptions, PolicyOptions {
   /** The root module's directory, relative to the working directory. Defaults to the working directory. */
-  readonly directory?: string | undefined;
+  readonly directory?: string | URL | undefined;
   /**
    * The files of a project in memory, by relative path. The state is then in memory too, unless `backend` is given.
    * `directory` only holds what has to be installed, and defaults to a temporary one.
@@ -129,30 +128,3 @@ export const planKeys = [
   "allowDeferral",
 ] as const;
 export const applyKeys = [...evaluateKeys, "policies", "review", "allowForgotten"] as const;
-
-const listKeys: ReadonlySet<string> = new Set([
-  "targets",
-  "excludes",
-  "replace",
-  "variableFiles",
-  "limits",
-  "filter",
-  "policies",
-]);
-
-/** Reject unknown options: ignoring a misspelled `targets` would destroy everything. */
-export function optionProblems(options: object, known: readonly string[]): readonly Diagnostic[] {
-  const invalid = (detail: string) => [errorDiagnostic("Invalid option", detail)];
-  if (!isPlainObject(options)) return invalid("The options must be a plain object. Is an await missing?");
-  return Object.entries(options).flatMap(([name, value]) => {
-    if (value === undefined) return [];
-    if (!known.includes(name))
-      return invalid(`There is no option "${name}" here. The options are: ${known.join(", ")}.`);
-    if (listKeys.has(name) && !Array.isArray(value)) return invalid(`The option "${name}" must be an array.`);
-    if (name === "targets" && value.length === 0)
-      return invalid('The option "targets" is empty. Leave it out to include every resource.');
-    if (name === "mode" && !["normal", "destroy", "refresh-only"].includes(value))
-      return invalid('The option "mode" must be "normal", "destroy" or "refresh-only".');
-    return [];
-  });
-}

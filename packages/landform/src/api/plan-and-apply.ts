@@ -1,4 +1,5 @@
 import path from "node:path";
+import { parseTarget } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { lacksProviders } from "../init/needs-init.js";
@@ -21,6 +22,7 @@ import { fromEngineEvent } from "./events.js";
 import type { ApplySettings, EvaluateOptions, PlanSettings, PolicyOptions } from "./options.js";
 import { LandformPlan, type PlanContent, type PlanSummary } from "./plan.js";
 import type { Runner } from "./runner.js";
+import { parsed } from "./state.js";
 import { outputsOf, type PlainObject } from "./values.js";
 
 /** The result of a successful apply. */
@@ -64,7 +66,9 @@ export async function withRun<T>(
 /** A value for an undeclared variable is an error, as with `-var`. */
 function undeclaredVariables({ root }: Project, ...options: readonly EvaluateOptions[]): readonly Diagnostic[] {
   return options
-    .flatMap(({ variables = {} }) => Object.keys(variables).filter((name) => variables[name] !== undefined))
+    .flatMap(({ variables = {} }) =>
+      Object.keys(variables).filter((name) => Reflect.get(variables, name) !== undefined),
+    )
     .filter((name) => !root.module.variables.has(name))
     .map((name) =>
       errorDiagnostic(
@@ -86,6 +90,8 @@ export function runOptions(call: Call, { parallelism, limits }: EvaluateOptions)
 export async function createPlan(call: Call, run: Run, options: PlanSettings): Promise<PlanContent> {
   const { project, session, variables } = run;
   const { mode, invoke, refresh = true, targets = [], excludes = [], replace = [], allowDeferral = false } = options;
+  // The engine's errors would not say which address is wrong.
+  for (const address of [...targets, ...excludes, ...replace]) parsed(call, parseTarget, address);
   const planned = await planProject(project, session, {
     ...runOptions(call, options),
     ...(mode !== undefined && { mode }),
@@ -104,6 +110,7 @@ export async function createPlan(call: Call, run: Run, options: PlanSettings): P
 }
 
 export async function loadPlan(runner: Runner, call: Call, file: string | Uint8Array, options: EvaluateOptions) {
+  if (!(file instanceof Uint8Array)) call.checkString("The path of a saved plan", file);
   const projectOptions = runner.projectOptions(runner.variables(call, options));
   const opened = await openPlanFile(file, { ...projectOptions, toApply: true });
   call.sources = opened.value?.project.lookup;
@@ -164,12 +171,12 @@ export async function reviewAndApply(
 }
 
 export async function policyReviewers(
-  { settings: { options, project, isTemporary } }: Runner,
+  { settings: { options, project, base } }: Runner,
   call: Call,
   { policies = [] }: PolicyOptions,
 ): Promise<readonly PlanReviewer[]> {
   const sources = [...(options.policies ?? []), ...policies].map((source) =>
-    typeof source === "string" ? path.resolve(isTemporary ? "." : project.directory, source) : source,
+    typeof source === "string" ? path.resolve(base, source) : source,
   );
   const opened = await openPolicies(sources, project.env ?? {});
   call.sources = opened.value.withSources(call.sources);

@@ -127,6 +127,7 @@ export class LandformProject {
   import(address: string, id: string, options: EvaluateOptions = {}): Promise<void> {
     return this.#runner.queue(options, evaluateKeys, (call) => {
       const target = parsed(call, parseAbsResourceInstance, address);
+      call.checkString("The ID of the object to import", id);
       return withRun(this.#runner, call, options, "import", async ({ project, session, variables }) => {
         const problem = importTargetProblem(project.root, target);
         if (problem !== undefined) call.check([problem.diagnostic]);

@@ -14,7 +14,7 @@ import { type StateOptions, StateSession } from "../state/state-session.js";
 import { Call } from "./call.js";
 import { installListeners } from "./events.js";
 import type { MemoryFiles } from "./memory-files.js";
-import { type CallOptions, type EvaluateOptions, type OpenOptions, optionProblems } from "./options.js";
+import type { CallOptions, EvaluateOptions, OpenOptions } from "./options.js";
 import { variablesOption } from "./values.js";
 
 /** What `open` has resolved. */
@@ -25,6 +25,8 @@ export interface RunnerSettings {
   readonly memory: MemoryFiles | undefined;
   /** The directory is created on first use and removed on close. */
   readonly isTemporary: boolean;
+  /** Where relative paths on disk start: the project's directory, or the working directory if that one is temporary. */
+  readonly base: string;
 }
 
 /** Runs the operations of one open project: their order, loading, initialization and state locks. */
@@ -44,10 +46,9 @@ export class Runner {
 
   /** Run `work` now. `keys` are the options that it takes. */
   call<T>(options: CallOptions, keys: readonly string[], work: (call: Call) => Promise<T>): Promise<T> {
-    const listeners = [this.settings.options.onEvent, options.onEvent];
-    const result = Call.run(this.settings.project.directory, { signal: options.signal, listeners }, (call) => {
+    const owner = { directory: this.settings.project.directory, onEvent: this.settings.options.onEvent };
+    const result = Call.run(owner, options, keys, (call) => {
       if (this.#isClosed) call.fail("Project is closed", "Open the project again to use it.");
-      call.check(optionProblems(options, keys));
       call.checkSignal();
       return work(call);
     });
@@ -136,9 +137,9 @@ export class Runner {
 
   /** `upgrade` and `changedBackend` apply only with `isFirst`: they are requests for one initialization. */
   async init(call: Call, variables: readonly VariableOption[], isFirst = false): Promise<Project> {
-    const { options, project } = this.settings;
+    const { options, base } = this.settings;
     const { upgrade, changedBackend, backendConfig = [], pluginDirectories, ...rest } = options.init || {};
-    const resolve = (file: string): string => path.resolve(project.directory, file);
+    const resolve = (file: string): string => path.resolve(base, file);
     await this.#createDirectory();
     const initialized = await initProject({
       ...this.projectOptions(variables),
@@ -147,6 +148,7 @@ export class Runner {
       ...(pluginDirectories && { pluginDirectories: pluginDirectories.map(resolve) }),
       backendConfig: backendConfig.map((item) => (item.includes("=") ? item : resolve(item))),
       lockTimeoutMs: options.lockTimeoutMs ?? 0,
+      signal: call.signal,
       ...installListeners(call.emit),
     });
     call.sources = initialized.value.lookup;

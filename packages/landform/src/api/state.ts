@@ -15,7 +15,7 @@ import {
   type ResourceValues,
   stateDocument,
 } from "@landform/json-output";
-import type { State, StoredObject } from "@landform/state";
+import { describeLock, type State, type StoredObject } from "@landform/state";
 import {
   instancesIn,
   removeInstances,
@@ -29,6 +29,7 @@ import { pullState, pushState, readPushedState } from "../operations/push-state.
 import type { StateOperation } from "../operations/state-access.js";
 import type { Project } from "../project.js";
 import { SchemaCatalog } from "../providers/schema-catalog.js";
+import { findLocking } from "../state/find-locking.js";
 import type { StateSession } from "../state/state-session.js";
 import type { Call } from "./call.js";
 import { type CallOptions, callKeys } from "./options.js";
@@ -81,6 +82,8 @@ export class ProjectState {
   /** Replace the state. Without `force`, one with another lineage or an older serial is refused. */
   push(state: string | Uint8Array, options: CallOptions & { readonly force?: boolean } = {}): Promise<void> {
     return this.#runner.queue(options, [...callKeys, "force"], async (call) => {
+      if (typeof state !== "string" && !(state instanceof Uint8Array))
+        call.fail("Invalid argument", "The state must be the text or the bytes of a state file.");
       const project = await this.#runner.loadForState(call, "edit");
       const read = await readPushedState(project, Buffer.from(state));
       if (read.kind !== "read") return call.fail("Error reading source state", read.message);
@@ -125,6 +128,19 @@ export class ProjectState {
     return edit.affected;
   }
 
+  /** Release the lock that a run has left behind. Make sure that the run has ended, or two could write the state. */
+  forceUnlock(id: string, options: CallOptions = {}): Promise<void> {
+    // Not queued: an operation of this project may be waiting for that lock.
+    return this.#runner.call(options, callKeys, async (call) => {
+      call.checkString("The lock ID", id);
+      const { locking, outlivesProcess } = call.take(await findLocking(await this.#runner.loadForState(call, "read")));
+      const fail = (detail: string): never => call.fail("Failed to unlock state", detail);
+      if (!outlivesProcess) fail("The lock of a local state ends with the process that holds it.");
+      const result = await locking.unlock(id);
+      if (result.kind === "failed") fail(`${result.message}${result.holder ? `\n${describeLock(result.holder)}` : ""}`);
+    });
+  }
+
   async #setStatus(text: string, status: StoredObject["status"], options: CallOptions): Promise<void> {
     await this.#edit(status === "tainted" ? "taint" : "untaint", options, (state, { dialect }, call) => {
       const address = parsed(call, parseAbsResourceInstance, text);
@@ -166,12 +182,14 @@ export function readState<T>(runner: Runner, options: CallOptions, use: UseState
 
 /** Parse an address that the caller gave. */
 export function parsed<T>(call: Call, parse: (text: string, diags: DiagnosticSink) => T | undefined, text: string): T {
+  call.checkString("An address", text);
   const diags = new DiagnosticList();
   const value = parse(text, diags);
   return value ?? call.fail(`Invalid address "${text}"`, diags.items.map(({ detail }) => detail).join("\n\n"));
 }
 
 function providerAt(source: string, { dialect }: Project, call: Call): Provider {
+  call.checkString("A provider's source address", source);
   const provider = parseProviderSource(source, dialect.registryHost);
   return isProviderSourceError(provider) ? call.fail(provider.summary, provider.detail) : provider;
 }

@@ -18,7 +18,7 @@ export interface PlainObject {
 }
 
 /** Values for root variables: strings, numbers, bigints, booleans, null, arrays and plain objects. `undefined` is not set. */
-export type Variables = Readonly<Record<string, unknown>>;
+export type Variables = object;
 
 /** The name of the variables file that stands for the option `variables`. */
 export const variablesFile = "<variables>.tfvars.json";

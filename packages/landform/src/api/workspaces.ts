@@ -62,6 +62,7 @@ export class ProjectWorkspaces {
 }
 
 export function checkWorkspaceName(call: Call, name: string): void {
+  call.checkString("A workspace name", name);
   if (isWorkspaceName(name)) return;
   call.fail("Invalid workspace name", `"${name}" must consist of URL-safe characters, without path separators.`);
 }

@@ -1,0 +1,111 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import { errorDiagnostic } from "./error.js";
+import type { InitSettings } from "./options.js";
+import { isPlainObject } from "./values.js";
+
+/**
+ * Reject unknown options and values of the wrong type. Ignoring a misspelled `targets` would destroy everything, and
+ * `variables` without its `await` would apply the defaults.
+ */
+export function optionProblems(options: unknown, known: readonly string[]): readonly Diagnostic[] {
+  const details = isRecord(options) && isPlainObject(options) ? problemsIn(options, known, "") : [notOptions(options)];
+  return details.map((detail) => errorDiagnostic("Invalid option", detail));
+}
+
+function notOptions(value: unknown): string {
+  const hint = value instanceof Promise ? " Is an await missing?" : "";
+  return `The options must be a plain object, such as { signal }.${hint}`;
+}
+
+function problemsIn(options: object, known: readonly string[], prefix: string): readonly string[] {
+  return Object.entries(options).flatMap(([name, value]: [string, unknown]) => {
+    if (value === undefined) return [];
+    const option = `"${prefix}${name}"`;
+    if (!known.includes(name)) return [`There is no option ${option} here. The options are: ${known.join(", ")}.`];
+    const rule = rules.get(name);
+    if (rule !== undefined && !rule.accepts(value))
+      return [
+        `The option ${option} must be ${rule.expected}.${value instanceof Promise ? " Is an await missing?" : ""}`,
+      ];
+    if (name === "targets" && Array.isArray(value) && value.length === 0)
+      return ['The option "targets" is empty. Leave it out to include every resource.'];
+    return name === "init" && isRecord(value) ? problemsIn(value, initKeys, "init.") : [];
+  });
+}
+
+const initKeys: readonly (keyof InitSettings)[] = [
+  "upgrade",
+  "backendConfig",
+  "changedBackend",
+  "readOnlyLockFile",
+  "pluginDirectories",
+];
+
+interface Rule {
+  readonly expected: string;
+  readonly accepts: (value: unknown) => boolean;
+}
+
+const isString = (value: unknown): boolean => typeof value === "string";
+const isFunction = (value: unknown): boolean => typeof value === "function";
+const isBoolean = (value: unknown): boolean => typeof value === "boolean";
+const isFileContent = (value: unknown): boolean => isString(value) || ArrayBuffer.isView(value);
+
+/** An object whose properties are its content, unlike an array, a map or a promise. */
+function isRecord(value: unknown): value is object {
+  return /^\[object (Object|Module)]$/.test(Object.prototype.toString.call(value));
+}
+
+function hasMethod(name: string): Rule["accepts"] {
+  return (value) => typeof value === "object" && value !== null && isFunction(Reflect.get(value, name));
+}
+
+function oneOf(...choices: readonly string[]): Rule {
+  const expected = `one of ${choices.map((choice) => `"${choice}"`).join(", ")}`;
+  return { expected, accepts: (value) => typeof value === "string" && choices.includes(value) };
+}
+
+const table: readonly (readonly [names: readonly string[], Rule])[] = [
+  [
+    ["refresh", "minimalRefresh", "allowDeferral", "allowForgotten", "force", "create", "upgrade", "readOnlyLockFile"],
+    { expected: "true or false", accepts: isBoolean },
+  ],
+  [["dialect", "workspace", "invoke", "testDirectory"], { expected: "a string", accepts: isString }],
+  [
+    ["targets", "excludes", "replace", "variableFiles", "filter", "backendConfig", "pluginDirectories"],
+    { expected: "an array of strings", accepts: (value) => Array.isArray(value) && value.every(isString) },
+  ],
+  [["limits", "policies"], { expected: "an array", accepts: Array.isArray }],
+  [["variables", "env", "providers"], { expected: "an object with a property for each name", accepts: isRecord }],
+  [
+    ["files"],
+    {
+      expected: "an object with the text or the bytes of each file",
+      accepts: (value) => isRecord(value) && Object.values(value).every(isFileContent),
+    },
+  ],
+  [
+    ["directory"],
+    {
+      expected: "a path or a file URL",
+      accepts: (value) => isString(value) || (value instanceof URL && value.protocol === "file:"),
+    },
+  ],
+  [["init"], { expected: "false or an object of settings", accepts: (value) => isBoolean(value) || isRecord(value) }],
+  [["onEvent"], { expected: "a function", accepts: isFunction }],
+  [
+    ["review"],
+    { expected: "a function or an array of functions", accepts: (value) => [value].flat().every(isFunction) },
+  ],
+  [["signal"], { expected: "an AbortSignal", accepts: hasMethod("addEventListener") }],
+  [["backend"], { expected: "a Backend, such as the result of memoryBackend()", accepts: hasMethod("open") }],
+  [
+    ["parallelism"],
+    { expected: "a positive integer", accepts: (value) => Number.isInteger(value) && Number(value) > 0 },
+  ],
+  [["lockTimeoutMs"], { expected: "a number, 0 or more", accepts: (value) => typeof value === "number" && value >= 0 }],
+  [["mode"], oneOf("normal", "destroy", "refresh-only")],
+  [["changedBackend"], oneOf("copyStates", "forget")],
+];
+
+const rules: ReadonlyMap<string, Rule> = new Map(table.flatMap(([names, rule]) => names.map((name) => [name, rule])));

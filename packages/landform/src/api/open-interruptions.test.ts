@@ -1,0 +1,53 @@
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { expect, it, onTestFinished } from "vitest";
+import { useOwnFolders } from "../../../../tests/own-folder.js";
+import { listen } from "../../../../tests/support/loopback-service.js";
+import { memoryBackend, open } from "../index.js";
+
+useOwnFolders();
+
+const env = { TF_CLI_CONFIG_FILE: undefined, NO_PROXY: "*", no_proxy: "*" };
+const module = (source) => `module "m" { source = "${source}" }`;
+
+it.each([
+  ["a module archive", (host) => module(`http://${host}/m.zip`)],
+  ["a Git module", (host) => module(`git::http://${host}/m.git`)],
+  ["an S3 module", (host) => module(`s3::http://${host}/bucket/m.zip?aws_access_key_id=a&aws_access_key_secret=b`)],
+  ["a registry module", (host) => module(`${host}/acme/m/aws`)],
+  ["a provider", (host) => `terraform {\n required_providers { x = { source = "${host}/acme/x" } }\n}`],
+])("a signal interrupts the download of %s", async (_, configuration) => {
+  const controller = new AbortController();
+  const sockets = [];
+  const silent = createServer((socket) => {
+    sockets.push(socket.on("error", () => undefined));
+    controller.abort();
+  });
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy();
+    silent.close();
+  });
+  mkdirSync("infra");
+  writeFileSync("infra/main.tf", configuration(`127.0.0.1:${await listen(silent)}`));
+  await expect(open({ directory: "infra", env, signal: controller.signal })).rejects.toThrow(/^operation canceled$/);
+  expect(readdirSync("infra")).not.toContain(".terraform.lock.hcl");
+});
+
+it("releases the lock that a run has left behind", async () => {
+  const backend = memoryBackend();
+  const { value: store } = await backend.open("default");
+  const lock = { id: "left", operation: "OperationTypeApply", info: "", who: "ci", version: "", created: "", path: "" };
+  await store.locking.tryLock(lock);
+  const project = await open({ files: { "main.tf": 'resource "terraform_data" "a" {}' }, env, backend });
+  await expect(project.state.forceUnlock("wrong")).rejects.toThrow("Failed to unlock state");
+  await expect(project.apply()).rejects.toMatchObject({
+    diagnostics: [{ extra: { kind: "lockHeld", id: "left", who: "ci" } }],
+  });
+  await project.state.forceUnlock("left");
+  expect((await project.apply()).summary.add).toBe(1);
+});
+
+it("does not force the lock of a local state", async () => {
+  writeFileSync("main.tf", "");
+  await expect((await open({ env })).state.forceUnlock("id")).rejects.toThrow("ends with the process that holds it");
+});
