@@ -1,11 +1,12 @@
-import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedLibraries } from "../../../scripts/bundle.mjs";
 import { workspacePackages } from "../../../scripts/workspace.mjs";
+import { isOnPath } from "../../support/loopback-service.js";
 import { npm } from "../../support/npm.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
 
@@ -51,6 +52,24 @@ const tester = await createProviderTester(defineProvider({ name: "notes", versio
 console.log(typeof serveProvider, (await tester.plan("notes_note", { text: "a" })).action);
 `;
 
+const twoProjects = `
+import { open } from "landform";
+
+await Promise.all(["a", "b"].map(async (name) => {
+  const project = await open({ directory: \`two/\${name}\`, init: { pluginDirectories: ["../mirror"] } });
+  await project.apply(await project.plan({ variables: { name } }));
+  await project.close();
+}));
+`;
+
+const pluginConfiguration = `
+terraform {
+  required_providers { world = { source = "landform.test/fixtures/world" } }
+}
+variable "name" {}
+resource "world_thing" "thing" { name = var.name }
+`;
+
 function run(cwd: string, ...argv: string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, argv, {
     cwd,
@@ -64,6 +83,16 @@ function tarball(): string {
   const name = `landform-${JSON.parse(readFileSync(path.join(root, "package.json"), "utf8")).version}.tgz`;
   if (!existsSync(path.join(scratch, name))) npm(root, "pack", "--ignore-scripts", "--pack-destination", scratch);
   return path.join(scratch, name);
+}
+
+const hasGo = isOnPath("go");
+const goEnv = (name: string) => execFileSync("go", ["env", name], { encoding: "utf8" }).trim();
+
+function plugin(): string {
+  const program = path.join(scratch, "terraform-provider-world");
+  const cwd = path.join(root, "tests", "interop", "fixtures");
+  if (!existsSync(program)) execFileSync("go", ["build", "-buildvcs=false", "-o", program, "./world"], { cwd });
+  return program;
 }
 
 /** The last commit, which npm clones and builds. */
@@ -115,6 +144,26 @@ for (const { name, source, isGlobal, skip } of [
       expect(run(project, command, "-chdir=infra", "state", "list")).toEqual(listed);
       expect(existsSync(path.join(project, "node_modules", "landform", "dist", "code-cache"))).toBe(true);
       expect(run(project, command, "-chdir=infra", "state", "list")).toEqual(listed);
+    });
+
+    it.skipIf(!hasGo)("runs two projects at once, each with its own plugin (needs Go)", () => {
+      const two = path.join(project, "two");
+      const mirror = path.join(two, "mirror/landform.test/fixtures/world/1.0.0", `${goEnv("GOOS")}_${goEnv("GOARCH")}`);
+      cpSync(plugin(), path.join(mirror, "terraform-provider-world"));
+      for (const name of ["a", "b"]) {
+        mkdirSync(path.join(two, name, "world"), { recursive: true });
+        writeFileSync(path.join(two, name, "main.tf"), pluginConfiguration);
+      }
+      writeFileSync(path.join(project, "two.mjs"), twoProjects);
+      const before = readdirSync(project);
+      expect(run(project, "two.mjs")).toEqual({ status: 0, stdout: "", stderr: "" });
+      expect(readdirSync(project)).toEqual(before);
+      for (const name of ["a", "b"]) {
+        const { resources } = JSON.parse(readFileSync(path.join(two, name, "terraform.tfstate"), "utf8"));
+        const { attributes } = resources[0].instances[0];
+        expect(attributes.name).toBe(name);
+        expect(readdirSync(path.join(two, name, "world"))).toContain(`${attributes.id}.json`);
+      }
     });
 
     it("has the provider SDK", () => {
