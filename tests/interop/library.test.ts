@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from "node:fs";
+import { cpSync, existsSync, readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, inject, it } from "vitest";
 import { librarySandbox, runProgram } from "../support/library-program.js";
@@ -19,8 +19,9 @@ it.skipIf(fixtures === "")("plugins of two projects write into their own directo
     "a/world/calls.log": "",
     "b/main.tf": configuration,
     "b/world/calls.log": "",
-    "cli.tfrc": `provider_installation {\n dev_overrides { "landform.test/fixtures/world" = "${fixtures}" }\n}`,
+    "cli.tfrc": `provider_installation {\n dev_overrides { "landform.test/fixtures/world" = "../plugins" }\n}`,
   });
+  cpSync(path.join(fixtures, "world"), path.join(box.directory, "plugins", "terraform-provider-world"));
   const program = `
     import { open } from "landform";
     const ids = await Promise.all(["a", "b"].map(async (name) => {
