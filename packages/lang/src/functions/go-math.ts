@@ -23,47 +23,37 @@ export function goLog(value: number): number {
 }
 
 /**
- * `base` to the power `exponent`, with the same last bits as Go's math.Pow: the whole part of the exponent by squaring a
- * mantissa in [0.5, 1), the fraction by logarithm. `NaN` for a fractional power of a negative number.
+ * `base` to the power `exponent`, rounded like Go's math.Pow. The last bits depend on the order of the multiplications: the
+ * fractional power comes first, then the repeated squares from the lowest up, and a negative exponent inverts the product.
  */
 export function goPow(base: number, exponent: number): number {
-  if (exponent === 0 || base === 1) return 1;
-  if (exponent === 1) return base;
-  if (base === -1 && !Number.isFinite(exponent)) return 1;
-  if (base === 0 || !Number.isFinite(base) || !Number.isFinite(exponent)) return base ** exponent;
-  if (exponent === 0.5) return Math.sqrt(base);
-  if (exponent === -0.5) return 1 / Math.sqrt(base);
-  let whole = Math.trunc(Math.abs(exponent));
-  let fraction = Math.abs(exponent) - whole;
-  if (fraction !== 0 && base < 0) return Number.NaN;
-  if (whole >= 2 ** 63) return base ** exponent;
-  let result = 1;
-  let scale = 0;
-  if (fraction !== 0) {
-    if (fraction > 0.5) {
-      fraction--;
-      whole++;
-    }
-    result = goExp(fraction * goLog(base));
-  }
-  let { mantissa, power } = splitFloat(base);
-  for (let rest = BigInt(whole); rest !== 0n; rest >>= 1n) {
-    if (Math.abs(power) > 4096) {
-      scale += power;
-      break;
-    }
-    if ((rest & 1n) === 1n) {
-      result *= mantissa;
-      scale += power;
-    }
-    mantissa *= mantissa;
-    power *= 2;
-    if (mantissa < 0.5) {
-      mantissa += mantissa;
-      power--;
-    }
-  }
-  return exponent < 0 ? scaleFloat(1 / result, -scale) : scaleFloat(result, scale);
+  const size = Math.abs(exponent);
+  if (base === 1 || (base === -1 && !Number.isFinite(size))) return 1;
+  if (base === 0 || !Number.isFinite(base) || !(size < 2 ** 63)) return base ** exponent;
+  if (size === 0.5) return exponent < 0 ? 1 / Math.sqrt(base) : Math.sqrt(base);
+  const whole = Math.floor(size) + (size % 1 > 0.5 ? 1 : 0);
+  if (whole !== size && base < 0) return Number.NaN;
+  const fractional = splitFloat(whole === size ? 1 : goExp((size - whole) * goLog(base)));
+  const { mantissa, power } = squaresFor(splitFloat(base), whole).reduce(times, fractional);
+  return exponent < 0 ? scaleFloat(1 / mantissa, -power) : scaleFloat(mantissa, power);
+}
+
+/** `mantissa` × 2^`power`: a double whose exponent cannot overflow. */
+interface Scaled {
+  readonly mantissa: number;
+  readonly power: number;
+}
+
+function times(left: Scaled, right: Scaled): Scaled {
+  const { mantissa, power } = splitFloat(left.mantissa * right.mantissa);
+  return { mantissa, power: power + left.power + right.power };
+}
+
+/** The repeated squares of `base` whose product is `base` to the power `count`. */
+function squaresFor(base: Scaled, count: number): readonly Scaled[] {
+  if (count === 0) return [];
+  const higher = squaresFor(times(base, base), Math.floor(count / 2));
+  return count % 2 === 1 ? [base, ...higher] : higher;
 }
 
 /**
@@ -104,7 +94,7 @@ function exactly(value: number): CtyNumber {
 }
 
 /** `value` as `mantissa` × 2^`power`, with the magnitude of the mantissa in [0.5, 1). */
-function splitFloat(value: number): { mantissa: number; power: number } {
+function splitFloat(value: number): Scaled {
   const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value);
   const isSubnormal = ((view.getUint16(0) >> 4) & 0x7ff) === 0;

@@ -3,22 +3,25 @@ export interface Block {
   readonly tokens: Uint32Array;
   readonly start: number;
   readonly end: number;
-  /** The input is still at hand, so that it could be stored as it is. */
+  /** The block starts inside the window, so it may be written uncompressed. */
   readonly storable: boolean;
 }
 
+// The parameters that determine the output of Go's compress/flate at its default level. Terraform's `base64gzip` uses that, and
+// different bytes would plan a change.
 const windowSize = 32768;
-const windowMask = windowSize - 1;
 const minMatch = 4;
 const maxMatch = 258;
 const maxBlockTokens = 16384;
 const hashBits = 17;
-const none = -1;
-
-/** How hard to search: the default level of Go's compress/flate. */
+const hashMultiplier = 0x1e35a7bd;
+/** A shorter match is dropped if a longer one starts at the next byte. */
 const lazyBelow = 16;
-const niceLength = 128;
-const maxTries = 128;
+/** A match of this length ends the search. */
+const sufficientLength = 128;
+const maxCandidates = 128;
+/** From further back, a match of the minimum length costs more than its literals. */
+const maxShortDistance = 4096;
 
 export function matchToken(length: number, distance: number): number {
   return 0x80000000 + ((length << 16) | distance);
@@ -30,121 +33,64 @@ export function tokenDistance(token: number): number {
   return token & 0xffff;
 }
 
-/**
- * Cut `input` into blocks of literals and matches exactly as Go's compress/flate does at its default level: hash chains
- * over four bytes, lazy matching, 16,384 tokens a block, and a window that moves on 32 KiB at a time.
- */
+/** Split `input` into blocks of literals and matches, by LZ77 with lazy matching (RFC 1951, section 4). */
 export function* findBlocks(input: Uint8Array): Generator<Block> {
-  const chains = new HashChains(input);
-  const tokens = new Uint32Array(maxBlockTokens);
-  let count = 0;
-  let blockStart = 0;
-  let windowStart = 0;
-  let index = 0;
-  let previousLength = minMatch - 1;
-  let previousDistance = 0;
-  let pendingLiteral = false;
-  const takeBlock = (end: number): Block => {
-    const block = { tokens: tokens.slice(0, count), start: blockStart, end, storable: blockStart >= windowStart };
-    blockStart = end;
-    count = 0;
-    return block;
-  };
-  while (index < input.length) {
-    if (index - windowStart > 2 * windowSize - minMatch - maxMatch && windowStart + 2 * windowSize < input.length)
-      windowStart += windowSize;
-    chains.insert(index);
-    const lookahead = input.length - index;
-    const search = lookahead > previousLength && previousLength < lazyBelow;
-    const match = search ? chains.longestMatch(index, windowStart) : 0;
-    const length = match === 0 ? minMatch - 1 : tokenLength(match);
-    if (previousLength >= minMatch && length <= previousLength) {
-      tokens[count++] = matchToken(previousLength, previousDistance);
-      const next = index + previousLength - 1;
-      for (index++; index < next; index++) chains.skip(index);
-      pendingLiteral = false;
-      previousLength = minMatch - 1;
-      if (count === maxBlockTokens) yield takeBlock(index);
-      continue;
+  const matchAt = createMatchFinder(input);
+  let position = 0;
+  let match = matchAt(0);
+  while (position < input.length) {
+    const start = position;
+    const tokens: number[] = [];
+    let lastToken = start;
+    while (position < input.length && tokens.length < maxBlockTokens) {
+      const length = tokenLength(match);
+      const following = length < lazyBelow ? matchAt(position + 1) : 0;
+      const isLiteral = length === 0 || tokenLength(following) > length;
+      tokens.push(isLiteral ? (input[position] ?? 0) : match);
+      lastToken = position;
+      position += isLiteral ? 1 : length;
+      match = isLiteral ? following : matchAt(position);
     }
-    if (pendingLiteral) {
-      tokens[count++] = input[index - 1] ?? 0;
-      if (count === maxBlockTokens) yield takeBlock(index);
-    }
-    previousLength = length;
-    previousDistance = tokenDistance(match);
-    pendingLiteral = true;
-    index++;
+    const storable = start >= windowStart(lastToken + 1, input.length);
+    yield { tokens: Uint32Array.from(tokens), start, end: position, storable };
   }
-  if (pendingLiteral) tokens[count++] = input[input.length - 1] ?? 0;
-  if (count > 0) yield takeBlock(input.length);
 }
 
-/** Positions with the same hash of the next four bytes, newest first, as far back as the window reaches. */
-class HashChains {
-  readonly #input: Uint8Array;
-  readonly #newest = new Int32Array(1 << hashBits).fill(none);
-  readonly #older = new Int32Array(windowSize).fill(none);
-  /** The newest position before the one inserted last. Keeps its value where too few bytes are left to hash. */
-  #head = none;
+/** The first byte that Go still has in its buffer at `position`. The buffer holds two windows and drops one when it is nearly used up. */
+function windowStart(position: number, inputLength: number): number {
+  const overflow = Math.min(position + minMatch + maxMatch, inputLength) - 2 * windowSize;
+  return Math.max(0, Math.ceil(overflow / windowSize)) * windowSize;
+}
 
-  constructor(input: Uint8Array) {
-    this.#input = input;
-  }
-
-  insert(index: number): void {
-    if (index < this.#input.length - (minMatch - 1)) this.#head = this.skip(index);
-  }
-
-  /** Insert without looking for a match here. */
-  skip(index: number): number {
-    if (index >= this.#input.length - (minMatch - 1)) return none;
-    const hash = this.#hash(index);
-    const head = this.#newest[hash] ?? none;
-    this.#older[index & windowMask] = head;
-    this.#newest[hash] = index;
-    return head;
-  }
-
-  /** The longest match for what starts at `index` as a token, or 0. */
-  longestMatch(index: number, windowStart: number): number {
-    const input = this.#input;
-    const oldest = Math.max(index - windowSize, windowStart);
-    const limit = Math.min(maxMatch, input.length - index);
-    const nice = Math.min(niceLength, limit);
-    let length = minMatch - 1;
-    let distance = 0;
-    let candidate = this.#head;
-    for (let tries = maxTries; tries > 0 && candidate >= oldest; tries--) {
-      if (input[index + length] === input[candidate + length]) {
-        const found = this.#commonLength(candidate, index, limit);
-        // A match of only four bytes costs more than literals when it is far away.
-        if (found > length && (found > minMatch || index - candidate <= 4096)) {
-          length = found;
-          distance = index - candidate;
-          if (found >= nice) break;
-        }
-      }
-      if (candidate === index - windowSize) break;
-      candidate = this.#older[candidate & windowMask] ?? none;
+/** Index `input`, and return a function that gives the token of the best match at a position, or 0. */
+function createMatchFinder(input: Uint8Array): (position: number) => number {
+  const previous = linkEqualHashes(input);
+  return (position) => {
+    const oldest = Math.max(position - windowSize, windowStart(position, input.length));
+    const limit = Math.min(maxMatch, input.length - position);
+    let best = 0;
+    let candidate = previous[position] ?? -1;
+    for (let count = 0; count < maxCandidates && candidate >= oldest; count++) {
+      let length = 0;
+      while (length < limit && input[candidate + length] === input[position + length]) length++;
+      const distance = position - candidate;
+      const shortest = distance > maxShortDistance ? minMatch + 1 : minMatch;
+      if (length >= shortest && length > tokenLength(best)) best = matchToken(length, distance);
+      if (tokenLength(best) >= sufficientLength) break;
+      candidate = previous[candidate] ?? -1;
     }
-    return distance === 0 ? 0 : matchToken(length, distance);
-  }
+    return best;
+  };
+}
 
-  #commonLength(a: number, b: number, limit: number): number {
-    const input = this.#input;
-    let length = 0;
-    while (length < limit && input[a + length] === input[b + length]) length++;
-    return length;
-  }
-
-  #hash(index: number): number {
-    const input = this.#input;
-    const bytes =
-      ((input[index] ?? 0) << 24) |
-      ((input[index + 1] ?? 0) << 16) |
-      ((input[index + 2] ?? 0) << 8) |
-      (input[index + 3] ?? 0);
-    return Math.imul(bytes, 0x1e35a7bd) >>> (32 - hashBits);
-  }
+/** For each position with four bytes left, the nearest earlier one whose four bytes have the same hash, or -1. */
+function linkEqualHashes(input: Uint8Array): Int32Array {
+  const view = new DataView(input.buffer, input.byteOffset, input.length);
+  const latest = new Int32Array(1 << hashBits).fill(-1);
+  return new Int32Array(Math.max(0, input.length - minMatch + 1)).map((_, position) => {
+    const hash = Math.imul(view.getUint32(position), hashMultiplier) >>> (32 - hashBits);
+    const earlier = latest[hash] ?? -1;
+    latest[hash] = position;
+    return earlier;
+  });
 }

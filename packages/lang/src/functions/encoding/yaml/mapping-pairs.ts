@@ -12,7 +12,7 @@ import {
   type Value,
 } from "@landform/cty";
 import { resolveScalar, tagPrefix } from "./resolve-scalar.js";
-import type { ScalarStyle, YamlProblem } from "./yaml-token.js";
+import type { ScalarStyle, YamlProblem } from "./yaml-node.js";
 
 /** A key of a mapping as it was written. */
 export interface KeyScalar {

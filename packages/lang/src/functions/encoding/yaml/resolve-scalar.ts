@@ -11,7 +11,7 @@ import {
 import { quoted } from "@landform/diagnostics";
 import { decodeBase64 } from "../base64.js";
 import { parseYamlTimestamp } from "./yaml-timestamp.js";
-import type { ScalarStyle } from "./yaml-token.js";
+import type { ScalarStyle } from "./yaml-node.js";
 
 export const tagPrefix = "tag:yaml.org,2002:";
 const knownTags = new Set([
@@ -54,7 +54,7 @@ export function resolveScalar(tag: string, text: string, style: ScalarStyle): Va
   const kind = tag.slice(tagPrefix.length);
   // Only what starts like one of these can be more than a string, unless its tag says so.
   if (/^(?:[-+0-9yYnNtTfFoO~.]|$)/.test(text) && kind !== "str" && kind !== "binary") {
-    if (style === "singleQuoted" || style === "doubleQuoted") return stringValue(text);
+    if (style === "quoted") return stringValue(text);
     const meaning = words.get(text) ?? (kind === "" || kind === "timestamp" ? plainMeaning(text, kind) : undefined);
     if (meaning !== undefined) return meaning;
     if (/^[-+0-9]/.test(text) && (integerSyntax.test(text) || floatSyntax.test(text))) return resolveNumber(text, tag);
