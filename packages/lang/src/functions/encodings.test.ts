@@ -59,9 +59,9 @@ describe("CSV", () => {
       'csvdecode("a,b\\n1\\n")':
         '! Call to function "csvdecode" failed: the number of fields is 2 in the CSV header, but 1 on line 2.',
       'csvdecode("a\\n\\"x\\n")':
-        '! Call to function "csvdecode" failed: CSV parse error on line 2: extraneous or missing " in quoted-field.',
+        '! Call to function "csvdecode" failed: CSV parse error on line 2: a quoted field must end with its closing quote.',
       'csvdecode("a\\nx\\"y\\n")':
-        '! Call to function "csvdecode" failed: CSV parse error on line 2: bare " in non-quoted-field.',
+        '! Call to function "csvdecode" failed: CSV parse error on line 2: a field with a quote must be quoted.',
       'csvdecode("")': '! Call to function "csvdecode" failed: missing header line.',
     }),
   )("%s", (expression, want) => {

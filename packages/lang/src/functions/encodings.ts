@@ -26,7 +26,7 @@ import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { decodeBase64, encodeBase64 } from "./encoding/base64.js";
 import { findTextEncoding } from "./encoding/charsets/find-text-encoding.js";
-import { CsvReader } from "./encoding/csv.js";
+import { parseCsv } from "./encoding/csv.js";
 import { gunzip, gzip } from "./encoding/deflate/gzip.js";
 import { decodeQuery, encodeQuery } from "./encoding/url.js";
 import type { FunctionContext } from "./function-context.js";
@@ -223,24 +223,25 @@ export const csvdecode = defineFunction({
   parameters: [{ ...anyString, description: "CSV text (RFC 4180)." }],
   returns: dynamic,
   call(args) {
-    const reader = new CsvReader(asString(argument(args, 0)));
-    const header = reader.next();
-    if (header === undefined) return functionError("missing header line");
-    if ("kind" in header) return functionError(`CSV parse error on line ${header.line}: ${header.message}`);
+    const records = parseCsv(asString(argument(args, 0)));
+    const first = records.next().value;
+    if (first === undefined) return functionError("missing header line");
+    if (first.kind === "csvError") return functionError(`CSV parse error on line ${first.line}: ${first.message}`);
+    const header = first.fields;
     const duplicate = header.find((name, index) => header.indexOf(name) !== index);
     if (duplicate !== undefined) return functionError(`duplicate column name ${quoted(duplicate)}`);
     const type = objectOf(new Map(header.map((name) => [name, string])));
     const columns = [...type.attributes.keys()].map((name) => ({ name, position: header.indexOf(name) }));
     const rows: Value[] = [];
-    for (let record = reader.next(); record !== undefined; record = reader.next()) {
-      if ("kind" in record) return functionError(`CSV parse error on line ${record.line}: ${record.message}`);
-      if (record.length !== header.length) {
+    for (const record of records) {
+      if (record.kind === "csvError") return functionError(`CSV parse error on line ${record.line}: ${record.message}`);
+      if (record.fields.length !== header.length) {
         return functionError(
-          `the number of fields is ${header.length} in the CSV header, but ${record.length} on line ${reader.recordLine}`,
+          `the number of fields is ${header.length} in the CSV header, but ${record.fields.length} on line ${record.line}`,
         );
       }
       const values = new Map<string, Value>();
-      for (const { name, position } of columns) values.set(name, stringValue(record[position] ?? ""));
+      for (const { name, position } of columns) values.set(name, stringValue(record.fields[position] ?? ""));
       rows.push(objectOfType(type, values));
     }
     return listValue(type, rows);

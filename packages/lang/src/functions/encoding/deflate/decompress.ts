@@ -1,3 +1,4 @@
+import { codeOfLengths } from "./huffman.js";
 import {
   codeLengthOrder,
   distanceBase,
@@ -32,11 +33,8 @@ export function inflate(input: Uint8Array, start: number): Inflated | InflateErr
   }
 }
 
-/** Codes by length and value: `symbols` sorted by code, `counts` how many there are of each length. */
-interface Decoder {
-  readonly counts: Uint16Array;
-  readonly symbols: Uint16Array;
-}
+/** The symbol of each code. A key is the code's bits in the order read, lowest first, below a one that marks its length. */
+type Decoder = ReadonlyMap<number, number>;
 
 const fixedLiterals = decoderOf(
   Uint8Array.from({ length: 288 }, (_, symbol) => (symbol < 144 ? 8 : symbol < 256 ? 9 : symbol < 280 ? 7 : 8)),
@@ -167,17 +165,12 @@ class Inflater {
     return undefined;
   }
 
-  #symbol({ counts, symbols }: Decoder): number | undefined {
-    let code = 0;
-    let first = 0;
-    let index = 0;
+  #symbol(decoder: Decoder): number | undefined {
+    let bits = 0;
     for (let length = 1; length < 16; length++) {
-      code |= this.bits(1);
-      const count = counts[length] ?? 0;
-      if (code - first < count) return symbols[index + (code - first)];
-      index += count;
-      first = (first + count) << 1;
-      code <<= 1;
+      bits |= this.bits(1) << (length - 1);
+      const symbol = decoder.get(bits | (1 << length));
+      if (symbol !== undefined) return symbol;
     }
     return undefined;
   }
@@ -191,17 +184,6 @@ class Inflater {
 }
 
 function decoderOf(lengths: Uint8Array): Decoder {
-  const counts = new Uint16Array(16);
-  for (const length of lengths) if (length > 0) counts[length] = (counts[length] ?? 0) + 1;
-  const offsets = new Uint16Array(17);
-  for (let length = 1; length < 16; length++) offsets[length + 1] = (offsets[length] ?? 0) + (counts[length] ?? 0);
-  const symbols = new Uint16Array(lengths.length);
-  for (let symbol = 0; symbol < lengths.length; symbol++) {
-    const length = lengths[symbol] ?? 0;
-    if (length === 0) continue;
-    const at = offsets[length] ?? 0;
-    symbols[at] = symbol;
-    offsets[length] = at + 1;
-  }
-  return { counts, symbols };
+  const { bits } = codeOfLengths(lengths);
+  return new Map([...lengths].map((length, symbol) => [(bits[symbol] ?? 0) | (1 << length), symbol]));
 }

@@ -32,7 +32,7 @@ export function isMergeKey({ text, tag }: KeyScalar): boolean {
 /** The attribute a key stands for. `at` makes a problem at the place of the key. */
 export function keyName({ text, style, tag }: KeyScalar, at: (message: string) => YamlProblem): string | YamlProblem {
   const resolved = resolveScalar(tag, text, style);
-  if (resolved.kind === "scalarProblem") return { kind: "yamlProblem", message: resolved.message };
+  if (resolved.kind === "scalarProblem") return at(resolved.message);
   const key = convert(resolved, string);
   if (isConversionError(key)) return at(onlyStrings);
   return isNull(key) ? at("mapping key cannot be null") : asString(stringValue(asString(key)));
