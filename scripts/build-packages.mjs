@@ -2,7 +2,7 @@
 // elsewhere gets of it. Packages run this through `prepack`; with a folder named, they are all packed into it.
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
-import { access, cp, mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { access, cp, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -30,7 +30,9 @@ for (const group of ["packages", "providers"]) {
     const folder = path.join(root, group, name);
     await rm(path.join(folder, "lib"), { recursive: true, force: true });
     await rename(path.join(compiled, group, name, "src"), path.join(folder, "lib"));
-    await cp(path.join(root, "LICENSE"), path.join(folder, "LICENSE"));
+    // npm always packs LICENSE, and NOTICE only if a package lists it.
+    const terms = await Promise.all(["LICENSE", "NOTICE"].map((file) => readFile(path.join(root, file), "utf8")));
+    await writeFile(path.join(folder, "LICENSE"), terms.join("\n"));
   }
 }
 

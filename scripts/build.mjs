@@ -6,6 +6,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { bundleCommandLine, bundleLibrary } from "./bundle.mjs";
 import { writeDeclarations } from "./declarations.mjs";
+import { thirdPartyLicenses } from "./third-party-licenses.mjs";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const dist = path.join(root, "dist");
@@ -13,8 +14,8 @@ const dist = path.join(root, "dist");
 const outdir = path.join(root, `dist.${process.pid}`);
 
 try {
-  await bundleCommandLine(root, outdir);
-  await bundleLibrary(root, outdir);
+  const bundles = [...(await bundleCommandLine(root, outdir)), await bundleLibrary(root, outdir)];
+  await writeFile(path.join(outdir, "THIRD-PARTY-LICENSES.txt"), thirdPartyLicenses(bundles));
   await writeDeclarations(root, outdir);
 } catch (error) {
   await rm(outdir, { recursive: true, force: true });

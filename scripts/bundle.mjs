@@ -35,8 +35,8 @@ const common = {
 };
 
 /** Write the library's entries as ES modules into `outdir/lib`. They share chunks, so each class exists once. */
-export async function bundleLibrary(root, outdir) {
-  await build({
+export function bundleLibrary(root, outdir) {
+  return build({
     ...common,
     cwd: root,
     input: Object.fromEntries(libraryEntries(root)),
@@ -61,7 +61,7 @@ export async function bundleCommandLine(root, outdir) {
     ...groups.map((file) => [path.basename(file, ".ts"), path.join(sources, "groups", file)]),
     ...libraries.map((name) => [name, name]),
   ];
-  await Promise.all(entries.map(([name, entry]) => bundle(name, entry, { root, outdir })));
+  return Promise.all(entries.map(([name, entry]) => bundle(name, entry, { root, outdir })));
 }
 
 /** `NAME.cjs` gets all that `entry` imports statically; what it imports with `import()` goes to `NAME.CHUNK.cjs`. */
