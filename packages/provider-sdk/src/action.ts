@@ -7,17 +7,17 @@ import { createModel } from "./schema/model.js";
 import type { ConfigOf, PlannedOf, SchemaDefinition } from "./schema/view.js";
 import { validateConfig } from "./validation/validate-object.js";
 
-/** An action type as its author writes it: an operation that leaves nothing in the state, such as a restart. */
+/** The argument of `defineAction`. An action is an operation that leaves nothing in the state, such as a restart. */
 export interface ActionDefinition<S extends SchemaDefinition, Client> {
   readonly type: string;
-  /** Of the `config` block. An action has no results, so nothing in it is computed. */
+  /** The schema of the `config` block. An action has no results, so no attribute is computed. */
   readonly schema: S;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
-  /** A warning for all who use the type. */
+  /** A deprecation message, shown as a warning wherever the type is used. */
   readonly deprecated?: string;
   readonly validate?: ValidateHook<S>;
-  /** Report, while planning, problems that take the client to find. Values may be unknown. */
+  /** Runs during planning, for checks that need the client. Values may be unknown. */
   readonly plan?: (context: HookContext<Client> & { readonly config: ConfigOf<S> }) => Awaitable<void>;
   readonly invoke: (context: InvokeContext<S, Client>) => Awaitable<void>;
 }

@@ -28,7 +28,7 @@ export type ValidateHook<S extends SchemaDefinition> = (
 ) => Awaitable<void>;
 
 export interface PlanContext<S extends SchemaDefinition, Client> extends StoredContext<Client> {
-  /** null: the object is to be created. */
+  /** Null if the object is to be created. */
   readonly prior: StateOf<S> | null;
   readonly config: ConfigOf<S>;
   /**

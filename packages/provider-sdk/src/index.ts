@@ -1,4 +1,4 @@
-/** Why a function has no result, and which argument (from 0) is to blame. */
+/** Errors that a function can return. `argumentError` takes the 0-based index of the invalid argument. */
 export { argumentError, functionError } from "@landform/cty";
 export { type ActionDefinition, defineAction, type InvokeContext, type ProviderAction } from "./action.js";
 export { type DataSource, type DataSourceDefinition, defineDataSource } from "./data-source.js";

@@ -43,7 +43,7 @@ export class PrivateStore implements PrivateData {
   }
 }
 
-/** Bytes that another kind of provider wrote have no entries for us. */
+/** Data in another encoding, such as that of the legacy plugin SDK, is read as empty. */
 function parseEntries(bytes: Uint8Array): Map<string, string> {
   const entries = new Map<string, string>();
   if (bytes.length === 0) return entries;

@@ -7,7 +7,7 @@ import { decodePart, encodePart, type ValueType } from "./schema/value-type.js";
 import { argumentContext } from "./validation/validation-context.js";
 import { eraseValidators, type Validators } from "./validation/validator.js";
 
-/** One parameter of a function. `T` is what the function gets. */
+/** A function parameter. `T` is the type of the argument that the function receives. */
 export interface FunctionParameter<T = unknown> {
   readonly signature: Parameter;
   /** An error message if the value does not fit the parameter's type. */
@@ -19,14 +19,14 @@ export interface FunctionParameter<T = unknown> {
 
 export interface ParameterOptions<C = never> {
   readonly description?: string;
-  /** Pass null on instead of refusing it. */
+  /** Accept a null argument instead of reporting an error. */
   readonly allowNull?: boolean;
-  /** Make the call with unknown arguments too. */
+  /** Call the function even if this argument is unknown. */
   readonly allowUnknown?: boolean;
   readonly validate?: Validators<C>;
 }
 
-/** Engines make the call with values that are known through and through, unless `allowUnknown` says that others do. */
+/** Arguments are wholly known unless `allowUnknown` is set. */
 type Argument<W, C, O> =
   | (O extends { readonly allowUnknown: true } ? C | Unknown : W)
   | (O extends { readonly allowNull: true } ? null : never);
@@ -143,7 +143,7 @@ function problemsOf(parameter: FunctionParameter | undefined, arg: Value, argume
   return messages.map((message) => ({ message, argumentIndex }));
 }
 
-/** The words, and the missing blank lines, are those of the Go framework for providers. */
+/** The message has the format of the Go plugin framework. */
 function unreadable(index: number, problem: string): string {
   return `The provider cannot read argument ${index + 1}: ${problem}`;
 }

@@ -20,7 +20,7 @@ export interface Reporter {
   readonly warning: (summary: string, detail: string, place?: Place) => undefined;
 }
 
-/** Throw it, or any other error, from a hook: it becomes a diagnostic. */
+/** An error that a hook can throw to set the diagnostic's text. Any other exception also becomes a diagnostic. */
 export class ProviderError extends Error {
   override readonly name = "ProviderError";
   readonly summary: string;
@@ -77,7 +77,7 @@ export class Report implements Reporter {
     return this.#deferral;
   }
 
-  /** The part of a response that says how the call went. */
+  /** The diagnostics and deferral of a response. */
   get outcome(): DeferrableResponse {
     const { diagnostics, deferral } = this;
     return deferral === undefined ? { diagnostics } : { diagnostics, deferred: deferral.reason };

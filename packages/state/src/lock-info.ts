@@ -1,8 +1,8 @@
 import { jsonString } from "@landform/cty";
 
-/** Who holds a state lock, and what for; as stored beside the state. */
+/** The holder and purpose of a state lock, as stored beside the state. */
 export interface LockInfo {
-  /** A UUID; what `force-unlock` wants. */
+  /** A UUID, which `force-unlock` takes as its argument. */
   readonly id: string;
   /** `OperationTypeApply`, `state-mv`... */
   readonly operation: string;
@@ -21,7 +21,7 @@ export function formatLockInfoJson(info: LockInfo): string {
   return `{${members.join(",")}}`;
 }
 
-/** Undefined if `text` is no JSON object. Members that are missing read as empty. */
+/** Returns undefined if `text` is not a JSON object. Missing members are read as empty. */
 export function parseLockInfoJson(text: string): LockInfo | undefined {
   let json: unknown;
   try {
@@ -56,7 +56,7 @@ const memberNames: readonly (readonly [keyof LockInfo, string])[] = [
   ["path", "Path"],
 ];
 
-/** For people, several lines with a final line break. */
+/** Format a lock for display, as several lines with a final line break. */
 export function describeLock(info: LockInfo): string {
   return `Lock Info:
   ID:        ${info.id}

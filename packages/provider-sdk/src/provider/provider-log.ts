@@ -69,7 +69,7 @@ function logOf(settings: Settings): ProviderLog {
 
 const mask = "***";
 
-/** A value in which a hidden text turns up is written as text. */
+/** A value that contains a hidden string is logged as masked text. */
 function masked(value: unknown, settings: Settings): unknown {
   if (settings.texts.length === 0) return value;
   if (typeof value === "string") return withoutTexts(value, settings);

@@ -6,7 +6,7 @@ import type { ListableDefinition } from "../resource/resource-definition.js";
 import type { noMembers } from "../schema/model.js";
 import type { SchemaDefinition, StateOf } from "../schema/view.js";
 
-/** The `define…` functions for types whose hooks get a `Client`, which the provider's `configure` makes. */
+/** The `define…` functions for types whose hooks receive the `Client` that the provider's `configure` returns. */
 export interface ClientBound<Client> {
   readonly defineResource: <const S extends SchemaDefinition, const L extends SchemaDefinition = typeof noMembers>(
     definition: ListableDefinition<S, Client, L>,

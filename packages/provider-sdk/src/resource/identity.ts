@@ -13,7 +13,7 @@ export interface IdentityDefinition<S extends SchemaDefinition> {
   readonly version?: number;
   /** The identity's attributes, and whether an import must specify each. */
   readonly attributes: { readonly [K in keyof S]?: "required" | "optional" };
-  /** By the version that an identity was stored with. Not needed where attributes were only added or removed. */
+  /** Upgrades, keyed by the stored identity's version. Adding or removing attributes needs none. */
   readonly upgrades?: Readonly<
     Record<number, (context: StoredIdentityContext) => Awaitable<IdentityOf<S> | undefined>>
   >;
@@ -38,7 +38,7 @@ export interface Identity<S extends SchemaDefinition> {
   readonly of: (state: Value) => Value | undefined;
 }
 
-/** Throws where an attribute is not one of the resource's. */
+/** Throws if an identity attribute is not in the resource's schema. */
 export function createIdentity<S extends SchemaDefinition>(
   { block, definition }: Model<S>,
   { version = 0, attributes, upgrades }: IdentityDefinition<S>,

@@ -13,9 +13,9 @@ import type { Identity } from "./identity.js";
 
 /** How `list` blocks search for the objects of a resource type. `S` is the schema of the type, `L` that of the search. */
 export interface ListDefinition<S extends SchemaDefinition, L extends SchemaDefinition, Client> {
-  /** Of the `config` block; without it the search has no arguments. */
+  /** The schema of the `config` block. Without it, the search has no arguments. */
   readonly schema?: L;
-  /** Markdown. */
+  /** Documentation, in Markdown. */
   readonly description?: string;
   readonly validate?: ValidateHook<L>;
   /** Usually a generator. It is ended at `limit` results, at the first error, and when the user interrupts. */
@@ -24,15 +24,15 @@ export interface ListDefinition<S extends SchemaDefinition, L extends SchemaDefi
 
 export interface ListContext<L extends SchemaDefinition, Client> extends HookContext<Client> {
   readonly config: PlannedOf<L>;
-  /** Whether whole objects are wanted. If not, the attributes of the identity are enough. */
+  /** Whether the query asks for whole objects. If not, the identity's attributes are enough. */
   readonly includeResource: boolean;
   readonly limit: number;
 }
 
 export interface ListResult<S extends SchemaDefinition> {
-  /** What people know the object by. */
+  /** The name shown for the object in query results. */
   readonly displayName: string;
-  /** At least the attributes of the identity. What is left out is null. */
+  /** Must include the identity's attributes. Omitted attributes are null. */
   readonly state: Partial<StateOf<S>>;
 }
 
@@ -43,7 +43,7 @@ export interface ListResource<in Client> {
   readonly find: (request: ListRequest, call: Call<Client>) => AsyncIterable<ListedObject>;
 }
 
-/** Throws for a type without an identity, which is what a result consists of. */
+/** Throws if the type has no identity, which every result needs. */
 export function createListResource<S extends SchemaDefinition, L extends SchemaDefinition, Client>(
   model: Model<S>,
   identity: Identity<S> | undefined,

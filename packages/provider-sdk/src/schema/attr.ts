@@ -31,23 +31,23 @@ export const attr = {
   bool: ofType(boolType),
   /** A JavaScript number. For whole numbers see `integer` and `int64`. */
   number: ofType(numberType),
-  /** A whole number that a double holds exactly. */
+  /** A safe JavaScript integer. */
   integer: ofType(integerType),
   int32: ofType(int32Type),
   /** A JavaScript number, rounded to 32 bits. */
   float32: ofType(float32Type),
-  /** A whole number of 64 bits, as a `bigint`. */
+  /** A 64-bit integer, as a `bigint`. */
   int64: ofType(int64Type),
   /** A value of any type, passed to hooks as a cty `Value`. */
   dynamic: ofType(dynamicType),
 
-  /** `attr.list(types.string, { optional: true })`, and so for the other collections. */
+  /** A list, such as `attr.list(types.string, { optional: true })`. Sets and maps take the same arguments. */
   list: <W, P, C, const O extends AttributeOptions<List<W | null>, List<Part<C>>>>(
     element: ValueType<W, P, C>,
     options: O & OnlyOptions<O>,
   ): Attribute<List<W | null>, List<P | null>, List<Part<C>>, PresenceOf<O>> =>
     createAttribute(listType(element), options),
-  /** In no particular order, without duplicates. */
+  /** An unordered collection without duplicates. */
   set: <W, P, C, const O extends AttributeOptions<List<W | null>, List<Part<C>>>>(
     element: ValueType<W, P, C>,
     options: O & OnlyOptions<O>,

@@ -6,7 +6,7 @@ import { decodePart, type EncodeProblem, encodePart, type Part, type ValueType }
 /** Whether an attribute is set by the configuration (`required`, `optional`), the provider (`computed`), or either. */
 export type Presence = "required" | "optional" | "computed" | "optionalComputed" | "defaulted";
 
-/** Made by `attr`; the type parameters are what the attribute is in `StateOf`, `PlannedOf` and `ConfigOf`. */
+/** An attribute created by `attr`. The type parameters are its types in `StateOf`, `PlannedOf` and `ConfigOf`. */
 export interface Attribute<Whole = unknown, Planned = unknown, Config = unknown, P extends Presence = Presence> {
   readonly kind: "attribute";
   readonly valueType: ValueType<Whole, Planned, Config>;
@@ -17,7 +17,7 @@ export interface Attribute<Whole = unknown, Planned = unknown, Config = unknown,
   /** The value used when the configuration has null. */
   readonly defaultValue?: () => Value | EncodeProblem;
   readonly useStateForUnknown: boolean | "nonNull";
-  /** Asked on update only, when `planned` differs from `prior`. */
+  /** Called only for an update in which `planned` differs from `prior`. */
   readonly requiresReplace?: (change: AttributeChange<Value>) => boolean;
   /** Semantic equality of two known values. */
   readonly meansSame?: (a: Value, b: Value) => boolean;
@@ -40,12 +40,12 @@ export interface AttributeChange<T> {
 export interface AttributeOptions<Whole, Config> {
   readonly required?: boolean;
   readonly optional?: boolean;
-  /** The provider may set it; unknown in a plan until it has. */
+  /** The provider may set the value. It is unknown in a plan until then. */
   readonly computed?: boolean;
   /** Used when the configuration omits the attribute. Implies `optional` and `computed`. */
   readonly default?: Whole;
   readonly sensitive?: boolean;
-  /** The provider sees it in `config` alone; it is never stored. */
+  /** The value is available only in `config`, and is never stored. */
   readonly writeOnly?: boolean;
   /** Documentation, in Markdown. */
   readonly description?: string;
@@ -84,7 +84,7 @@ export type PresenceOf<O> = O extends { readonly required: true }
 /** Rejects unknown options, which a type parameter alone would allow. */
 export type OnlyOptions<O> = { readonly [K in Exclude<keyof O, keyof AttributeOptions<unknown, unknown>>]: never };
 
-/** `M` is what `PresenceOf` tells of the options. */
+/** `M` is the `PresenceOf` the options. */
 export function createAttribute<W, P, C, M extends Presence>(
   valueType: ValueType<W, P, C>,
   options: AttributeOptions<W, C>,
@@ -142,7 +142,7 @@ function nestedTypeOf({ nesting, members }: NestedMembers): NestedAttributeType 
   return { nesting, attributes: attributeSchemas(members) };
 }
 
-/** In name order, as schemas have them. */
+/** Sorted by name, as in schemas. */
 export function attributeSchemas(members: Readonly<Record<string, Attribute>>): ReadonlyMap<string, AttributeSchema> {
   const names = Object.keys(members).sort();
   return new Map(

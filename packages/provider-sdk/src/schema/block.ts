@@ -6,7 +6,7 @@ import type { Unknown } from "./unknown.js";
 import type { Part, ValueType } from "./value-type.js";
 import type { ConfigOf, PlannedOf, SchemaDefinition, StateOf } from "./view.js";
 
-/** Made by `block`; the type parameters are what all blocks of the type are in `StateOf`, `PlannedOf` and `ConfigOf`. */
+/** A block type created by `block`. The type parameters are the types of its value in `StateOf`, `PlannedOf` and `ConfigOf`. */
 export interface Block<Whole = unknown, Planned = unknown, Config = unknown> {
   readonly kind: "block";
   readonly valueType: ValueType<Whole, Planned, Config>;
@@ -28,7 +28,7 @@ export interface BlockOptions<C = never> {
 
 export interface BlocksOptions<C = never> extends BlockOptions<C> {
   readonly minItems?: number;
-  /** No limit when left out. */
+  /** Unlimited by default. */
   readonly maxItems?: number;
 }
 

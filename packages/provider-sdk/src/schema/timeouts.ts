@@ -55,5 +55,5 @@ export function timeLimit(given: string | null | Unknown | undefined, usual: str
   return timeoutSignal(Math.min(Number(nanoseconds / 1_000_000n), longestMs), signal);
 }
 
-/** What Node's timers can wait. */
+/** The longest delay that Node's timers support. */
 const longestMs = 2 ** 31 - 1;

@@ -11,24 +11,24 @@ import {
 } from "./scalar-types.js";
 import { tupleType } from "./tuple-type.js";
 
-/** The types of elements, function parameters and results; attributes have them through `attr`. */
+/** Types for collection elements, function parameters and results. For attributes, use `attr`. */
 export const types = {
   string: stringType,
   bool: boolType,
-  /** A JavaScript number: what a double can't hold exactly is rounded. */
+  /** A JavaScript number. Values are rounded to the nearest double. */
   number: numberType,
-  /** A whole number that a double holds exactly. */
+  /** A safe JavaScript integer. */
   integer: integerType,
-  /** A whole number of 32 bits. */
+  /** A 32-bit integer. */
   int32: int32Type,
-  /** A number of 32 bits, as a JavaScript number that is rounded to them. */
+  /** A JavaScript number, rounded to a 32-bit float. */
   float32: float32Type,
-  /** A whole number of 64 bits, as a `bigint`. */
+  /** A 64-bit integer, as a `bigint`. */
   int64: int64Type,
-  /** A value of any type, as the engine has it: null and unknown too. */
+  /** A cty `Value` of any type, which may be null or unknown. */
   dynamic: dynamicType,
   list: listType,
-  /** In no particular order, without duplicates. */
+  /** An unordered collection without duplicates. */
   set: setType,
   map: mapType,
   object: objectType,

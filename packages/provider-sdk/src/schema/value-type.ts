@@ -7,15 +7,15 @@ import { isUnknown, type Unknown, unknown } from "./unknown.js";
  */
 export interface ValueType<Whole = unknown, Planned = Whole, Config = Planned> {
   readonly type: Type;
-  /** Why a known value does not fit, in words for the message. Types without it take every value of `type`. */
+  /** Returns an error message if a known value is out of range. Without it, every value of `type` is accepted. */
   readonly check?: (value: Value) => string | undefined;
-  /** From a known value that passed `check`. */
+  /** Convert a known value that passed `check`. */
   readonly decode: (value: Value) => Config;
-  /** The value for what a hook returned, which is not null or unknown itself. */
+  /** Convert a hook's result, which is neither null nor unknown, to a cty value. */
   readonly encode: (input: unknown) => Value | EncodeProblem;
-  /** What stands for a value that is not known yet, where it says more than that. */
+  /** The unknown value of this type, if it has refinements. */
   readonly placeholder?: Value;
-  /** `decode` and `encode` see null and unknown values too. */
+  /** Whether `decode` and `encode` also receive null and unknown values. */
   readonly isRaw?: true;
   /** For inference only: never set. */
   readonly views?: { readonly whole: Whole; readonly planned: Planned };
@@ -35,12 +35,12 @@ export function encodePart(valueType: ValueType, input: unknown): Value | Encode
   return valueType.encode(input);
 }
 
-/** The value of which nothing is known yet but its type, and what the type itself promises. */
+/** An unknown value of the type, with the type's refinements. */
 export function placeholderOf(valueType: ValueType<unknown, unknown, unknown>): Value {
   return valueType.placeholder ?? unknownValue(valueType.type);
 }
 
-/** A hook returned something that is no value of the attribute's type. */
+/** A hook returned a value that does not match the attribute's type. */
 export interface EncodeProblem {
   readonly kind: "encodeProblem";
   /** Such as `["tags", "a"]`. */
@@ -52,12 +52,12 @@ export function encodeProblem(message: string): EncodeProblem {
   return { kind: "encodeProblem", path: [], message };
 }
 
-/** The problem, seen from one step further out. */
+/** The same problem, with a step prepended to its path. */
 export function inside(step: string | number, problem: EncodeProblem): EncodeProblem {
   return { ...problem, path: [step, ...problem.path] };
 }
 
-/** What an argument of the wrong kind is: "a string", "null". */
+/** Describe a value for a type error: "a string", "null". */
 export function describeInput(input: unknown): string {
   if (input === null || input === undefined) return String(input);
   if (Array.isArray(input)) return "an array";

@@ -3,16 +3,16 @@ import type { Attribute, Presence } from "./attribute.js";
 import type { Block } from "./block.js";
 import type { Unknown } from "./unknown.js";
 
-/** A schema as a provider's author writes it: attributes and blocks by name. */
+/** A schema: attributes and blocks by name. */
 export type SchemaDefinition = Readonly<Record<string, Attribute | Block>>;
 
 /** An object as it is stored, and as hooks return it: wholly known. */
 export type StateOf<S extends SchemaDefinition> = { readonly [K in keyof S]: StatePart<S[K]> };
 
-/** An object during apply: what the user gives is known, what the provider computes may be unknown. */
+/** An object during apply. Configured attributes are known, and computed ones may be unknown. */
 export type PlannedOf<S extends SchemaDefinition> = { readonly [K in keyof S]: PlannedPart<S[K]> };
 
-/** An object as the user wrote it, with whatever is not known yet. */
+/** An object as configured. Any part may be unknown. */
 export type ConfigOf<S extends SchemaDefinition> = { readonly [K in keyof S]: ConfigPart<S[K]> };
 
 /** An object while it is planned: as configured, with defaults and computed values. */
@@ -44,6 +44,6 @@ type DraftPart<Member> =
       ? OrUnknown<C, Presence, Presence>
       : never;
 
-/** Values of dynamic type say themselves that they are null or unknown. */
+/** A dynamically typed value represents null and unknown itself. */
 type OrNull<T, M, NotNull> = [T] extends [Value] ? T : M extends NotNull ? T : T | null;
 type OrUnknown<T, M, MaybeUnknown> = [T] extends [Value] ? T : M extends MaybeUnknown ? T | Unknown : T;

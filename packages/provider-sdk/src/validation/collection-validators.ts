@@ -6,7 +6,7 @@ import type { Validator } from "./validator.js";
 
 // The messages are those of the Go framework's validators.
 
-/** What a list, a set or a map is. */
+/** A list, a set or a map. */
 type Collection<T> = readonly T[] | Readonly<Record<string, T>>;
 
 /** A list, a set or a map of at least `least` elements. */
@@ -45,7 +45,7 @@ export const uniqueValues: Validator<readonly unknown[]> = {
   },
 };
 
-/** Without elements that are null. Reported once. */
+/** A collection without null elements. Several nulls give one error. */
 export const noNullValues: Validator<Collection<unknown>> = {
   known: (_collection, { value, error }) => {
     const name = nameOf(value);

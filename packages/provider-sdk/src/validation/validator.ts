@@ -5,11 +5,11 @@ import type { ValueType } from "../schema/value-type.js";
 export interface Validator<in T> {
   /** Called only with a known value that is not null. */
   readonly known?: (value: T, context: ValidationContext) => void;
-  /** Called whatever the value is: for rules about several attributes. */
+  /** Also called for null and unknown values. Use it for rules about several attributes. */
   readonly always?: (value: Value, context: ValidationContext) => void;
 }
 
-/** What a value can be checked with: one validator, or several. */
+/** One validator or several. */
 export type Validators<T> = Validator<T> | readonly Validator<T>[];
 
 export interface ValidationContext {

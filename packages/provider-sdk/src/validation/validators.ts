@@ -46,7 +46,7 @@ export function noneOf(...refused: readonly (string | number)[]): Validator<stri
   };
 }
 
-/** Numbers stand in quotes here too. */
+/** The error message quotes the allowed values, including numbers. */
 function listed(values: readonly (string | number)[]): string {
   return `[${values.map((value) => quoted(String(value))).join(" ")}]`;
 }
@@ -134,7 +134,7 @@ export function conflictsWith(...names: readonly string[]): Validator<unknown> {
   };
 }
 
-/** `names` are set wherever this attribute is. */
+/** If this attribute is set, all of `names` must be set. */
 export function alsoRequires(...names: readonly string[]): Validator<unknown> {
   return {
     always: (value, context) => {
