@@ -3,7 +3,9 @@ import { defineConfig } from "vitest/config";
 
 /** No test mocks a module, so files can share the modules that their worker has loaded. */
 const units = { isolate: false, include: ["packages/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"] };
-const conformance = { include: ["conformance", "equivalence", "browser"].map((name) => `tests/${name}/**/*.test.ts`) };
+const conformance = {
+  include: ["conformance", "equivalence", "browser", "manual"].map((name) => `tests/${name}/**/*.test.ts`),
+};
 const endToEnd = {
   include: ["tests/e2e/**/*.test.ts", "tests/faults/**/*.test.ts"],
   globalSetup: ["tests/build-once.ts"],

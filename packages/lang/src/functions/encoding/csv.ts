@@ -24,7 +24,9 @@ export function* parseCsv(source: string): Generator<CsvRecord | CsvError, undef
       const isQuoted = text[field.lastIndex] === '"';
       const [whole, quoted, bare = "", separator] = field.exec(text) ?? [];
       if (whole === undefined) {
-        const message = isQuoted ? "a quoted field must end with its closing quote" : "a field with a quote must be quoted";
+        const message = isQuoted
+          ? "a quoted field must end with its closing quote"
+          : "a field with a quote must be quoted";
         yield { kind: "csvError", line, message };
         return;
       }

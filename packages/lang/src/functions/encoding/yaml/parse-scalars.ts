@@ -103,5 +103,7 @@ function detectIndent(cursor: Cursor, parentIndent: number): number {
   const leading = cursor.peek(leadingSpace)?.[0] ?? "";
   const end = cursor.offset + leading.length;
   if (cursor.source[end] === "\t") cursor.fail(tabProblem, end);
-  return leading.split(/[^ ]/).reduce((widest, spaces) => Math.max(widest, spaces.length), Math.max(parentIndent + 1, 1));
+  return leading
+    .split(/[^ ]/)
+    .reduce((widest, spaces) => Math.max(widest, spaces.length), Math.max(parentIndent + 1, 1));
 }

@@ -161,7 +161,8 @@ class Parser {
   #scalar(properties: Properties, indent: number): YamlNode | undefined {
     const cursor = this.#cursor;
     const { next } = cursor;
-    if (next === '"' || next === "'") return { ...properties, kind: "scalar", style: "quoted", text: parseQuoted(cursor) };
+    if (next === '"' || next === "'")
+      return { ...properties, kind: "scalar", style: "quoted", text: parseQuoted(cursor) };
     if (this.#atEnd() || !cursor.peek(plainStart) || (this.#inFlow && (next === "?" || next === ":"))) return undefined;
     return { ...properties, kind: "scalar", style: "plain", text: parsePlain(cursor, indent, this.#inFlow) };
   }
@@ -251,7 +252,8 @@ class Parser {
     const cursor = this.#cursor;
     if (this.#indicator() === ":") {
       cursor.fail('a mapping value is not allowed here; check the indentation, or quote text that contains ": "');
-    } else cursor.fail(`found ${cursor.next === "" ? "the end" : JSON.stringify(cursor.next)}, but expected ${expected}`);
+    } else
+      cursor.fail(`found ${cursor.next === "" ? "the end" : JSON.stringify(cursor.next)}, but expected ${expected}`);
   }
 }
 

@@ -10,8 +10,8 @@ import {
 } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { decodeBase64 } from "../base64.js";
-import { parseYamlTimestamp } from "./yaml-timestamp.js";
 import type { ScalarStyle } from "./yaml-node.js";
+import { parseYamlTimestamp } from "./yaml-timestamp.js";
 
 export const tagPrefix = "tag:yaml.org,2002:";
 const knownTags = new Set([

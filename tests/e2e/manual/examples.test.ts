@@ -1,0 +1,87 @@
+import { mkdirSync, rmSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { codeBlocks } from "../../manual/repository.js";
+import { startHttpStateServer } from "../../support/http-state-server.js";
+import { haveTerraform, landform, type Sandbox, sandbox } from "../../support/sandbox.js";
+
+/** A machine with `landform` on its PATH and an empty home directory. The function runs a script that must succeed. */
+function shellIn(box: Sandbox): (script: string | undefined) => Promise<string> {
+  const home = sandbox().directory;
+  mkdirSync(path.join(home, "tools"));
+  symlinkSync(landform, path.join(home, "tools", "landform"));
+  const env = { HOME: home, PATH: `${home}/tools:${process.env.PATH}`, NO_COLOR: "1", LANDFORM_LOCK_LEASE: "6" };
+  return async (script = "echo 'The page has no such example.' >&2; false") => {
+    const { code, stdout, stderr } = await box.run(["-ec", script], { program: "sh", env });
+    expect(code, stdout + stderr).toBe(0);
+    return stdout + stderr;
+  };
+}
+
+async function stateServer() {
+  const server = await startHttpStateServer();
+  onTestFinished(() => server.close());
+  const [block = ""] = codeBlocks("docs/backends.md", "hcl");
+  return { server, backend: block.replaceAll("https://state.example.com", server.url) };
+}
+
+it("install.md, backends.md and recovery.md lead from nothing to a remote state, and through a killed apply", async () => {
+  const box = sandbox({ "main.tf": codeBlocks("docs/install.md", "hcl").join("") });
+  const shell = shellIn(box);
+  const [firstRun, link] = codeBlocks("docs/install.md", "sh");
+  expect(await shell(firstRun)).toMatch(/^"\w+-\w+"\n$/m);
+  expect(await shell(link)).toContain("Terraform v1.11.4");
+
+  const { server, backend } = await stateServer();
+  box.write({ "backend.tf": backend });
+  expect(await shell(codeBlocks("docs/backends.md", "sh").join(""))).toContain("No changes.");
+  expect(server.states.get("/network")).toContain("random_pet");
+
+  box.write({
+    "slow.tf": `resource "terraform_data" "slow" {
+      provisioner "local-exec" { command = "test -f started || { touch started; sleep 60; }" }
+    }`,
+  });
+  await shell(`landform apply -auto-approve > log 2>&1 &
+    until test -f started; do kill -0 $!; sleep 0.1; done
+    kill -KILL $!`);
+  expect(server.locks.size).toBe(1);
+  rmSync(path.join(box.directory, ".terraform"), { recursive: true });
+
+  const [recover, finish] = codeBlocks("docs/recovery.md", "sh");
+  expect(await shell(recover)).toContain("Warning: An earlier run was interrupted");
+  expect(await shell(finish)).toContain("Apply complete! Resources: 1 added");
+  expect(server.locks.size).toBe(0);
+});
+
+it.skipIf(!haveTerraform)(
+  "migrating.md takes a state from Terraform and back (skipped without terraform)",
+  async () => {
+    const { server, backend } = await stateServer();
+    const resource = (input: string) => ({ "main.tf": `resource "terraform_data" "a" { input = "${input}" }` });
+    const box = sandbox({ "backend.tf": backend, ...resource("first") });
+    const shell = shellIn(box);
+    await shell("terraform init && terraform apply -auto-approve");
+    const [trial, change, pipeline, back, ...untested] = codeBlocks("docs/migrating.md", "sh");
+    expect(untested).toEqual([]);
+
+    const before = server.states.get("/network");
+    expect(await shell(trial)).toContain("No changes.");
+    expect(server.states.get("/network")).toBe(before);
+
+    box.write(resource("second"));
+    expect(await shell(`export LANDFORM_DIALECT=terraform\n${change}`)).toContain("0 added, 1 changed");
+    expect(box.read("before-landform.tfstate")).toContain("first");
+
+    box.write(resource("third"));
+    expect(await shell(pipeline)).toContain("0 added, 1 changed");
+    expect(box.read("comment.md")).toContain("terraform_data.a");
+
+    expect(await shell(back)).toContain("No changes.");
+  },
+);
+
+it("the example of cli.md applies a variable from the environment", async () => {
+  const box = sandbox({ "infra/main.tf": 'variable "size" { type = number }\noutput "size" { value = var.size }' });
+  expect(await shellIn(box)(codeBlocks("docs/cli.md", "sh").join(""))).toMatch(/Outputs:\s+size = 2/);
+});

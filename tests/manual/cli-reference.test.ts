@@ -1,0 +1,29 @@
+import { readdirSync } from "node:fs";
+import path from "node:path";
+import { expect, it } from "vitest";
+import { renderCliReference } from "./cli-reference.js";
+import { filesBelow, read, repository } from "./repository.js";
+
+const page = "docs/cli.md";
+const marker = "<!-- The rest is generated from the help texts by `npm run docs:cli`. -->";
+const [introduction = ""] = read(page).split(marker);
+
+it("docs/cli.md has the current help texts (`npm run docs:cli` updates it)", async () => {
+  const text = `${introduction}${marker}\n\n${await renderCliReference()}\n`;
+  await expect(text).toMatchFileSnapshot(path.join(repository, page));
+});
+
+/** Set by landform or its build, not by users. */
+const internal = /^(TF_PLUGIN_MAGIC_COOKIE|LANDFORM_WRITE_CODE_CACHE)$/;
+
+it("docs/cli.md lists every environment variable of ours, Terraform's or OpenTofu's that the code names", () => {
+  const sources = readdirSync(path.join(repository, "packages"))
+    .flatMap((name) => filesBelow(`packages/${name}/src`, /(?<!\.test)\.ts$/))
+    .map(read);
+  const used = new Set(sources.flatMap((text) => text.match(/\b(?:LANDFORM|TFE?|OPENTOFU)_[A-Z_]*[A-Z]\b/g) ?? []));
+  const prefixes = introduction.match(/(?<=`)[A-Z_]+_(?=\*`)/g) ?? [];
+  const isListed = (name: string) =>
+    introduction.includes(`\`${name}\``) || prefixes.some((each) => name.startsWith(each));
+  expect(used).toContain("TF_LOG");
+  expect([...used].filter((name) => !internal.test(name) && !isListed(name))).toEqual([]);
+});
