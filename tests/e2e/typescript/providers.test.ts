@@ -109,6 +109,7 @@ it.skipIf(!haveTerraform)(
     expect(await box.run(["-chdir=acme", "providers", "pack"])).toMatchObject(fine);
     expect(await run("terraform", "init", "-plugin-dir=../dist")).toMatchObject(fine);
     expect(await run("terraform", "plan", "-detailed-exitcode")).toMatchObject(fine);
+    expect(await run(undefined, "init")).toMatchObject({ ...fine, stdout: expect.stringContaining("from its source") });
     expect(await run(undefined, "plan", "-detailed-exitcode")).toMatchObject(fine);
     expect(await run("terraform", "destroy", "-auto-approve")).toMatchObject(fine);
     expect(await items()).toEqual([]);

@@ -189,7 +189,7 @@ function providerLine(event: ProviderEvent, { dialect }: CommandContext): string
     case "builtIn":
       return `${name} is built in to ${dialect.productName}`;
     case "embedded":
-      return `Using ${name} v${event.version}, embedded in landform`;
+      return `Using ${name} v${event.version}, ${event.isOwn ? "from its source" : "embedded in landform"}`;
     case "reuseLocked":
       return `Reusing previous version of ${name} from the dependency lock file`;
     case "find":

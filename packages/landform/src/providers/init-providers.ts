@@ -54,7 +54,13 @@ export type ProviderEvent =
   | InstallEvent
   | { readonly kind: "builtIn"; readonly provider: Provider }
   /** Nothing is installed: the provider is part of landform. `version` is the release that it stands in for. */
-  | { readonly kind: "embedded"; readonly provider: Provider; readonly version: string };
+  | {
+      readonly kind: "embedded";
+      readonly provider: Provider;
+      readonly version: string;
+      /** It is the user's own code instead, which also runs in this process. */
+      readonly isOwn?: true;
+    };
 
 export interface InitializedProviders {
   readonly locks: LockFile;
@@ -76,6 +82,11 @@ export async function initProviders(project: Project, options: InitProvidersOpti
   const toInstall: ProviderRequirement[] = [];
   const skipsOverrides = hasFeature(dialect, "initSkipsDevOverrides");
   const keptLocks = new Map<string, ProviderLock>();
+  // Other tools, and colleagues without the override, still need the selection.
+  const keepLock = (provider: Provider): void => {
+    const lock = locks.value.get(formatProvider(provider));
+    if (lock !== undefined) keptLocks.set(formatProvider(provider), lock);
+  };
   const emit = (event: ProviderEvent): void => {
     project.log.debug?.(`provider ${formatProvider(event.provider)}: ${event.kind}`);
     options.onEvent?.(event);
@@ -91,11 +102,10 @@ export async function initProviders(project: Project, options: InitProvidersOpti
       if (problem === undefined) emit({ kind: "builtIn", provider });
       else diagnostics.push(problem);
     } else if (own !== undefined && isMetBy(requirement, own)) {
-      emit({ kind: "embedded", provider, version: own.version ?? "" });
+      emit({ kind: "embedded", provider, version: own.version ?? "", isOwn: true });
+      keepLock(provider);
     } else if (skipsOverrides && cliConfig.devOverrides.has(formatProvider(provider))) {
-      // Colleagues without the override still need the selection.
-      const lock = locks.value.get(formatProvider(provider));
-      if (lock !== undefined) keptLocks.set(formatProvider(provider), lock);
+      keepLock(provider);
     } else if (!project.reattached.has(formatProvider(provider))) {
       toInstall.push(requirement);
     }
