@@ -9,6 +9,7 @@ import { workspacePackages } from "../../../scripts/workspace.mjs";
 import { isOnPath } from "../../support/loopback-service.js";
 import { npm } from "../../support/npm.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
+import { typeErrors } from "../../support/typescript-manual.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const scratch = mkdtempSync(path.join(tmpdir(), "landform-install-"));
@@ -164,6 +165,16 @@ for (const { name, source, isGlobal, skip } of [
         expect(attributes.name).toBe(name);
         expect(readdirSync(path.join(two, name, "world"))).toContain(`${attributes.id}.json`);
       }
+    });
+
+    it("applies and type-checks a TypeScript configuration with nothing installed beside it", () => {
+      const elsewhere = mkdtempSync(path.join(scratch, "typescript-"));
+      const source =
+        'import { output, resource } from "landform/config";\noutput("id", resource("random_pet", "a", {}).id);';
+      writeFileSync(path.join(elsewhere, "main.tf.ts"), source);
+      for (const argv of [["init"], ["types"], ["apply", "-auto-approve"]])
+        expect(run(elsewhere, command, ...argv)).toMatchObject({ status: 0, stderr: "" });
+      expect(typeErrors(elsewhere)).toBe("");
     });
 
     it("has the provider SDK", () => {
