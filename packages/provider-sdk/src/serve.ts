@@ -4,12 +4,10 @@ import type { ProviderDefinition } from "./provider/provider-definition.js";
 import { standardErrorLog } from "./provider/standard-error-log.js";
 
 /**
- * Run a provider as a program that Terraform, OpenTofu and other engines start: the last thing that its main file does.
- * The process ends when the engine says so. Standard output belongs to the protocol; what is for people goes to
- * standard error, which engines put into their logs; so does what hooks `log`.
- *
- * `address` is where configurations name the provider, such as `example.com/landform/notes`. With it the program can be
- * started by hand too, with `-debug` or `--debug`: it then prints what makes engines use that very process.
+ * Serve a provider as a plugin of Terraform, OpenTofu or another engine. Call it last in the main file: the process
+ * exits when the engine stops it. Standard output is reserved for the protocol. Standard error and the hooks' `log` go
+ * to the engine's log. `address` is the provider's source address, such as `example.com/landform/notes`. With it, the
+ * program also accepts `-debug` or `--debug`, and then prints the setting that attaches an engine to that process.
  */
 export async function serveProvider(definition: ProviderDefinition, address?: string): Promise<void> {
   const provider = definition.open(standardErrorLog(definition.name));

@@ -177,6 +177,12 @@ for (const { name, source, isGlobal, skip } of [
       expect(typeErrors(elsewhere)).toBe("");
     });
 
+    it("credits borrowed algorithms and the bundled libraries", () => {
+      const read = (file: string) => readFileSync(path.join(project, "node_modules", "landform", file), "utf8");
+      expect(read("NOTICE")).toContain("The Go Authors");
+      expect(read("dist/THIRD-PARTY-LICENSES.txt")).toMatch(/^yauzl [\d.]+ \(MIT\)\n\nThe MIT License/m);
+    });
+
     it("has the provider SDK", () => {
       expect(run(project, "provider.mjs")).toEqual({ status: 0, stdout: "function create\n", stderr: "" });
     });

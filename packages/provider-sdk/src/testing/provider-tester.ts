@@ -22,7 +22,7 @@ export interface TestListResult {
   readonly state: unknown;
 }
 
-/** Make a provider ready for tests, configured with `config`. */
+/** Create a tester for a provider, and configure the provider with `config`. */
 export async function createProviderTester(
   definition: ProviderDefinition,
   config: PlainConfig = {},
@@ -48,7 +48,7 @@ export class ProviderTester {
     this.#schemas = schemas;
   }
 
-  /** What would happen to `object`, or where there is none, with this configuration. */
+  /** Plan `object` with this configuration, or plan a creation if there is no object. */
   async plan(type: string, config: PlainConfig, object?: TestObject): Promise<TestPlan> {
     const { response, prior, requiresReplace, warnings } = await planChange(
       this.#provider,
@@ -73,7 +73,7 @@ export class ProviderTester {
     return destroyObject(this.#provider, schemaOf(this.#schemas.resourceTypes, object.type), object);
   }
 
-  /** The object as it is now; undefined: it is gone. */
+  /** Refresh the object. Returns undefined if it is gone. */
   async read(object: TestObject): Promise<TestObject | undefined> {
     const { type, value, private: privateData } = object;
     const response = await this.#provider.readResource({ typeName: type, currentState: value, private: privateData });
@@ -90,14 +90,14 @@ export class ProviderTester {
     return this.read(testObject(type, imported.state, imported.private));
   }
 
-  /** An object that version `version` of the type stored as JSON, as it is today. */
+  /** Upgrade the JSON that schema version `version` stored to the current schema. */
   async upgrade(type: string, version: number, json: string): Promise<TestObject> {
     const response = await this.#provider.upgradeResourceState({ typeName: type, version, rawState: { json } });
     failOnErrors(response.diagnostics);
     return testObject(type, response.upgradedState, noBytes);
   }
 
-  /** What a `list` block with `include_resource` finds, as plain data. */
+  /** Run a `list` block with `include_resource`, and return its results as plain data. */
   async list(type: string, config: PlainConfig = {}, limit = 100): Promise<readonly TestListResult[]> {
     const request = { typeName: type, config: coerced(schemaOf(this.#schemas.listResourceTypes, type), config) };
     failOnErrors((await this.#provider.validateListConfig(request)).diagnostics);
@@ -110,7 +110,7 @@ export class ProviderTester {
     return results;
   }
 
-  /** What a data source gives, as plain data. */
+  /** Read a data source, and return its result as plain data. */
   async readData(type: string, config: PlainConfig): Promise<unknown> {
     const request = { typeName: type, config: coerced(schemaOf(this.#schemas.dataSources, type), config) };
     failOnErrors((await this.#provider.validateDataSourceConfig(request)).diagnostics);
@@ -119,7 +119,7 @@ export class ProviderTester {
     return toPlain(response.state);
   }
 
-  /** What an ephemeral resource gives, as plain data; it is closed again at once. */
+  /** Open an ephemeral resource, close it, and return its result as plain data. */
   async open(type: string, config: PlainConfig): Promise<unknown> {
     const request = { typeName: type, config: coerced(schemaOf(this.#schemas.ephemeralResourceTypes, type), config) };
     failOnErrors((await this.#provider.validateEphemeralConfig(request)).diagnostics);
@@ -129,7 +129,7 @@ export class ProviderTester {
     return toPlain(response.result);
   }
 
-  /** Validate, plan and invoke an action; its progress messages. */
+  /** Validate, plan and invoke an action. Returns its progress messages. */
   async invoke(type: string, config: PlainConfig): Promise<readonly string[]> {
     const request = { typeName: type, config: coerced(schemaOf(this.#schemas.actions, type), config) };
     failOnErrors((await this.#provider.validateActionConfig(request)).diagnostics);

@@ -5,13 +5,13 @@ import { type BlockSchema, coerceValue, formatProblem, type PathProblem, type Sc
 import { describePath } from "../report.js";
 import { toPlain, toValue } from "./plain.js";
 
-/** Attributes as a user would write them; `unknown` stands for what is not known yet. */
+/** Configured attributes as plain data. Use `unknown` for a value that is not known until apply. */
 export type PlainConfig = Readonly<Record<string, unknown>>;
 
-/** An object under management, as an engine would store it. */
+/** A managed object, as an engine would store it. */
 export interface TestObject {
   readonly type: string;
-  /** As plain data; sets are arrays in their order. */
+  /** The attributes as plain data. Sets are arrays. */
   readonly state: unknown;
   readonly value: Value;
   readonly private: Uint8Array;
@@ -19,14 +19,14 @@ export interface TestObject {
 
 export interface TestPlan {
   readonly action: "create" | "no-op" | "update" | "replace";
-  /** As plain data, with `unknown` for what is known after apply only. */
+  /** The planned attributes as plain data, with `unknown` for values that are not known until apply. */
   readonly planned: unknown;
-  /** Attributes that call for a new object: `name`, `rule[0].port`. */
+  /** The paths that force replacement, such as `name` or `rule[0].port`. */
   readonly requiresReplace: readonly string[];
   readonly warnings: readonly string[];
 }
 
-/** What a provider reported, or what an engine says about its answers. */
+/** The provider reported an error, or its response broke a rule of the protocol. */
 export class ProviderTestError extends Error {
   override readonly name = "ProviderTestError";
   readonly diagnostics: readonly ProviderDiagnostic[];
@@ -44,13 +44,13 @@ export function describeDiagnostic({ summary, detail, path = [] }: ProviderDiagn
   return detail === "" ? `${summary}${place}` : `${summary}${place}: ${detail}`;
 }
 
-/** The warnings, in words. */
+/** The warnings, as text. */
 export function failOnErrors(diagnostics: readonly ProviderDiagnostic[]): readonly string[] {
   if (diagnostics.some(({ severity }) => severity === "error")) throw new ProviderTestError(diagnostics);
   return diagnostics.map(describeDiagnostic);
 }
 
-/** What an engine says when a provider breaks a rule. */
+/** The error for a response that breaks a rule of the protocol. */
 export function failOnProblems(summary: string, problems: readonly PathProblem[]): void {
   failOnErrors(problems.map((problem) => ({ severity: "error", summary, detail: formatProblem(problem) })));
 }
