@@ -1,3 +1,4 @@
+import { dialects } from "landform/dialects";
 import { describe, expect, it } from "vitest";
 import { haveTerraform, haveTofu, sandbox } from "../../support/sandbox.js";
 
@@ -95,11 +96,15 @@ describe.skipIf(!haveTofu)("state shared with the real tofu (skipped where it is
     expect((await box.run(["init"], { dialect: "tofu" })).code).toBe(0);
     expect(await box.run(["apply", "-auto-approve", "-no-color"], { dialect: "tofu" })).toMatchObject({ code: 0 });
     expect(box.tofu(["plan", "-detailed-exitcode", "-no-color"])).toMatchObject({ code: 0 });
-    expect(box.tofu(["state", "pull"]).stdout).toBe((await box.run(["state", "pull"], { dialect: "tofu" })).stdout);
+    const pulled = [box.tofu(["state", "pull"]), await box.run(["state", "pull"], { dialect: "tofu" })];
+    const [theirs, ours] = pulled.map(({ stdout }) => stdout.replace(/"terraform_version":"[^"]+"/, "VERSION"));
+    expect(ours).toBe(theirs);
   });
 
-  it("tofu applies the plan we saved", async () => {
+  it("tofu applies the plan we saved", async ({ skip }) => {
     const box = sandbox(files);
+    const { version } = dialects.tofu;
+    skip(!box.tofu(["version"]).stdout.includes(`v${version}`), `a saved plan needs exactly OpenTofu ${version}`);
     expect(box.tofu(["init"]).code).toBe(0);
     expect(await box.run(["plan", "-out=tfplan"], { dialect: "tofu" })).toMatchObject({ code: 0 });
     expect(box.tofu(["apply", "-no-color", "tfplan"])).toMatchObject({ code: 0, stderr: "" });
