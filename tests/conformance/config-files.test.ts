@@ -11,6 +11,7 @@ import {
 import { type Diagnostic, DiagnosticList, formatRange, hasErrors } from "@landform/diagnostics";
 import { openProject, type Project, validateProject } from "landform";
 import { describe, expect } from "vitest";
+import { countAbsentCases } from "../absent-cases.js";
 import { haveSuites, suitesDirectory } from "../suites.js";
 import { dialects } from "./dialects.js";
 import { itMeets } from "./expected-failures.js";
@@ -37,6 +38,8 @@ async function validated(files: ConfigFiles, resolveModule: ResolveModule): Prom
   const found = hasErrors(diagnostics) ? [] : (await validateProject({ ...project, providers: { get } })).diagnostics;
   return { project, diagnostics: [...diagnostics, ...found.filter((diagnostic) => !isAside(diagnostic))] };
 }
+
+countAbsentCases(150);
 
 describe.skipIf(!haveSuites)(`files with errors and warnings where they say so ${skipped}`, () => {
   for (const folder of ["error-files", "warning-files"]) {

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { formatConfig } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
+import { countAbsentCases } from "../absent-cases.js";
 import { haveSuites, suitesDirectory } from "../suites.js";
 import { vectorsText } from "./recordings.js";
 
@@ -46,6 +47,8 @@ function pairsIn(
     return [{ name: `${folder}/${stem}`, input: read(file), output: read(`${stem}_out${extension}`) }];
   });
 }
+
+countAbsentCases(3);
 
 describe.skipIf(!haveSuites)("fmt folders (skipped where the shared suites are absent)", () => {
   it.each([...pairsIn("command/fmt"), ...pairsIn("command/tftest-fmt")])("$name", ({ input, output }) => {

@@ -3,6 +3,7 @@ import path from "node:path";
 import type { Dialect } from "@landform/dialect";
 import { formatStateFile, readStateFile, type StateFile } from "@landform/state";
 import { describe, expect, it } from "vitest";
+import { countAbsentCases } from "../absent-cases.js";
 import { haveSuites, suitesDirectory } from "../suites.js";
 
 const dialect: Dialect = {
@@ -22,6 +23,8 @@ function read(source: Uint8Array): StateFile {
   if (value === undefined) throw new Error("no state");
   return value;
 }
+
+countAbsentCases(8);
 
 describe.skipIf(!haveSuites)("state file round trips (skipped where the shared suites are absent)", () => {
   it.each(names)("%s", (name) => {

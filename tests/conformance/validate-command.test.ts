@@ -3,6 +3,7 @@ import path from "node:path";
 import { validationDocument } from "@landform/json-output";
 import { attr, block, createProvider, defineProvider, defineResource } from "@landform/provider-sdk";
 import { describe, expect, it } from "vitest";
+import { countAbsentCases } from "../absent-cases.js";
 import { haveSuites, suitesDirectory } from "../suites.js";
 import { withoutExplanations } from "../support/without-explanations.js";
 import { dialects } from "./dialects.js";
@@ -29,6 +30,8 @@ const testProvider = defineProvider({
     }),
   ],
 });
+
+countAbsentCases(10);
 
 describe.skipIf(!haveSuites)("what validate -json prints (skipped where the shared suites are absent)", () => {
   for (const folder of haveSuites ? caseFolders() : []) {

@@ -1,5 +1,6 @@
 import { cpSync, rmSync } from "node:fs";
 import { describe, expect } from "vitest";
+import { countAbsentCases } from "../absent-cases.js";
 import { type ExpectedFailures, itMeets } from "../conformance/expected-failures.js";
 import { useOwnFolders } from "../own-folder.js";
 import { runTofu } from "../run-tofu.js";
@@ -14,6 +15,8 @@ import { oldLocalProvider, oldNullProvider, oldRandomProvider } from "./old-prov
 const failures: ExpectedFailures = {};
 
 useOwnFolders();
+
+countAbsentCases(38);
 
 describe.skipIf(!haveSuites)("equivalence cases, command by command (needs the shared suites)", () => {
   for (const test of loadCases()) itMeets(test.name, failures, () => runCase(test));

@@ -4,6 +4,7 @@ import { plain } from "@landform/diagnostics";
 import type { PlanDocument } from "@landform/json-output";
 import { renderPlan } from "@landform/plan-view";
 import { describe, expect, it } from "vitest";
+import { countAbsentCases } from "../absent-cases.js";
 import { haveSuites, suitesDirectory } from "../suites.js";
 import { withoutAdvice } from "../support/without-advice.js";
 import { createMockProvider } from "./mock-provider.js";
@@ -26,6 +27,8 @@ function planText(text: string): string {
     .join("\n")
     .trimEnd()}\n`;
 }
+
+countAbsentCases(38);
 
 describe.skipIf(!haveSuites)("plan text of the equivalence cases, from their plan JSON", () => {
   it.each(cases)("%s", async (name) => {

@@ -15,6 +15,7 @@ import {
 import { type Diagnostic, DiagnosticList, invariant, type Severity } from "@landform/diagnostics";
 import { type Body, contentOf, evaluate, parseConfig, parseJson, parseTypeConstraint } from "@landform/hcl";
 import { describe, expect, it } from "vitest";
+import { countAbsentCases } from "../../absent-cases.js";
 import { haveSuites, suitesDirectory } from "../../suites.js";
 import { decode } from "./decode.js";
 import { decodeSpecFile } from "./spec.js";
@@ -27,6 +28,8 @@ function readInputs(): readonly string[] {
   const files = readdirSync(root, { recursive: true, encoding: "utf8" }).sort();
   return files.filter((file) => /\.hcl(\.json)?$/.test(file));
 }
+
+countAbsentCases(16);
 
 describe.skipIf(!haveSuites)("specification suite of HCL (skipped where the shared suites are absent)", () => {
   it.each(readInputs())("%s", (input) => {

@@ -3,6 +3,7 @@ import path from "node:path";
 import type { PlanDocument, StateDocument } from "@landform/json-output";
 import type { ProviderDefinition } from "@landform/provider-sdk";
 import { describe, expect } from "vitest";
+import { countAbsentCases } from "../../absent-cases.js";
 import { useOwnFolders } from "../../own-folder.js";
 import { runTofu } from "../../run-tofu.js";
 import { haveSuites, suitesDirectory } from "../../suites.js";
@@ -14,6 +15,8 @@ const failures: ExpectedFailures = {};
 const root = path.join(suitesDirectory, "command");
 
 useOwnFolders();
+
+countAbsentCases(21);
 
 describe.skipIf(!haveSuites)("show -json of plans and states (needs the shared suites)", () => {
   for (const name of casesIn("show-json")) itMeets(name, failures, () => showsPlan(name, testProvider));
