@@ -10,6 +10,8 @@ import type { JsonLog } from "./views/json-log.js";
 /** What a command runs with. The working directory of the process is already that of `-chdir`. */
 export interface CommandContext {
   readonly dialect: Dialect;
+  /** The value of `-dialect`. */
+  readonly askedDialect?: string | undefined;
   /** The name of the executable as it was invoked, for help texts. */
   readonly program: string;
   readonly terminal: Terminal;

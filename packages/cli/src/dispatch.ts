@@ -27,7 +27,8 @@ export async function dispatch(context: CommandContext, options: GlobalOptions):
     terminal.err(`${strayFlags}\n${help}`);
     return 1;
   }
-  if (!isFamily(found)) return runCommand(found, name, rest, options.help, context);
+  if (!isFamily(found))
+    return runCommand(found, name, rest, options.help, { ...context, askedDialect: options.dialect });
   if (found.isOld === true) await warnOfOldName(context);
   const [given, ...memberArgs] = rest;
   const member = memberName(found, given, context);
@@ -63,7 +64,8 @@ async function runCommand(
   const command = withSharedOptions(await entry.load(), name, context.dialect);
   const asksHelp = help || args.some((argument) => /^--?(help|h)$/.test(argument));
   if (asksHelp) {
-    context.terminal.out(renderUsage(command.usage, context.program));
+    const all = args.includes("-all") ? (await import("./groups/all-roots.js")).allRootsUsage(name) : undefined;
+    context.terminal.out(renderUsage(all ?? command.usage, context.program));
     return 0;
   }
   const workspace = context.env.TF_WORKSPACE ?? "";

@@ -9,22 +9,34 @@ interface SharedOption {
   readonly help: readonly OptionHelp[];
   /** `command` is a name such as `plan` or `state_list`. */
   appliesTo(command: string, dialect: Dialect): boolean;
-  wrap(run: Command["run"]): Command["run"];
+  wrap(run: Command["run"], command: string): Command["run"];
 }
 
 /** Add to a command, and to its help, the shared options that it has in `dialect`. */
 export function withSharedOptions(command: Command, name: string, dialect: Dialect): Command {
-  const options = [showSensitive, earlyVariables, jsonInto, tofuView].filter((option) =>
+  const options = [showSensitive, earlyVariables, jsonInto, tofuView, allRoots].filter((option) =>
     option.appliesTo(name, dialect),
   );
   return {
     usage: { ...command.usage, options: [...command.usage.options, ...options.flatMap(({ help }) => help)] },
     run: options.reduce<Command["run"]>(
-      (run, option) => option.wrap(run),
+      (run, option) => option.wrap(run, name),
       (context, argv) => command.run(context, argv),
     ),
   };
 }
+
+/** Replaces the command, so it wraps all other options. */
+const allRoots: SharedOption = {
+  help: [{ flag: "-all", text: "Work on every root module below this directory. For its options, add -help." }],
+  appliesTo: (command) => /^(?:init|validate|plan|apply|destroy|output|graph|show|why)$/.test(command),
+  wrap: (run, command) => async (context, argv) => {
+    const { value = false, rest } = takeSwitch(argv, "all");
+    if (!value) return run(context, rest);
+    const { runOnAllRoots } = await import("./groups/all-roots.js");
+    return runOnAllRoots(command, context, rest);
+  },
+};
 
 const showSensitive: SharedOption = {
   help: [{ flag: "-show-sensitive", text: "Show sensitive values instead of redacting them." }],

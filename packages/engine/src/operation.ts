@@ -30,6 +30,7 @@ export interface OperationContext {
   /** For the time stamp of a plan; the clock by default. */
   readonly now?: () => Date;
   readonly test?: TestSetting;
+  readonly foreseeRead?: ForeseeRead;
   /** The maximum number of concurrent provider operations. */
   readonly parallelism: number;
   readonly limits?: readonly ResourceLimit[];
@@ -39,6 +40,12 @@ export interface OperationContext {
   /** When aborted, no new work starts, providers are asked to stop, and the operation returns a partial result. */
   readonly signal?: AbortSignal;
 }
+
+/**
+ * For a data source whose result will have changed by the time of the apply: that result, with unknowns for what is not
+ * known yet. The plan uses it, and the apply reads the data source. `undefined` reads it now. `config` has no marks.
+ */
+export type ForeseeRead = (address: AbsResourceInstance, config: Value) => Value | undefined;
 
 /** Mocks and overrides that apply while a configuration is under test. */
 export interface TestSetting {

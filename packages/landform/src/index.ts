@@ -29,6 +29,17 @@ export type { PlainObject, PlainValue, Variables } from "./api/values.js";
 export type { ProjectWorkspaces } from "./api/workspaces.js";
 export type { PolicySource } from "./operations/policies.js";
 export type { Verdict } from "./operations/review-plan.js";
+export { openAll } from "./stacks/lazy-stacks.js";
+export type {
+  ApplyAllSettings,
+  LandformRoots,
+  OpenAllOptions,
+  PlanAllSettings,
+  RootEvent,
+  RootsOutcome,
+  RootsReviewer,
+} from "./stacks/open-all.js";
+export type { LandformRootsPlan, PlannedRoot } from "./stacks/public-plan.js";
 export type { ReviewOptions } from "./views/review-views.js";
 
 // The steps behind that API, for the command line and our other packages. They return diagnostics instead of throwing.
@@ -129,6 +140,11 @@ export {
   saveRefreshed,
   validateProject,
 } from "./run-operation.js";
+export type { RootOutcome, RootsResult } from "./stacks/apply-roots.js";
+export { loadStacks, type Stacks } from "./stacks/lazy-stacks.js";
+export type { RootSet, RootsRun } from "./stacks/root.js";
+export type { RootPlan, RootsPlan } from "./stacks/roots-plan.js";
+export type { RootSelection } from "./stacks/select-roots.js";
 export type { AppliedPlan } from "./state/change-state.js";
 export {
   type FoundLocking,

@@ -65,6 +65,7 @@ export interface PlanOptions extends RunOptions {
   readonly variables: InputValues;
   /** Called with a scope of the planned values, as in `console -plan`. Enables the console-only functions. */
   readonly inspect?: Inspect;
+  readonly foreseeRead?: OperationContext["foreseeRead"];
 }
 
 /** Check the configuration for consistency and against provider schemas, without reading state or remote objects. */
@@ -99,7 +100,7 @@ export async function planProject(
   const access = { ...project.functionAccess, isConsole: options.inspect !== undefined };
   const origin = { ...storedVersion(session), sources: project.sources, inputs: options.variables };
   const { value, diagnostics } = await plan(
-    { ...context, functionAccess: access },
+    { ...context, functionAccess: access, ...(options.foreseeRead && { foreseeRead: options.foreseeRead }) },
     {
       mode,
       priorState: translateProviders(project, session.manager.state),

@@ -19,7 +19,7 @@ export function explanationText(
   return paragraphs.join("\n");
 }
 
-function stepLines(steps: readonly CauseStep[] | undefined, indentation: number): readonly string[] {
+export function stepLines(steps: readonly CauseStep[] | undefined, indentation: number): readonly string[] {
   return (steps ?? []).flatMap(({ text, location, steps: below }) => [
     `${" ".repeat(indentation)}${location === undefined ? text : `${location}  ${text}`}`.trimEnd(),
     ...stepLines(below, indentation + 2),

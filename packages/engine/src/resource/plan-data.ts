@@ -32,9 +32,12 @@ export async function planData(
   if (!(await conditionsHold(instance, "precondition", undefined, severity, effects, diags))) return { effects };
   const config = await evaluateConfig(instance, diags);
   if (config === undefined) return { effects };
-  const reason = reasonToWait(config, context);
+  const waitsFor = reasonToWait(config, context);
+  const foreseen = waitsFor === undefined ? foreseenValue(instance, config) : undefined;
+  const reason = foreseen === undefined ? waitsFor : "read_because_dependency_pending";
   if (reason !== undefined) effects.push(notReadYet(instance));
-  const value = reason === undefined ? await readNow(instance, config, effects, diags) : laterValue(instance, config);
+  const value =
+    reason === undefined ? await readNow(instance, config, effects, diags) : (foreseen ?? laterValue(instance, config));
   if (value === undefined) return { effects };
   const delayed = reason ?? (instance.config.checkName === undefined ? undefined : "read_because_check_nested");
   if (instance.block.deferrals?.reason !== undefined) {
@@ -54,6 +57,13 @@ function isMissing(reason: ActionReason | undefined, { refreshOnly, expectsMissi
 function reasonToWait(config: Value, { dependenciesPending }: DataContext): ActionReason | undefined {
   if (!isWhollyKnown(config)) return "read_because_config_unknown";
   return dependenciesPending ? "read_because_dependency_pending" : undefined;
+}
+
+function foreseenValue({ block, address }: ConfiguredInstance, config: Value): Value | undefined {
+  if (block.foreseeRead === undefined) return undefined;
+  const { value, paths } = withoutMarksDeepWithPaths(config);
+  const foreseen = block.foreseeRead(address, value);
+  return foreseen && withConfigMarks(foreseen, paths, block.schema.block);
 }
 
 async function readNow(

@@ -42,6 +42,7 @@ export function resourceBlockFor(
     retry: limitFor("retries", resource, run.context.limits),
     functions: run.providerFunctions,
     emit: (event) => run.context.onEvent?.(event),
+    foreseeRead: run.context.foreseeRead,
     provisioners: run.providers.provisioners,
     signal: run.context.signal,
   };

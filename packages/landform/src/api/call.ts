@@ -92,8 +92,12 @@ export class Call {
   }
 
   checkSaved({ diagnostics, stateJson }: SavedState): void {
-    this.#unsavedState ??= stateJson;
+    this.keepUnsaved(stateJson);
     this.check(diagnostics);
+  }
+
+  keepUnsaved(stateJson: string | undefined): void {
+    this.#unsavedState ??= stateJson;
   }
 
   /** For arguments of callers without type checking. `subject` starts a sentence. */

@@ -103,7 +103,11 @@ function unknownDialect(call: Call, name: string): never {
   return call.fail("Unknown dialect", `"${name}" is not one of ${Object.keys(dialects).join(", ")}.`);
 }
 
-function providersOf(call: Call, { providers = {} }: OpenOptions, dialect: Dialect): readonly EmbeddedProvider[] {
+export function providersOf(
+  call: Call,
+  { providers = {} }: OpenOptions,
+  dialect: Dialect,
+): readonly EmbeddedProvider[] {
   return Object.entries(providers).map(([source, definition]) => {
     const address = parseProviderSource(source, dialect.registryHost);
     if (isProviderSourceError(address)) return call.fail(address.summary, address.detail);

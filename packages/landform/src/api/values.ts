@@ -23,7 +23,7 @@ export type Variables = object;
 /** The name of the variables file that stands for the option `variables`. */
 export const variablesFile = "<variables>.tfvars.json";
 
-export function outputsOf({ outputs }: State): PlainObject {
+export function outputsOf({ outputs }: Pick<State, "outputs">): PlainObject {
   return withSecrets(
     [...outputs]
       .sort(([a], [b]) => compareStrings(a, b))

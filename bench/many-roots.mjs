@@ -1,0 +1,119 @@
+// Times `plan -all` against `terragrunt run --all plan` with OpenTofu on the same roots, and against ten times as many.
+// Usage: node bench/many-roots.mjs [ROOTS=50] [AWS_ROOTS=10] [RUNS=3]
+// Needs `terragrunt` and `tofu` on the PATH, and for the AWS roots the provider in the mirror LANDFORM_TEST_MIRROR.
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+
+const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
+const [count = 50, awsCount = 10, runs = 3] = process.argv.slice(2).map(Number);
+const mirror = process.env.LANDFORM_TEST_MIRROR ?? "/opt/tf-plugins";
+const base = mkdtempSync(path.join(tmpdir(), "landform-roots-"));
+const env = {
+  ...process.env,
+  LANDFORM_DIALECT: "tofu",
+  TF_CLI_CONFIG_FILE: path.join(base, "cli.tfrc"),
+  TG_TF_PATH: "tofu",
+  TG_NON_INTERACTIVE: "true",
+  CHECKPOINT_DISABLE: "1",
+  AWS_EC2_METADATA_DISABLED: "true",
+};
+const printPeak = 'data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS))';
+
+function run(cwd, program, ...args) {
+  const start = performance.now();
+  const { status, stderr, error } = spawnSync(program, args, { cwd, env, encoding: "utf8", maxBuffer: 2 ** 30 });
+  if (status !== 0) throw new Error(`${program} ${args.join(" ")} failed: ${error ?? stderr}`);
+  return { seconds: (performance.now() - start) / 1000, peakMiB: Number(/peak (\d+)/.exec(stderr)?.[1]) / 1024 };
+}
+
+const all = (cwd, command, ...args) =>
+  run(cwd, process.execPath, "--import", printPeak, landform, command, "-all", ...args);
+const terragrunt = (cwd, command) => run(cwd, "terragrunt", "run", "--all", command);
+const median = (measure) =>
+  Array.from({ length: runs }, measure).sort((a, b) => a.seconds - b.seconds)[Math.floor(runs / 2)];
+
+function writeRoots(name, length, filesOf) {
+  for (let index = 0; index < length; index++) {
+    const directory = path.join(base, name, `r${index}`);
+    mkdirSync(directory, { recursive: true });
+    for (const [file, text] of Object.entries(filesOf(index))) writeFileSync(path.join(directory, file), text);
+  }
+  return path.join(base, name);
+}
+
+/** A binary tree of applied roots, each with twenty resources that use an output of its parent. */
+function appliedTree(length) {
+  const directory = writeRoots(`tree-${length}`, length, (index) => {
+    const [own, parent] = [index, (index - 1) >> 1].map((each) => path.join(base, `tree-${length}`, `r${each}`));
+    // Terragrunt may run in a copy of the directory, so the paths are absolute.
+    const backend = `terraform {\n  backend "local" { path = "${own}/terraform.tfstate" }\n}\n`;
+    const read = `data "terraform_remote_state" "parent" {\n  backend = "local"\n  config = { path = "${parent}/terraform.tfstate" }\n}\n`;
+    const input = index === 0 ? '"top"' : "data.terraform_remote_state.parent.outputs.id";
+    const resources = Array.from(
+      { length: 20 },
+      (_, each) => `resource "terraform_data" "n${each}" { input = ${input} }\n`,
+    );
+    const output = 'output "id" { value = terraform_data.n0.id }\n';
+    return {
+      "main.tf": [backend, index === 0 ? "" : read, ...resources, output].join(""),
+      "terragrunt.hcl": index === 0 ? "" : `dependencies { paths = ["${parent}"] }\n`,
+    };
+  });
+  all(directory, "init");
+  all(directory, "apply", "-auto-approve", "-summary");
+  return directory;
+}
+
+/** Planning new queues makes no request. */
+const awsRoot = `terraform {
+  required_providers {
+    aws = { source = "registry.terraform.io/hashicorp/aws" }
+  }
+}
+provider "aws" {
+  region                      = "us-east-1"
+  access_key                  = "test"
+  secret_key                  = "test"
+  skip_credentials_validation = true
+  skip_metadata_api_check     = true
+  skip_requesting_account_id  = true
+  endpoints { sqs = "http://127.0.0.1:9" }
+}
+resource "aws_sqs_queue" "queue" {
+  count = 20
+  name  = "queue-\${count.index}"
+}
+`;
+
+function compare(label, directory, target) {
+  all(directory, "plan");
+  const ours = median(() => all(directory, "plan"));
+  terragrunt(directory, "init");
+  const theirs = median(() => terragrunt(directory, "plan"));
+  const ratio = (ours.seconds / theirs.seconds).toFixed(2);
+  console.log(
+    `${label}: ${ours.seconds.toFixed(2)} s, Terragrunt ${theirs.seconds.toFixed(2)} s, ratio ${ratio} (target ${target})`,
+  );
+  return ours;
+}
+
+try {
+  writeFileSync(env.TF_CLI_CONFIG_FILE, `provider_installation {\n  filesystem_mirror { path = "${mirror}" }\n}\n`);
+  const small = compare(`${count} roots`, appliedTree(count), 0.2);
+  const directory = appliedTree(count * 10);
+  const large = median(() => all(directory, "plan"));
+  const growth = (large.seconds / small.seconds).toFixed(1);
+  console.log(
+    `${count * 10} roots: ${large.seconds.toFixed(2)} s, ${growth} times as long (target 12), ${large.peakMiB.toFixed(0)} MiB (target 2048)`,
+  );
+  if (awsCount > 0) {
+    const aws = writeRoots("aws", awsCount, () => ({ "main.tf": awsRoot, "terragrunt.hcl": "" }));
+    all(aws, "init");
+    compare(`${awsCount} AWS roots`, aws, 0.4);
+  }
+} finally {
+  rmSync(base, { recursive: true, force: true });
+}

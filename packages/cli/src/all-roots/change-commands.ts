@@ -1,0 +1,129 @@
+import { hasErrors } from "@landform/diagnostics";
+import type { RootsPlan } from "landform";
+import { flag } from "../arguments/flags.js";
+import type { Command } from "../command.js";
+import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
+import { ask } from "../views/prompt.js";
+import { reportError } from "../views/report.js";
+import { type RootsJob, rootList, rootsCommand, selectionFlags } from "./roots-command.js";
+import { formatFlags, formatOf, formatOptions, isDocument, showRootsPlan, showRootsResult } from "./show-roots.js";
+
+type Job = Omit<RootsJob, "flags">;
+
+const planningFlags = { ...policyFlag, destroy: flag.bool(), refresh: flag.bool(true) };
+const planningOptions = [
+  { flag: "-destroy", text: "Plan to destroy all objects of the selected roots." },
+  { flag: "-refresh=false", text: "Plan from the stored states without reading remote objects." },
+  policyOption,
+];
+
+/** The plan of the selected roots, and a way to plan some of them again. Undefined after errors, which have been shown. */
+export async function planSelected({ stacks, set, selection, run, say }: Job, isDestroy: boolean, refresh: boolean) {
+  const linked = await stacks.selectRoots(set, selection, run);
+  if (linked === undefined) return undefined;
+  if (linked.selected.length < set.roots.size) say(`Selected ${rootList(linked.selected)}\n`);
+  const mode = isDestroy ? "destroy" : "normal";
+  const replan = (selected: readonly string[]) => stacks.planRoots({ ...linked, selected }, { mode, refresh }, run);
+  return { first: await replan(linked.selected), replan };
+}
+
+/** Undefined after errors, which have been shown. */
+export async function openSaved({ context, stacks, set, run, given }: Job, file: string, use: "show" | "apply") {
+  const ignored = [...selectionFlags, "destroy", "refresh"].find((name) => given.has(name));
+  if (ignored === undefined) return stacks.openRootsPlan(file, set, use, run);
+  reportError(context, "Invalid argument", `-${ignored} cannot change a saved plan. Remove it, or create a new plan.`);
+  return undefined;
+}
+
+export const plan = rootsCommand({
+  synopsis: "plan -all [options]",
+  summary: "Plan every root with the planned outputs of the roots that it depends on",
+  options: [
+    { flag: "-out=FILE", text: "Save the plans of all roots to one file, for apply -all." },
+    {
+      flag: "-detailed-exitcode",
+      text: "Exit with 0 if there are no changes, 2 if there are changes, and 1 on error.",
+    },
+    ...formatOptions,
+    ...planningOptions,
+  ],
+  flags: { ...planningFlags, ...formatFlags, out: flag.optionalString(), "detailed-exitcode": flag.bool() },
+  mostArguments: 0,
+  printsDocument: isDocument,
+  async run(job) {
+    const { context, stacks, flags, run, say } = job;
+    const policies = await loadPolicies(context, flags.policy);
+    const planned = policies && (await planSelected(job, flags.destroy, flags.refresh));
+    if (policies === undefined || planned === undefined) return 1;
+    const { plan: checked } = await stacks.checkPolicies(planned.first, policies, run);
+    await showRootsPlan(job, checked, formatOf(flags));
+    if (checked.roots.some(stacks.isUnplanned)) return 1;
+    if (flags.out !== undefined) {
+      const { value, diagnostics } = await stacks.encodeRootsPlan(checked);
+      const problems = value === undefined ? diagnostics : await stacks.writePlanBytes(value, flags.out);
+      run.report(undefined, problems);
+      if (hasErrors(problems)) return 1;
+      say(`\nSaved the plan. To apply it, run: ${context.program} apply -all ${JSON.stringify(flags.out)}\n`);
+    }
+    return flags["detailed-exitcode"] && checked.roots.some(stacks.hasChanges) ? 2 : 0;
+  },
+});
+
+function applyCommand(name: "apply" | "destroy"): Command {
+  return rootsCommand({
+    synopsis: name === "apply" ? "apply -all [options] [PLAN]" : "destroy -all [options]",
+    summary: name === "apply" ? "Apply every root in dependency order" : "Destroy every root, dependents first",
+    options: [
+      { flag: "-auto-approve", text: "Do not ask for approval, in any round." },
+      ...formatOptions.slice(0, 1),
+      ...planningOptions,
+    ],
+    flags: { ...planningFlags, "auto-approve": flag.bool(), summary: flag.bool() },
+    mostArguments: name === "apply" ? 1 : 0,
+    async run(job) {
+      const { context, stacks, flags, run, say } = job;
+      const [file] = job.args;
+      const policies = await loadPolicies(context, flags.policy);
+      if (policies === undefined) return 1;
+      const fresh =
+        file === undefined ? await planSelected(job, flags.destroy || name === "destroy", flags.refresh) : undefined;
+      const first = file === undefined ? fresh?.first : await openSaved(job, file, "apply");
+      if (first === undefined) return 1;
+      const onPlan = async (planned: RootsPlan, round: number): Promise<void> => {
+        if (round > 1) say(`\n${context.terminal.style.bold(`Round ${round}: the changes that had to wait`)}\n`);
+        if (fresh !== undefined) await showRootsPlan(job, planned, flags.summary ? "summary" : "text");
+      };
+      const reviewers =
+        fresh === undefined || flags["auto-approve"] ? [] : [(planned: RootsPlan) => approve(job, planned)];
+      const result = await stacks.applyRoots(
+        first,
+        { policies, onPlan, reviewers, ...(fresh && { replan: fresh.replan }) },
+        run,
+      );
+      showRootsResult(job, result, first.mode === "destroy");
+      if (result.status === "refused" && result.roots.length === 0) say("\nNothing was changed.\n");
+      return { complete: 0, waiting: 2, failed: 1, refused: 1 }[result.status];
+    },
+  });
+}
+
+export const apply = applyCommand("apply");
+export const destroy = applyCommand("destroy");
+
+async function approve({ context, stacks, run, mayAsk }: Job, { mode, roots }: RootsPlan): Promise<boolean> {
+  const changing = roots.filter((root) => root.content !== undefined && stacks.hasChanges(root));
+  if (changing.length === 0) return true;
+  if (!mayAsk) {
+    reportError(context, "Approval is needed", "Input is turned off. Add -auto-approve, or apply a saved plan.");
+    return false;
+  }
+  const action = mode === "destroy" ? "really want to destroy all resources" : "want to perform these actions";
+  const later = roots.some(stacks.isUnfinished)
+    ? "The deferred changes will be planned afterwards, and you will be asked again.\n"
+    : "";
+  const question = {
+    query: `Do you ${action} in ${rootList(changing.map(({ name }) => name))}?`,
+    description: `${later}Only 'yes' will be accepted to approve.`,
+  };
+  return (await ask(question, context, run.signal)) === "yes";
+}

@@ -1,0 +1,149 @@
+import path from "node:path";
+import { escapeLine } from "@landform/diagnostics";
+import { formatJson, outputsDocument } from "@landform/json-output";
+import { flag } from "../arguments/flags.js";
+import { stepLines } from "../views/explanation.js";
+import { outputLines } from "../views/outputs.js";
+import { reportError } from "../views/report.js";
+import { openSaved, planSelected } from "./change-commands.js";
+import { type RootsJob, rootList, rootsCommand } from "./roots-command.js";
+import { formatFlags, formatOf, formatOptions, showRootsPlan } from "./show-roots.js";
+
+const jsonFlag = { json: flag.bool() };
+const jsonOption = { flag: "-json", text: "Print one JSON document." };
+
+export const init = rootsCommand({
+  synopsis: "init -all [options]",
+  summary: "Install the modules and providers of every root, and set up its backend",
+  options: [
+    { flag: "-upgrade", text: "Install the newest allowed versions." },
+    { flag: "-backend-config=VALUE", text: "A backend argument or a file of them, for every root. Can be repeated." },
+    { flag: "-reconfigure", text: "Use changed backend settings without migrating any state." },
+    { flag: "-lockfile=readonly", text: "Fail instead of changing a dependency lock file." },
+    { flag: "-plugin-dir=PATH", text: "Look for providers only in this directory. Can be repeated." },
+  ],
+  flags: {
+    upgrade: flag.bool(),
+    reconfigure: flag.bool(),
+    lockfile: flag.string(),
+    "backend-config": flag.list(),
+    "plugin-dir": flag.list(),
+  },
+  mostArguments: 0,
+  async run(job) {
+    const { context, stacks, set, selection, run, flags } = job;
+    if (flags.lockfile !== "" && flags.lockfile !== "readonly")
+      return reportError(context, "Invalid argument", 'The only value of -lockfile is "readonly".');
+    const options = {
+      upgrade: flags.upgrade,
+      readOnlyLockFile: flags.lockfile === "readonly",
+      backendConfig: flags["backend-config"].map((item) => (item.includes("=") ? item : path.resolve(item))),
+      ...(flags.reconfigure && { changedBackend: "forget" as const }),
+      ...(flags["plugin-dir"].length > 0 && {
+        pluginDirectories: flags["plugin-dir"].map((each) => path.resolve(each)),
+      }),
+    };
+    return conclude(job, await stacks.initRoots(set, selection, options, run), "Initialized");
+  },
+});
+
+export const validate = rootsCommand({
+  synopsis: "validate -all [options]",
+  summary: "Check the configuration of every root",
+  options: [],
+  flags: {},
+  mostArguments: 0,
+  run: async (job) => conclude(job, await job.stacks.validateRoots(job.set, job.selection, job.run), "Validated"),
+});
+
+function conclude(
+  { say }: Pick<RootsJob, "say">,
+  results: ReadonlyMap<string, unknown> | undefined,
+  verb: string,
+): number {
+  if (results === undefined) return 1;
+  const names = [...results.keys()];
+  const failed = names.filter((name) => results.get(name) === undefined);
+  say(`${verb} ${rootList(names.filter((name) => results.get(name) !== undefined))}\n`);
+  if (failed.length > 0) say(`Failed in ${rootList(failed)}\n`);
+  return failed.length > 0 ? 1 : 0;
+}
+
+export const output = rootsCommand({
+  synopsis: "output -all [options]",
+  summary: "Show the stored outputs of every root",
+  options: [{ flag: "-json", text: "Print one JSON object by root, which includes sensitive values." }],
+  flags: jsonFlag,
+  mostArguments: 0,
+  printsDocument: () => true,
+  async run({ context, stacks, set, selection, run, flags }) {
+    const results = await stacks.outputsOfRoots(set, selection, run);
+    if (results === undefined) return 1;
+    const read = [...results].flatMap(([name, outputs]) => (outputs ? [{ name, outputs }] : []));
+    const document = () => Object.fromEntries(read.map(({ name, outputs }) => [name, outputsDocument(outputs)]));
+    const texts = () => read.map(({ name, outputs }) => `# ${escapeLine(name)}\n${outputLines(outputs, context)}`);
+    context.terminal.out(flags.json ? `${formatJson(document(), "indented")}\n` : texts().join("\n"));
+    return read.length === results.size ? 0 : 1;
+  },
+});
+
+export const graph = rootsCommand({
+  synopsis: "graph -all [options]",
+  summary: "Print the dependencies between the roots, in the DOT language",
+  options: [jsonOption],
+  flags: jsonFlag,
+  mostArguments: 0,
+  printsDocument: () => true,
+  async run({ context, stacks, set, selection, run, flags }) {
+    const linked = await stacks.selectRoots(set, selection, run);
+    if (linked === undefined) return 1;
+    const roots = linked.selected.map((name) => ({ path: name, depends_on: linked.roots.get(name)?.dependsOn ?? [] }));
+    const lines = roots.flatMap(({ path: name, depends_on }) => [
+      `  ${JSON.stringify(name)};\n`,
+      ...depends_on.map((other) => `  ${JSON.stringify(name)} -> ${JSON.stringify(other)};\n`),
+    ]);
+    const dot = `digraph G {\n  rankdir = "RL";\n${lines.join("")}}\n`;
+    context.terminal.out(flags.json ? `${formatJson({ format_version: "1.0", roots }, "indented")}\n` : dot);
+    return 0;
+  },
+});
+
+export const show = rootsCommand({
+  synopsis: "show -all [options] PLAN",
+  summary: "Show a plan that plan -all has saved",
+  options: formatOptions,
+  flags: formatFlags,
+  mostArguments: 1,
+  printsDocument: () => true,
+  async run(job) {
+    const [file] = job.args;
+    if (file === undefined)
+      return reportError(job.context, "Missing plan file", 'Name a file from "plan -all -out=FILE".');
+    const plan = await openSaved(job, file, "show");
+    if (plan !== undefined) await showRootsPlan(job, plan, formatOf(job.flags));
+    return plan === undefined ? 1 : 0;
+  },
+});
+
+export const why = rootsCommand({
+  synopsis: "why -all [options] [[ROOT:]ADDRESS [PLAN]]",
+  summary: "Explain changes, and follow their causes into other roots",
+  options: [jsonOption],
+  flags: jsonFlag,
+  mostArguments: 2,
+  printsDocument: () => true,
+  async run(job) {
+    const { context, stacks, flags } = job;
+    const [address, file] = job.args;
+    const plan =
+      file === undefined ? (await planSelected(job, false, true))?.first : await openSaved(job, file, "show");
+    if (plan === undefined || plan.roots.some(stacks.isUnplanned)) return 1;
+    const explanations = await stacks.explainRoots(plan, address);
+    const paragraphs = explanations.map(({ root, address: name, actions, causes }) =>
+      [escapeLine(`${root}: ${name} (${actions.join(", ")})`), ...stepLines(causes, 2), ""].join("\n"),
+    );
+    const text = paragraphs.join("\n") || `No change is planned${address ? ` for ${escapeLine(address)}` : ""}.\n`;
+    context.terminal.out(flags.json ? `${formatJson({ format_version: "1.0", explanations })}\n` : text);
+    return 0;
+  },
+});

@@ -1,0 +1,174 @@
+import { escapeLine } from "@landform/diagnostics";
+import { loadStacks, type RootSelection, type RootSet, type RootsRun, type Stacks } from "landform";
+import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
+import { parallelismFlag, parallelismProblems } from "../arguments/operation-flags.js";
+import { variableOptions } from "../arguments/variable-options.js";
+import type { Command, CommandContext, OptionHelp, Usage } from "../command.js";
+import { watchInterrupts } from "../interrupts.js";
+import { projectOptions } from "../project-options.js";
+import { showProgress } from "../views/progress.js";
+import { report, reportError } from "../views/report.js";
+import { usageError } from "../views/usage-error.js";
+
+const commonFlags = {
+  root: flag.list(),
+  "changed-since": flag.string(),
+  "with-dependencies": flag.bool(),
+  "with-dependents": flag.bool(),
+  "root-parallelism": flag.integer(0),
+  ...parallelismFlag,
+  var: flag.list(),
+  "var-file": flag.list(),
+  lock: flag.bool(true),
+  "lock-timeout": flag.duration(),
+  input: flag.bool(true),
+};
+
+export const selectionFlags: readonly string[] = ["root", "changed-since", "with-dependencies", "with-dependents"];
+
+const commonOptions: readonly OptionHelp[] = [
+  { flag: "-root=PATH", text: "Select the roots at or below this path, which may contain * and **. Can be repeated." },
+  { flag: "-changed-since=REV", text: "Select the roots whose files or local modules differ from this Git revision." },
+  { flag: "-with-dependencies", text: "Add the roots that the selected ones depend on." },
+  { flag: "-with-dependents", text: "Add the roots that depend on the selected ones." },
+  { flag: "-root-parallelism=8", text: "How many roots run at once." },
+  { flag: "-parallelism=10", text: "How many provider calls run at once in each root." },
+  { flag: "-var 'NAME=VALUE'", text: "Set a variable in the roots that declare it. Can be repeated." },
+  { flag: "-var-file=FILE", text: "Read variables for all roots from a file. Can be repeated." },
+  { flag: "-lock=false", text: "Do not lock the states. Dangerous if others might use them at the same time." },
+  { flag: "-lock-timeout=0s", text: "How long to retry if a state is locked." },
+  { flag: "-input=false", text: "Fail instead of asking for approval." },
+];
+
+/** What a command with `-all` works with. */
+export interface RootsJob<Flags extends FlagSet = FlagSet> {
+  readonly context: CommandContext;
+  readonly stacks: Stacks;
+  readonly set: RootSet;
+  readonly selection: RootSelection;
+  readonly run: RootsRun;
+  readonly flags: FlagValues<Flags>;
+  readonly given: ReadonlySet<string>;
+  readonly args: readonly string[];
+  readonly mayAsk: boolean;
+  /** Print a message, on standard error if standard output is a document. */
+  readonly say: (text: string) => void;
+}
+
+export interface RootsCommand<Flags extends FlagSet> extends Pick<Usage, "synopsis" | "summary" | "options"> {
+  readonly flags: Flags;
+  readonly mostArguments: number;
+  readonly printsDocument?: (flags: FlagValues<Flags>) => boolean;
+  readonly run: (job: RootsJob<Flags>) => Promise<number>;
+}
+
+/** A command that parses the common flags, finds the roots and handles interrupts before it calls `definition.run`. */
+export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Flags>): Command {
+  const { synopsis, summary, options } = definition;
+  const usage = { synopsis, summary, description: [`${summary}.`], options: [...options, ...commonOptions] };
+  return {
+    usage,
+    async run(outer, argv) {
+      const ordered: OrderedFlag[] = [];
+      const parsed = parseFlags<FlagSet>(argv, { ...commonFlags, ...definition.flags }, (one) => ordered.push(one));
+      if (parsed.error !== undefined) return usageError(outer, usage, `${parsed.error} (with -all)`);
+      if (parsed.args.length > definition.mostArguments)
+        return usageError(outer, usage, "Too many arguments. Put options first, and select roots with -root=PATH.");
+      const common = valuesOf(commonFlags, ordered);
+      const flags = valuesOf(definition.flags, ordered);
+      const printsDocument = definition.printsDocument?.(flags) === true;
+      const context = { ...outer, printsDocument };
+      const variables = variableOptions(ordered);
+      if (report(context, [...variables.diagnostics, ...parallelismProblems(common)])) return 1;
+      if (parsed.given.has("changed-since") && common["changed-since"] === "")
+        return reportError(context, "Invalid argument", "-changed-since needs a Git revision.");
+      const stacks = await loadStacks();
+      const {
+        providers = [],
+        log = context.log,
+        pluginLog = context.pluginLog,
+        onNotice,
+      } = await projectOptions(context);
+      const { value: set, diagnostics } = await stacks.openRoots({
+        directory: ".",
+        env: context.env,
+        dialect: context.askedDialect,
+        program: context.program,
+        launchDirectory: context.originalDirectory,
+        variables: variables.options,
+        project: () => ({ providers, log, pluginLog, ...(onNotice && { onNotice }) }),
+      });
+      if (report(context, diagnostics, { sources: set.sources })) return 1;
+      const say = printsDocument ? context.terminal.err : context.terminal.out;
+      say(`Found ${rootList([...set.roots.keys()])}\n`);
+      const interrupts = watchInterrupts(context);
+      const { "root-parallelism": rootParallelism } = common;
+      const run: RootsRun = {
+        ...listeners(context),
+        signal: interrupts.graceful,
+        abandon: interrupts.forced,
+        lock: common.lock,
+        lockTimeoutMs: common["lock-timeout"],
+        parallelism: common.parallelism,
+        rootParallelism: rootParallelism > 0 ? rootParallelism : stacks.defaultRootParallelism,
+      };
+      const selection = {
+        roots: common.root,
+        changedSince: common["changed-since"] || undefined,
+        withDependencies: common["with-dependencies"],
+        withDependents: common["with-dependents"],
+      };
+      const mayAsk = common.input && !/^(?:0|false)$/i.test(context.env.TF_INPUT ?? "");
+      try {
+        const { given, args } = parsed;
+        return await definition.run({ context, stacks, set, selection, run, flags, given, args, mayAsk, say });
+      } finally {
+        interrupts.dispose();
+      }
+    },
+  };
+}
+
+function valuesOf<Flags extends FlagSet>(specs: Flags, ordered: readonly OrderedFlag[]): FlagValues<Flags> {
+  const own = ordered.filter(({ name }) => Object.hasOwn(specs, name));
+  return parseFlags(
+    own.map(({ name, value }) => `-${name}=${value}`),
+    specs,
+  ).flags;
+}
+
+/** `2 roots: a, b` */
+export function rootList(names: readonly string[]): string {
+  const count = `${names.length} ${names.length === 1 ? "root" : "roots"}`;
+  return names.length === 0 ? count : `${count}: ${escapeLine(names.join(", "))}`;
+}
+
+function listeners(context: CommandContext): Pick<RootsRun, "report" | "onEvent" | "onUnsavedState"> {
+  return {
+    report: (root, diagnostics, sources) =>
+      void report(root === undefined ? context : inRoot(context, root), diagnostics, sources && { sources }),
+    onEvent(root, event) {
+      if (context.printsDocument !== true) showProgress(inRoot(context, root))(event);
+    },
+    onUnsavedState: (root, stateJson) =>
+      context.terminal.err(
+        `The state of ${escapeLine(root)} could not be saved. This is its only copy:\n${stateJson}\n`,
+      ),
+  };
+}
+
+/** Roots run at the same time, so each line starts with the name of its root. */
+function inRoot(context: CommandContext, root: string): CommandContext {
+  const { terminal } = context;
+  const prefix = `[${escapeLine(root)}] `;
+  const prefixed = (text: string): string => text.replace(/[^\n]*\n|[^\n]+$/g, (line) => `${prefix}${line}`);
+  return {
+    ...context,
+    terminal: {
+      ...terminal,
+      width: Math.max(terminal.width - prefix.length, 40),
+      out: (text) => terminal.out(prefixed(text)),
+      err: (text) => terminal.err(prefixed(text)),
+    },
+  };
+}

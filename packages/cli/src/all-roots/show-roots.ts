@@ -1,0 +1,72 @@
+import { escapeLine } from "@landform/diagnostics";
+import { formatJson } from "@landform/json-output";
+import { loadReviewViews, type RootsPlan, type RootsResult } from "landform";
+import { type FlagValues, flag } from "../arguments/flags.js";
+import type { OptionHelp } from "../command.js";
+import { planText } from "../views/show-plan.js";
+import { type RootsJob, rootList } from "./roots-command.js";
+
+export const formatFlags = { summary: flag.bool(), markdown: flag.bool(), html: flag.bool(), json: flag.bool() };
+
+export const formatOptions: readonly OptionHelp[] = [
+  { flag: "-summary", text: "Show only a summary of the changes." },
+  { flag: "-markdown", text: "Print the plan as a comment for a pull request." },
+  { flag: "-html", text: "Print the plan as an HTML page." },
+  { flag: "-json", text: "Print the plan as one JSON document." },
+];
+
+export type PlanFormat = keyof typeof formatFlags | "text";
+type Job = Omit<RootsJob, "flags">;
+
+export function formatOf(flags: FlagValues<typeof formatFlags>): PlanFormat {
+  return (["json", "html", "markdown", "summary"] as const).find((name) => flags[name]) ?? "text";
+}
+
+export function isDocument(flags: FlagValues<typeof formatFlags>): boolean {
+  return flags.json || flags.html || flags.markdown;
+}
+
+/** Print a plan. The text has the full plan of each root that changes, and ends with the summary of all. */
+export async function showRootsPlan({ context, stacks, run }: Job, plan: RootsPlan, format: PlanFormat): Promise<void> {
+  const { terminal } = context;
+  if (format === "json") {
+    const { value, diagnostics } = await stacks.rootsDocument(plan);
+    run.report(undefined, diagnostics);
+    return terminal.out(`${formatJson(value)}\n`);
+  }
+  if (plan.roots.length === 0 && format !== "html") return terminal.out("No root is selected.\n");
+  for (const { name, shown } of format === "text" ? plan.roots.filter(stacks.hasChanges) : []) {
+    if (shown === undefined) continue;
+    const schemas = await stacks.planSchemas(shown.project, shown.plan);
+    const text = planText(shown.plan, schemas, { ...context, dialect: shown.project.dialect });
+    terminal.out(`\n${terminal.style.bold(`=== ${escapeLine(name)} ===`)}\n${text}`);
+  }
+  const views = await loadReviewViews();
+  const reviewed = await stacks.reviewedRoots(plan, format === "html");
+  if (format === "html") terminal.out(views.renderHtml(reviewed));
+  else if (format === "markdown") terminal.out(views.renderMarkdown(reviewed));
+  else terminal.out(`\n${views.renderSummary(reviewed, terminal)}`);
+}
+
+/** Print what happened to each root, and what remains. */
+export function showRootsResult({ context, say }: Job, { status, roots }: RootsResult, isDestroy: boolean): void {
+  if (roots.length === 0) return;
+  const lines = roots.map((root) => {
+    const sum = (key: "added" | "changed" | "destroyed"): string =>
+      `${root.counts.reduce((total, counts) => total + counts[key], 0)} ${key}`;
+    const counts = [sum("added"), sum("changed"), sum("destroyed")].join(", ");
+    const words = {
+      applied: counts,
+      waiting: `waits for another round (${counts})`,
+      failed: `failed (${counts})`,
+      skipped: `skipped, because ${root.reason}`,
+    };
+    return `  ${escapeLine(`${root.name}: ${words[root.status]}`)}\n`;
+  });
+  const verb = isDestroy ? "Destroy" : "Apply";
+  const heading = status === "complete" ? `${verb} complete!` : `${verb} is not complete.`;
+  say(`\n${context.terminal.style.bold(heading)}\n${lines.join("")}`);
+  const remaining = roots.filter((root) => root.status !== "applied").map(({ name }) => name);
+  if (remaining.length > 0)
+    say(`\nWork remains in ${rootList(remaining)}. Run "${context.program} ${verb.toLowerCase()} -all" to continue.\n`);
+}

@@ -1,0 +1,73 @@
+import { readdirSync } from "node:fs";
+import path from "node:path";
+import { parseFile, selectFiles } from "@landform/config";
+import { asString } from "@landform/cty";
+import { DiagnosticList, limits } from "@landform/diagnostics";
+import { dialects } from "@landform/dialect";
+import { type Block, type Body, evaluate, partialContentOf } from "@landform/hcl";
+import { readBounded } from "@landform/system";
+
+interface ScannedModule {
+  readonly hasConfiguration: boolean;
+  readonly hasBackend: boolean;
+  /** The absolute paths of the local modules that it calls. */
+  readonly calls: readonly string[];
+}
+
+/** Finds backend blocks and local module calls without `init`. Errors are left to the loading of the configuration. */
+export class ModuleScanner {
+  readonly #scanned = new Map<string, ScannedModule>();
+
+  /** `directory` is absolute. */
+  scan(directory: string): ScannedModule {
+    const scanned = this.#scanned.get(directory) ?? scanModule(directory);
+    this.#scanned.set(directory, scanned);
+    return scanned;
+  }
+
+  /** The local modules that `directory` calls, directly or not. */
+  modulesOf(directory: string): readonly string[] {
+    const found = new Set(this.scan(directory).calls);
+    for (const module of found) for (const called of this.scan(module).calls) found.add(called);
+    return [...found];
+  }
+}
+
+function scanModule(directory: string): ScannedModule {
+  const { primary, overrides, programs } = selectFiles(attempt(() => readdirSync(directory)) ?? [], dialects.tofu);
+  const bodies = [...primary, ...overrides].flatMap((name) => {
+    const bytes = attempt(() => readBounded(path.join(directory, name), limits.sourceFileBytes));
+    return bytes === undefined ? [] : [parseFile(bytes, name).value];
+  });
+  const settings = bodies.flatMap((body) => blocksOf(body, "terraform")).map(({ body }) => body);
+  return {
+    hasConfiguration: primary.length + programs.length > 0,
+    hasBackend: settings.some((body) => blocksOf(body, "backend", "type").length + blocksOf(body, "cloud").length > 0),
+    calls: bodies
+      .flatMap((body) => blocksOf(body, "module", "name"))
+      .flatMap(localSource)
+      .map((source) => path.resolve(directory, source)),
+  };
+}
+
+function blocksOf(body: Body, type: string, ...labels: readonly string[]): readonly Block[] {
+  const schema = { attributes: [], blocks: [{ type, labels }] };
+  return partialContentOf(body, schema, new DiagnosticList()).content.blocks;
+}
+
+function localSource({ body }: Block): readonly string[] {
+  const ignored = new DiagnosticList();
+  const { attributes } = partialContentOf(body, { attributes: [{ name: "source" }], blocks: [] }, ignored).content;
+  const source = attributes.get("source");
+  const value = source && evaluate(source.expression, undefined, ignored);
+  if (value?.kind !== "known" || value.type.kind !== "string") return [];
+  return /^\.\.?[/\\]/.test(asString(value)) ? [asString(value)] : [];
+}
+
+function attempt<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}

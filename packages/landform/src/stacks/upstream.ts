@@ -1,0 +1,90 @@
+import { formatAbsResourceInstance } from "@landform/addrs";
+import { asMap, attributeOf, dynamicNull, dynamicUnknown, objectValue, type Value } from "@landform/cty";
+import type { DiagnosticSink } from "@landform/diagnostics";
+import type { InputValues, OperationContext } from "@landform/engine";
+import type { Plan } from "@landform/plan";
+import type { LinkedRoot } from "./link-roots.js";
+import type { Outputs } from "./load-root.js";
+import { remoteStateType } from "./remote-states.js";
+import { rootError } from "./root.js";
+import { rootsFileName } from "./roots-file.js";
+import type { RootLink } from "./roots-plan.js";
+import type { SelectedRoots } from "./select-roots.js";
+import { type Secrets, textsIn } from "./shown-plan.js";
+import { remoteStateLocation } from "./state-location.js";
+
+/** What a root offers to those that depend on it. */
+export interface Upstream {
+  /** As they will be when the dependents are applied. */
+  readonly outputs: Outputs;
+  /** The outputs differ from the stored ones. */
+  readonly isChanging: boolean;
+  /** Its own, old and new, and those that it has received. */
+  readonly secrets: Secrets;
+}
+
+export function plannedUpstream({ outputChanges }: Plan, received: Secrets): Upstream {
+  const own = outputChanges.flatMap(({ sensitive, before, after }) => (sensitive ? [before, after] : []));
+  const kept = outputChanges.filter(({ after }) => after.kind !== "null");
+  return {
+    outputs: new Map(kept.map(({ name, after, sensitive }) => [name, { value: after, sensitive }])),
+    isChanging: outputChanges.some(({ action }) => action !== "no-op"),
+    secrets: new Set([...received, ...own.flatMap(textsIn)]),
+  };
+}
+
+export function storedUpstream(outputs: Outputs): Upstream {
+  const secrets = [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? textsIn(value) : []));
+  return { outputs, isChanging: false, secrets: new Set(secrets) };
+}
+
+/** The root's variables, with the wired ones taken from `upstreams`. */
+export function wiredInputs(
+  { name, inputs, settings }: LinkedRoot,
+  upstreams: ReadonlyMap<string, Upstream>,
+  { isPlanned, mayBeMissing }: { readonly isPlanned: (root: string) => boolean; readonly mayBeMissing: boolean },
+  diags: DiagnosticSink,
+): InputValues {
+  const values = new Map(inputs.value);
+  for (const { variable, root, output } of settings.inputs) {
+    // States do not store null outputs.
+    const absent = isPlanned(root) ? dynamicNull : mayBeMissing ? dynamicUnknown : undefined;
+    const value = upstreams.get(root)?.outputs.get(output)?.value ?? absent;
+    const detail = `var.${variable} of ${name} needs the output "${output}" of ${root}, whose state does not have it. Apply ${root} first, or add -with-dependencies.`;
+    if (value === undefined) diags.add(rootError("Missing output", detail));
+    else values.set(variable, { value, source: "caller" });
+  }
+  return values;
+}
+
+/** Answers each `terraform_remote_state` of another root with that root's planned outputs, and adds it to `links`. */
+export function foreseeRemoteStates(
+  root: LinkedRoot,
+  { rootAt, selected }: SelectedRoots,
+  upstreams: ReadonlyMap<string, Upstream>,
+  links: RootLink[],
+  diags: DiagnosticSink,
+): NonNullable<OperationContext["foreseeRead"]> {
+  return (instance, config) => {
+    if (instance.resource.type !== remoteStateType) return undefined;
+    const location = remoteStateLocation((name) => attributeOf(config, name), root.project);
+    const source = location && rootAt(location);
+    if (source === undefined || source === root.name) return undefined;
+    const address = formatAbsResourceInstance(instance);
+    const upstream = upstreams.get(source);
+    if (!root.dependsOn.includes(source) && selected.includes(source)) {
+      const detail = `${address} reads the state of ${source}, which was not known before planning. Add "${source}" to depends_on of "${root.name}" in ${rootsFileName}.`;
+      diags.add(rootError("Undeclared dependency between roots", detail));
+    }
+    if (upstream === undefined) return undefined;
+    links.push({ kind: "remoteState", root: source, address });
+    return upstream.isChanging ? withOutputs(config, upstream.outputs) : undefined;
+  };
+}
+
+function withOutputs(config: Value, planned: Outputs): Value {
+  const defaults = attributeOf(config, "defaults");
+  const outputs = new Map(defaults?.kind === "known" ? asMap(defaults) : []);
+  for (const [name, { value }] of planned) outputs.set(name, value);
+  return objectValue(new Map(asMap(config)).set("outputs", objectValue(outputs)));
+}
