@@ -3,6 +3,7 @@ import { type ModuleEvent, type ModuleInstaller, writeModuleManifest } from "@la
 import { installProjectModules, openModuleInstaller, openProject, type Project, type ProjectOptions } from "landform";
 import type { CommandContext } from "../command.js";
 import type { InitView } from "../views/init-view.js";
+import { withDownloadStatus } from "../views/with-status.js";
 import type { HeldWarnings } from "./hold-warnings.js";
 
 interface OpenedProject {
@@ -54,7 +55,7 @@ export async function initProjectModules(
   const hasCalls = opened.project.root.module.moduleCalls.size > 0;
   const installs = installer !== undefined && (hasCalls || installer.isUsed);
   if (installs) view.message(flags.upgrade ? "upgradingModules" : "modules");
-  const complete = installer?.isComplete === false ? await openWithAllModules(opened, view) : opened;
+  const complete = installer?.isComplete === false ? await openWithAllModules(context, opened, view) : opened;
   if (complete === opened) events.forEach(view.module);
   const { project, diagnostics } = complete;
   const records = complete.installer?.records ?? [];
@@ -66,12 +67,14 @@ export async function initProjectModules(
   return report(context, problems, { sources: project.lookup }) ? undefined : project;
 }
 
-/** Tells of the modules while they come. */
-async function openWithAllModules({ options, flags }: PartlyOpenedProject, view: InitView): Promise<OpenedProject> {
+/** Reports the modules as they arrive. */
+function openWithAllModules(context: CommandContext, { options, flags }: PartlyOpenedProject, view: InitView): Promise<OpenedProject> {
   const { upgrade } = flags;
-  const installer = await openModuleInstaller({ ...options, upgrade, mayFetch: true, onEvent: view.module });
-  const { value: project, diagnostics } = await installProjectModules(options, installer, flags["test-directory"]);
-  return { project, diagnostics, installer };
+  return withDownloadStatus(context, async (onDownload) => {
+    const installer = await openModuleInstaller({ ...options, upgrade, mayFetch: true, onEvent: view.module, onDownload });
+    const { value: project, diagnostics } = await installProjectModules(options, installer, flags["test-directory"]);
+    return { project, diagnostics, installer };
+  });
 }
 
 /** Then the configuration may be fine for another version. */

@@ -11,7 +11,7 @@ export function withOperationStatus<T>(context: CommandContext, operation: Opera
   return withStatus(context, work, async () => (await import("./live/operation-status.js")).operationStatus(operation));
 }
 
-/** The same for the installation of providers. */
+/** The same for the installation of providers or modules. */
 export function withDownloadStatus<T>(context: CommandContext, work: Work<DownloadProgress, T>) {
   const { registryHost } = context.dialect;
   return withStatus(context, work, async () =>

@@ -5,8 +5,8 @@ import {
   isHttpProblem,
   parseLiteralUrl,
   readBytes,
-  saveBody,
 } from "@landform/http";
+import { type DownloadListener, saveDownload } from "../save-download.js";
 import { netrcLogin } from "../services/netrc.js";
 import { type FetchProblem, fetchProblem, isFetchProblem } from "./fetch-problem.js";
 import type { Elsewhere, PackageGetter } from "./package-getter.js";
@@ -20,7 +20,7 @@ const maxPageBytes = 16 * 1024 * 1024;
  * Servers that have archives, or that tell where a package is: in the header `X-Terraform-Get`, or in an HTML page. The
  * user's netrc file says who we are.
  */
-export function httpGetter(http: HttpClient, env: Environment): PackageGetter {
+export function httpGetter(http: HttpClient, env: Environment, onDownload?: DownloadListener): PackageGetter {
   return {
     async directory(url) {
       const answer = await get(withParameter(url, "terraform-get", "1"), http, env);
@@ -29,7 +29,8 @@ export function httpGetter(http: HttpClient, env: Environment): PackageGetter {
     async file(url, target) {
       const answer = await get(url, http, env);
       if (isFetchProblem(answer)) return answer;
-      const problem = await saveBody(answer, target);
+      const host = parseLiteralUrl(formatPackageUrl(url))?.url.host ?? "";
+      const problem = await saveDownload({ kind: "module", host }, answer, target, onDownload);
       return problem && fetchProblem(problem.message);
     },
   };

@@ -1,6 +1,7 @@
 import { open } from "node:fs/promises";
 import { hasFeature } from "@landform/dialect";
-import { discardBody, isHttpProblem, saveBody } from "@landform/http";
+import { discardBody, isHttpProblem } from "@landform/http";
+import { type DownloadListener, saveDownload } from "../save-download.js";
 import type { ServiceHosts } from "../services/service-hosts.js";
 import type { ArchiveFormat } from "./archive-format.js";
 import { fetchPackage } from "./fetch-package.js";
@@ -23,12 +24,14 @@ export class ModuleSources {
   readonly registry: ModuleRegistry;
   readonly #hosts: ServiceHosts;
   readonly #getters: PackageGetters;
+  readonly #onDownload: DownloadListener | undefined;
   readonly #store = new PackageStore();
 
-  constructor(hosts: ServiceHosts, env: Environment, signal?: AbortSignal) {
+  constructor(hosts: ServiceHosts, env: Environment, signal?: AbortSignal, onDownload?: DownloadListener) {
     this.registry = new ModuleRegistry(hosts);
     this.#hosts = hosts;
-    const http = httpGetter(hosts.http, env);
+    this.#onDownload = onDownload;
+    const http = httpGetter(hosts.http, env, onDownload);
     this.#getters = new Map<string, PackageGetter>([
       ["file", fileGetter],
       ["gcs", gcsGetter(hosts.http, env)],
@@ -60,7 +63,7 @@ export class ModuleSources {
         return fetchProblem(`failed to download module package: server returned ${answer.statusLine}`);
       }
       const archive = `${staging}.archive`;
-      const problem = await saveBody(answer, archive);
+      const problem = await saveDownload({ kind: "module", host: url.host }, answer, archive, this.#onDownload);
       return problem ? fetchProblem(problem.message) : unpackArchive(archive, await formatByContent(archive), staging);
     });
   }

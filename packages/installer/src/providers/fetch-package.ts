@@ -1,7 +1,8 @@
 import path from "node:path";
 import type { Provider } from "@landform/addrs";
 import type { Dialect } from "@landform/dialect";
-import { discardBody, type HttpClient, type HttpProblem, isHttpProblem, saveBody } from "@landform/http";
+import { discardBody, type HttpClient, type HttpProblem, isHttpProblem } from "@landform/http";
+import { type DownloadListener, saveDownload } from "../save-download.js";
 import { netrcLogin } from "../services/netrc.js";
 import { type Authentication, authenticateArchive } from "./authenticity/authenticate-archive.js";
 import { unauthenticated } from "./authenticity/authenticity.js";
@@ -15,17 +16,7 @@ export interface FetchOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Of the caller: what is downloaded is put there, to be taken away by the caller. */
   readonly directory: string;
-  readonly onDownload?: ((progress: DownloadProgress) => void) | undefined;
-}
-
-/** How much of a package has arrived over HTTP. */
-export interface DownloadProgress {
-  readonly provider: Provider;
-  readonly receivedBytes: number;
-  /** Undefined if the server does not say. */
-  readonly totalBytes: number | undefined;
-  /** The download has ended, successfully or not. */
-  readonly isDone: boolean;
+  readonly onDownload?: DownloadListener | undefined;
 }
 
 export interface FetchedPackage extends Authentication {
@@ -60,13 +51,7 @@ async function download(
         : `${url.host}: bad response code: ${answer.status}${note}`,
     );
   }
-  const totalBytes = Number(answer.headers.get("content-length")) || undefined;
-  let progress: DownloadProgress = { provider, receivedBytes: 0, totalBytes, isDone: false };
-  const problem = await saveBody(answer, file, (receivedBytes) => {
-    progress = { ...progress, receivedBytes };
-    onDownload?.(progress);
-  });
-  onDownload?.({ ...progress, isDone: true });
+  const problem = await saveDownload({ kind: "provider", provider }, answer, file, onDownload);
   if (problem !== undefined) throw new Error(`${url.host}: ${problem.message}`);
 }
 

@@ -3,6 +3,7 @@ import type { Dialect } from "@landform/dialect";
 import {
   type CliConfig,
   dataDirectoryOf,
+  type DownloadProgress,
   type ModuleEvent,
   ModuleInstaller,
   type ModuleManifest,
@@ -29,6 +30,7 @@ export interface ModuleInstallOptions {
   /** Cancels downloads. */
   readonly signal?: AbortSignal | undefined;
   readonly onEvent?: (event: ModuleEvent) => void;
+  readonly onDownload?: (progress: DownloadProgress) => void;
 }
 
 /** Get ready to install the modules that a configuration calls, while `openProject` loads it. */
@@ -44,7 +46,7 @@ export async function openModuleInstaller(options: ModuleInstallOptions): Promis
     directory: path.join(parent, folder),
     installed: options.installed ?? (await readModuleManifest(dataDirectory.modulesManifest, directory)).value,
     ...(upgrade !== undefined && { upgrade }),
-    ...(hosts && { sources: new ModuleSources(hosts, env, signal) }),
+    ...(hosts && { sources: new ModuleSources(hosts, env, signal, options.onDownload) }),
     ...(onEvent && { onEvent }),
   });
 }

@@ -1,5 +1,6 @@
 import { formatProviderForDisplay } from "@landform/addrs";
-import type { DownloadProgress } from "@landform/installer";
+import { escapeLine } from "@landform/diagnostics";
+import type { Download, DownloadProgress } from "@landform/installer";
 import { seconds } from "../progress.js";
 import { progressBar } from "./status-area.js";
 
@@ -8,23 +9,27 @@ export interface DownloadStatus {
   readonly lines: () => readonly string[];
 }
 
-/** A bar for each provider package that is being downloaded. */
+/** A bar for each package that is being downloaded. */
 export function downloadStatus(registryHost: string, now: () => number = Date.now): DownloadStatus {
-  const downloads = new Map<string, DownloadProgress & { readonly since: number }>();
+  const downloads = new Map<Download, DownloadProgress & { readonly since: number }>();
   const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
+  const nameOf = (download: Download): string =>
+    download.kind === "provider"
+      ? formatProviderForDisplay(download.provider, registryHost)
+      : `module from ${escapeLine(download.host)}`;
   return {
     onEvent(progress) {
-      const name = formatProviderForDisplay(progress.provider, registryHost);
-      if (progress.isDone) downloads.delete(name);
-      else downloads.set(name, { ...progress, since: downloads.get(name)?.since ?? now() });
+      const { download } = progress;
+      if (progress.isDone) downloads.delete(download);
+      else downloads.set(download, { ...progress, since: downloads.get(download)?.since ?? now() });
     },
     lines: () =>
-      Array.from(downloads, ([name, { receivedBytes: received, totalBytes: total, since }]) => {
+      Array.from(downloads, ([download, { receivedBytes: received, totalBytes: total, since }]) => {
         const amount =
           total === undefined
             ? megabytes(received)
             : `${progressBar(received, total)} ${megabytes(received)} of ${megabytes(total)}`;
-        return `  ${name} ${amount} MB, ${seconds(now() - since)}`;
+        return `  ${nameOf(download)} ${amount} MB, ${seconds(now() - since)}`;
       }),
   };
 }

@@ -41,18 +41,14 @@ describe("operationStatus", () => {
 describe("downloadStatus", () => {
   it("has a bar where the size is known, until the download ends", () => {
     const { onEvent, lines } = downloadStatus("example.com", () => 0);
-    const progress = (type: string, totalBytes: number | undefined, isDone = false) =>
-      onEvent({
-        provider: { hostname: "example.com", namespace: "acme", type },
-        receivedBytes: 2e6,
-        totalBytes,
-        isDone,
-      });
-    progress("a", 8e6);
-    progress("b", undefined);
-    expect(lines()).toEqual(["  acme/a [#####---------------] 2.0 of 8.0 MB, 0s", "  acme/b 2.0 MB, 0s"]);
-    progress("a", 8e6, true);
-    expect(lines()).toEqual(["  acme/b 2.0 MB, 0s"]);
+    const provider = { kind: "provider", provider: { hostname: "example.com", namespace: "acme", type: "a" } } as const;
+    const progress = { receivedBytes: 2e6, totalBytes: undefined, isDone: false };
+    onEvent({ ...progress, download: provider, totalBytes: 8e6 });
+    onEvent({ ...progress, download: { kind: "module", host: "example.com" } });
+    const moduleLine = "  module from example.com 2.0 MB, 0s";
+    expect(lines()).toEqual(["  acme/a [#####---------------] 2.0 of 8.0 MB, 0s", moduleLine]);
+    onEvent({ ...progress, download: provider, isDone: true });
+    expect(lines()).toEqual([moduleLine]);
   });
 });
 
