@@ -34,3 +34,4 @@ export type {
 export { isForgettingReplace, isReplace } from "./plan.js";
 export { formatUnread, hasEffect, isApplyable, isComplete, isMove } from "./plan-status.js";
 export type { FoundResource, ListResults, ListSearch } from "./query-results.js";
+export { sensitiveTexts } from "./sensitive-texts.js";
