@@ -59,7 +59,7 @@ beforeAll(async () => {
 });
 
 /** A plan that deletes `count` objects, each of its own block. */
-function deletions(name: string, count: number, value = "x"): ReviewedPlan {
+function deletions(name: string, count: number, value = "x"): Required<ReviewedPlan> {
   const resource_changes = Array.from({ length: count }, (_, index) => ({
     address: `thing.n${index}`,
     mode: "managed" as const,
@@ -84,6 +84,25 @@ describe("every view", () => {
     const text = await plan[view](options);
     expect(text).toContain("terraform_data.secret");
     for (const absent of ["hunter", "literal-secret", "\u001b", "\u202e"]) expect(text).not.toContain(absent);
+  });
+
+  it("masks copies of a secret in other objects and in outputs", async () => {
+    const copies = `variable "round" {}
+variable "secret" { sensitive = true }
+resource "terraform_data" "stable" { input = sensitive("hunter<&>stable") }
+resource "terraform_data" "rotated" { input = { password = "\${var.secret}-\${var.round}" } }
+resource "terraform_data" "url" { input = "db://app:\${terraform_data.stable.output}@host/\${var.round}" }
+resource "terraform_data" "json" { input = jsonencode([terraform_data.stable.output, var.round]) }
+output "copy" { value = terraform_data.rotated.output }
+`;
+    const project = await open({ files: { "main.tf": copies }, backend: memoryBackend() });
+    await project.apply(await project.plan({ variables: { round: 1, secret: "hunter1" } }));
+    const second = await project.plan({ variables: { round: 2, secret: "hunter2" } });
+    await project.close();
+    for (const text of [await second.markdown(), await second.html()]) {
+      expect(text).not.toContain("hunter");
+      expect(text).toMatch(/db:\/\/app:\(sensitive value \d+\)@host\/2/);
+    }
   });
 });
 
@@ -119,6 +138,20 @@ describe("the summary", () => {
           \\x1b[2J\\u202e
       "
     `);
+  });
+
+  it("counts actions in its heading", () => {
+    const { details, ...rest } = deletions("", 0);
+    const invocation = {
+      address: "action.notify.team",
+      type: "notify",
+      name: "team",
+      provider_name: "example.com/a/notify",
+    };
+    const document = { ...details.document, action_invocations: [invocation] };
+    expect(renderSummary([{ ...rest, details: { ...details, document } }], { style: plain, width: 78 })).toBe(
+      "\nPlan: 0 to add, 0 to change, 0 to destroy, 1 to invoke.\n\nInvoke (1)\n  > action.notify.team\n",
+    );
   });
 
   it("names several plans and adds them up", () => {
@@ -160,7 +193,8 @@ describe("Markdown", () => {
   it.each([
     { count: 1000, value: "x", note: /length:\*\* \d+ diffs \(destroy: \d+\)/ },
     { count: 10_000, value: "x", note: /length:\*\* [\d,]+ lines of the summary and 10,000 diffs/ },
-    { count: 1, value: "x".repeat(70_000), note: /length:\*\* 1 diff \(destroy: 1\)/ },
+    { count: 1, value: "x".repeat(70_000), note: /x\[69,\d+ characters left out\]x+" -> null/ },
+    { count: 1, value: "x\n".repeat(10_000), note: /x\n {2}\[9,9\d+ lines left out\]\n/ },
     { count: 100, value: "`".repeat(500), note: /length:\*\* \d+ diffs/ },
   ])("fits $count changes in a comment and says what it left out", ({ count, value, note }) => {
     const text = renderMarkdown([deletions("", count, value)]);

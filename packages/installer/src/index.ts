@@ -16,7 +16,6 @@ export { ModuleSources } from "./modules/module-sources.js";
 export { type Authenticity, keyToShow, trustText } from "./providers/authenticity/authenticity.js";
 export { constraintText, isLockAcceptable } from "./providers/choose-release.js";
 export { type EmbeddedProvider, embeddedProviderFor, unmetConstraints } from "./providers/embedded-providers.js";
-export type { Download, DownloadProgress } from "./save-download.js";
 export { type Installation, installProviders } from "./providers/install-providers.js";
 export type { InstallEvent, InstallRequest } from "./providers/install-request.js";
 export {
@@ -56,6 +55,7 @@ export {
   selectedDirectory,
   selectedProblem,
 } from "./providers/selected-packages.js";
+export type { Download, DownloadProgress } from "./save-download.js";
 export { type DiscoveryError, type HostServices, serviceUrl } from "./services/discover-services.js";
 export { type LoginService, loginServiceOf } from "./services/login-service.js";
 export { ServiceHosts, type ServiceHostsOptions } from "./services/service-hosts.js";

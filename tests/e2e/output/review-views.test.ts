@@ -1,5 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { describe, expect, it } from "vitest";
+import { createServer } from "node:http";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { listen } from "../../support/loopback-service.js";
 import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 
 const files = {
@@ -58,18 +60,27 @@ describe("views for reviewers", () => {
   it("count drift and moves, and list drift in a refresh-only plan", async () => {
     const file = 'resource "local_file" "f" {\n  filename = "f.txt"\n  content  = "a"\n}\n';
     const tagged = (input: number) =>
-      [..."abcd"].map((name) => `resource "terraform_data" "${name}" {\n  input = ${input}\n}\n`).join("");
+      [..."abcdefghijklm"].map((name) => `resource "terraform_data" "${name}" {\n  input = ${input}\n}\n`).join("");
     const box = sandbox({ "main.tf": `${file}${tagged(1)}resource "terraform_data" "old" {}\n` });
     await box.run(["init"]);
     await box.run(["apply", "-auto-approve"]);
     const moved = "moved {\n  from = terraform_data.old\n  to   = terraform_data.new\n}\n";
     box.write({ "f.txt": "edited", "main.tf": `${file}${tagged(2)}${moved}resource "terraform_data" "new" {}\n` });
     const { stdout } = await box.run(["plan", "-summary", "-no-color"]);
-    expect(stdout).toContain("~ 4 objects in 4 blocks: input\n");
+    expect(stdout).toContain("~ 13 objects in 13 blocks: input\n");
     expect(stdout).toMatch(/Also: 1 object changed outside, 1 move\.\n/);
     expect((await box.run(["plan", "-summary", "-no-color", "-refresh-only"])).stdout).toContain(
-      "! local_file.f (deleted)",
+      "Drift (1)\n  ! local_file.f (deleted)\n\nAlso: 1 move.\n",
     );
+    const few = await box.run([
+      "plan",
+      "-summary",
+      "-no-color",
+      "-target=terraform_data.old",
+      "-target=terraform_data.new",
+      ...[..."abcd"].map((name) => `-target=terraform_data.${name}`),
+    ]);
+    expect(few.stdout).toContain("~ terraform_data.d: input\n");
   });
 
   it.each([
@@ -122,6 +133,17 @@ describe.skipIf(!haveTerminal)("in a terminal (skipped where there is no script 
     const apply = async (CI: string) => (await atTerminal(box, "apply -no-color", { CI }, "Enter a value")).stdout;
     expect(await apply("")).toMatch(/will be created.*Create \(5\).*Do you want to perform/s);
     expect(await apply("true")).not.toContain("Create (5)");
+  });
+
+  it("init shows a bar for a module's archive", async () => {
+    const server = createServer((_, response) =>
+      response.writeHead(200, { "content-length": 4e6 }).write(Buffer.alloc(1e6)),
+    );
+    onTestFinished(() => server.close().closeAllConnections());
+    const host = `127.0.0.1:${await listen(server)}`;
+    const box = sandbox({ "main.tf": `module "big" { source = "http://${host}/big.zip" }` });
+    const { stdout } = await atTerminal(box, "init", {}, "[#####-");
+    expect(stdout).toContain(`module from ${host} [#####---------------] 1.0 of 4.0 MB`);
   });
 
   it("an apply shows how much is done and what is running", async () => {

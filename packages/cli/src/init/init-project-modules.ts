@@ -68,10 +68,20 @@ export async function initProjectModules(
 }
 
 /** Reports the modules as they arrive. */
-function openWithAllModules(context: CommandContext, { options, flags }: PartlyOpenedProject, view: InitView): Promise<OpenedProject> {
+function openWithAllModules(
+  context: CommandContext,
+  { options, flags }: PartlyOpenedProject,
+  view: InitView,
+): Promise<OpenedProject> {
   const { upgrade } = flags;
   return withDownloadStatus(context, async (onDownload) => {
-    const installer = await openModuleInstaller({ ...options, upgrade, mayFetch: true, onEvent: view.module, onDownload });
+    const installer = await openModuleInstaller({
+      ...options,
+      upgrade,
+      mayFetch: true,
+      onEvent: view.module,
+      onDownload,
+    });
     const { value: project, diagnostics } = await installProjectModules(options, installer, flags["test-directory"]);
     return { project, diagnostics, installer };
   });

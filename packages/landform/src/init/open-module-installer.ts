@@ -2,8 +2,8 @@ import path from "node:path";
 import type { Dialect } from "@landform/dialect";
 import {
   type CliConfig,
-  dataDirectoryOf,
   type DownloadProgress,
+  dataDirectoryOf,
   type ModuleEvent,
   ModuleInstaller,
   type ModuleManifest,

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { formatCount } from "@landform/diagnostics";
-import { type Explanation, hasEffect, type OutputExplanation, type Plan } from "@landform/plan";
+import { type Explanation, hasEffect, type OutputExplanation, type Plan, sensitiveTexts } from "@landform/plan";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { explainPlan } from "../plan/explain-plan.js";
 import { planSchemas } from "../plan/plan-schemas.js";
@@ -58,11 +58,15 @@ async function planDetails({ project, plan }: PlanOfProject): Promise<PlanDetail
   const shown = plan.changes.filter(hasEffect);
   const changes = new Map(document.resource_changes?.map((change, index) => [change, shown[index]]));
   const outputs = new Map(plan.outputChanges.map((change) => [change.name, change]));
+  const variables = [...project.root.module.variables].flatMap(([name, variable]) =>
+    variable.sensitive ? (plan.variables.get(name) ?? variable.default ?? []) : [],
+  );
   const stepsOf = (explanation: Explanation | OutputExplanation) =>
     shortened(causeSteps(explanation, project.lookup), project).steps ?? [];
   return {
     ...diffSettings(plan, schemas, project.dialect),
     document,
+    secrets: sensitiveTexts(plan, (each) => schemas.blockOf(each.provider.provider, each.address.resource), variables),
     causesOf(asked) {
       const change = changes.get(asked);
       return change === undefined ? [] : stepsOf(explainer.resource(change));

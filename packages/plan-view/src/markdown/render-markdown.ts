@@ -6,7 +6,7 @@ import type { ReviewItem } from "../review/review-items.js";
 import { counted } from "../review/totals.js";
 import { type ChangeGroup, groupChanges } from "../summary/group-changes.js";
 import { type SummaryPart, summaryParts } from "./markdown-summary.js";
-import { collapsedDiff, diffSyntax } from "./markdown-text.js";
+import { abridged, collapsedDiff, diffSyntax } from "./markdown-text.js";
 
 export interface MarkdownOptions {
   /** The result has fewer characters than this, which must be at least 2,000. The default suits a GitHub comment. */
@@ -17,6 +17,8 @@ export interface MarkdownOptions {
 const noteLength = 600;
 /** A diff that does not fit is skipped in favour of smaller ones, until less than this is left. */
 const smallestDiff = 300;
+/** A diff that takes more of the room than this is abridged, so that it does not displace all others. */
+const largestShare = 0.5;
 
 /** The summary, then a collapsed diff for each group of changes, then a note about what did not fit. */
 export function renderMarkdown(plans: readonly ReviewedPlan[], { maxLength = 65_000 }: MarkdownOptions = {}): string {
@@ -66,7 +68,8 @@ function diffsThatFit(groups: readonly NamedGroup[], room: number): ReadonlyMap<
   let left = room;
   for (const { group, item } of candidates) {
     if (left < smallestDiff) break;
-    const diff = diffSyntax(item.text);
+    const whole = diffSyntax(item.text);
+    const diff = whole.length > room * largestShare ? abridged(whole) : whole;
     // Backticks in a diff lengthen the fences of its group.
     const frame = opened.has(group) ? "" : groupTitle(group, group.items.length - 1);
     const length = (opened.has(group) && !diff.includes("```") ? diff : collapsedDiff(frame, diff)).length + 2;

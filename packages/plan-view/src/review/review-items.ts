@@ -8,6 +8,7 @@ import { diffOf, type ResourceRenderOptions, renderResourceChange } from "../ren
 import { resourceAction } from "../render/resource-header.js";
 import { hideCopies } from "./hide-copies.js";
 import { type ItemKind, itemKinds } from "./item-kinds.js";
+import { type SecretMasker, secretMasker } from "./mask-secrets.js";
 import type { CauseStep, PlanDetails } from "./review.js";
 
 /** One thing in a plan to review. Its text has no control characters. The costly parts are computed on demand. */
@@ -31,7 +32,8 @@ export interface ReviewItem {
 /** Everything that a plan does, in the order of `itemKinds` and then in the plan's own order. */
 export const reviewItems = memoize((details: PlanDetails): readonly ReviewItem[] => {
   const { document, dialect } = details;
-  const options = { ...details, style: plain, diff: diffOptions({ dialect }), showSensitive: false };
+  const mask = secretMasker(details.secrets ?? []);
+  const options = { ...details, style: plain, diff: diffOptions({ dialect }), showSensitive: false, mask };
   const items = [
     ...(document.resource_changes ?? []).filter(isShown).map((change) => ({
       ...objectItem(kindOf(change), change, options),
@@ -45,17 +47,29 @@ export const reviewItems = memoize((details: PlanDetails): readonly ReviewItem[]
     ...Object.entries(document.output_changes ?? {})
       .filter(([, { actions }]) => resourceAction(actions) !== "no-op")
       .map(([name, change]) => outputItem(name, change, options)),
-    ...(document.resource_drift ?? []).map((change) => objectItem("drift", change, options, driftRemark(change))),
+    ...(document.resource_drift ?? []).map((change) => driftItem(change, options)),
   ];
   const order = Object.keys(itemKinds);
   return items.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
 });
 
-type ItemOptions = PlanDetails & ResourceRenderOptions;
+type ItemOptions = PlanDetails & ResourceRenderOptions & { readonly mask: SecretMasker };
+
+function masked(change: ChangeDocument, { mask }: ItemOptions): ChangeDocument {
+  const { before, after } = change;
+  return {
+    ...change,
+    ...(before !== undefined && { before: mask(before) }),
+    ...(after !== undefined && { after: mask(after) }),
+  };
+}
 
 function objectItem(kind: ItemKind, change: ResourceChangeDocument, options: ItemOptions, remark?: string): ReviewItem {
   const address = escapeLine(change.address);
-  const shown = () => hideCopies(change, options.schemaOf(change));
+  const shown = (): ResourceChangeDocument => {
+    const marked = hideCopies(change, options.schemaOf(change));
+    return { ...marked, change: masked(marked.change, options) };
+  };
   const comments = remark === undefined ? undefined : [`  # ${address} (${remark})`];
   return {
     kind,
@@ -80,8 +94,8 @@ function outputItem(name: string, change: ChangeDocument, options: ItemOptions):
     module: "",
     type: "output",
     remarks: [],
-    diff: () => diffOfOutput(change, options.diff),
-    text: (style) => renderOutputChanges({ [name]: change }, { ...options, style }),
+    diff: () => diffOfOutput(masked(change, options), options.diff),
+    text: (style) => renderOutputChanges({ [name]: masked(change, options) }, { ...options, style }),
     causes: () => options.outputCausesOf(name),
   };
 }
@@ -90,6 +104,7 @@ function invocationItem(invocation: InvocationDocument, options: ItemOptions): R
   const address = escapeLine(invocation.address);
   const block = withoutKeys(address);
   const trigger = invocation.lifecycle_action_trigger?.triggering_resource_address;
+  const shown = { ...invocation, config_values: options.mask(invocation.config_values ?? {}) };
   return {
     kind: "invoke",
     address,
@@ -97,8 +112,8 @@ function invocationItem(invocation: InvocationDocument, options: ItemOptions): R
     module: block.split(".").slice(0, -3).join("."),
     type: escapeLine(invocation.type),
     remarks: trigger === undefined ? [] : [`triggered by ${escapeLine(trigger)}`],
-    diff: () => diffOfInvocation(invocation, options),
-    text: (style) => `  # ${address} will be invoked\n${renderAction(invocation, { ...options, style }).trimEnd()}`,
+    diff: () => diffOfInvocation(shown, options),
+    text: (style) => `  # ${address} will be invoked\n${renderAction(shown, { ...options, style }).trimEnd()}`,
     causes: () => [],
   };
 }
@@ -131,10 +146,11 @@ function remarksOn({ change, previous_address: previous }: ResourceChangeDocumen
   return remarks;
 }
 
-function driftRemark({ change, previous_address: previous = "" }: ResourceChangeDocument): string {
-  const action = resourceAction(change.actions);
-  if (action === "no-op") return `moved from ${escapeLine(previous)}`;
-  return action === "delete" ? "deleted outside" : "changed outside";
+/** A refresh-only plan has its moves among the drift. */
+function driftItem(change: ResourceChangeDocument, options: ItemOptions): ReviewItem {
+  const action = resourceAction(change.change.actions);
+  if (action === "no-op") return { ...objectItem("move", change, options), remarks: remarksOn(change) };
+  return objectItem("drift", change, options, action === "delete" ? "deleted outside" : "changed outside");
 }
 
 function withoutKeys(address: string): string {

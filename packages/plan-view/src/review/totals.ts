@@ -10,12 +10,14 @@ export function totalsOf(plans: readonly ReviewedPlan[]): string {
   const isComplete = planned.length === plans.length && !planned.some(({ document }) => document.errored);
   if (isComplete && !planned.some(hasChanges)) return "No changes.";
   const counts = countChanges(planned.flatMap(({ document }) => document.resource_changes ?? []));
+  const invoked = planned.flatMap(({ document }) => document.action_invocations ?? []).length;
   const parts = [
     ...(counts.imported > 0 ? [`${formatCount(counts.imported)} to import`] : []),
     `${formatCount(counts.add)} to add`,
     `${formatCount(counts.change)} to change`,
     `${formatCount(counts.destroy)} to destroy`,
     ...(counts.forget > 0 ? [`${formatCount(counts.forget)} to forget`] : []),
+    ...(invoked > 0 ? [`${formatCount(invoked)} to invoke`] : []),
   ];
   return `${parts.join(", ")}.`;
 }

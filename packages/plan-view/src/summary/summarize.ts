@@ -64,7 +64,7 @@ function blockCount(items: ChangeGroup["items"]): number {
   return new Set(items.map(({ block }) => block)).size;
 }
 
-/** A change to the same attributes of many blocks, such as a new tag, is one line. */
+/** A change to the same attributes of many blocks, such as a new tag, is one line. That line names no block. */
 function mergedUpdates(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
   return [...groupBy(groups, ({ attributes }) => attributes.join()).values()].flatMap((alike) =>
     alike.length < 4
@@ -74,7 +74,7 @@ function mergedUpdates(groups: readonly ChangeGroup[]): readonly ChangeGroup[] {
 }
 
 function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection {
-  const groups = kind === "update" ? mergedUpdates(all) : all;
+  const groups = kind === "update" && all.length > mostGroups ? mergedUpdates(all) : all;
   const size = (some: readonly ChangeGroup[]): number => some.reduce((sum, { items }) => sum + items.length, 0);
   if (isDestructive(kind) || groups.length <= mostGroups) return { kind, count: size(groups), groups, rest: "" };
   const largestFirst = groups.toSorted((a, b) => b.items.length - a.items.length);
@@ -91,10 +91,13 @@ function sectionOf(kind: ItemKind, all: readonly ChangeGroup[]): SummarySection 
 function othersOf(details: PlanDetails): string {
   const items = reviewItems(details);
   const ofKind = (wanted: ItemKind): number => items.filter(({ kind }) => kind === wanted).length;
-  const changes = details.document.resource_changes ?? [];
+  const { resource_changes: changes = [], resource_drift: drift = [] } = details.document;
+  const moved = (details.mode === "refresh-only" ? drift : changes).filter(
+    (each) => each.previous_address !== undefined,
+  );
   const counts: readonly (readonly [number, string, string])[] = [
     [details.mode === "refresh-only" ? 0 : ofKind("drift"), "object", " changed outside"],
-    [changes.filter(({ previous_address }) => previous_address !== undefined).length, "move", ""],
+    [moved.length, "move", ""],
     [changes.filter(({ change }) => change.importing !== undefined).length, "import", ""],
     [ofKind("read"), "data source", " read during apply"],
     [ofKind("deferred"), "deferred change", ""],
