@@ -19,9 +19,51 @@ export function bracketChange(kind: TokenKind): number {
   }
 }
 
+function weights(...rows: (readonly [weight: number, ...kinds: TokenKind[]])[]): ReadonlyMap<TokenKind, number> {
+  return new Map(rows.flatMap(([weight, ...kinds]) => kinds.map((kind) => [kind, weight] as const)));
+}
+
+// Each token has a weight on either side: positive asks for a space, negative for none. The heavier of two neighbours decides.
+const weightAfter = weights(
+  [-8, T.dot],
+  [7, T.comma],
+  [-6, T.quotedText, T.plainText, T.openQuote, T.openHeredoc],
+  [-3, T.not],
+  [2, T.openBrace],
+  [-1, T.openBracket, T.openParen, T.interpolation, T.directive],
+);
+const weightBefore = weights(
+  [-8, T.newline, T.dot, T.comma, T.ellipsis],
+  [-6, T.quotedText, T.plainText, T.closeQuote, T.closeHeredoc],
+  [2, T.closeBrace],
+  [-1, T.closeBracket, T.closeParen, T.templateEnd],
+);
+const afterKeywordIn = 5;
+const beforeIndex = -4;
+const afterSubtraction = 3;
+const afterNegation = -3;
+
+/** Pairs for which the weights give the wrong answer: by left token, the right tokens. */
+const exceptions = new Map<TokenKind, readonly TokenKind[]>([
+  [T.identifier, [T.openParen, T.doubleColon]],
+  [T.doubleColon, [T.identifier]],
+  [T.openBrace, [T.closeBrace]],
+  [T.closeBrace, [T.templateEnd]],
+  [T.interpolation, [T.openBrace]],
+  [T.directive, [T.openBrace]],
+  [T.templateEnd, [T.interpolation, T.directive]],
+]);
+
+/** Tokens after which a minus is a sign. The formatter has no syntax tree, so this is a heuristic. */
+const beforeOperand = new Set<TokenKind | undefined>([
+  ...[undefined, T.openParen, T.openBrace, T.openBracket, T.equal, T.colon, T.comma, T.question],
+  ...[T.plus, T.minus, T.star, T.slash, T.percent, T.and, T.or, T.not],
+  ...[T.equalTo, T.notEqualTo, T.greater, T.greaterOrEqual, T.less, T.lessOrEqual],
+]);
+
 /**
- * Is there a space between two neighbours in a line? `before` stands left of `left`, undefined at the start; `leftIsIn`:
- * `left` is the word `in`.
+ * Whether a space separates two neighbours in a line. `before` precedes `left`, and is undefined at the start of the line.
+ * `leftIsIn` says that `left` is the word `in`.
  */
 export function isSpaceBetween(
   before: TokenKind | undefined,
@@ -29,68 +71,13 @@ export function isSpaceBetween(
   right: TokenKind,
   leftIsIn: boolean,
 ): boolean {
-  if (right === T.newline || left === T.dot || right === T.dot) return false;
-  if (left === T.identifier && (right === T.openParen || right === T.doubleColon)) return false;
-  if (left === T.doubleColon && right === T.identifier) return false;
-  if (right === T.comma || right === T.ellipsis) return false;
-  if (left === T.comma) return true;
-  if (isLiteralStart(left) || isLiteralEnd(right)) return false;
-  // `for x in [a]`, not an index of something named "in".
-  if (leftIsIn && before === T.identifier) return true;
-  if (right === T.openBracket && canBeIndexed(left)) return false;
-  if (left === T.not) return false;
-  if (left === T.minus) return !isNegationAfter(before);
-  if (left === T.openBrace || right === T.closeBrace) return !(left === T.openBrace && right === T.closeBrace);
-  return isSpaceAtBrackets(left, right);
+  const isIndex = right === T.openBracket && (left === T.identifier || left === T.number || bracketChange(left) < 0);
+  const weight = leftWeight(before, left, leftIsIn) + (isIndex ? beforeIndex : (weightBefore.get(right) ?? 0));
+  return exceptions.get(left)?.includes(right) ? weight < 0 : weight >= 0;
 }
 
-function isSpaceAtBrackets(left: TokenKind, right: TokenKind): boolean {
-  const leftOpensSequence = left === T.interpolation || left === T.directive;
-  if ((leftOpensSequence && right === T.openBrace) || (left === T.closeBrace && right === T.templateEnd)) return true;
-  if (left === T.templateEnd && (right === T.interpolation || right === T.directive)) return false;
-  return bracketChange(left) <= 0 && bracketChange(right) >= 0;
-}
-
-/** Is what follows literal text, or inside quotes next to it? */
-function isLiteralStart(kind: TokenKind): boolean {
-  return kind === T.quotedText || kind === T.plainText || kind === T.openQuote || kind === T.openHeredoc;
-}
-
-function isLiteralEnd(kind: TokenKind): boolean {
-  return kind === T.quotedText || kind === T.plainText || kind === T.closeQuote || kind === T.closeHeredoc;
-}
-
-function canBeIndexed(kind: TokenKind): boolean {
-  return kind === T.identifier || kind === T.number || bracketChange(kind) < 0;
-}
-
-/** Does a minus after a token of this kind negate? A guess: the formatter has tokens, not expressions. */
-function isNegationAfter(kind: TokenKind | undefined): boolean {
-  switch (kind) {
-    case undefined:
-    case T.openParen:
-    case T.openBrace:
-    case T.openBracket:
-    case T.equal:
-    case T.colon:
-    case T.comma:
-    case T.question:
-    case T.plus:
-    case T.star:
-    case T.slash:
-    case T.percent:
-    case T.minus:
-    case T.equalTo:
-    case T.notEqualTo:
-    case T.greater:
-    case T.greaterOrEqual:
-    case T.less:
-    case T.lessOrEqual:
-    case T.and:
-    case T.or:
-    case T.not:
-      return true;
-    default:
-      return false;
-  }
+function leftWeight(before: TokenKind | undefined, left: TokenKind, leftIsIn: boolean): number {
+  if (left === T.minus) return beforeOperand.has(before) ? afterNegation : afterSubtraction;
+  // The keyword of `for x in [a]`, not a variable named "in".
+  return leftIsIn && before === T.identifier ? afterKeywordIn : (weightAfter.get(left) ?? 0);
 }
