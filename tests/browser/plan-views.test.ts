@@ -1,5 +1,6 @@
 import { type Diagnostic, plain } from "@landform/diagnostics";
 import { type ReviewedPlan, renderHtml, renderMarkdown, renderSummary } from "@landform/plan-view/review";
+import { defineAction, defineProvider } from "@landform/provider-sdk";
 import { type LandformPlan, memoryBackend, open } from "landform";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { findBrowser } from "./find-browser.js";
@@ -59,7 +60,7 @@ beforeAll(async () => {
 });
 
 /** A plan that deletes `count` objects, each of its own block. */
-function deletions(name: string, count: number, value = "x"): Required<ReviewedPlan> {
+function deletions(name: string, count: number, value = "x"): ReviewedPlan {
   const resource_changes = Array.from({ length: count }, (_, index) => ({
     address: `thing.n${index}`,
     mode: "managed" as const,
@@ -140,18 +141,23 @@ describe("the summary", () => {
     `);
   });
 
-  it("counts actions in its heading", () => {
-    const { details, ...rest } = deletions("", 0);
-    const invocation = {
-      address: "action.notify.team",
-      type: "notify",
-      name: "team",
-      provider_name: "example.com/a/notify",
-    };
-    const document = { ...details.document, action_invocations: [invocation] };
-    expect(renderSummary([{ ...rest, details: { ...details, document } }], { style: plain, width: 78 })).toBe(
-      "\nPlan: 0 to add, 0 to change, 0 to destroy, 1 to invoke.\n\nInvoke (1)\n  > action.notify.team\n",
-    );
+  it("counts actions in its heading, and says when a plan only invokes one", async () => {
+    const notify = defineAction({ type: "demo_notify", schema: {}, invoke() {} });
+    const project = await open({
+      dialect: "terraform-1.15",
+      files: { "main.tf": 'action "demo_notify" "team" {}' },
+      providers: { demo: defineProvider({ name: "demo", version: "1.0.0", actions: [notify] }) },
+      backend: memoryBackend(),
+    });
+    const invoking = await project.plan({ invoke: "action.demo_notify.team" });
+    await project.close();
+    expect(await invoking.summaryText()).toBe(`
+Plan: 0 to add, 0 to change, 0 to destroy, 1 to invoke.
+Note: This plan only invokes action.demo_notify.team.
+
+Invoke (1)
+  > action.demo_notify.team
+`);
   });
 
   it("names several plans and adds them up", () => {

@@ -36,12 +36,13 @@ export async function reviewedPlan(
 const noGraph = 'Dependencies are not shown, because the graph could not be built. Run "graph" to see why.';
 
 /** What a reviewer must know about how the plan was made. */
-function planNotes({ errored, mode, targets, excludes, unreadObjects = 0 }: Plan): readonly string[] {
+function planNotes({ errored, mode, invoke, targets, excludes, unreadObjects = 0 }: Plan): readonly string[] {
   const notes: string[] = [];
   if (errored)
     notes.push("Planning failed or a policy denied this plan, so it cannot be applied and may be incomplete.");
   if (mode === "destroy") notes.push("This is a destroy plan.");
-  if (mode === "refresh-only") notes.push("This is a refresh-only plan.");
+  if (invoke !== undefined) notes.push(`This plan only invokes ${invoke}.`);
+  else if (mode === "refresh-only") notes.push("This is a refresh-only plan.");
   if (targets.length > 0) notes.push(`The plan is limited to ${targets.join(", ")}.`);
   if (excludes.length > 0) notes.push(`The plan excludes ${excludes.join(", ")}.`);
   if (unreadObjects > 0) {
