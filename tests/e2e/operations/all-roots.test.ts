@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { cpSync } from "node:fs";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { rootsDirectory } from "../../../packages/landform/src/stacks/testdata/roots-directory.js";
-import { cleanEnvironment, landform } from "../../support/sandbox.js";
+import { startHttpStateServer } from "../../support/http-state-server.js";
+import { cleanEnvironment, landform, sandbox } from "../../support/sandbox.js";
 
 it("runs the example of three roots with -all", { timeout: 120_000 }, () => {
   const { directory, write } = rootsDirectory({});
@@ -30,4 +31,25 @@ it("runs the example of three roots with -all", { timeout: 120_000 }, () => {
   expect(run("apply all.plan")).toContain("app: 0 added, 2 changed, 0 destroyed");
   expect(JSON.parse(run("output -json")).app.servers.value.b.subnet).toBe("10.1.1.0/24");
   expect(run("destroy -auto-approve")).toContain("Destroy complete!");
+});
+
+it("links roots through a remote backend, and applies nothing if a state is unreachable", {
+  timeout: 120_000,
+}, async () => {
+  const server = await startHttpStateServer();
+  onTestFinished(() => server.close());
+  const settings = (name) => `address = "${server.url}/${name}"`;
+  const backend = (name) => `terraform {\n backend "http" {\n ${settings(name)}\n retry_max = 0\n }\n}\n`;
+  const box = sandbox({
+    "a/main.tf": `${backend("a")}resource "terraform_data" "x" { input = "one" }\noutput "out" { value = terraform_data.x.output }`,
+    "b/main.tf": `${backend("b")}data "terraform_remote_state" "a" {\n backend = "http"\n config = { ${settings("a")} }\n}
+      output "out" { value = data.terraform_remote_state.a.outputs.out }`,
+  });
+  await box.run(["init", "-all"]);
+  server.refusals.set("GET", 403);
+  expect((await box.run(["apply", "-all", "-auto-approve"])).stdout).toContain("Not planned, because a has no plan.");
+  expect(server.states.size).toBe(0);
+  server.refusals.clear();
+  await box.run(["apply", "-all", "-auto-approve"]);
+  expect(JSON.parse(server.states.get("/b")).outputs.out.value).toBe("one");
 });
