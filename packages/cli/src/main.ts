@@ -89,7 +89,8 @@ async function run(
   // Only now: the paths of the log and the CLI configuration are relative to where the program was started.
   if (options.chdir !== undefined && !changeDirectory(options.chdir, terminal) && typing === undefined) return 1;
   const context: CommandContext = {
-    dialect,
+    // Whoever types "landform" may not have the other tool, and does not mean to run it.
+    dialect: program === "landform" ? { ...dialect, command: program } : dialect,
     program,
     terminal,
     env,

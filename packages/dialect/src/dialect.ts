@@ -6,6 +6,8 @@ export interface Dialect {
   /** What we report to providers, states and plans, and check `required_version` against: `1.11.4`. */
   readonly version: string;
   readonly registryHost: string;
+  /** The command that messages tell the user to run, if it is not `name`. */
+  readonly command?: string;
 }
 
 /** A variant of the expression language. `terraform` is Terraform 1.11, which has older releases of HCL and cty than the others. */

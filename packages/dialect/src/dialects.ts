@@ -14,6 +14,11 @@ export const dialects: Readonly<Record<Dialect["name"] | "terraform-1.15" | "ter
   tofu: { name: "tofu", productName: "OpenTofu", version: "1.12.6", registryHost: "registry.opentofu.org" },
 };
 
+/** The command for advice such as `Run "terraform init"`. */
+export function commandOf(dialect: Dialect): string {
+  return dialect.command ?? dialect.name;
+}
+
 /** The variant of the expression language, for `hcl` and the built-in functions, which know no releases. */
 export function languageOf(dialect: Pick<Dialect, "name" | "version">): Language {
   if (dialect.name === "tofu") return "tofu";

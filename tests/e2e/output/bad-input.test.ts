@@ -115,7 +115,25 @@ const cases: readonly BadInput[] = [
     name: "a cycle of locals names its members",
     files: { "main.tf": 'locals {\n  a = local.b\n  b = local.c\n  c = local.a\n}\noutput "o" { value = local.a }\n' },
     argv: ["plan"],
-    says: ["Error: Cycle: ", "local.a", "local.b", "local.c"],
+    says: ["Error: Cycle: ", "local.a", "local.b", "local.c", "Remove a reference"],
+  },
+  {
+    name: "the block's name in place of the reference's prefix",
+    files: { "main.tf": 'locals { a = 1 }\noutput "o" { value = locals.a }\n' },
+    argv: ["validate"],
+    says: ["Error: Reference to undeclared resource", "local.a?"],
+  },
+  {
+    name: "a list in -var without brackets",
+    files: { "main.tf": 'variable "v" { type = list(string) }\n' },
+    argv: ["plan", "-input=false", "-var", "v=a,b"],
+    says: ['The value given for "v" cannot be read'],
+  },
+  {
+    name: "an apply that nobody can approve",
+    files: { "main.tf": one },
+    argv: ["apply"],
+    says: ["Error: error asking for approval: EOF", "-auto-approve"],
   },
   {
     name: "references to what is not there",
@@ -316,11 +334,18 @@ it.each([
     "root module.\n\nDid you mean the data resource data.terraform_remote_state.r?",
   ],
   ["terraform", "data.terraform_data.a", "has not been declared in the root module."],
-  ["tofu", "data.terraform_data.a", "Did you mean the resource resource terraform_data.a?"],
+  ["tofu", "data.terraform_data.a", "Did you mean the managed resource terraform_data.a?"],
   ["terraform", "ephemeral.a", "Write ephemeral.TYPE.NAME."],
 ])("words the error as %s does for %s", async (dialect, reference, ending) => {
   const blocks = `${one}data "terraform_remote_state" "r" { backend = "local" }\n`;
   const box = sandbox({ "main.tf": `${blocks}locals { a = ${reference} }\n` });
   const { stdout } = await box.run([`-dialect=${dialect}`, "validate", "-json"]);
   expect(JSON.parse(stdout).diagnostics[0].detail.slice(-ending.length)).toBe(ending);
+});
+
+it.each(["landform", "terraform", "tofu"])("advises the command that was typed: %s", async (name) => {
+  const program = path.join(sandbox({}).directory, name);
+  symlinkSync(landform, program);
+  const { stderr } = await sandbox({ "main.tf": 'module "m" { source = "./m" }\n' }).run(["plan"], { program });
+  expect(stderr.replaceAll(/[\s│]+/g, " ")).toContain(`Run "${name} init"`);
 });

@@ -53,10 +53,10 @@ it("tells programs of workspaces and values, in OpenTofu", async () => {
     { type: "workspace_list", workspaces: ["default"], current_workspace: "default" },
   ]);
   expect(await told(box, ["workspace", "new", "x"])).toEqual([
-    'info: Created and switched to workspace "x". It has its own state, so "tofu plan" does not see the objects of other workspaces.',
+    'info: Created and switched to workspace "x". It has its own state, so "landform plan" does not see the objects of other workspaces.',
   ]);
   expect(await told(box, ["workspace", "new", "x"])).toEqual([
-    'error: Workspace "x" already exists. Use "tofu workspace select x" to switch to it',
+    'error: Workspace "x" already exists. Use "workspace select x" to switch to it',
   ]);
   expect(await told(box, ["workspace", "select", "default"])).toEqual(['info: Switched to workspace "default"']);
   expect(await told(box, ["workspace", "delete", "x"])).toEqual(['info: Deleted workspace "x"']);

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import {
   type EncryptionProblem,
   formatStateFile,
@@ -53,10 +53,10 @@ function notPersisted(detail: string): Diagnostic {
   return { severity: "error", summary: "Failed to persist state to backend", detail };
 }
 
-function keptInFile({ name }: Dialect): string {
-  return `The new state could not be saved to the backend, so it is in "errored.tfstate" in the working directory.\n\nDo not apply again yet: the stored state lacks this run's changes. Fix the problem above, then save the state with:\n    ${name} state push errored.tfstate\n`;
+function keptInFile(dialect: Dialect): string {
+  return `The new state could not be saved to the backend, so it is in "errored.tfstate" in the working directory.\n\nDo not apply again yet: the stored state lacks this run's changes. Fix the problem above, then save the state with:\n    ${commandOf(dialect)} state push errored.tfstate\n`;
 }
 
-function shownOnConsole({ name }: Dialect): string {
-  return `The new state could be saved neither to the backend nor to a local file. The JSON printed above is its only copy.\n\nDo not apply again yet. Copy that JSON into a file named errored.tfstate, fix the problems above, then save it with:\n    ${name} state push errored.tfstate\n`;
+function shownOnConsole(dialect: Dialect): string {
+  return `The new state could be saved neither to the backend nor to a local file. The JSON printed above is its only copy.\n\nDo not apply again yet. Copy that JSON into a file named errored.tfstate, fix the problems above, then save it with:\n    ${commandOf(dialect)} state push errored.tfstate\n`;
 }

@@ -1,4 +1,5 @@
 import type { Value } from "@landform/cty";
+import { commandOf } from "@landform/dialect";
 import type { BackendContext, BackendProblem, CreatedBackend } from "../backend.js";
 import { problem } from "../remote-problems.js";
 import { Organization } from "./organization.js";
@@ -34,7 +35,7 @@ async function createClient(settings: TfeSettings, context: BackendContext): Pro
     return { ...problem(service.replace(/^./, (first) => first.toUpperCase())), argument: "hostname" };
   const token = settings.token || service.token;
   if (token) return new TfeClient(service.url, token, context);
-  const detail = `There is no token for ${hostname}. To get one, run:\n    ${context.dialect.name} login ${hostname}`;
+  const detail = `There is no token for ${hostname}. To get one, run:\n    ${commandOf(context.dialect)} login ${hostname}`;
   return { severity: "error", summary: "Required token could not be found", detail };
 }
 

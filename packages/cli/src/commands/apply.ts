@@ -1,4 +1,5 @@
 import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import { changeSummaryLine, outputsLine, savedPlanLines } from "@landform/json-output";
 import { isApplyable, type Plan } from "@landform/plan";
 import {
@@ -119,7 +120,7 @@ async function run(given: CommandContext, argv: readonly string[], command: Comm
   if (report(context, args.diagnostics, { sources: args.sources })) return 1;
   const [planFile] = parsed.args;
   if (destroying && planFile !== undefined) {
-    const detail = `A saved plan already says what to do, even if that is to destroy. Apply it with:\n  ${context.dialect.name} apply ${quoted(planFile)}`;
+    const detail = `A saved plan already says what to do, even if that is to destroy. Apply it with:\n  ${commandOf(context.dialect)} apply ${quoted(planFile)}`;
     return reportError(context, "Destroy can't be called with a plan file", detail);
   }
   const interrupts = watchInterrupts(context);
@@ -162,7 +163,7 @@ function argumentProblem(
   const error = (summary: string, detail: string): Diagnostic => ({ severity: "error", summary, detail });
   if (command === "destroy" && (values.destroy || values["refresh-only"])) {
     const option = values.destroy ? "-destroy" : "-refresh-only";
-    return error("Invalid mode option", `"${dialect.name} destroy" sets the plan mode itself. Remove ${option}.`);
+    return error("Invalid mode option", `"${commandOf(dialect)} destroy" sets the plan mode itself. Remove ${option}.`);
   }
   if (command === "refresh" && values["minimal-refresh"]) {
     const detail =
@@ -330,6 +331,6 @@ function noConfigurationFor({ dialect }: CommandContext): Diagnostic {
   return {
     severity: "error",
     summary: "No configuration files",
-    detail: `This directory has no .tf files. Change to the directory of your configuration, or use -chdir. To destroy everything in the state, run "${dialect.name} destroy".`,
+    detail: `This directory has no .tf files. Change to the directory of your configuration, or use -chdir. To destroy everything in the state, run "${commandOf(dialect)} destroy".`,
   };
 }

@@ -7,7 +7,7 @@ import {
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList, hasErrors, SourceText } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
 import { parseTraversal } from "@landform/hcl";
 import { importIntoState, importTargetProblem, operationCanceled, type Project } from "landform";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -157,7 +157,7 @@ function isDeclared(context: CommandContext, { root }: Project, address: AbsReso
 
 function success({ dialect, terminal: { style } }: CommandContext): Message {
   const text = style.green(
-    `\nImport successful!\n\nThe objects above are now in the state. Run "${dialect.name} plan" to see whether the\nconfiguration matches them.\n\n`,
+    `\nImport successful!\n\nThe objects above are now in the state. Run "${commandOf(dialect)} plan" to see whether the\nconfiguration matches them.\n\n`,
   );
   return { text, line: prose(text).line.replace(/\.$/, "") };
 }

@@ -1,6 +1,6 @@
 import { asBool, asNumber, asString, formatNumber, friendlyName, type Value, valueToJson } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
-import { hasFeature } from "@landform/dialect";
+import { commandOf, hasFeature } from "@landform/dialect";
 import { formatOutputs } from "@landform/json-output";
 import type { OutputState } from "@landform/state";
 import { flag, parseFlags } from "../arguments/flags.js";
@@ -106,7 +106,7 @@ function unknownOutput({ dialect }: CommandContext, name: string): Diagnostic {
   return {
     severity: "error",
     summary: `Output "${name}" not found`,
-    detail: `The state has no output with this name. Check the spelling; a new output appears after the next "${dialect.name} apply".`,
+    detail: `The state has no output with this name. Check the spelling; a new output appears after the next "${commandOf(dialect)} apply".`,
   };
 }
 
@@ -114,6 +114,6 @@ function noOutputs({ dialect }: CommandContext): Diagnostic {
   return {
     severity: "warning",
     summary: "No outputs found",
-    detail: `The state has no output values. Add an output block to the root module and run "${dialect.name} apply". Outputs that are null are not stored.`,
+    detail: `The state has no output values. They come from the output blocks of the root module, and "${commandOf(dialect)} apply" stores those that are not null.`,
   };
 }

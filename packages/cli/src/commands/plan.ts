@@ -61,7 +61,8 @@ export const plan: Command = withDifferences({
       return usageDiagnostic(context, plan.usage, {
         severity: "error",
         summary: "Too many command line arguments",
-        detail: "This command takes no directory. To work in another one, put -chdir=DIR before the command.",
+        detail:
+          "This command takes only options. Use -var-file=FILE for variables, -out=FILE to save the plan, or -chdir=DIR before the command for another directory.",
       });
     }
     const args = await planArguments(parsed, ordered, context);

@@ -7,7 +7,7 @@ import {
   reportReservedKeyword,
 } from "@landform/addrs";
 import { DiagnosticList, quoted } from "@landform/diagnostics";
-import { hasFeature } from "@landform/dialect";
+import { commandOf, hasFeature } from "@landform/dialect";
 import { formatPlainJson, type ModuleValues, type ResourceValues, stateDocument } from "@landform/json-output";
 import type { State } from "@landform/state";
 import { openProject, SchemaCatalog } from "landform";
@@ -112,7 +112,7 @@ const notThere: Problem = {
 
 function notOneInstance(context: CommandContext, { text, summary }: Problem): number {
   const { terminal, dialect } = context;
-  const detail = `Give the full address of one instance, with its key if it has one. "${dialect.name} state list" shows them all.`;
+  const detail = `Give the full address of one instance, with its key if it has one. "${commandOf(dialect)} state list" shows them all.`;
   if (dialect.name === "tofu" || !showsText(context)) {
     report(context, [{ severity: "error", summary, detail }]);
     return 1;

@@ -1,7 +1,7 @@
 import process from "node:process";
 import { formatProviderForDisplay } from "@landform/addrs";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
-import { hasFeature } from "@landform/dialect";
+import { commandOf, hasFeature } from "@landform/dialect";
 import { platformOf, writePluginPath } from "@landform/installer";
 import {
   type InitializedProviders,
@@ -95,18 +95,15 @@ async function install(
 
 const interrupted = "Interrupted before all providers were installed.";
 
-function incompleteWarning(
-  { incomplete }: InitializedProviders,
-  { dialect: { name, registryHost } }: CommandContext,
-): readonly Diagnostic[] {
+function incompleteWarning({ incomplete }: InitializedProviders, { dialect }: CommandContext): readonly Diagnostic[] {
   if (incomplete.length === 0) return [];
   const platform = platformOf(process);
-  const names = incomplete.map((provider) => formatProviderForDisplay(provider, registryHost)).sort();
+  const names = incomplete.map((provider) => formatProviderForDisplay(provider, dialect.registryHost)).sort();
   return [
     {
       severity: "warning",
       summary: "Incomplete lock file information for providers",
-      detail: `These providers came from a source without signed checksums, so the lock file covers only ${platform}:\n  - ${names.join("\n  - ")}\n\nInstalling them on another platform will fail. Add each platform that your team uses, for example:\n  ${name} providers lock -platform=linux_amd64`,
+      detail: `These providers came from a source without signed checksums, so the lock file covers only ${platform}:\n  - ${names.join("\n  - ")}\n\nInstalling them on another platform will fail. Add each platform that your team uses, for example:\n  ${commandOf(dialect)} providers lock -platform=linux_amd64`,
     },
   ];
 }

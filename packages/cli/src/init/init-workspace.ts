@@ -1,5 +1,6 @@
 import { formatTags, type WorkspaceMapping } from "@landform/backends";
 import type { Diagnostic } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import { currentWorkspace, isWorkspaceName, openBackend, type Project, selectWorkspace } from "landform";
 import type { CommandContext } from "../command.js";
 import { ask } from "../views/prompt.js";
@@ -28,7 +29,7 @@ async function nameFirstWorkspace(
 ): Promise<string | Diagnostic> {
   if (mapping?.kind !== "tags" || !mayAsk)
     return failure(
-      `No existing workspaces.\n\nCreate one with "${context.dialect.name} workspace new NAME". If you expected some, check the\nworkspace settings of the backend.`,
+      `No existing workspaces.\n\nCreate one with "${commandOf(context.dialect)} workspace new NAME". If you expected some, check the\nworkspace settings of the backend.`,
     );
   const description = `No workspace of your organization has the tags ${formatTags(mapping.tags)}.\nEnter a name to create one.`;
   const name = (await ask({ query: "No workspaces found.", description }, context))?.trim() ?? "";

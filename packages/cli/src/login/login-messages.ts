@@ -1,4 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import type { CommandContext } from "../command.js";
 import type { TokenRequest } from "./token-request.js";
 
@@ -50,7 +51,7 @@ export function badLoginService(hostname: string, why: string, { dialect }: Comm
   return {
     severity: "warning",
     summary: `Host does not support ${dialect.productName} login`,
-    detail: `The given hostname "${hostname}" cannot support "${dialect.name} login": ${why}.`,
+    detail: `The given hostname "${hostname}" cannot support "${commandOf(dialect)} login": ${why}.`,
   };
 }
 
@@ -58,6 +59,6 @@ export function manuallyConfigured(hostname: string, { dialect }: CommandContext
   return {
     severity: "error",
     summary: `Credentials for ${hostname} are manually configured`,
-    detail: `A credentials block in the CLI configuration already has a token for ${hostname}, and would override a new one. Delete that block, then run "${dialect.name} login" again.`,
+    detail: `A credentials block in the CLI configuration already has a token for ${hostname}, and would override a new one. Delete that block, then run "${commandOf(dialect)} login" again.`,
   };
 }

@@ -3,13 +3,17 @@ import type { PlanReviewer, Project } from "landform";
 import type { CommandContext } from "../command.js";
 import { ask } from "../views/prompt.js";
 
+const noAnswer =
+  "The input ended without an answer, so nothing was applied. In a script, apply a saved plan or pass -auto-approve.";
+
 /** The reviewer that asks the user, and approves only for the answer `yes`. */
 export function approvalPrompt(context: CommandContext, signal: AbortSignal): PlanReviewer {
   return async ({ project, plan }) => {
     const answer = await ask(approvalQuestion(context, project, plan), context, signal);
     if (answer === undefined) {
       const reason = signal.aborted ? "interrupted" : "EOF";
-      return [{ severity: "error", summary: `error asking for approval: ${reason}`, detail: "" }];
+      const detail = signal.aborted ? "" : noAnswer;
+      return [{ severity: "error", summary: `error asking for approval: ${reason}`, detail }];
     }
     if (answer !== "yes") context.terminal.out(`${plan.mode === "destroy" ? "Destroy" : "Apply"} cancelled.\n`);
     return answer === "yes";

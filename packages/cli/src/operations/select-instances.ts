@@ -1,5 +1,6 @@
 import { type AbsResourceInstance, compareAbsResourceInstances, namesInState, parseTarget } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import type { State, StoredObject } from "@landform/state";
 import { flag, type ParsedFlags } from "../arguments/flags.js";
 import type { CommandContext, OptionHelp } from "../command.js";
@@ -39,7 +40,7 @@ export async function selectInstances(
     targets.length === 0
       ? all
       : targets.flatMap((target) => all.filter(({ address }) => target !== undefined && namesInState(target, address)));
-  if (report(context, unmatched(parsed.args, targets, selected, context.dialect.name))) return undefined;
+  if (report(context, unmatched(parsed.args, targets, selected, commandOf(context.dialect)))) return undefined;
   const { id } = parsed.flags;
   return selected.filter(({ object }) => id === undefined || idOf(object?.attributesJson) === id);
 }

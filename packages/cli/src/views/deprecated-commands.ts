@@ -1,3 +1,4 @@
+import { commandOf } from "@landform/dialect";
 import type { CommandContext } from "../command.js";
 import { report } from "./report.js";
 
@@ -6,7 +7,7 @@ export function warnOfEnv(context: CommandContext): void {
   const { terminal, dialect } = context;
   const { name } = dialect;
   const summary = `"${name} env" family of commands is deprecated`;
-  const detail = `Use "${name} workspace", which has the same subcommands.`;
+  const detail = `Use "${commandOf(dialect)} workspace", which has the same subcommands.`;
   if (name === "tofu")
     report({ ...context, spacedDiagnostics: true }, [{ severity: "warning", summary: `The ${summary}`, detail }]);
   else terminal.out(`${terminal.style.yellow(`Warning: the ${summary}.\n\n${detail}\n`)}\n`);

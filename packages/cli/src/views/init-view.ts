@@ -1,6 +1,6 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import { quoted } from "@landform/diagnostics";
-import { hasFeature } from "@landform/dialect";
+import { commandOf, hasFeature } from "@landform/dialect";
 import type { ModuleEvent } from "@landform/installer";
 import { cloudNames, type ProviderEvent } from "landform";
 import type { CommandContext } from "../command.js";
@@ -150,10 +150,10 @@ function styled(message: InitMessage, context: CommandContext): string {
 const lockFile = ".terraform.lock.hcl";
 
 function textOf(message: InitMessage, { dialect }: CommandContext): string {
-  const { name, productName } = dialect;
+  const { productName } = dialect;
   switch (message) {
     case "emptyDirectory":
-      return `${productName} initialized in an empty directory!\n\nThere are no .tf files here yet. Write one, then run "${name} init" again.`;
+      return `${productName} initialized in an empty directory!\n\nThere are no .tf files here yet. Write one, then run "${commandOf(dialect)} init" again.`;
     case "backend":
       return "Initializing the backend...";
     case "cloud":
@@ -161,7 +161,7 @@ function textOf(message: InitMessage, { dialect }: CommandContext): string {
     case "cloudSuccess":
       return `${cloudNames(dialect).title} has been successfully initialized!`;
     case "cloudNextSteps":
-      return `\nRun "${name} plan" to see what would change. Run "${name} init" again after you\nchange modules, providers or the cloud block.`;
+      return `\nRun "${commandOf(dialect)} plan" to see what would change. Run "${commandOf(dialect)} init" again after you\nchange modules, providers or the cloud block.`;
     case "modules":
       return "Initializing modules...";
     case "upgradingModules":
@@ -173,13 +173,13 @@ function textOf(message: InitMessage, { dialect }: CommandContext): string {
     case "signedByOthers":
       return signingText();
     case "lockFileCreated":
-      return `${productName} has created a lock file ${lockFile} with the provider versions\nabove. Commit it, so that every "${name} init" installs the same ones.`;
+      return `${productName} has created a lock file ${lockFile} with the provider versions\nabove. Commit it, so that every "${commandOf(dialect)} init" installs the same ones.`;
     case "lockFileChanged":
       return `The providers in ${lockFile} have changed. Check the difference, and commit it\nif it is what you intended.`;
     case "success":
       return `${productName} has been successfully initialized!`;
     case "nextSteps":
-      return `\nRun "${name} plan" to see what would change. Run "${name} init" again after you\nchange modules, providers or the backend.`;
+      return `\nRun "${commandOf(dialect)} plan" to see what would change. Run "${commandOf(dialect)} init" again after you\nchange modules, providers or the backend.`;
   }
 }
 

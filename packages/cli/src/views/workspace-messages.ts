@@ -1,3 +1,4 @@
+import { commandOf } from "@landform/dialect";
 import type { CommandContext } from "../command.js";
 import type { Message } from "./tell.js";
 
@@ -12,12 +13,12 @@ export function badName(name: string): Message {
 
 export function alreadyThere(name: string): Message {
   const text = `Workspace "${name}" already exists`;
-  return { text, line: `${text}. Use "tofu workspace select ${name}" to switch to it` };
+  return { text, line: `${text}. Use "workspace select ${name}" to switch to it` };
 }
 
 export function newWorkspace(name: string, { dialect, terminal: { style } }: CommandContext): Message {
   const created = `Created and switched to workspace "${name}"`;
-  const advice = `It has its own state, so "${dialect.name} plan" does not see the objects of other workspaces.`;
+  const advice = `It has its own state, so "${commandOf(dialect)} plan" does not see the objects of other workspaces.`;
   return {
     text: `${style.bold(style.green(`${created}!`))}\n\n${style.green(advice)}\n`,
     line: `${created}. ${advice}`,

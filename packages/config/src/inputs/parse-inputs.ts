@@ -21,7 +21,9 @@ export function parseInputs(
   }
   reportUndeclared(given, variables, diags);
   for (const variable of variables.values()) {
-    if (variable.default === undefined && !values.has(variable.name)) diags.add(missingInput(variable));
+    if (variable.default !== undefined || values.has(variable.name)) continue;
+    const raw = given.get(variable.name);
+    diags.add(raw === undefined ? missingInput(variable) : unreadableInput(variable, raw));
   }
   return values;
 }
@@ -39,6 +41,15 @@ export function missingInput(variable: VariableConfig): Diagnostic {
     detail: `The root module input variable ${quoted(variable.name)} is not set, and has no default. Set it with -var, in a .tfvars file, or in TF_VAR_${variable.name}.`,
     subject: variable.range,
   };
+}
+
+function unreadableInput(variable: VariableConfig, raw: RawInput): Diagnostic {
+  const advice =
+    raw.kind === "text"
+      ? 'Write it as in a .tfvars file, such as ["a", "b"] or { key = "value" }, and quote it for the shell.'
+      : `Correct it in ${quoted(raw.expression.range.filename)}.`;
+  const detail = `The value given for ${quoted(variable.name)} cannot be read, and the variable has no default. ${advice}`;
+  return { ...missingInput(variable), detail };
 }
 
 /** Read one value by the rules of its variable; `undefined` when that failed, which was reported. */

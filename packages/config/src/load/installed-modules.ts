@@ -1,5 +1,6 @@
 import { formatModuleSource, parseVersion, satisfies } from "@landform/addrs";
 import type { DiagnosticSink } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ModuleCall } from "../module.js";
 import type { ModuleRequest, ResolvedModule } from "./load-config.js";
@@ -23,7 +24,7 @@ export function resolveInstalledModules(
   { dialect }: Pick<DecodeContext, "dialect">,
 ): (request: InstalledModuleRequest, diags: DiagnosticSink) => ResolvedModule | undefined {
   const byKey = new Map([...installed].map((module) => [module.key, module]));
-  const remedy = `Run "${dialect.name} init" to install it.`;
+  const remedy = `Run "${commandOf(dialect)} init" to install it.`;
   return ({ path, call }, diags) => {
     const module = byKey.get(path.join("."));
     if (module === undefined) {

@@ -120,7 +120,7 @@ function checkKey({ subject, remaining, range }: Reference, config: ResourceConf
     diags.add(errorAt(range, "Unexpected resource instance key", detail));
   }
   if (subject.key !== undefined || !isRepeated || remaining[0]?.kind !== "attribute") return;
-  const [argument, example] = config.count === undefined ? ["for_each", "each.key"] : ["count", "count.index"];
+  const [argument, example] = config.count === undefined ? ["for_each", '"KEY"'] : ["count", "0"];
   const detail = `${name} uses "${argument}", so it is a collection of instances. Select one before you read an attribute, as in ${name}[${example}].`;
   diags.add(errorAt(range, "Missing resource instance key", detail));
 }

@@ -28,16 +28,25 @@ export function undeclaredResource(
     dialect.name === "terraform"
       ? `${mode === "ephemeral" ? "An" : "A"} ${mode} resource "${type}" "${name}" has not been declared in ${where}.`
       : `There is no ${mode} resource "${type}" "${name}" definition in ${where}.`;
+  const prefix = mode === "managed" ? mistakenPrefixes.get(type) : undefined;
   const problem = errorAt(
     range,
     "Reference to undeclared resource",
-    statement + otherMode(node.module, resource, dialect),
+    statement + (prefix === undefined ? otherMode(node.module, resource, dialect) : ` Did you mean ${prefix}.${name}?`),
   );
   if (mode === "managed" && type === "caller" && !hasFeature(dialect, "actionCaller")) {
     return { ...problem, note: featureNote("actionCaller", '"caller" in actions', dialect) };
   }
   return dialect.name === "terraform" && mode === "managed" && type === "tofu" ? { ...problem, note: ofTofu } : problem;
 }
+
+/** Any unknown first name reads as a resource type, including these slips for the prefix of a reference. */
+const mistakenPrefixes = new Map([
+  ["locals", "local"],
+  ["variable", "var"],
+  ["vars", "var"],
+  ["modules", "module"],
+]);
 
 const ofTofu =
   'OpenTofu has an object "tofu", of the same attributes as "terraform". Use "terraform", which both tools know.';
@@ -60,8 +69,7 @@ function otherMode(module: ModuleConfig, resource: Resource, dialect: Dialect): 
   if (!isTofu && resource.mode !== "managed") return "";
   for (const mode of isTofu ? (["managed", "data", "ephemeral"] as const) : (["data"] as const)) {
     if (mode === resource.mode || resourceConfig(module, { ...resource, mode }) === undefined) continue;
-    const words = mode === "managed" ? "resource" : mode;
-    return `\n\nDid you mean the ${words} resource ${formatResource({ ...resource, mode })}?`;
+    return `\n\nDid you mean the ${mode} resource ${formatResource({ ...resource, mode })}?`;
   }
   return "";
 }

@@ -44,7 +44,9 @@ export function cycleProblem(members: readonly string[]): Diagnostic {
   const names = [...new Set(members)];
   const left = names.length - maxNames;
   const shown = left <= 0 ? names : [...names.slice(0, maxNames), `and ${left} more`];
-  return errorAt(undefined, `Cycle: ${shown.join(", ")}`, "");
+  const detail =
+    "These wait for each other in a loop, so none can go first. Remove a reference or depends_on entry between them.";
+  return errorAt(undefined, `Cycle: ${shown.join(", ")}`, detail);
 }
 
 /** `buildGraph` for those who can do with circles. */

@@ -1,6 +1,6 @@
 import { type AbsResourceInstance, type ConfigResource, parseTarget, type Target } from "@landform/addrs";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import { warningAt } from "../diagnostics.js";
 import { TargetSet } from "./target-set.js";
 
@@ -44,7 +44,7 @@ export function selectionWarning(dialect: Dialect): Diagnostic {
 
 /** The same, once such a plan has been carried out. */
 export function partialApplyWarning(dialect: Dialect): Diagnostic {
-  const detail = `Only part of the configuration was applied, because of ${selectionOptions(dialect)}, so other resources and output values may be out of date. Run "${dialect.name} plan" to see what is still pending.`;
+  const detail = `Only part of the configuration was applied, because of ${selectionOptions(dialect)}, so other resources and output values may be out of date. Run "${commandOf(dialect)} plan" to see what is still pending.`;
   return warningAt(undefined, "Applied changes may be incomplete", detail);
 }
 

@@ -2,7 +2,7 @@ import { formatProvider, isBuiltInProvider, type Provider } from "@landform/addr
 import { allResources, type Module, type ModuleNode } from "@landform/config";
 import { compareStrings } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import { modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 import type { OperationContext } from "../operation.js";
@@ -52,13 +52,13 @@ export function* provisionersIn(config: ModuleNode): Iterable<string> {
 
 export function missingProvider(
   provider: Provider,
-  { name }: Dialect,
+  dialect: Dialect,
   requiredBy: "configuration" | "state" = "configuration",
 ): Diagnostic {
   const address = formatProvider(provider);
   const detail = isBuiltInProvider(provider)
     ? `This ${requiredBy} uses ${address}, but no such provider is built in. Check the provider's source address.`
-    : `This ${requiredBy} uses the provider ${address}, which is not installed. To install it, run:\n  ${name} init`;
+    : `This ${requiredBy} uses the provider ${address}, which is not installed. To install it, run:\n  ${commandOf(dialect)} init`;
   return errorAt(undefined, "Missing required provider", detail);
 }
 

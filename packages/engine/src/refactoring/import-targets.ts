@@ -1,7 +1,7 @@
 import { type ConfigResource, formatAbsResourceInstance, formatConfigResource, formatResource } from "@landform/addrs";
 import type { ImportConfig, ModuleNode } from "@landform/config";
 import { type Diagnostic, groupBy, memoize } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import { moduleAt, modulesIn } from "../config-tree.js";
 import { errorAt } from "../diagnostics.js";
 
@@ -102,7 +102,7 @@ function missingTarget(block: ImportConfig, dialect: Dialect): Diagnostic {
     return errorAt(range, summary, `The import target ${name} ${allMustBeConfigured}`);
   }
   if (target.module.length > 0) return missingInModule(block);
-  const detail = `${name} has no resource block to import into. Write one, or generate it with:\n  terraform plan -generate-config-out=generated.tf`;
+  const detail = `${name} has no resource block to import into. Write one, or generate it with:\n  ${commandOf(dialect)} plan -generate-config-out=generated.tf`;
   return errorAt(to.range, summary, detail);
 }
 

@@ -10,7 +10,7 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, invariant, type SourceRange } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import { type ResourceState, type State, WorkingState } from "@landform/state";
 import { warningAt } from "../diagnostics.js";
 import { impliedMoves } from "./implied-moves.js";
@@ -180,7 +180,7 @@ const wholes: Readonly<Record<MoveStatement["scope"], WholeOf | undefined>> = {
 /** A warning about objects that are in each other's way. */
 export function blockedMoves({ blocked }: Moves, dialect: Dialect): Diagnostic | undefined {
   if (blocked.length === 0) return undefined;
-  const command = dialect.name === "terraform" ? "terraform" : "tofu";
+  const command = commandOf(dialect);
   const lines = blocked.map(({ actual, wanted }) => `\n  - ${actual} could not move to ${wanted}`).join("");
   const detail = `These objects did not move, because the state already has an object at the new address:${lines}\n\nThe plan destroys the objects that stayed behind. To keep one, free its new address with "${command} state mv" or "${command} state rm", and plan again.`;
   return warningAt(undefined, "Unresolved resource instance address changes", detail);

@@ -1,7 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { conforms } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
 import type { ImportedObject } from "@landform/provider-protocol";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
@@ -150,6 +150,6 @@ function problemWith(request: ResolvedImport, imported: readonly ImportedObject[
 }
 
 function missingObject({ name, block }: ResourceInstance) {
-  const detail = `The provider found no object to import as ${name}. Check the ID or identity, and that the provider is configured for the right account and region. To create a new object instead, run "${block.dialect.name} apply" without the import.`;
+  const detail = `The provider found no object to import as ${name}. Check the ID or identity, and that the provider is configured for the right account and region. To create a new object instead, run "${commandOf(block.dialect)} apply" without the import.`;
   return errorAt(undefined, "Cannot import non-existent remote object", detail);
 }

@@ -10,7 +10,7 @@ import {
   type Version,
   type VersionConstraint,
 } from "@landform/addrs";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import type { ProviderLock } from "./provider-lock.js";
 import type { ProviderRequirement } from "./provider-requirements.js";
 import type { ProviderSources } from "./sources/provider-sources.js";
@@ -58,7 +58,7 @@ export async function chooseRelease(
   if (lock !== undefined && !isLockAcceptable(lock, requirement)) {
     const name = formatProviderForDisplay(provider, dialect.registryHost);
     return none(
-      `the lock file selects ${name} ${lock.version}, but the configuration requires ${constraintText(requirement)}; run "${dialect.name} init -upgrade" to select another version`,
+      `the lock file selects ${name} ${lock.version}, but the configuration requires ${constraintText(requirement)}; run "${commandOf(dialect)} init -upgrade" to select another version`,
     );
   }
   const list = await sources.listVersions(provider, { directoriesOnly });

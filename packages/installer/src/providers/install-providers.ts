@@ -1,5 +1,6 @@
 import { formatProvider, formatVersion, type Provider } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import { mapConcurrently } from "../map-concurrently.js";
 import { chooseRelease, constraintText, isLockAcceptable } from "./choose-release.js";
 import { type InstalledRelease, installRelease, isInstalled, type Release } from "./install-release.js";
@@ -133,7 +134,7 @@ async function chooseStep(
 
 /** The problem that a locked version can't be had, with the way to another one that can. */
 function offering(version: string, problem: Diagnostic, { dialect }: InstallRequest): Diagnostic {
-  const advice = `Version ${version} is part of this program. To give up the locked version for it, run:\n    ${dialect.name} init -upgrade`;
+  const advice = `Version ${version} is part of this program. To give up the locked version for it, run:\n    ${commandOf(dialect)} init -upgrade`;
   return { ...problem, detail: `${problem.detail}\n\n${advice}` };
 }
 

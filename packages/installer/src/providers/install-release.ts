@@ -1,7 +1,7 @@
 import path from "node:path";
 import { formatProvider, formatVersion } from "@landform/addrs";
 import { type DiagnosticSink, fileProblem } from "@landform/diagnostics";
-import { hasFeature } from "@landform/dialect";
+import { commandOf, hasFeature } from "@landform/dialect";
 import { withTemporaryDirectory } from "../temporary-directory.js";
 import type { Authentication } from "./authenticity/authenticate-archive.js";
 import { fetchPackage } from "./fetch-package.js";
@@ -99,7 +99,7 @@ async function checkAgainstLock(location: PackageLocation, release: Release, req
   const hashes = (release.lock?.hashes ?? []).filter((hash) => location.kind === "archive" || !hash.startsWith("zh:"));
   if (hashes.length === 0 || (await matchesHashes(location, hashes, request.hasher))) return;
   throw new Error(
-    `the package of ${formatProvider(release.provider)} ${formatVersion(release.version)} has none of the checksums in the lock file. If the lock file was written on another platform, add this one with "${request.dialect.name} providers lock"; otherwise the package has changed and should not be trusted`,
+    `the package of ${formatProvider(release.provider)} ${formatVersion(release.version)} has none of the checksums in the lock file. If the lock file was written on another platform, add this one with "${commandOf(request.dialect)} providers lock"; otherwise the package has changed and should not be trusted`,
   );
 }
 

@@ -1,6 +1,6 @@
 import { formatProvider, formatProviderForDisplay, type Provider } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import type { ProviderRequirement } from "./provider-requirements.js";
 import type { ProviderSources } from "./sources/provider-sources.js";
 import { type SourceProblem, sourceProblemText } from "./sources/source-problem.js";
@@ -48,7 +48,7 @@ export async function queryProblem(
 }
 
 function whoRequires(dialect: Dialect): string {
-  return `"${dialect.name} providers" shows which modules require it, and in which versions.`;
+  return `"${commandOf(dialect)} providers" shows which modules require it, and in which versions.`;
 }
 
 async function unknownAdvice(provider: Provider, context: QueryContext): Promise<string> {

@@ -1,5 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 
 /** What messages call the service behind a `cloud` block: `title` starts a sentence, `service` is used within one. */
 export function cloudNames({ name }: Dialect): { readonly title: string; readonly service: string } {
@@ -19,7 +19,7 @@ export function cloudInitNeeded(previous: string | undefined, dialect: Dialect):
   return {
     severity: "error",
     summary: `${title}${alternative} initialization required: please run "${dialect.name} init"`,
-    detail: `Reason: ${previous === undefined ? `Initial configuration of ${service}${alternative}` : change}.\n\nNothing was changed. To connect this directory to its workspaces, run:\n  ${dialect.name} init`,
+    detail: `Reason: ${previous === undefined ? `Initial configuration of ${service}${alternative}` : change}.\n\nNothing was changed. To connect this directory to its workspaces, run:\n  ${commandOf(dialect)} init`,
   };
 }
 
@@ -28,6 +28,6 @@ export function invalidCloudOption(option: string, dialect: Dialect): Diagnostic
   return {
     severity: "error",
     summary: "Invalid command-line option",
-    detail: `${option} applies to a backend block, and this configuration has a cloud block. Change the settings there and run "${dialect.name} init" without the option. It asks before it migrates any state.`,
+    detail: `${option} applies to a backend block, and this configuration has a cloud block. Change the settings there and run "${commandOf(dialect)} init" without the option. It asks before it migrates any state.`,
   };
 }

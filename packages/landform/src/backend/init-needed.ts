@@ -1,5 +1,5 @@
 import type { Diagnostic } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
 import { cloudInitNeeded } from "./cloud-messages.js";
 import type { BackendSetup } from "./open-backend.js";
 
@@ -14,7 +14,7 @@ export function initNeeded(setup: OutdatedSetup, dialect: Dialect): Diagnostic {
   return {
     severity: "error",
     summary: `Backend initialization required${separator} please run "${name} init"`,
-    detail: `Reason: ${reasonOf(setup)}\n\nNothing was changed. Run "${name} init" to set up the backend. If the directory used another backend before, add -migrate-state to copy the state from it, or -reconfigure to switch without copying.`,
+    detail: `Reason: ${reasonOf(setup)}\n\nNothing was changed. Run "${commandOf(dialect)} init" to set up the backend. If the directory used another backend before, add -migrate-state to copy the state from it, or -reconfigure to switch without copying.`,
   };
 }
 
@@ -32,10 +32,10 @@ function reasonOf(setup: OutdatedSetup): string {
 }
 
 /** `init` was not told what to do about a change. */
-export function choiceNeeded({ name }: Dialect): Diagnostic {
+export function choiceNeeded(dialect: Dialect): Diagnostic {
   return {
     severity: "error",
     summary: "Backend configuration changed",
-    detail: `The backend settings differ from those that this directory was initialized with. Choose what happens to the state:\n  ${name} init -migrate-state   copies it to the new backend\n  ${name} init -reconfigure     switches without copying`,
+    detail: `The backend settings differ from those that this directory was initialized with. Choose what happens to the state:\n  ${commandOf(dialect)} init -migrate-state   copies it to the new backend\n  ${commandOf(dialect)} init -reconfigure     switches without copying`,
   };
 }

@@ -2,6 +2,7 @@ import { formatProvider } from "@landform/addrs";
 import { type BackendType, createProviderBackend } from "@landform/backends";
 import { asString, elementsOf, isConversionError, objectValue, type Value, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, hasErrors, type SourceRange, type WithDiagnostics } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import type { ProviderFactory, ProviderSchemas } from "@landform/provider-protocol";
 import { type BlockSchema, coerceValue } from "@landform/schema";
 import type { Project } from "../project.js";
@@ -20,7 +21,7 @@ export async function stateStoreType(
   };
   const start = providers.get(provider);
   if (start === undefined) {
-    const detail = `The state store "${typeName}" needs the provider ${formatProvider(provider)}, which is not installed. Run "${dialect.name} init".`;
+    const detail = `The state store "${typeName}" needs the provider ${formatProvider(provider)}, which is not installed. Run "${commandOf(dialect)} init".`;
     return failed("State store initialization required", detail);
   }
   const schemas = providers.knownSchemas?.(provider) ?? (await loadSchemas(start));

@@ -9,7 +9,7 @@ import {
   type Target,
 } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import { type State, type StoredObject, WorkingState } from "@landform/state";
 
 /** The result of editing a state. Without a `state` there is nothing to save. */
@@ -35,7 +35,7 @@ export function removeInstances(
   const instances = instancesIn(state);
   const found = targets.flatMap((target) => instances.filter((address) => namesInState(target, address)));
   if (found.length === 0) {
-    const detail = `Nothing in the state has this address. "${dialect.name} state list" shows the addresses that exist.`;
+    const detail = `Nothing in the state has this address. "${commandOf(dialect)} state list" shows the addresses that exist.`;
     return { removed: [], diagnostics: [{ severity: "error", summary: "Invalid target address", detail }] };
   }
   const working = new WorkingState(state);
@@ -94,7 +94,7 @@ export function setStatus(
   if (resource === undefined || object === undefined) {
     const summary = "No such resource instance";
     if (state.getInstance(address) !== undefined) {
-      const detail = `${name} has only a deposed object, left by an unfinished replacement. Run "${dialect.name} apply" to finish it first.`;
+      const detail = `${name} has only a deposed object, left by an unfinished replacement. Run "${commandOf(dialect)} apply" to finish it first.`;
       return { diagnostics: [{ severity: "error", summary, detail }] };
     }
     if (allowMissing) {
@@ -102,7 +102,7 @@ export function setStatus(
       return { diagnostics: [{ severity: "warning", summary, detail }] };
     }
     if (stored.resources.size === 0) return { diagnostics: [{ severity: "error", summary, detail: emptyStateDetail }] };
-    const detail = `${name} is not in the state, so it cannot be ${word}. "${dialect.name} state list" shows the addresses that exist.`;
+    const detail = `${name} is not in the state, so it cannot be ${word}. "${commandOf(dialect)} state list" shows the addresses that exist.`;
     return { diagnostics: [{ severity: "error", summary, detail }] };
   }
   if (status === "ready" && object.status === "ready") {

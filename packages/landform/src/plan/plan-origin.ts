@@ -56,14 +56,13 @@ const otherLineage: Diagnostic = {
   summary: "Saved plan does not match the given state",
   detail:
     "This plan was made for a state with another lineage. Check the workspace and the backend, or create a new plan.",
-  note: "Apply it in the directory where it was created, or create a new plan here.",
 };
 
 const stale: Diagnostic = {
   severity: "error",
   summary: "Saved plan is stale",
-  detail: "The state has changed since this plan was made, so its actions may be wrong now. Create a new plan.",
-  note: "Create a new plan and apply that one.",
+  detail:
+    "The state has changed since this plan was made, so its actions may be wrong now. Create a new plan and apply that one.",
 };
 
 const otherConfiguration: Diagnostic = {

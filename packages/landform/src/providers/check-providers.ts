@@ -1,7 +1,7 @@
 import { compareProviders, formatProvider, isBuiltInProvider, legacyProviderNamespace } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
-import type { Dialect } from "@landform/dialect";
+import { commandOf, type Dialect } from "@landform/dialect";
 import {
   constraintText,
   isLockAcceptable,
@@ -51,8 +51,8 @@ export async function selectionProblems(project: ProvidersToCheck): Promise<read
   if (lines.length === 0) return [];
   const advice =
     lockFile.size === 0
-      ? `To install the providers and create the lock file, run:\n  ${dialect.name} init`
-      : `To select versions that fit the configuration, run:\n  ${dialect.name} init -upgrade`;
+      ? `To install the providers and create the lock file, run:\n  ${commandOf(dialect)} init`
+      : `To select versions that fit the configuration, run:\n  ${commandOf(dialect)} init -upgrade`;
   return [inconsistent(`The lock file does not fit the configuration:${listed(lines)}\n\n${advice}`)];
 }
 
@@ -114,11 +114,11 @@ function selectionProblem(
 }
 
 /** The lock file selects packages that are not there or are others. */
-function notInstalled(problems: readonly string[], { name }: Dialect): Diagnostic {
+function notInstalled(problems: readonly string[], dialect: Dialect): Diagnostic {
   return {
     severity: "error",
     summary: "Required plugins are not installed",
-    detail: `Some providers in the lock file are missing or damaged in this directory:${listed(problems)}\n\nTo install them, run:\n  ${name} init`,
+    detail: `Some providers in the lock file are missing or damaged in this directory:${listed(problems)}\n\nTo install them, run:\n  ${commandOf(dialect)} init`,
   };
 }
 

@@ -1,6 +1,6 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
 import type { CliConfig } from "@landform/installer";
 
 /** Results may not be those of any release: told by commands that change things or check them. */
@@ -13,7 +13,7 @@ export function devOverrideWarnings(config: CliConfig, dialect: Dialect): readon
 export function devOverrideInitWarnings(config: CliConfig, dialect: Dialect): readonly Diagnostic[] {
   const advice = hasFeature(dialect, "initSkipsDevOverrides")
     ? "These providers are not installed, and their entries in the lock file stay as they are."
-    : `These providers need no "${dialect.name} init", which fails if they have no published release.`;
+    : `These providers need no "${commandOf(dialect)} init", which fails if they have no published release.`;
   return warnings(config, dialect, advice);
 }
 

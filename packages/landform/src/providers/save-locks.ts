@@ -1,6 +1,7 @@
 import path from "node:path";
 import { formatProvider } from "@landform/addrs";
 import { type Diagnostic, fileProblem } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import { type LockFile, lockFileName, type ProviderLock, writeLockFile } from "@landform/installer";
 import type { Project } from "../project.js";
 
@@ -16,7 +17,7 @@ export async function saveLocks(
   { readOnly = false }: { readonly readOnly?: boolean } = {},
 ): Promise<SavedLocks> {
   if (sameLocks(lockFile, locks)) return { outcome: "unchanged", diagnostics: [] };
-  if (readOnly) return { outcome: "unchanged", diagnostics: [readOnlyProblem(lockFile, locks, dialect.name)] };
+  if (readOnly) return { outcome: "unchanged", diagnostics: [readOnlyProblem(lockFile, locks, commandOf(dialect))] };
   try {
     await writeLockFile(path.join(directory, lockFileName), locks, dialect.name);
   } catch (error) {
