@@ -89,17 +89,18 @@ function applyCommand(name: "apply" | "destroy"): Command {
         file === undefined ? await planSelected(job, flags.destroy || name === "destroy", flags.refresh) : undefined;
       const first = file === undefined ? fresh?.first : await openSaved(job, file, "apply");
       if (first === undefined) return 1;
-      const onPlan = async (planned: RootsPlan, round: number): Promise<void> => {
-        if (round > 1) say(`\n${context.terminal.style.bold(`Round ${round}: the changes that had to wait`)}\n`);
+      const onPlan = async (planned: RootsPlan): Promise<void> => {
         if (fresh !== undefined) await showRootsPlan(job, planned, flags.summary ? "summary" : "text");
       };
+      const replan =
+        fresh &&
+        ((names: readonly string[]) => {
+          say(`\n${context.terminal.style.bold(`Planning the next round for ${rootList(names)}`)}\n`);
+          return fresh.replan(names);
+        });
       const reviewers =
         fresh === undefined || flags["auto-approve"] ? [] : [(planned: RootsPlan) => approve(job, planned)];
-      const result = await stacks.applyRoots(
-        first,
-        { policies, onPlan, reviewers, ...(fresh && { replan: fresh.replan }) },
-        run,
-      );
+      const result = await stacks.applyRoots(first, { policies, onPlan, reviewers, ...(replan && { replan }) }, run);
       showRootsResult(job, result, first.mode === "destroy");
       if (result.status === "refused" && result.roots.length === 0) say("\nNothing was changed.\n");
       return { complete: 0, waiting: 2, failed: 1, refused: 1 }[result.status];

@@ -29,9 +29,9 @@ export interface RootsResult {
 
 export interface RootsReview {
   readonly policies: Policies;
-  /** Called with each round's plan and its policy results, whether or not it can be applied. Rounds count from 1. */
-  readonly onPlan?: (plan: RootsPlan, round: number) => Promise<void>;
-  /** Asked once in each round, after the policies have passed every root. */
+  /** Called with each round's plan and its policy results, whether or not it can be applied. */
+  readonly onPlan?: (plan: RootsPlan) => Promise<void>;
+  /** Asked once in each round, counted from 1, after the policies have passed every root. */
   readonly reviewers: readonly ((plan: RootsPlan, round: number) => Verdict | Promise<Verdict>)[];
   /** Plan these roots again. Without it, only the first round is applied. */
   readonly replan?: (names: readonly string[]) => Promise<RootsPlan>;
@@ -85,7 +85,7 @@ export async function checkPolicies(plan: RootsPlan, policies: Policies, run: Ro
 
 async function reviewRound(planned: RootsPlan, round: number, review: RootsReview, run: RootsRun) {
   const { plan, approved } = await checkPolicies(planned, review.policies, run);
-  await review.onPlan?.(plan, round);
+  await review.onPlan?.(plan);
   if (plan.roots.some(isUnplanned) || run.signal.aborted) return undefined;
   const [subject] = approved.values();
   if (subject === undefined) return approved;

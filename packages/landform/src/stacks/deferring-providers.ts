@@ -36,7 +36,12 @@ function deferring(provider: Provider): Provider {
 
 function deferredCalls(provider: Provider): Partial<Provider> {
   return {
-    readResource: async (request) => ({ ...deferral, newState: request.currentState, private: request.private }),
+    readResource: async ({ currentState, currentIdentity, private: data }) => ({
+      ...deferral,
+      newState: currentState,
+      private: data,
+      ...(currentIdentity && { newIdentity: currentIdentity }),
+    }),
     readDataSource: async ({ config }) => ({ ...deferral, state: unknownValue(config.type) }),
     importResourceState: async () => ({ ...deferral, imported: [] }),
     openEphemeral: async ({ config }) => ({ ...deferral, result: unknownValue(config.type), private: noBytes }),

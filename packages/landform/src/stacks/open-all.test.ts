@@ -96,13 +96,17 @@ describe("openAll", { timeout: 120_000 }, () => {
     });
     const b = `terraform {\n required_providers {\n notes = { source = "acme/notes" }\n }\n}
       provider "notes" { endpoint = ${from("a")} }\nresource "notes_note" "n" {}\n${reads("a")}${item("upper(notes_note.n.id)")}`;
-    const { roots } = await setUp(
+    const { roots, write } = await setUp(
       { "a/main.tf": chain["a/main.tf"], "b/main.tf": b },
       { providers: { "acme/notes": notes } },
     );
     expect(await roots.apply(await (await roots.plan()).bytes())).toMatchObject({ waiting: ["b"] });
     expect((await roots.apply()).outputs.b).toEqual({ out: "1" });
-    expect([...endpoints]).toEqual(["one"]);
+    write({ "a/main.tf": item('"two"') });
+    const added = [];
+    await roots.apply({ review: (plan) => added.push(plan.summary.add) > 0 });
+    expect(added).toEqual([0, 0]);
+    expect([...endpoints]).toEqual(["one", "two"]);
   });
 
   it("wires an output to a variable, and follows causes across roots", async () => {
