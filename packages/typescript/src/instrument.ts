@@ -1,19 +1,20 @@
 /** The module that instrumented code requires. */
 export const runtimeSpecifier = "landform:runtime";
 
-/** Part of the cache's path, because jiti does not know when this plugin changes. */
-export const instrumentationVersion = "3";
+/** Part of the cache's path, because jiti does not know when the plugins change. */
+export const instrumentationVersion = "4";
 
 /** The parts of Babel's API that the plugin uses. jiti bundles Babel without its types. */
-interface Babel {
+export interface Babel {
   readonly template: Readonly<Record<"statement" | "expression", { ast(code: string): BabelNode }>>;
   readonly types: {
     blockStatement(body: readonly BabelNode[]): BabelNode;
     callExpression(callee: BabelNode, args: readonly BabelNode[]): BabelNode;
+    cloneNode(node: BabelNode): BabelNode;
     tryStatement(block: BabelNode, handler: null, finalizer: BabelNode): BabelNode;
   };
 }
-interface BabelNode {
+export interface BabelNode {
   readonly type: string;
   loc?: unknown;
 }
@@ -30,6 +31,10 @@ interface StatementPath {
     expression: BabelNode & { readonly callee?: BabelNode; readonly operator?: string; readonly argument?: BabelNode };
   };
 }
+interface CallPath {
+  readonly node: { callee: BabelNode };
+  get(member: "callee"): { matchesPattern(pattern: string): boolean };
+}
 interface ProgramPath {
   readonly node: { readonly body: BabelNode[] };
   readonly scope: { hasOwnBinding(name: string): boolean };
@@ -38,6 +43,7 @@ interface ProgramPath {
 /**
  * A Babel plugin. Each file registers itself and gets the runtime's `console`, and each loop checks the time limit:
  * nothing else can stop a loop that starts after an `await`. Async functions and dropped results are reported to `BackgroundWork`.
+ * `process.exit` goes through the runtime.
  */
 export function instrument({ template, types }: Babel): object {
   const { statement, expression } = template;
@@ -58,6 +64,9 @@ export function instrument({ template, types }: Babel): object {
           const guarded = types.tryStatement(types.blockStatement(body.body), null, end);
           body.body = [statement.ast("__landform.work?.begin();"), guarded];
         },
+      },
+      CallExpression(path: CallPath): void {
+        if (path.get("callee").matchesPattern("process.exit")) path.node.callee = expression.ast("__landform.exit");
       },
       ExpressionStatement: {
         exit({ node }: StatementPath): void {

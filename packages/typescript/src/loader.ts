@@ -6,6 +6,7 @@ import { fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import type { Jiti, ModuleCache } from "jiti";
 import { BackgroundWork } from "./background-work.js";
 import { instrument, instrumentationVersion, runtimeSpecifier } from "./instrument.js";
+import { instrumentOperands, type OperandChecks, operandRuntime } from "./instrument-operands.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
 import { checkTimeLimit } from "./time-limit.js";
 import { UserFiles } from "./user-files.js";
@@ -18,8 +19,9 @@ export interface LoaderOptions {
   readonly modules?: Readonly<Record<string, () => Promise<object>>>;
   /** Where compiled files are kept between runs. Without it, each run loads the compiler. */
   readonly cacheDirectory?: string;
-  /** `load` also waits for the async functions and promises that the file starts without awaiting them. */
+  /** `load` also waits for the async functions, promises and callbacks that the file starts, and `process.exit` throws. */
   readonly awaitsBackgroundWork?: boolean;
+  readonly operandChecks?: OperandChecks;
 }
 
 export interface LoadOptions extends Omit<RunOptions, "files"> {
@@ -32,8 +34,8 @@ export interface Loader {
   readonly files: UserFiles;
   /** The exports of a `.ts` or `.js` file, or one error. Diagnostics name files in the way that `file` does. */
   load(file: string, options: LoadOptions): Promise<WithDiagnostics<Readonly<Record<string, unknown>> | undefined>>;
-  /** With `awaitsBackgroundWork`, waits for what loaded code has started since. Call it under a time limit. */
-  finishBackgroundWork(): Promise<void>;
+  /** Await `action` and, with `awaitsBackgroundWork`, whatever it starts. Call it under a time limit. */
+  complete(action: () => unknown): Promise<void>;
 }
 
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
@@ -41,9 +43,12 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
   const jiti = await createCompiler(options, files, work);
   const cache: ModuleCache = {};
+  const complete = async (action: () => unknown): Promise<void> => {
+    await (work === undefined ? action() : work.complete(action));
+  };
   return {
     files,
-    finishBackgroundWork: async () => work?.finished(),
+    complete,
     async load(file, { source, ...run }) {
       let bytes: Uint8Array;
       try {
@@ -55,8 +60,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
       const filename = realPathOf(file);
       const { text } = files.addEntry(filename, file, bytes);
       const evaluate = async (): Promise<Record<string, unknown>> => {
-        if (!(filename in cache)) await jiti.evalModule(text, { filename, cache, async: true, forceTranspile: true });
-        await work?.finished();
+        if (!(filename in cache)) await complete(() => jiti.evalModule(text, { filename, cache, async: true, forceTranspile: true }));
         return { ...cache[filename]?.exports };
       };
       return runUserCode(evaluate, { ...run, files });
@@ -65,17 +69,19 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
 }
 
 async function createCompiler(
-  { modules = {}, cacheDirectory }: LoaderOptions,
+  { modules = {}, cacheDirectory, operandChecks }: LoaderOptions,
   files: UserFiles,
   work: BackgroundWork | undefined,
 ): Promise<Jiti> {
   const { createJiti } = await import("jiti");
   const importEntry = (specifier: string): Promise<unknown> =>
     modules[specifier]?.() ?? createJiti(import.meta.url, { fsCache: false, interopDefault: false }).import(specifier);
+  const operands = operandChecks && operandRuntime(operandChecks);
+  const exit = work === undefined ? (code?: number) => process.exit(code) : refuseExit;
   const runtime = {
     enter(realPath: string) {
       files.add(realPath);
-      return { checkTimeLimit, console: errorConsole, work, drop: (result: unknown) => work?.track(result) };
+      return { checkTimeLimit, console: errorConsole, work, operands, exit, drop: (result: unknown) => work?.track(result) };
     },
   };
   const virtualModules = new Proxy(
@@ -86,12 +92,17 @@ async function createCompiler(
     },
   );
   return createJiti(import.meta.url, {
-    fsCache: cacheDirectory !== undefined && path.join(cacheDirectory, instrumentationVersion),
+    fsCache: cacheDirectory !== undefined && path.join(cacheDirectory, instrumentationVersion, operands ? "checked" : "plain"),
     moduleCache: false,
     tryNative: false,
     virtualModules,
-    transformOptions: { babel: { plugins: [instrument] } },
+    transformOptions: { babel: { plugins: operands ? [instrumentOperands, instrument] : [instrument] } },
   });
+}
+
+/** With status 0, the command would seem to have succeeded. */
+function refuseExit(): never {
+  throw new Error("process.exit would end landform itself. Return, or throw an error.");
 }
 
 let openedConsole: Console | undefined;

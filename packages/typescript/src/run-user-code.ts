@@ -35,7 +35,7 @@ function describeFailure(thrown: unknown, { what, timeoutMs, files }: RunOptions
   const [place] = thrown instanceof Error ? (files?.linesIn(thrown.stack ?? "") ?? []) : [];
   const subject = place?.file.rangeOfLine(place.line);
   if (thrown instanceof TimeLimitError) {
-    const detail = `${what} did not finish within ${timeoutMs / 1000} s and was stopped. Look for an endless loop, or a promise that never settles.`;
+    const detail = `${what} did not finish within ${timeoutMs / 1000} s and was stopped. Look for an endless loop, a promise that never settles, or a timer that is not cleared.`;
     return problem("TypeScript code timed out", detail, subject);
   }
   const missing = /^Cannot find (?:module|package) '(.+?)'/.exec(message)?.[1];

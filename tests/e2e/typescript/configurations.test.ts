@@ -88,6 +88,7 @@ describe("Terraform and OpenTofu", () => {
     output("before_reference", literals.map((text) => \`\${text}\${word}\${text}\`));
     output("keys", Object.fromEntries(literals.map((text) => [text, 1])));
     output("steps", [keyed["b c"].output, many[1].output, \`\${many[1].output}\`, keyed[local("key", "a")].output]);
+    output("json", JSON.stringify({ count: fn.length(many), list: fn.concat(literals) }));
     output("big", fn.tostring(2n ** 64n));`;
 
   it.skipIf(!haveTerraform || !haveTofu)(
@@ -101,6 +102,7 @@ describe("Terraform and OpenTofu", () => {
         before_reference: literals.map((text) => `${text}\${w}${text}`),
         keys: Object.fromEntries(literals.map((text) => [text, 1])),
         steps: ["b c", 1, "1", "a"],
+        json: JSON.stringify({ count: 2, list: literals }),
         big: "18446744073709551616",
       });
       const plan = ["plan", "-no-color", "-detailed-exitcode"];
@@ -133,6 +135,7 @@ describe("diagnostics", () => {
     [`async function main() {\n  await 1;\n  throw new Error("later");\n}\nmain();`, "later", 4],
     [`output("a", \`\${ref("var.a")}\`.toUpperCase());`, "was changed by JavaScript", 2],
     [`output("a", [...ref("var.a")]);`, "cannot iterate over it", 2],
+    [`const on = variable("on");\nif (on) output("a", 1);`, "var.on has no value while the program runs", 3],
     [`output("a", Promise.resolve(1));`, "found a promise", 2],
     [`variable("a", { default: ref("var.b") });`, "must be a constant", 2],
   ])("%j", async (source, message, line) => {
@@ -157,10 +160,13 @@ describe("operations", () => {
   it("waits for what a program does not await, and keeps its logs out of JSON", async () => {
     const source = `const pause = () => new Promise((resolve) => setTimeout(resolve, 20));
       ["a"].forEach(async (name) => { await pause(); console.log("noise"); output(name, 1); });
-      pause().then(pause).then(() => output("b", 2));`;
+      pause().then(pause).then(() => output("b", 2));
+      setTimeout(() => output("c", 3), 300);
+      setInterval(() => {}, 1000).unref();
+      clearTimeout(setTimeout(() => {}, 100_000));`;
     const box = sandbox({ "main.tf.ts": imports + source });
     expect(await succeed(box, ...apply, "-json")).not.toContain("noise");
-    expect(outputs(box)).toEqual({ a: 1, b: 2 });
+    expect(outputs(box)).toEqual({ a: 1, b: 2, c: 3 });
   });
 
   it("moves, imports, removes, explains and tests", async () => {

@@ -71,6 +71,12 @@ it.each([
     body: '[1].forEach(async () => { await new Promise((done) => setTimeout(done, 200)); deny("Late."); });',
     want: /Late\./,
   },
+  {
+    name: "denies from a callback",
+    body: 'setTimeout(() => require("node:fs").readFile("main.tf", () => deny("Late.")), 500);',
+    want: /Late\./,
+  },
+  { name: "exits", body: "process.exit(0);", want: /2: +process\.exit.*would end landform/s },
   { name: "has a syntax error", body: "const = 1;", want: /Invalid TypeScript syntax.*2: +const = 1/s },
 ])("denies if a policy $name", async ({ name, body, want }) => {
   const box = sandbox({

@@ -16,6 +16,7 @@ import {
   formatDocument,
   formatRecord,
   isGuard,
+  operandChecks,
   type Program,
   parseRecord,
   programBody,
@@ -75,7 +76,7 @@ async function runFiles(
   const unread = programs.map((name) => fileIn(directory, name)).find((file) => !entries.has(file));
   if (unread !== undefined)
     return { value: undefined, ...failure("Failed to read file", `The file "${unread}" could not be read.`) };
-  const loader = await openLoader(env, { awaitsBackgroundWork: true });
+  const loader = await openLoader(env, { awaitsBackgroundWork: true, operandChecks });
   const result = await runProgram({ directory, entries, loader, timeoutMs: timeLimitMs(env) });
   return { ...result, sources: new Map([...loader.files.sources, ...entries]) };
 }

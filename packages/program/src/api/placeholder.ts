@@ -10,7 +10,13 @@ export function placeholderFor(code: string): string {
   return `{Ref:${shared.nonce}:${hex.length}:${hex}}`;
 }
 
-const placeholder = new RegExp(`\\{Ref:${shared.nonce}:(\\d+):([0-9a-f]+)\\}`, "g");
+/** For `JSON.stringify`. Together with the quotes around it, it stands for the value as JSON, whatever its type. */
+export function jsonPlaceholderFor(code: string): string {
+  return placeholderFor(code).replace(/\}$/, ":json}");
+}
+
+const start = `\\{Ref:${shared.nonce}:(\\d+):([0-9a-f]+)`;
+const placeholder = new RegExp(`"${start}:json\\}"|${start}(?::json)?\\}`, "g");
 const remnant = new RegExp(shared.nonce, "i");
 
 export function hasPlaceholder(text: string): boolean {
@@ -22,10 +28,12 @@ export function templateParts(text: string): readonly TemplatePart[] {
   if (!hasPlaceholder(text)) return [{ kind: "literal", text }];
   const parts: TemplatePart[] = [];
   let from = 0;
-  for (const { 0: whole, 1: length, 2: hex = "", index } of text.matchAll(placeholder)) {
-    if (hex.length !== Number(length)) continue;
+  for (const { 0: whole, 1: jsonLength, 2: jsonHex, 3: textLength, 4: textHex, index } of text.matchAll(placeholder)) {
+    const hex = jsonHex ?? textHex ?? "";
+    if (hex.length !== Number(jsonLength ?? textLength)) continue;
     if (index > from) parts.push({ kind: "literal", text: text.slice(from, index) });
-    parts.push({ kind: "expression", code: Buffer.from(hex, "hex").toString() });
+    const code = Buffer.from(hex, "hex").toString();
+    parts.push({ kind: "expression", code: jsonHex === undefined ? code : `jsonencode(${code})` });
     from = index + whole.length;
   }
   if (from < text.length) parts.push({ kind: "literal", text: text.slice(from) });

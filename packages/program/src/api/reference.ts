@@ -1,5 +1,5 @@
 import { quoteText } from "@landform/hcl";
-import { placeholderFor, templateParts } from "./placeholder.js";
+import { jsonPlaceholderFor, placeholderFor, templateParts } from "./placeholder.js";
 
 const codeKey = Symbol.for("landform.expression");
 
@@ -28,8 +28,9 @@ const handler: ProxyHandler<() => string> = {
       case Symbol.toPrimitive:
         return (hint: string) => (hint === "number" ? notKnown(code, "calculate with it") : placeholderFor(code));
       case "toString":
-      case "toJSON":
         return () => placeholderFor(code);
+      case "toJSON":
+        return () => jsonPlaceholderFor(code);
       case Symbol.iterator:
         return notKnown(code, "iterate over it");
       case inspectKey:
@@ -79,8 +80,8 @@ function joinTemplate(text: string, escapeLiteral: (literal: string) => string):
     .join("");
 }
 
-function notKnown(code: string, attempt: string): never {
+export function notKnown(code: string, attempt: string, remedy = "Use fn, map, when, expr or for_each, which the engine evaluates."): never {
   throw new Error(
-    `${code} has no value while the program runs, so JavaScript cannot ${attempt}. Use fn, map, when, expr or for_each, which the engine evaluates.`,
+    `${code} has no value while the program runs, so JavaScript cannot ${attempt}. ${remedy}`,
   );
 }
