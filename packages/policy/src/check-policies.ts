@@ -36,9 +36,10 @@ async function checkPolicy(policy: Policy, input: PolicyInput, { loader, timeout
   const deny = reporter("error", `Denied by policy ${name}`);
   const warn = reporter("warning", `Warning from policy ${name}`);
   // A finding from `changes.forEach(async …)` or from a callback must count too.
-  const check = (): Promise<void> => loader.complete(async () => {
-    if ((await policy.check({ ...input.data, deny, warn })) === false) deny("The check returned false.");
-  });
+  const check = (): Promise<void> =>
+    loader.complete(async () => {
+      if ((await policy.check({ ...input.data, deny, warn })) === false) deny("The check returned false.");
+    });
   const { diagnostics } = await runUserCode(check, { what: `The policy ${name}`, timeoutMs, files: loader.files });
   const failures = diagnostics.map((failure) => ({
     ...failure,

@@ -60,7 +60,8 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
       const filename = realPathOf(file);
       const { text } = files.addEntry(filename, file, bytes);
       const evaluate = async (): Promise<Record<string, unknown>> => {
-        if (!(filename in cache)) await complete(() => jiti.evalModule(text, { filename, cache, async: true, forceTranspile: true }));
+        if (!(filename in cache))
+          await complete(() => jiti.evalModule(text, { filename, cache, async: true, forceTranspile: true }));
         return { ...cache[filename]?.exports };
       };
       return runUserCode(evaluate, { ...run, files });
@@ -81,7 +82,14 @@ async function createCompiler(
   const runtime = {
     enter(realPath: string) {
       files.add(realPath);
-      return { checkTimeLimit, console: errorConsole, work, operands, exit, drop: (result: unknown) => work?.track(result) };
+      return {
+        checkTimeLimit,
+        console: errorConsole,
+        work,
+        operands,
+        exit,
+        drop: (result: unknown) => work?.track(result),
+      };
     },
   };
   const virtualModules = new Proxy(
@@ -92,7 +100,8 @@ async function createCompiler(
     },
   );
   return createJiti(import.meta.url, {
-    fsCache: cacheDirectory !== undefined && path.join(cacheDirectory, instrumentationVersion, operands ? "checked" : "plain"),
+    fsCache:
+      cacheDirectory !== undefined && path.join(cacheDirectory, instrumentationVersion, operands ? "checked" : "plain"),
     moduleCache: false,
     tryNative: false,
     virtualModules,

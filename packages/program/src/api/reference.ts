@@ -80,8 +80,10 @@ function joinTemplate(text: string, escapeLiteral: (literal: string) => string):
     .join("");
 }
 
-export function notKnown(code: string, attempt: string, remedy = "Use fn, map, when, expr or for_each, which the engine evaluates."): never {
-  throw new Error(
-    `${code} has no value while the program runs, so JavaScript cannot ${attempt}. ${remedy}`,
-  );
+export function notKnown(
+  code: string,
+  attempt: string,
+  remedy = "Use fn, map, when, expr or for_each, which the engine evaluates.",
+): never {
+  throw new Error(`${code} has no value while the program runs, so JavaScript cannot ${attempt}. ${remedy}`);
 }

@@ -10,7 +10,8 @@ export const operandChecks: OperandChecks = {
   condition(value) {
     const code = expressionOf(value);
     if (code === undefined || wholeObject.test(code)) return;
-    const remedy = 'Use when(condition, a, b), also for a count. For an optional argument, use "!== undefined" or "??".';
+    const remedy =
+      'Use when(condition, a, b), also for a count. For an optional argument, use "!== undefined" or "??".';
     notKnown(code, "use it as a condition", remedy);
   },
   text: rejectPromise,
