@@ -39,9 +39,10 @@ run "wrong" {
 `,
 };
 
-/** Ids and times differ from run to run. */
+/** Ids and times differ from run to run, and each tool has its own descriptions in schemas. */
 const stable = (text: string): string =>
   text
+    .replaceAll(/"(description|summary)":"(?:[^"\\]|\\.)*"/g, '"$1":""')
     .replaceAll(/"@timestamp":"[^"]*"/g, '"@timestamp":"T"')
     .replaceAll(/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, "ID")
     .replaceAll(/"elapsed":\d+/g, '"elapsed":0');
