@@ -33,7 +33,7 @@ describe("winrm connections", () => {
       connection: { https: true, insecure: true, use_ntlm: true, user: "CORP\\Administrator" },
       shows: completed,
     },
-    { name: "a forbidden script path", connection: { script_path: "C:/Windows/Temp/a.cmd" }, shows: "not supported" },
+    { name: "a forbidden script path", connection: { script_path: "C:/Windows/Temp/a.cmd" }, shows: "cannot be in" },
   ])("match terraform: $name", async (one) => {
     const [ours, theirs] = await Promise.all([provision(ourTerraform, one), provision(realTerraform, one)]);
     expect(withoutExplanations(ours)).toEqual(withoutExplanations(theirs));

@@ -9,7 +9,9 @@ import { withoutAdvice } from "./without-advice.js";
 export function withoutExplanations(output: string): string;
 export function withoutExplanations(output: unknown): unknown;
 export function withoutExplanations(output: unknown): unknown {
-  if (typeof output === "string") return withoutParagraphs(withoutAdvice(output.replaceAll(jsonDetail, '"detail":""')));
+  if (typeof output === "string") {
+    return withoutParagraphs(withoutAdvice(output.replaceAll(jsonDetail, '"detail":""').replaceAll(slowLock, "")));
+  }
   if (Array.isArray(output)) return output.map(withoutExplanations);
   if (typeof output !== "object" || output === null || Object.getPrototypeOf(output) !== Object.prototype)
     return output;
@@ -18,6 +20,8 @@ export function withoutExplanations(output: unknown): unknown {
 }
 
 const jsonDetail = /"detail": ?"(?:[^"\\]|\\.)*"/g;
+/** Either tool prints this only when the machine is busy. */
+const slowLock = /(?:Acquiring|Releasing) state lock\. This may take a few moments\.\.\.\n/g;
 const heading = /^(?:Error|Warning): /;
 const location = /^ {2}(?:with|on) \S/;
 
