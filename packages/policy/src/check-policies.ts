@@ -38,7 +38,9 @@ async function checkPolicy(policy: Policy, input: PolicyInput, { loader, timeout
   // A finding from `changes.forEach(async …)` or from a callback must count too.
   const check = (): Promise<void> =>
     loader.complete(async () => {
-      if ((await policy.check({ ...input.data, deny, warn })) === false) deny("The check returned false.");
+      const result: unknown = await policy.check({ ...input.data, deny, warn });
+      if (result === false) deny("The check returned false.");
+      else if (typeof result === "string" && result !== "") deny(result);
     });
   const { diagnostics } = await runUserCode(check, { what: `The policy ${name}`, timeoutMs, files: loader.files });
   const failures = diagnostics.map((failure) => ({

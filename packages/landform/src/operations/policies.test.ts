@@ -56,6 +56,7 @@ it.each([
     },
     want: ["error (sensitive value) has 8 characters", 'error The policy "p" failed: "(sensitive value)"'],
   },
+  { name: "a returned message denies", check: () => "not today", want: ["error not today"] },
   { name: "false denies", check: () => false, want: ["error The check returned false."] },
   {
     name: "a finding without a message denies",
