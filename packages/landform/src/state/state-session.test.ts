@@ -163,7 +163,7 @@ describe("the journal of an unsaved apply", () => {
   it("reports each unfinished create until its object is imported", async () => {
     const { project, session: killed, plan } = await planned(resource("a") + resource("b"));
     const journal = killed.startApply(plan.priorState);
-    for (const { address } of plan.changes) journal?.begin({ address, action: "create" });
+    for (const { address } of plan.changes) await journal?.begin({ address, action: "create" });
     await killed.close();
     const reported = [];
     for (const { address } of plan.changes) {
@@ -178,7 +178,7 @@ describe("the journal of an unsaved apply", () => {
     const { project, session: killed, plan } = await planned(resource("a"));
     const [change] = plan.changes;
     invariant(change !== undefined, "an object is to be created");
-    killed.startApply(plan.priorState)?.begin({ address: change.address, action: "create" });
+    await killed.startApply(plan.priorState)?.begin({ address: change.address, action: "create" });
     await killed.close();
     const warnings = async () => (await open({ writesUnlocked: false })).session.journalWarnings;
     expect(await warnings()).toMatchObject([{ summary: "The state may be incomplete" }]);
@@ -244,7 +244,7 @@ describe("the journal of an unsaved apply", () => {
     const { session: killed, plan } = await planned(resource("a"));
     const journal = killed.startApply(plan.priorState);
     if (create === "finished") await (await unsavedApply(resource("a"))).close();
-    else for (const { address } of plan.changes) journal?.begin({ address, action: "create" });
+    else for (const { address } of plan.changes) await journal?.begin({ address, action: "create" });
     await killed.close();
     const { project } = await open({ writesUnlocked: false });
     writeFileSync("backend.tf", 'terraform {\nbackend "local" { path = "moved.tfstate" }\n}');

@@ -148,7 +148,9 @@ function running(child: ChildProcess, pid: number, streams: Streams, { isGuarded
     await watchdog?.release();
     return exit;
   });
-  const closed = [stdout, stderr].map((stream) => stream && new Promise((resolve) => stream.once("close", resolve)));
+  const closed = [stdout, stderr]
+    .filter((stream) => stream !== undefined)
+    .map((stream) => new Promise((resolve) => stream.once("close", resolve)));
   return {
     kind: "running",
     pid,
