@@ -28,7 +28,10 @@ it("runs the example of three roots with -all", { timeout: 120_000 }, () => {
   });
   expect(run("plan -markdown -policy=deny.ts", 1)).toContain("Frozen.");
   expect(run("apply -policy=deny.ts all.plan", 1)).toContain("Nothing was changed.");
-  expect(run("apply all.plan")).toContain("app: 0 added, 2 changed, 0 destroyed");
+  run("show -json -markdown all.plan", 1);
+  run("plan -root-parallelism=0", 1);
+  expect(run("apply -var cidr=10.2.0.0/16 all.plan", 1)).not.toContain("Modifying");
+  expect(run("apply -var cidr=10.1.0.0/16 all.plan")).toContain("app: 0 added, 2 changed, 0 destroyed");
   expect(JSON.parse(run("output -json")).app.servers.value.b.subnet).toBe("10.1.1.0/24");
   expect(run("destroy -auto-approve")).toContain("Destroy complete!");
 });

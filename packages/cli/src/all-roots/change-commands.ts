@@ -83,6 +83,8 @@ function applyCommand(name: "apply" | "destroy"): Command {
     async run(job) {
       const { context, stacks, flags, run, say } = job;
       const [file] = job.args;
+      if (name === "destroy" && job.given.has("destroy"))
+        return reportError(context, "Invalid argument", "-destroy is an option of plan and apply. Remove it.");
       const policies = await loadPolicies(context, flags.policy);
       if (policies === undefined) return 1;
       const fresh =
@@ -90,7 +92,7 @@ function applyCommand(name: "apply" | "destroy"): Command {
       const first = file === undefined ? fresh?.first : await openSaved(job, file, "apply");
       if (first === undefined) return 1;
       const onPlan = async (planned: RootsPlan): Promise<void> => {
-        if (fresh !== undefined) await showRootsPlan(job, planned, flags.summary ? "summary" : "text");
+        if (fresh !== undefined || flags.summary) await showRootsPlan(job, planned, flags.summary ? "summary" : "text");
       };
       const replan =
         fresh &&

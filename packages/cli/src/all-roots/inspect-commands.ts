@@ -81,7 +81,10 @@ export const output = rootsCommand({
     if (results === undefined) return 1;
     const read = [...results].flatMap(([name, outputs]) => (outputs ? [{ name, outputs }] : []));
     const document = () => Object.fromEntries(read.map(({ name, outputs }) => [name, outputsDocument(outputs)]));
-    const texts = () => read.map(({ name, outputs }) => `# ${escapeLine(name)}\n${outputLines(outputs, context)}`);
+    const texts = () =>
+      stacks
+        .hideCopiedOutputs(read)
+        .map(({ name, outputs }) => `# ${escapeLine(name)}\n${outputLines(outputs, context)}`);
     context.terminal.out(flags.json ? `${formatJson(document(), "indented")}\n` : texts().join("\n"));
     return read.length === results.size ? 0 : 1;
   },

@@ -26,6 +26,8 @@ const commonFlags = {
 
 export const selectionFlags: readonly string[] = ["root", "changed-since", "with-dependencies", "with-dependents"];
 
+const formatNames: readonly string[] = ["summary", "markdown", "html", "json"];
+
 const commonOptions: readonly OptionHelp[] = [
   { flag: "-root=PATH", text: "Select the roots at or below this path, which may contain * and **. Can be repeated." },
   { flag: "-changed-since=REV", text: "Select the roots whose files or local modules differ from this Git revision." },
@@ -71,7 +73,12 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
     async run(outer, argv) {
       const ordered: OrderedFlag[] = [];
       const parsed = parseFlags<FlagSet>(argv, { ...commonFlags, ...definition.flags }, (one) => ordered.push(one));
-      if (parsed.error !== undefined) return usageError(outer, usage, `${parsed.error} (with -all)`);
+      if (parsed.error !== undefined)
+        return usageError(
+          outer,
+          usage,
+          `${parsed.error}. Add -all to the command below to see the options that work with it.`,
+        );
       if (parsed.args.length > definition.mostArguments)
         return usageError(outer, usage, "Too many arguments. Put options first, and select roots with -root=PATH.");
       const common = valuesOf(commonFlags, ordered);
@@ -80,6 +87,13 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
       const context = { ...outer, printsDocument };
       const variables = variableOptions(ordered);
       if (report(context, [...variables.diagnostics, ...parallelismProblems(common)])) return 1;
+      const formats = Object.entries(flags).flatMap(([name, value]) =>
+        value === true && formatNames.includes(name) ? [name] : [],
+      );
+      if (formats.length > 1)
+        return reportError(context, "Invalid argument", `Use only one of -${formats.join(" and -")}.`);
+      if (parsed.given.has("root-parallelism") && common["root-parallelism"] < 1)
+        return reportError(context, "Invalid argument", "-root-parallelism must be at least 1.");
       if (parsed.given.has("changed-since") && common["changed-since"] === "")
         return reportError(context, "Invalid argument", "-changed-since needs a Git revision.");
       const stacks = await loadStacks();

@@ -49,7 +49,7 @@ export async function showRootsPlan({ context, stacks, run }: Job, plan: RootsPl
 }
 
 /** Print what happened to each root, and what remains. */
-export function showRootsResult({ context, say }: Job, { status, roots }: RootsResult, isDestroy: boolean): void {
+export function showRootsResult({ context, say, args }: Job, { status, roots }: RootsResult, isDestroy: boolean): void {
   if (roots.length === 0) return;
   const lines = roots.map((root) => {
     const sum = (key: "added" | "changed" | "destroyed"): string =>
@@ -67,6 +67,7 @@ export function showRootsResult({ context, say }: Job, { status, roots }: RootsR
   const heading = status === "complete" ? `${verb} complete!` : `${verb} is not complete.`;
   say(`\n${context.terminal.style.bold(heading)}\n${lines.join("")}`);
   const remaining = roots.filter((root) => root.status !== "applied").map(({ name }) => name);
-  if (remaining.length > 0)
-    say(`\nWork remains in ${rootList(remaining)}. Run "${context.program} ${verb.toLowerCase()} -all" to continue.\n`);
+  // A command spelled out here would lack the selection and the variables, and so could change much more.
+  const advice = args.length === 0 ? "Run the same command again" : "Create and apply a new plan with the same options";
+  if (remaining.length > 0) say(`\nWork remains in ${rootList(remaining)}. ${advice} to continue.\n`);
 }

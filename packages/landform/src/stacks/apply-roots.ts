@@ -1,6 +1,7 @@
 import type { InputValue } from "@landform/config";
 import { dynamicNull, isWhollyKnown } from "@landform/cty";
 import { hasErrors } from "@landform/diagnostics";
+import { sensitiveTexts } from "@landform/plan";
 import type { State } from "@landform/state";
 import { applyApproved } from "../operations/apply-approved.js";
 import type { AppliedCounts } from "../operations/apply-counts.js";
@@ -9,6 +10,7 @@ import { type ApprovedPlan, reviewPlan, type Verdict } from "../operations/revie
 import { withRootState } from "./load-root.js";
 import { type RootsRun, rootError } from "./root.js";
 import { isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
+import { redactDiagnostics, redactingRun, secretsOf } from "./secrets.js";
 import { walkRoots } from "./walk-roots.js";
 
 export interface RootOutcome {
@@ -45,7 +47,7 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
   for (let plan = first, round = 1; ; round++) {
     const approved = await reviewRound(plan, round, review, run);
     if (approved === undefined) return result("refused");
-    for (const outcome of await applyRound(plan, approved, run)) {
+    for (const { secrets: _, ...outcome } of await applyRound(plan, approved, run)) {
       const earlier = outcomes.get(outcome.name)?.counts ?? [];
       outcomes.set(outcome.name, { ...outcome, counts: [...earlier, ...outcome.counts] });
     }
@@ -72,9 +74,10 @@ export async function checkPolicies(plan: RootsPlan, policies: Policies, run: Ro
   const roots: RootPlan[] = [];
   for (const root of plan.roots) {
     const { name, content } = root;
-    const { value, diagnostics } = content
+    const { value, diagnostics: found } = content
       ? await reviewPlan(content, policies.reviewers)
       : { value: undefined, diagnostics: [] };
+    const diagnostics = found.length === 0 ? found : redactDiagnostics(found, new Set(hiddenTexts(root)));
     run.report(name, diagnostics, policies.withSources(content?.project.lookup));
     if (value !== undefined) approved.set(name, value);
     const status = content !== undefined && value === undefined ? "failed" : root.status;
@@ -100,7 +103,7 @@ async function applyRound(plan: RootsPlan, approved: ReadonlyMap<string, Approve
   const isDestroy = plan.mode === "destroy";
   const dependents = (name: string) =>
     plan.roots.filter((each) => each.dependsOn.includes(name)).map((each) => each.name);
-  return walkRoots<RootPlan, RootOutcome>(
+  return walkRoots<RootPlan, RootOutcome & { readonly secrets?: readonly string[] }>(
     isDestroy ? [...plan.roots].reverse() : plan.roots,
     (root) => (isDestroy ? dependents(root.name) : root.dependsOn),
     run.rootParallelism,
@@ -110,7 +113,10 @@ async function applyRound(plan: RootsPlan, approved: ReadonlyMap<string, Approve
       if (run.signal.aborted) return { name, status: "skipped", reason: "the run was interrupted", counts: [] };
       if (failed) return { name, status: "skipped", reason: `${failed.name} did not finish`, counts: [] };
       const own = approved.get(name);
-      return own ? applyRoot(root, withKnownInputs(own, root, before), run) : { name, status: "waiting", counts: [] };
+      if (own === undefined) return { name, status: "waiting", counts: [] };
+      const secrets = new Set([...hiddenTexts(root), ...before.flatMap(({ secrets = [] }) => secrets)]);
+      const outcome = await applyRoot(root, withKnownInputs(own, root, before), redactingRun(run, secrets));
+      return { ...outcome, secrets: [...secrets, ...secretsOf(outcome.state?.outputs ?? new Map())] };
     },
   );
 }
@@ -155,6 +161,11 @@ function withKnownInputs(approved: ApprovedPlan, { links }: RootPlan, before: re
     isChanged = true;
   }
   return isChanged ? { ...approved, plan: { ...plan, variables, origin: { ...plan.origin, inputs } } } : approved;
+}
+
+/** What the shown plan hides, if it has secrets of other roots. A saved plan has no other record of them. */
+function hiddenTexts({ content, shown }: RootPlan): readonly string[] {
+  return shown === undefined || shown.plan === content?.plan ? [] : sensitiveTexts(shown.plan, () => undefined, []);
 }
 
 function hasStopped({ status }: RootOutcome): boolean {

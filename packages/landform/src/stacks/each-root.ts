@@ -27,6 +27,7 @@ export function initRoots(set: RootSet, selection: RootSelection, options: InitR
       ...root.options,
       ...settings,
       lockTimeoutMs: run.lockTimeoutMs,
+      signal: run.signal,
     });
     return { value: true, diagnostics, sources: value.lookup };
   });

@@ -11,3 +11,4 @@ export { defaultRootParallelism } from "./root.js";
 export { hasChanges, isUnfinished, isUnplanned } from "./roots-plan.js";
 export { encodeRootsPlan, openRootsPlan } from "./saved-roots-plan.js";
 export { selectRoots } from "./select-roots.js";
+export { hideCopiedOutputs } from "./shown-plan.js";

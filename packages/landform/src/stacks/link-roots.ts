@@ -1,7 +1,6 @@
 import { findCycles, type Graph, GraphDraft, Limiter } from "@landform/dag";
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
-import { collectInputs } from "../inputs/collect-inputs.js";
-import { type LoadedRoot, loadRoot } from "./load-root.js";
+import { type LoadedRoot, loadRoot, sharedVariableNames } from "./load-root.js";
 import { remoteStatesOf } from "./remote-states.js";
 import { type RootSet, type RootsRun, rootError } from "./root.js";
 import { rootsFileName } from "./roots-file.js";
@@ -25,8 +24,7 @@ export interface LinkedRoots {
  * file. Undefined after errors about the whole set.
  */
 export async function linkRoots(set: RootSet, run: RootsRun): Promise<LinkedRoots | undefined> {
-  const shared = await collectInputs({ directory: "", env: {}, options: set.variables, sources: new Map() });
-  const names = new Set(shared.value.keys());
+  const names = await sharedVariableNames(set);
   const limiter = new Limiter(run.rootParallelism);
   const loaded = await Promise.all([...set.roots.values()].map((root) => limiter.run(() => loadRoot(root, names))));
   const { rootAt, conflicts } = indexLocations(loaded);

@@ -8,7 +8,7 @@ import { collectInputs } from "../inputs/collect-inputs.js";
 import { type StateOperation, stateOptionsFor } from "../operations/state-access.js";
 import { openProject, type Project } from "../project.js";
 import { StateSession } from "../state/state-session.js";
-import type { Root, RootsRun } from "./root.js";
+import type { Root, RootSet, RootsRun } from "./root.js";
 import { type StateLocation, stateLocation } from "./state-location.js";
 
 export interface LoadedRoot extends Root {
@@ -21,6 +21,12 @@ export interface LoadedRoot extends Root {
 }
 
 type NamedProject = Pick<LoadedRoot, "name" | "project">;
+
+/** The variables that have been given for all roots. */
+export async function sharedVariableNames({ variables }: RootSet): Promise<ReadonlySet<string>> {
+  const { value } = await collectInputs({ directory: "", env: {}, options: variables, sources: new Map() });
+  return new Set(value.keys());
+}
 
 /** Load a root. It ignores the variables in `shared` that it does not declare. */
 export async function loadRoot(root: Root, shared: ReadonlySet<string>): Promise<LoadedRoot> {

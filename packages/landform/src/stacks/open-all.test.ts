@@ -139,6 +139,31 @@ describe("openAll", { timeout: 120_000 }, () => {
     expect((await roots.apply(plan)).outputs.c).toEqual({ out: "db://hunter2-secret" });
   });
 
+  it("hides encoded, numeric and passed-on secrets, also in errors and provisioner output", async () => {
+    const output = (name, value) => `output "${name}" {\n value = ${value}\n sensitive = true\n}\n`;
+    const encoded = ["base64encode", "base64gzip", "urlencode", "jsonencode"].map(
+      (name) => `${name}("u:\${${from("a")}}")`,
+    );
+    const events = [];
+    const { roots, write } = await setUp(
+      {
+        "a/main.tf": output("out", '"hunter2 <&>"') + output("pin", 918273),
+        "b/main.tf": `${reads("a")}${item(from("a"), `provisioner "local-exec" { command = "echo '\${self.input}'" }`)}
+          resource "terraform_data" "y" { input = [${encoded}, data.terraform_remote_state.a.outputs.pin] }`,
+        "c/main.tf": reads("b") + item(from("b")),
+      },
+      { onEvent: (event) => event.root === "b" && event.kind.startsWith("provision") && events.push(event) },
+    );
+    const plan = await roots.plan({ roots: ["a", "b"] });
+    expect(plan.roots[1].plan.text()).not.toMatch(/hunter2|918273|dTpodW50|H4sI/);
+    await roots.apply(await plan.bytes());
+    expect(JSON.stringify(events)).toContain("(sensitive value)");
+    expect(JSON.stringify(events)).not.toContain("hunter2");
+    expect((await roots.plan({ roots: ["c"] })).roots[0].plan.text()).not.toContain("hunter2");
+    write({ "c/main.tf": reads("b") + item(`tonumber(${from("b")})`) });
+    await expect(roots.plan()).rejects.toThrow(/^(?!.*hunter2).*sensitive\s+value/s);
+  });
+
   it("skips the dependents of a failed root, finishes the others, and completes in the next run", async () => {
     const failing = item(from("a"), 'provisioner "local-exec" { command = "test -f ready" }');
     const { roots, write } = await setUp({ ...chain, "b/main.tf": reads("a") + failing, "d/main.tf": item(1) });

@@ -7,9 +7,17 @@ import type { LinkedRoot } from "./link-roots.js";
 import { readOutputs, withRootState } from "./load-root.js";
 import type { RootsRun } from "./root.js";
 import { isUnfinished, isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "./roots-plan.js";
+import { redactDiagnostics, redactingRun } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { deferAll, hideSecrets } from "./shown-plan.js";
-import { foreseeRemoteStates, plannedUpstream, storedUpstream, type Upstream, wiredInputs } from "./upstream.js";
+import {
+  foreseeRemoteStates,
+  plannedUpstream,
+  secretsFrom,
+  storedUpstream,
+  type Upstream,
+  wiredInputs,
+} from "./upstream.js";
 import { walkRoots } from "./walk-roots.js";
 
 export interface PlanRootsOptions {
@@ -78,13 +86,14 @@ async function planRoot(
   const project = outputs.every(({ value }) => isWhollyKnown(value))
     ? root.project
     : withDeferringProviders(root.project);
-  const plan = await createPlan({ ...root, project }, upstreams, links, planning, diags);
-  planning.run.report(name, diags.items, project.lookup);
+  const secrets = secretsFrom(upstreams.values());
+  const run = redactingRun(planning.run, secrets);
+  const plan = await createPlan({ ...root, project }, upstreams, links, { ...planning, run }, diags);
+  run.report(name, diags.items, project.lookup);
   if (plan === undefined || diags.hasErrors) {
-    const findings = diags.items.filter(({ severity }) => severity === "error");
+    const findings = redactDiagnostics(diags.items, secrets).filter(({ severity }) => severity === "error");
     return { name, status: "failed", links, findings, notes: ["Planning failed."] };
   }
-  const secrets = new Set([...upstreams.values()].flatMap((upstream) => [...upstream.secrets]));
   if (planning.mode === "normal")
     planning.upstreams.set(name, Promise.resolve({ value: plannedUpstream(plan, secrets), diagnostics: [] }));
   const isSensitive = (from: string, output: string) => upstreams.get(from)?.outputs.get(output)?.sensitive === true;
@@ -133,12 +142,10 @@ async function createPlan(
   return value;
 }
 
-async function upstreamsOf(root: LinkedRoot, { set, run, upstreams }: Planning, diags: DiagnosticList) {
+async function upstreamsOf(root: LinkedRoot, planning: Planning, diags: DiagnosticList) {
   const found = new Map<string, Upstream>();
-  for (const other of root.dependsOn.flatMap((name) => set.roots.get(name) ?? [])) {
-    const pending = upstreams.get(other.name) ?? readUpstream(other, run);
-    upstreams.set(other.name, pending);
-    const { value, diagnostics } = await pending;
+  for (const other of dependenciesOf(root, planning)) {
+    const { value, diagnostics } = await upstreamOf(other, planning);
     if (value !== undefined) found.set(other.name, value);
     // A data source reads the state with its own credentials, and reports its own errors.
     else if (root.settings.inputs.some((input) => input.root === other.name)) diags.addAll(diagnostics);
@@ -146,10 +153,24 @@ async function upstreamsOf(root: LinkedRoot, { set, run, upstreams }: Planning, 
   return found;
 }
 
-async function readUpstream(root: LinkedRoot, run: RootsRun): Promise<WithDiagnostics<Upstream | undefined>> {
+function dependenciesOf({ dependsOn }: LinkedRoot, { set }: Planning): readonly LinkedRoot[] {
+  return dependsOn.flatMap((name) => set.roots.get(name) ?? []);
+}
+
+function upstreamOf(root: LinkedRoot, planning: Planning): Promise<WithDiagnostics<Upstream | undefined>> {
+  const pending = planning.upstreams.get(root.name) ?? readUpstream(root, planning);
+  planning.upstreams.set(root.name, pending);
+  return pending;
+}
+
+/** Its outputs may pass on the secrets of roots further up, so those that can be read are read too. */
+async function readUpstream(root: LinkedRoot, planning: Planning): Promise<WithDiagnostics<Upstream | undefined>> {
   if (root.location === undefined) return { value: undefined, diagnostics: root.diagnostics };
-  const { value, diagnostics } = await readOutputs(root, run);
-  return { value: value && storedUpstream(value), diagnostics };
+  const { value, diagnostics } = await readOutputs(root, planning.run);
+  if (value === undefined) return { value, diagnostics };
+  const above: (Upstream | undefined)[] = [];
+  for (const other of dependenciesOf(root, planning)) above.push((await upstreamOf(other, planning)).value);
+  return { value: storedUpstream(value, secretsFrom(above)), diagnostics };
 }
 
 function leftOutNotes({ name }: LinkedRoot, plan: ProjectPlan, { set, selected }: Planning): readonly string[] {

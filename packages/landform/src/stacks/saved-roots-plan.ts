@@ -7,11 +7,13 @@ import type { PlanToReview } from "../operations/review-plan.js";
 import { checkPlanInputs } from "../operations/saved-plan-inputs.js";
 import { encodeProjectPlan, openPlanFile } from "../plan/plan-files.js";
 import { withDeferringProviders } from "./deferring-providers.js";
+import { sharedVariableNames } from "./load-root.js";
 import { type Root, type RootSet, type RootsRun, rootError } from "./root.js";
 import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "./roots-plan.js";
 
 const format = "landform-roots-plan";
-const version = 1;
+/** Not stored as `version`, which would make the file look like an empty state to commands without `-all`. */
+const formatVersion = "1.0";
 
 /** `plan` and `shown` are ordinary saved plans in base64, each encrypted as its root says. Nothing else holds values. */
 interface SavedRoot extends Pick<RootPlan, "name" | "status" | "dependsOn" | "links" | "notes"> {
@@ -40,7 +42,7 @@ export async function encodeRootsPlan({ mode, roots }: RootsPlan): Promise<WithD
   }
   const value = hasErrors(diagnostics)
     ? undefined
-    : Buffer.from(JSON.stringify({ format, version, mode, roots: saved }));
+    : Buffer.from(JSON.stringify({ format, format_version: formatVersion, mode, roots: saved }));
   return { value, diagnostics };
 }
 
@@ -56,10 +58,11 @@ export async function openRootsPlan(
     run.report(undefined, [rootError("Failed to load the plan of all roots", document)]);
     return undefined;
   }
+  const explicit = await sharedVariableNames(set);
   const limiter = new Limiter(run.rootParallelism);
-  const opened = document.roots.map((saved) => {
+  const opened = document.roots.map(async (saved) => {
     const root = set.roots.get(saved.name);
-    return root && limiter.run(() => openRoot(saved, root, use, run));
+    return root && limiter.run(() => openRoot(saved, root, use, explicit, run));
   });
   const roots = (await Promise.all(opened)).filter((root) => root !== undefined);
   return roots.length === opened.length ? { mode: document.mode, roots } : undefined;
@@ -69,13 +72,14 @@ async function openRoot(
   saved: SavedRoot,
   root: Root,
   use: "show" | "apply",
+  explicit: ReadonlySet<string>,
   run: RootsRun,
 ): Promise<RootPlan | undefined> {
   let hasFailed = false;
   const open = async (text: string | undefined, toApply: boolean) => {
     if (text === undefined) return undefined;
     const { value, diagnostics } = await openPlanFile(Buffer.from(text, "base64"), { ...root.options, toApply });
-    const inputs = value && toApply ? await ephemeralInputs(value, root) : undefined;
+    const inputs = value && toApply ? await inputsToApply(value, root, explicit) : undefined;
     const problems = [...diagnostics, ...(inputs?.diagnostics ?? [])];
     run.report(root.name, problems, value?.project.lookup);
     hasFailed ||= value === undefined || hasErrors(problems);
@@ -92,11 +96,19 @@ async function openRoot(
   return hasFailed ? undefined : { ...fields, findings: [], ...(content && { content }), ...(shown && { shown }) };
 }
 
-/** No plan stores ephemeral variables, so they are read again. All others are the plan's. */
-async function ephemeralInputs({ project, plan }: PlanToReview, { options }: Root) {
+/** No plan stores ephemeral variables, so they are read again. The others that are in `explicit` must match the plan. */
+async function inputsToApply(
+  { project, plan }: PlanToReview,
+  { options, settings }: Root,
+  explicit: ReadonlySet<string>,
+) {
   const { directory, env } = project;
   const collected = await collectInputs({ directory, env, options: options.variables ?? [], sources: new Map() });
-  const declared = new Map([...project.root.module.variables].filter(([, { ephemeral }]) => ephemeral));
+  const isChecked = (name: string): boolean =>
+    explicit.has(name) && !settings.inputs.some(({ variable }) => variable === name);
+  const declared = new Map(
+    [...project.root.module.variables].filter(([name, { ephemeral }]) => ephemeral || isChecked(name)),
+  );
   const diags = new DiagnosticList();
   const given = new Map([...collected.value].filter(([name]) => declared.has(name)));
   const checked = checkPlanInputs(project, plan, parseInputs(given, withoutRequired(declared), diags));
@@ -116,7 +128,7 @@ async function readDocument(
     return error instanceof SyntaxError ? notOurs : `The file cannot be read: ${fileProblem(error)}.`;
   }
   if (!isRecord(document) || document.format !== format) return notOurs;
-  if (document.version !== version)
+  if (document.format_version !== formatVersion)
     return "Another release of landform saved this plan. Use that one, or create a new plan.";
   const { mode, roots } = document;
   if ((mode !== "normal" && mode !== "destroy") || !Array.isArray(roots) || !roots.every(isSavedRoot)) return notOurs;

@@ -1,27 +1,10 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { asString, containsMark, transformValue, type Value, walkValue, withMark, withoutMarks } from "@landform/cty";
+import { containsMark, transformValue, type Value, withMark } from "@landform/cty";
 import { type DeferredChange, hasEffect, type ResourceInstanceChange } from "@landform/plan";
 import type { ProjectPlan } from "../plan/plan-origin.js";
+import type { Outputs } from "./load-root.js";
 import type { RootLink } from "./roots-plan.js";
-
-/** The texts in the sensitive outputs of other roots. */
-export type Secrets = ReadonlySet<string>;
-
-/** A shorter secret hides only the strings that equal it. */
-const shortestEmbedded = 6;
-
-export function textsIn(value: Value): readonly string[] {
-  const texts: string[] = [];
-  walkValue(value, (_, each) => {
-    texts.push(textOf(each));
-    return true;
-  });
-  return texts.filter((text) => text !== "");
-}
-
-function textOf(value: Value): string {
-  return value.kind === "known" && value.type.kind === "string" ? asString(withoutMarks(value).value) : "";
-}
+import { type Secrets, secretsOf, secretTest, textOf, textsIn } from "./secrets.js";
 
 /**
  * Mark other roots' secrets in a plan that is only shown. `terraform_remote_state` returns them unmarked, and marks in
@@ -33,8 +16,7 @@ export function hideSecrets(
   links: readonly RootLink[],
   isSensitive: (root: string, output: string) => boolean,
 ): ProjectPlan {
-  const embedded = [...secrets].filter(({ length }) => length >= shortestEmbedded);
-  const isSecret = (text: string): boolean => secrets.has(text) || embedded.some((secret) => text.includes(secret));
+  const isSecret = secretTest(secrets);
   const sources = new Map(links.flatMap((link) => (link.kind === "remoteState" ? [[link.address, link.root]] : [])));
   const hide = (value: Value, root?: string): Value =>
     transformValue(value, ([first, second, third], each) => {
@@ -59,17 +41,30 @@ export function hideSecrets(
   };
 }
 
+/** The outputs of several roots, in which those that contain another root's secret are sensitive too. */
+export function hideCopiedOutputs<Root extends { readonly outputs: Outputs }>(roots: readonly Root[]): readonly Root[] {
+  const tests = roots.flatMap((root) => {
+    const secrets = new Set(secretsOf(root.outputs));
+    return secrets.size === 0 ? [] : [{ root, isSecret: secretTest(secrets) }];
+  });
+  return roots.map((root) => {
+    const isCopy = (text: string): boolean => tests.some((each) => each.root !== root && each.isSecret(text));
+    const outputs = new Map(root.outputs);
+    for (const [name, output] of root.outputs)
+      if (textsIn(output.value).some(isCopy)) outputs.set(name, { ...output, sensitive: true });
+    return { ...root, outputs };
+  });
+}
+
 /** The preview of a root that waits for the next round. */
 export function deferAll(plan: ProjectPlan): ProjectPlan {
-  const deferred = plan.changes
-    .filter(hasEffect)
-    .map(
-      (change): DeferredChange => ({
-        reason: "deferred_prereq",
-        address: formatAbsResourceInstance(change.address),
-        change,
-      }),
-    );
+  const deferred = plan.changes.filter(hasEffect).map(
+    (change): DeferredChange => ({
+      reason: "deferred_prereq",
+      address: formatAbsResourceInstance(change.address),
+      change,
+    }),
+  );
   const changes = plan.changes.filter((change) => !hasEffect(change));
   return { ...plan, changes, deferred: [...plan.deferred, ...deferred], outputChanges: [], invocations: [] };
 }

@@ -9,8 +9,8 @@ import { remoteStateType } from "./remote-states.js";
 import { rootError } from "./root.js";
 import { rootsFileName } from "./roots-file.js";
 import type { RootLink } from "./roots-plan.js";
+import { type Secrets, secretsOf, textsIn } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
-import { type Secrets, textsIn } from "./shown-plan.js";
 import { remoteStateLocation } from "./state-location.js";
 
 /** What a root offers to those that depend on it. */
@@ -33,9 +33,13 @@ export function plannedUpstream({ outputChanges }: Plan, received: Secrets): Ups
   };
 }
 
-export function storedUpstream(outputs: Outputs): Upstream {
-  const secrets = [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? textsIn(value) : []));
-  return { outputs, isChanging: false, secrets: new Set(secrets) };
+export function storedUpstream(outputs: Outputs, received: Secrets): Upstream {
+  return { outputs, isChanging: false, secrets: new Set([...received, ...secretsOf(outputs)]) };
+}
+
+/** The secrets of all these roots. */
+export function secretsFrom(upstreams: Iterable<Upstream | undefined>): Secrets {
+  return new Set([...upstreams].flatMap((upstream) => [...(upstream?.secrets ?? [])]));
 }
 
 /** The root's variables, with the wired ones taken from `upstreams`. */
