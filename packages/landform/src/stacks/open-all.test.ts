@@ -127,7 +127,7 @@ describe("openAll", { timeout: 120_000 }, () => {
 
   it("hides another root's sensitive outputs in every view", async () => {
     const a = 'output "out" {\n value = "hunter2-secret"\n sensitive = true\n}';
-    const { roots } = await setUp({
+    const { roots, write } = await setUp({
       ...chain,
       "a/main.tf": a,
       "b/main.tf": reads("a") + item(`"db://\${${from("a")}}"`),
@@ -137,6 +137,10 @@ describe("openAll", { timeout: 120_000 }, () => {
     expect(views[1]).toContain("(sensitive value)");
     expect(views.join()).not.toContain("hunter2");
     expect((await roots.apply(plan)).outputs.c).toEqual({ out: "db://hunter2-secret" });
+    write({ "a/main.tf": a.replace("hunter2", "rotated") });
+    await roots.apply({ roots: ["a"] });
+    const [, b, c] = (await roots.plan()).roots;
+    expect(b.plan.text() + c.plan.text()).not.toMatch(/hunter2|rotated/);
   });
 
   it("hides encoded, numeric and passed-on secrets, also in errors and provisioner output", async () => {

@@ -13,6 +13,7 @@ import { deferAll, hideSecrets } from "./shown-plan.js";
 import {
   foreseeRemoteStates,
   plannedUpstream,
+  previousSecrets,
   secretsFrom,
   storedUpstream,
   type Upstream,
@@ -86,17 +87,18 @@ async function planRoot(
   const project = outputs.every(({ value }) => isWhollyKnown(value))
     ? root.project
     : withDeferringProviders(root.project);
-  const secrets = secretsFrom(upstreams.values());
-  const run = redactingRun(planning.run, secrets);
+  const received = secretsFrom(upstreams.values());
+  const run = redactingRun(planning.run, received);
   const plan = await createPlan({ ...root, project }, upstreams, links, { ...planning, run }, diags);
   run.report(name, diags.items, project.lookup);
   if (plan === undefined || diags.hasErrors) {
-    const findings = redactDiagnostics(diags.items, secrets).filter(({ severity }) => severity === "error");
+    const findings = redactDiagnostics(diags.items, received).filter(({ severity }) => severity === "error");
     return { name, status: "failed", links, findings, notes: ["Planning failed."] };
   }
+  const isSensitive = (from: string, output: string) => upstreams.get(from)?.outputs.get(output)?.sensitive === true;
+  const secrets = new Set([...received, ...previousSecrets(plan, links, isSensitive)]);
   if (planning.mode === "normal")
     planning.upstreams.set(name, Promise.resolve({ value: plannedUpstream(plan, secrets), diagnostics: [] }));
-  const isSensitive = (from: string, output: string) => upstreams.get(from)?.outputs.get(output)?.sensitive === true;
   const hasSecrets = secrets.size > 0 || outputs.some(({ sensitive }) => sensitive);
   const shown = hasSecrets ? hideSecrets(plan, secrets, links, isSensitive) : plan;
   const notes = leftOutNotes(root, plan, planning);

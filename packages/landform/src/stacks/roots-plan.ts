@@ -32,6 +32,11 @@ export type RootLink =
   | { readonly kind: "remoteState"; readonly root: string; readonly address: string }
   | { readonly kind: "variable"; readonly root: string; readonly variable: string; readonly output: string };
 
+/** The root that each data source reads, by address. */
+export function remoteStateSources(links: readonly RootLink[]): ReadonlyMap<string, string> {
+  return new Map(links.flatMap((link) => (link.kind === "remoteState" ? [[link.address, link.root]] : [])));
+}
+
 export function isUnfinished({ status }: Pick<RootPlan, "status">): boolean {
   return status === "partial" || status === "waiting";
 }

@@ -3,7 +3,7 @@ import { containsMark, transformValue, type Value, withMark } from "@landform/ct
 import { type DeferredChange, hasEffect, type ResourceInstanceChange } from "@landform/plan";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import type { Outputs } from "./load-root.js";
-import type { RootLink } from "./roots-plan.js";
+import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { type Secrets, secretsOf, secretTest, textOf, textsIn } from "./secrets.js";
 
 /**
@@ -17,7 +17,7 @@ export function hideSecrets(
   isSensitive: (root: string, output: string) => boolean,
 ): ProjectPlan {
   const isSecret = secretTest(secrets);
-  const sources = new Map(links.flatMap((link) => (link.kind === "remoteState" ? [[link.address, link.root]] : [])));
+  const sources = remoteStateSources(links);
   const hide = (value: Value, root?: string): Value =>
     transformValue(value, ([first, second, third], each) => {
       const isOutput = first?.kind === "attribute" && first.name === "outputs" && third === undefined;

@@ -1,5 +1,14 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { asMap, attributeOf, dynamicNull, dynamicUnknown, objectValue, type Value } from "@landform/cty";
+import {
+  asMap,
+  attributeOf,
+  dynamicNull,
+  dynamicUnknown,
+  impliedValueFromJson,
+  type JsonError,
+  objectValue,
+  type Value,
+} from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { InputValues, OperationContext } from "@landform/engine";
 import type { Plan } from "@landform/plan";
@@ -8,7 +17,7 @@ import type { Outputs } from "./load-root.js";
 import { remoteStateType } from "./remote-states.js";
 import { rootError } from "./root.js";
 import { rootsFileName } from "./roots-file.js";
-import type { RootLink } from "./roots-plan.js";
+import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { type Secrets, secretsOf, textsIn } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { remoteStateLocation } from "./state-location.js";
@@ -40,6 +49,30 @@ export function storedUpstream(outputs: Outputs, received: Secrets): Upstream {
 /** The secrets of all these roots. */
 export function secretsFrom(upstreams: Iterable<Upstream | undefined>): Secrets {
   return new Set([...upstreams].flatMap((upstream) => [...(upstream?.secrets ?? [])]));
+}
+
+/** The values that a root last read from outputs that are sensitive. After a rotation, only its own state has them. */
+export function previousSecrets(
+  { previousRunState }: Plan,
+  links: readonly RootLink[],
+  isSensitive: (root: string, output: string) => boolean,
+): readonly string[] {
+  const sources = remoteStateSources(links);
+  const stored = [...previousRunState.resources.values()].filter(({ resource }) => resource.type === remoteStateType);
+  return stored.flatMap(({ module, resource, instances }) =>
+    [...instances].flatMap(([key, { current }]) => {
+      const root = sources.get(formatAbsResourceInstance({ module, resource, key }));
+      if (root === undefined || current?.attributesJson === undefined) return [];
+      const outputs = membersOf(membersOf(impliedValueFromJson(current.attributesJson, "takeLast")).get("outputs")).get(
+        "value",
+      );
+      return [...membersOf(outputs)].flatMap(([name, value]) => (isSensitive(root, name) ? textsIn(value) : []));
+    }),
+  );
+}
+
+function membersOf(value: Value | JsonError | undefined): ReadonlyMap<string, Value> {
+  return value?.kind === "known" && value.type.kind === "object" ? asMap(value) : new Map();
 }
 
 /** The root's variables, with the wired ones taken from `upstreams`. */
