@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { defaultServerConditions } from "vite";
 import { defineConfig } from "vitest/config";
 
@@ -22,6 +23,8 @@ const base = { ssr: { resolve: { conditions } } };
 
 export default defineConfig({
   test: {
+    // By default one core is left to the runner, which has little to do.
+    maxWorkers: availableParallelism(),
     experimental: { fsModuleCache: true },
     projects: [
       { ...base, test: { name: "units", testTimeout: 300_000, ...units } },
