@@ -333,7 +333,7 @@ it.each([
     "terraform_remote_state.r",
     "root module.\n\nDid you mean the data resource data.terraform_remote_state.r?",
   ],
-  ["terraform", "data.terraform_data.a", "has not been declared in the root module."],
+  ["terraform", "data.terraform_data.a", "is declared in the root module."],
   ["tofu", "data.terraform_data.a", "Did you mean the managed resource terraform_data.a?"],
   ["terraform", "ephemeral.a", "Write ephemeral.TYPE.NAME."],
 ])("words the error as %s does for %s", async (dialect, reference, ending) => {

@@ -24,10 +24,7 @@ export function undeclaredResource(
 ): Diagnostic {
   const { mode, type, name } = resource;
   const where = moduleWords(node.path);
-  const statement =
-    dialect.name === "terraform"
-      ? `${mode === "ephemeral" ? "An" : "A"} ${mode} resource "${type}" "${name}" has not been declared in ${where}.`
-      : `There is no ${mode} resource "${type}" "${name}" definition in ${where}.`;
+  const statement = `No ${mode} resource ${type}.${name} is declared in ${where}.`;
   const prefix = mode === "managed" ? mistakenPrefixes.get(type) : undefined;
   const problem = errorAt(
     range,

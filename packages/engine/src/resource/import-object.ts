@@ -1,7 +1,7 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
 import { conforms } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
-import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
+import { commandOf, hasFeature } from "@landform/dialect";
 import type { ImportedObject } from "@landform/provider-protocol";
 import { markSensitive } from "@landform/schema";
 import type { DecodedObject } from "@landform/state";
@@ -64,7 +64,7 @@ async function askProvider(
   });
   reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
   if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return [];
-  const problem = problemWith(request, response.imported, block.dialect);
+  const problem = problemWith(request, response.imported);
   if (problem === undefined) return response.imported;
   diags.add(problem);
   return [];
@@ -133,10 +133,10 @@ function describeRequest({ id, identity }: ResolvedImport): string {
 
 const toldWriteOnly = "Import returned a non-null value for a write-only attribute";
 
-function problemWith(request: ResolvedImport, imported: readonly ImportedObject[], { name }: Dialect) {
+function problemWith(request: ResolvedImport, imported: readonly ImportedObject[]) {
   const means = describeRequest(request);
   if (imported.length === 0) {
-    const detail = `While attempting to import with ${means}, the providerreturned no instance states.`;
+    const detail = `The provider found nothing for ${means}. Check it against the import section of the resource's documentation.`;
     return errorAt(undefined, "Import returned no resources", detail);
   }
   if (imported.length > 1 && request.checkAdditional === undefined) {
@@ -144,8 +144,7 @@ function problemWith(request: ResolvedImport, imported: readonly ImportedObject[
     return errorAt(undefined, "Multiple import states not supported", detail);
   }
   if (imported.every(({ state }) => state.kind !== "null")) return undefined;
-  const words = name === "terraform" ? `${means}, the provider` : `${means.replace(/^ID /, "")}, the provider `;
-  const detail = `While attempting to import with ${words}returned an instance with no state.`;
+  const detail = `The provider answered ${means} with an empty object. Check that the object exists; if it does, report this to the provider's developers.`;
   return errorAt(undefined, "Import returned null resource", detail);
 }
 
