@@ -15,6 +15,7 @@ const { values: options } = parseArgs({
     runs: { type: "string", default: "3" },
     large: { type: "boolean", default: false },
     tools: { type: "string" },
+    baseline: { type: "string" },
     provider: { type: "string" },
     "timeout-s": { type: "string", default: "300" },
     help: { type: "boolean", default: false },
@@ -22,11 +23,12 @@ const { values: options } = parseArgs({
 });
 if (options.help) {
   console.log(`npm run bench -- [--only NAME]... [--large] [--runs N] [--tools landform,terraform,tofu] [--timeout-s N]
-  [--provider EXECUTABLE]
+  [--provider EXECUTABLE] [--baseline EXECUTABLE]
 
 Without --only every workload that is not large runs; --large adds those. --provider names the binary of hashicorp/random,
 such as \`go install github.com/hashicorp/terraform-provider-random@v3.9.0\` makes: workloads of provider calls need it;
-bench/bare-calls.mjs measures the calls alone. Workloads:
+bench/bare-calls.mjs measures the calls alone. --baseline names another build of landform, which runs as the tool
+"baseline". Workloads:
   ${Object.keys(workloads).join("\n  ")}`);
   process.exit(0);
 }
@@ -53,6 +55,7 @@ const asked = options.tools?.split(",");
 const landform = { name: "landform", command: path.join(root, "bin", "landform"), arguments: ["-dialect=terraform"] };
 const tools = [
   landform,
+  ...(options.baseline ? [{ ...landform, name: "baseline", command: path.resolve(options.baseline) }] : []),
   ...["terraform", "tofu"].filter(onPath).map((name) => ({ name, command: name, arguments: [] })),
 ].filter(({ name }) => asked === undefined || asked.includes(name));
 
@@ -126,11 +129,10 @@ async function runWorkload(workload) {
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
 
 /** The median of the ratios of runs that followed each other, which a machine's changing speed affects least. */
-function ratioCells({ landform: ours, terraform: theirs }, aim) {
-  if (ours === undefined || theirs === undefined) return ["", aim ?? ""];
+function ratioCell(ours, theirs) {
+  if (ours === undefined) return "";
   const ratio = median(ours.times.map((ms, round) => ms / theirs.times[round]));
-  const verdict = theirs.cut ? "not shown" : "missed";
-  return [`${theirs.cut ? "<" : ""}${ratio.toFixed(3)}`, ratio > aim ? `${aim}, ${verdict}` : (aim ?? "")];
+  return `${theirs.cut ? "<" : ""}${ratio.toFixed(3)}`;
 }
 
 function summary(runs) {
@@ -152,9 +154,13 @@ const report = {
   runs: Number(options.runs),
   results: {},
 };
-console.log(
-  `| workload | ${tools.map(({ name }) => `${name} ms (MiB)`).join(" | ")} | ratio to terraform | aim |\n|---|${"---|".repeat(tools.length + 2)}`,
-);
+const others = tools.filter((tool) => tool !== landform);
+const columns = [
+  "workload",
+  ...tools.map(({ name }) => `${name} ms (MiB)`),
+  ...others.map(({ name }) => `ratio to ${name}`),
+];
+console.log(`| ${columns.join(" | ")} |\n|${"---|".repeat(columns.length)}`);
 for (const name of names) {
   const workload = workloads[name];
   if (workload === undefined) throw new Error(`no workload ${name}: --help lists them`);
@@ -165,7 +171,8 @@ for (const name of names) {
       (tool) =>
         `${result[tool.name].cut ? ">" : ""}${result[tool.name].ms.toFixed(0)} (${result[tool.name].mib.toFixed(0)})`,
     );
-    console.log(`| ${[name, ...cells, ...ratioCells(result, workload.aim)].join(" | ")} |`);
+    const ratios = others.map((tool) => ratioCell(result.landform, result[tool.name]));
+    console.log(`| ${[name, ...cells, ...ratios].join(" | ")} |`);
   } catch (error) {
     console.log(`| ${name} | ${error.message.split("\n")[0]} |`);
     process.exitCode = 1;
