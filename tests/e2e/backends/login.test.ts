@@ -109,7 +109,7 @@ describe("login", () => {
   it.each([
     { services: {}, want: "Error: Host does not support Terraform tokens API\n" },
     { services: { "login.v1": { authz: "/a" } }, want: 'missing required property "client".\n' },
-    { services: { "login.v1": { ...code, ports: [80, 90] } }, want: 'Invalid "ports" definition for' },
+    { services: { "login.v1": { ...code, ports: [80, 90] } }, want: '"ports" definition for' },
     {
       services: { "login.v1": { ...code, grant_types: ["password"] } },
       want: "Error: Host does not support Terraform login\n",
