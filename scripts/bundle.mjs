@@ -20,7 +20,7 @@ const libraries = [
   "yazl",
 ];
 
-/** Libraries that stay installed packages: large vendor SDKs, which users may need to update, and LGPL code. */
+/** Libraries that stay installed packages: large SDKs that load their own files, and LGPL code. */
 export const installedLibraries =
   /^(@aws-sdk\/|@smithy\/|@azure\/|@opentelemetry\/|(esbuild-wasm|google-auth-library|jiti|openpgp)($|\/))/;
 
