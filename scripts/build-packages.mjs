@@ -14,6 +14,14 @@ function run(command, ...argv) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
+/** In some runs the compiler leaves out an imported JSON file. */
+async function copyData(folder) {
+  const files = await readdir(path.join(folder, "src"), { recursive: true });
+  for (const file of files.filter((name) => name.endsWith(".json") && !name.includes("testdata"))) {
+    await cp(path.join(folder, "src", file), path.join(folder, "lib", file));
+  }
+}
+
 // Beside the packages, so that a folder can be moved into its place.
 const compiled = await mkdtemp(path.join(root, "dist.packages-"));
 process.on("exit", () => rmSync(compiled, { recursive: true, force: true }));
@@ -30,6 +38,7 @@ for (const group of ["packages", "providers"]) {
     const folder = path.join(root, group, name);
     await rm(path.join(folder, "lib"), { recursive: true, force: true });
     await rename(path.join(compiled, group, name, "src"), path.join(folder, "lib"));
+    await copyData(folder);
     // npm always packs LICENSE, and NOTICE only if a package lists it.
     const terms = await Promise.all(["LICENSE", "NOTICE"].map((file) => readFile(path.join(root, file), "utf8")));
     await writeFile(path.join(folder, "LICENSE"), terms.join("\n"));
