@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { defaultServerConditions } from "vite";
+import { defaultServerConditions, type Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 
 /** No test mocks a module, so files can share the modules that their worker has loaded. */
@@ -19,7 +19,25 @@ const interop = {
 /** Packages are tested as they are written; what their `exports` offer besides is made for programs elsewhere. */
 // Node does not use the condition "module", and cannot load what the AWS SDK offers for it.
 const conditions = ["landform-source", ...defaultServerConditions.filter((name) => name !== "module")];
-const base = { ssr: { resolve: { conditions } } };
+
+/**
+ * Vite turns a re-export into a getter that calls another and swallows its exceptions. When the stack is nearly full, the
+ * import is then undefined instead of overflowing, which breaks tests of deep recursion at random. Constants do not.
+ */
+const directExports: Plugin = {
+  name: "direct-exports",
+  enforce: "post",
+  transform: {
+    filter: { id: /\/packages\/[\w-]+\/src\/index\.ts$/ },
+    handler: (code) =>
+      code.replace(/^export \{([^}]+)\} from ("[^"]+");/gm, (_, names: string, source: string, offset: number) => {
+        const members = names.replaceAll(" as ", ": ");
+        return `import * as from${offset} from ${source}; export const {${members}} = from${offset};`;
+      }),
+  },
+};
+
+const base = { plugins: [directExports], ssr: { resolve: { conditions } } };
 
 export default defineConfig({
   test: {
