@@ -4,15 +4,19 @@ import { type DiagnosticSink, messageOf } from "@landform/diagnostics";
  * Report the first exception of `listener`, or its first rejection, as an error. Thrown into an apply, it would discard
  * a provider's result.
  */
-export function guardListener<Event extends { readonly kind: string }>(
+export function guardListener<Event extends string | { readonly kind: string }>(
   listener: (event: Event) => unknown,
   diags: DiagnosticSink,
 ): (event: Event) => void {
   let hasFailed = false;
-  const fail = ({ kind }: Event, error: unknown): void => {
+  const fail = (event: Event, error: unknown): void => {
     if (hasFailed) return;
     hasFailed = true;
-    const detail = `The onEvent function threw an exception for "${kind}", and the operation continued: ${messageOf(error)}`;
+    const what =
+      typeof event === "string"
+        ? "onOutput function threw an exception"
+        : `onEvent function threw an exception for "${event.kind}"`;
+    const detail = `The ${what}, and the operation continued: ${messageOf(error)}`;
     diags.add({ severity: "error", summary: "Event listener failed", detail });
   };
   return (event) => {

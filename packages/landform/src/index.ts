@@ -163,5 +163,9 @@ export {
   testProject,
 } from "./test-runner/test-project.js";
 export { causeSteps } from "./views/cause-steps.js";
+export { formatValue } from "./views/format-value.js";
+export { outputLines } from "./views/output-lines.js";
 export { planText } from "./views/plan-text.js";
+export { actionInProgress, formatSeconds, progressText } from "./views/progress-text.js";
+export { resultLine } from "./views/result-line.js";
 export { loadReviewViews } from "./views/review-views.js";

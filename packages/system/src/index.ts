@@ -11,7 +11,7 @@ export type { ProgramExit } from "./programs/program-exit.js";
 export { type FinishedProgram, type RunOptions, runProgram } from "./programs/run-program.js";
 export { type DetachedProcess, startDetached } from "./programs/start-detached.js";
 export type { NotStarted } from "./programs/start-failure.js";
-export { type RunningProgram, startProgram } from "./programs/start-program.js";
+export { type ProcessUser, type RunningProgram, startProgram } from "./programs/start-program.js";
 export { decodeText, firstInvalidByte, fromUtf16, plainUtf8 } from "./text/decode-text.js";
 export { readBounded } from "./text/read-bounded.js";
 export { storedPath } from "./text/stored-path.js";

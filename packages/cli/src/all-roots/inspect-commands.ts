@@ -1,9 +1,9 @@
 import path from "node:path";
 import { escapeLine } from "@landform/diagnostics";
 import { formatJson, outputsDocument } from "@landform/json-output";
+import { outputLines } from "landform";
 import { flag } from "../arguments/flags.js";
 import { stepLines } from "../views/explanation.js";
-import { outputLines } from "../views/outputs.js";
 import { reportError } from "../views/report.js";
 import { openSaved, planSelected } from "./change-commands.js";
 import { type RootsJob, rootList, rootsCommand } from "./roots-command.js";

@@ -7,9 +7,11 @@ import {
   applyApproved,
   currentWorkspace,
   openPlanFile,
+  outputLines,
   type PlanReviewer,
   type Project,
   readSavedPlanInputs,
+  resultLine,
   reviewPlan,
   type StateSession,
   saveRefreshed,
@@ -27,10 +29,9 @@ import { loadPolicies, policyFlag, policyOption } from "../operations/load-polic
 import { type PlannedProject, withPlan } from "../operations/run-plan.js";
 import { projectOptions } from "../project-options.js";
 import { closingSession, openState } from "../session.js";
-import { appliedSummary, resultLine } from "../views/apply-result.js";
+import { appliedSummary } from "../views/apply-result.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { both, showsText } from "../views/output-mode.js";
-import { outputLines } from "../views/outputs.js";
 import { showProgress } from "../views/progress.js";
 import { report, reportError } from "../views/report.js";
 import { reviewText } from "../views/show-plan.js";

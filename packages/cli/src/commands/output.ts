@@ -3,11 +3,10 @@ import type { Diagnostic } from "@landform/diagnostics";
 import { commandOf, hasFeature } from "@landform/dialect";
 import { formatOutputs } from "@landform/json-output";
 import type { OutputState } from "@landform/state";
+import { formatValue, outputLines } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { readStateOnly } from "../read-state.js";
-import { formatValue } from "../views/format-value.js";
-import { outputLines } from "../views/outputs.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 

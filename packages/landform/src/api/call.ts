@@ -1,13 +1,17 @@
 import path from "node:path";
 import {
+  consolidate,
   type Diagnostic,
   DiagnosticList,
   type FunctionCallContext,
   hasErrors,
   messageOf,
+  plain,
+  renderDiagnostic,
   type SourceLookup,
   type SourceRange,
   shownDetail,
+  sortDiagnostics,
   type WithDiagnostics,
   withoutRepeats,
 } from "@landform/diagnostics";
@@ -17,31 +21,41 @@ import type { SavedState } from "../state/state-session.js";
 import { optionProblems } from "./check-options.js";
 import { errorDiagnostic, LandformError } from "./error.js";
 import type { ProjectEvent } from "./events.js";
-import type { CallOptions } from "./options.js";
+import type { CallOptions, OpenOptions } from "./options.js";
 import { variablesFile } from "./values.js";
 
 /** Unwinds a call whose errors have been recorded. */
 class CallFailed extends Error {}
 
+/** The project that a call belongs to. */
+interface CallOwner extends Pick<OpenOptions, "onEvent" | "onOutput"> {
+  readonly directory: string;
+}
+
 /** One call of the public API. It collects diagnostics, sends events, and ends with a value or a `LandformError`. */
 export class Call {
   /** The texts of the files that diagnostics point into. */
   sources: SourceLookup | undefined;
+  /** Undefined if nobody reads the output, which then need not be formatted. */
+  readonly print: ((text: string) => void) | undefined;
   readonly #directory: string;
   readonly #listeners: readonly ((event: ProjectEvent) => void)[];
   readonly #controller = new AbortController();
   readonly #diagnostics: Diagnostic[] = [];
   readonly #listenerErrors = new DiagnosticList();
+  #printedDiagnostics = 0;
   #unsavedState: string | undefined;
 
-  private constructor(directory: string, listeners: readonly CallOptions["onEvent"][]) {
+  private constructor({ directory, onEvent, onOutput }: CallOwner, options: CallOptions) {
+    const listeners = [onEvent, options.onEvent];
+    this.print = onOutput && guardListener(onOutput, this.#listenerErrors);
     this.#directory = directory;
     this.#listeners = listeners.flatMap((each) => (each ? [guardListener(each, this.#listenerErrors)] : []));
   }
 
-  /** Check `options`, of which `keys` are allowed, and run `work`. `onEvent` is the project's listener. */
+  /** Check `options`, of which `keys` are allowed, and run `work`. */
   static async run<T>(
-    { directory, onEvent }: Pick<CallOptions, "onEvent"> & { readonly directory: string },
+    owner: CallOwner,
     options: CallOptions,
     keys: readonly string[],
     work: (call: Call) => Promise<T>,
@@ -49,7 +63,7 @@ export class Call {
     const problems = optionProblems(options, keys);
     if (problems.length > 0) throw new LandformError(problems);
     const { signal } = options;
-    const call = new Call(directory, [onEvent, options.onEvent]);
+    const call = new Call(owner, options);
     // The operation listens to a signal of its own, so that a long-lived one does not retain it.
     const abort = (): void => call.#controller.abort();
     signal?.addEventListener("abort", abort);
@@ -61,6 +75,7 @@ export class Call {
     } catch (error) {
       throw call.#failure(error);
     } finally {
+      call.printDiagnostics();
       signal?.removeEventListener("abort", abort);
     }
   }
@@ -83,6 +98,16 @@ export class Call {
       this.#diagnostics.push(diagnostic);
       if (diagnostic.severity === "warning") this.emit({ kind: "warning", diagnostic });
     }
+  }
+
+  /** Print the diagnostics that have not been printed yet. */
+  printDiagnostics(): void {
+    if (this.print === undefined) return;
+    const sources = fromDirectory(this.sources ?? { source: () => undefined }, this.#directory);
+    const fresh = sortDiagnostics(this.#diagnostics.slice(this.#printedDiagnostics));
+    this.#printedDiagnostics = this.#diagnostics.length;
+    for (const diagnostic of withoutRepeats(consolidate(fresh, ["warning"])))
+      this.print(renderDiagnostic(diagnostic, { sources, style: plain, width: 78 }));
   }
 
   /** Record diagnostics, and end the call if there has been an error. */

@@ -92,7 +92,7 @@ const table: readonly (readonly [names: readonly string[], Rule])[] = [
     },
   ],
   [["init"], { expected: "false or an object of settings", accepts: (value) => isBoolean(value) || isRecord(value) }],
-  [["onEvent"], { expected: "a function", accepts: isFunction }],
+  [["onEvent", "onOutput"], { expected: "a function", accepts: isFunction }],
   [
     ["review"],
     { expected: "a function or an array of functions", accepts: (value) => [value].flat().every(isFunction) },

@@ -287,3 +287,27 @@ it("throws an error that reads like the command line's", async () => {
     /^Reference to undeclared input variable\n\n {2}on main.tf line 2, in output "x":\n {3}2: {3}value = var.missing\n/,
   );
 });
+
+it("prints what the command line would", async () => {
+  let output = "";
+  const main = `resource "terraform_data" "a" {}
+output "plain" { value = 1 }
+output "secret" {
+  value     = "hunter2"
+  sensitive = true
+}
+check "c" {
+  assert {
+    condition     = terraform_data.a.input != null
+    error_message = "No input."
+  }
+}`;
+  const project = await inMemory({ "main.tf": main }, { onOutput: (text) => (output += text) });
+  await project.apply();
+  expect(output).toMatch(
+    /Plan: 1 to add.*terraform_data.a: Creating.*Warning: Check block.*main.tf line 9.*Apply complete! Resources: 1 added.*\n\nOutputs:\n\nplain = 1\nsecret = <sensitive>\n$/s,
+  );
+  output = "";
+  await failure(project.plan({ variables: { other: 1 } }));
+  expect(output).toContain("Error: Value for undeclared variable");
+});

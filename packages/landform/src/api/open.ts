@@ -34,6 +34,7 @@ const openKeys: readonly (keyof OpenOptions)[] = [
   "review",
   "init",
   "lockTimeoutMs",
+  "onOutput",
   "log",
   "tracer",
 ];

@@ -40,6 +40,8 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
   readonly init?: false | InitSettings | undefined;
   /** How long to wait for a state lock that another run holds. Defaults to 0. */
   readonly lockTimeoutMs?: number | undefined;
+  /** Receives what the command line would print, without colours: progress, plans, diagnostics and results. */
+  readonly onOutput?: ((text: string) => void) | undefined;
   /** Receives the debug log. */
   readonly log?: Log | undefined;
   /** An OpenTelemetry tracer, which receives a span for each step of an operation. */

@@ -1,10 +1,12 @@
 import path from "node:path";
 import { parseTarget } from "@landform/addrs";
-import type { Diagnostic } from "@landform/diagnostics";
+import { type Diagnostic, plain } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
+import type { State } from "@landform/state";
 import { lacksProviders } from "../init/needs-init.js";
 import { readVariables } from "../inputs/read-variables.js";
 import { applyApproved } from "../operations/apply-approved.js";
+import type { AppliedCounts } from "../operations/apply-counts.js";
 import { unlessAborted } from "../operations/cancellation.js";
 import { openPolicies } from "../operations/policies.js";
 import { type ApprovedPlan, type PlanReviewer, reviewPlan } from "../operations/review-plan.js";
@@ -16,6 +18,9 @@ import { planSchemas } from "../plan/plan-schemas.js";
 import type { Project } from "../project.js";
 import { planProject, type RunOptions } from "../run-operation.js";
 import type { StateSession } from "../state/state-session.js";
+import { outputLines } from "../views/output-lines.js";
+import { progressText } from "../views/progress-text.js";
+import { resultLine } from "../views/result-line.js";
 import type { Call } from "./call.js";
 import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
@@ -78,10 +83,14 @@ function undeclaredVariables({ root }: Project, ...options: readonly EvaluateOpt
     );
 }
 
-export function runOptions(call: Call, { parallelism, limits }: EvaluateOptions): RunOptions {
+export function runOptions(call: Call, { dialect }: Project, { parallelism, limits }: EvaluateOptions): RunOptions {
   return {
     signal: call.signal,
-    onEvent: (event) => call.emit(fromEngineEvent(event)),
+    onEvent: (event) => {
+      const line = call.print && progressText(event, dialect, plain);
+      if (line) call.print?.(line);
+      call.emit(fromEngineEvent(event));
+    },
     ...(parallelism !== undefined && { parallelism }),
     ...(limits && { limits }),
   };
@@ -93,7 +102,7 @@ export async function createPlan(call: Call, run: Run, options: PlanSettings): P
   // The engine's errors would not say which address is wrong.
   for (const address of [...targets, ...excludes, ...replace]) parsed(call, parseTarget, address);
   const planned = await planProject(project, session, {
-    ...runOptions(call, options),
+    ...runOptions(call, project, options),
     ...(mode !== undefined && { mode }),
     ...(invoke !== undefined && { invoke }),
     variables,
@@ -106,7 +115,9 @@ export async function createPlan(call: Call, run: Run, options: PlanSettings): P
   });
   const plan = call.take(planned);
   call.checkSignal();
-  return { project, plan, schemas: await planSchemas(project, plan) };
+  const content = { project, plan, schemas: await planSchemas(project, plan) };
+  call.print?.(new LandformPlan(content, []).text());
+  return content;
 }
 
 export async function loadPlan(runner: Runner, call: Call, file: string | Uint8Array, options: EvaluateOptions) {
@@ -163,11 +174,22 @@ export async function reviewAndApply(
   ];
   const approved = await review(runner, call, content, reviewers);
   const { allowForgotten = false } = options;
-  const result = await applyApproved(approved, session, { ...runOptions(call, options), variables, allowForgotten });
+  const result = await applyApproved(approved, session, {
+    ...runOptions(call, content.project, options),
+    variables,
+    allowForgotten,
+  });
   call.checkSaved(result);
+  call.printDiagnostics();
+  call.print?.(resultText(result.counts, result.state, content.plan.mode === "destroy"));
   const { added, changed, destroyed, imported, forgotten } = result.counts;
   const summary = { add: added, change: changed, destroy: destroyed, import: imported, forget: forgotten };
   return { outputs: outputsOf(result.state), summary, warnings: call.warnings };
+}
+
+function resultText(counts: AppliedCounts, { outputs }: State, isDestroy: boolean): string {
+  const lines = isDestroy ? "" : outputLines(outputs, { showSensitive: false });
+  return `\n${resultLine(counts, isDestroy)}\n${lines === "" ? "" : `\nOutputs:\n\n${lines}`}`;
 }
 
 export async function policyReviewers(

@@ -59,7 +59,7 @@ export class LandformProject {
   validate(options: CallOptions = {}): Promise<readonly Diagnostic[]> {
     return this.#runner.queue(options, callKeys, async (call) => {
       const project = await this.#runner.load(call, this.#runner.variables(call, {}));
-      call.check((await validateProject(project, runOptions(call, options))).diagnostics);
+      call.check((await validateProject(project, runOptions(call, project, options))).diagnostics);
       return call.warnings;
     });
   }
@@ -131,7 +131,7 @@ export class LandformProject {
       return withRun(this.#runner, call, options, "import", async ({ project, session, variables }) => {
         const problem = importTargetProblem(project.root, target);
         if (problem !== undefined) call.check([problem.diagnostic]);
-        const settings = { ...runOptions(call, options), variables };
+        const settings = { ...runOptions(call, project, options), variables };
         call.checkSaved(await importIntoState(project, session, target, id, settings));
       });
     });

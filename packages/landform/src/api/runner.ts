@@ -46,7 +46,8 @@ export class Runner {
 
   /** Run `work` now. `keys` are the options that it takes. */
   call<T>(options: CallOptions, keys: readonly string[], work: (call: Call) => Promise<T>): Promise<T> {
-    const owner = { directory: this.settings.project.directory, onEvent: this.settings.options.onEvent };
+    const { onEvent, onOutput } = this.settings.options;
+    const owner = { directory: this.settings.project.directory, onEvent, onOutput };
     const result = Call.run(owner, options, keys, (call) => {
       if (this.#isClosed) call.fail("Project is closed", "Open the project again to use it.");
       call.checkSignal();

@@ -6,7 +6,7 @@ import {
   parseProviderSource,
   parseTarget,
 } from "@landform/addrs";
-import { DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, type DiagnosticSink } from "@landform/diagnostics";
 import {
   isJsonArray,
   isJsonObject,
@@ -126,6 +126,11 @@ export class ProjectState {
       replaceProvider(state, providerAt(from, project, call), providerAt(to, project, call)),
     );
     return edit.affected;
+  }
+
+  /** Add to the state what interrupted runs have recorded, as every operation that locks does. Returns the warnings. */
+  recover(options: CallOptions = {}): Promise<readonly Diagnostic[]> {
+    return this.#locked("state-recover", options, async (_session, _project, call) => call.warnings);
   }
 
   /** Release the lock that a run has left behind. Make sure that the run has ended, or two could write the state. */

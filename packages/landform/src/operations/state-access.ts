@@ -15,6 +15,7 @@ export type StateOperation =
   | "state-rm"
   | "state-replace-provider"
   | "state-push"
+  | "state-recover"
   | "state-delete"
   | "workspace-new";
 

@@ -17,13 +17,19 @@ export interface PlanOfProject {
 /** A plan as the input of `renderSummary`, `renderMarkdown` and `renderHtml`. Only the last needs `withGraph`. */
 export async function reviewedPlan(
   planned: PlanOfProject,
-  { name = "", notes = [], findings = [], withGraph = false }: ReviewOptions & { readonly withGraph?: boolean } = {},
+  {
+    name = "",
+    notes = [],
+    findings = [],
+    secrets = [],
+    withGraph = false,
+  }: ReviewOptions & { readonly withGraph?: boolean } = {},
 ): Promise<ReviewedPlan> {
   const reviewed = {
     name,
     notes: [...planNotes(planned.plan), ...notes],
     findings,
-    details: await planDetails(planned),
+    details: await planDetails(planned, secrets),
   };
   if (!withGraph) return reviewed;
   const { blockDependencies } = await import("./block-dependencies.js");
@@ -52,7 +58,7 @@ function planNotes({ errored, mode, invoke, targets, excludes, unreadObjects = 0
   return notes;
 }
 
-async function planDetails({ project, plan }: PlanOfProject): Promise<PlanDetails> {
+async function planDetails({ project, plan }: PlanOfProject, secrets: readonly string[]): Promise<PlanDetails> {
   const schemas = await planSchemas(project, plan);
   const explainer = await explainPlan(project, plan, schemas);
   const document = shownDocument(plan, schemas);
@@ -67,7 +73,10 @@ async function planDetails({ project, plan }: PlanOfProject): Promise<PlanDetail
   return {
     ...diffSettings(plan, schemas, project.dialect),
     document,
-    secrets: sensitiveTexts(plan, (each) => schemas.blockOf(each.provider.provider, each.address.resource), variables),
+    secrets: [
+      ...sensitiveTexts(plan, (each) => schemas.blockOf(each.provider.provider, each.address.resource), variables),
+      ...secrets,
+    ],
     causesOf(asked) {
       const change = changes.get(asked);
       return change === undefined ? [] : stepsOf(explainer.resource(change));

@@ -3,7 +3,8 @@ import type { NotStarted } from "./start-failure.js";
 import { type StartOptions, startProgram } from "./start-program.js";
 import { withTerminal } from "./terminal-turn.js";
 
-export interface RunOptions extends Pick<StartOptions, "env" | "directory" | "combinesOutput" | "isInteractive"> {
+export interface RunOptions
+  extends Pick<StartOptions, "env" | "directory" | "combinesOutput" | "isInteractive" | "user" | "descriptors"> {
   /** All of standard input. The null device by default. */
   readonly input?: string | Uint8Array | undefined;
   /** The program may ask for a passphrase or the like. Such programs run one at a time if there is a terminal. */

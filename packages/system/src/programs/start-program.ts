@@ -25,6 +25,17 @@ export interface StartOptions {
   readonly isInteractive?: boolean;
   /** Kill it and its descendants when our process ends, however that happens. */
   readonly isGuarded?: boolean;
+  /** Start it in a session of its own, without our terminal and its signals. */
+  readonly isDetached?: boolean;
+  /** Run it as this user, without supplementary groups. Only root may. */
+  readonly user?: ProcessUser | undefined;
+  /** Open files of ours that it gets as the descriptors from 3 up. */
+  readonly descriptors?: readonly number[];
+}
+
+export interface ProcessUser {
+  readonly uid: number;
+  readonly gid: number;
 }
 
 export interface RunningProgram {
@@ -91,11 +102,19 @@ async function createStandardPipes({ hasInput, combinesOutput, isInteractive }: 
 function spawnConnected(
   file: string,
   args: readonly string[],
-  { env, directory, hasInput = false, combinesOutput = false, isInteractive = false, isGuarded = false }: StartOptions,
+  options: StartOptions,
   { input, output, errors }: StandardPipes,
 ): Streams & { readonly child: ChildProcess } {
+  const {
+    env,
+    directory,
+    hasInput = false,
+    combinesOutput = false,
+    isInteractive = false,
+    isGuarded = false,
+  } = options;
   // A guarded program can leave our session to escape a hangup, since it is killed with us anyway.
-  const detached = isGuarded && isHangupIgnored();
+  const detached = options.isDetached === true || (isGuarded && isHangupIgnored());
   const ignoresHangup = !isGuarded && isHangupIgnored();
   const command = wrapCommand(
     { file, args },
@@ -109,7 +128,9 @@ function spawnConnected(
         isInteractive ? "inherit" : (input?.read ?? (hasInput ? "pipe" : "ignore")),
         output?.write ?? "pipe",
         isInteractive ? "inherit" : ((errors ?? output)?.write ?? "pipe"),
+        ...(options.descriptors ?? []),
       ],
+      ...options.user,
       detached,
       windowsHide: isGuarded,
       windowsVerbatimArguments: command.isVerbatim === true,

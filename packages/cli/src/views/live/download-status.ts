@@ -1,7 +1,7 @@
 import { formatProviderForDisplay } from "@landform/addrs";
 import { escapeLine } from "@landform/diagnostics";
 import type { Download, DownloadProgress } from "@landform/installer";
-import { seconds } from "../progress.js";
+import { formatSeconds } from "landform";
 import { progressBar } from "./status-area.js";
 
 export interface DownloadStatus {
@@ -29,7 +29,7 @@ export function downloadStatus(registryHost: string, now: () => number = Date.no
           total === undefined
             ? megabytes(received)
             : `${progressBar(received, total)} ${megabytes(received)} of ${megabytes(total)}`;
-        return `  ${nameOf(download)} ${amount} MB, ${seconds(now() - since)}`;
+        return `  ${nameOf(download)} ${amount} MB, ${formatSeconds(now() - since)}`;
       }),
   };
 }

@@ -3,7 +3,7 @@ import { escapeLine, formatCount } from "@landform/diagnostics";
 import type { EngineEvent, ResourceEvent } from "@landform/engine";
 import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";
-import { present, seconds } from "../progress.js";
+import { actionInProgress, formatSeconds } from "landform";
 import { progressBar } from "./status-area.js";
 
 /** What a status counts: the objects that a plan refreshes, or the steps of an apply. */
@@ -51,13 +51,13 @@ export function operationStatus(operation: Operation, now: () => number = Date.n
         operation.kind === "plan" ? `Planning: ${amount} refreshed` : `Applying: ${amount} done`,
         ...(failed > 0 ? [`${formatCount(failed)} failed`] : []),
         `${formatCount(running.size)} running`,
-        seconds(now() - started),
+        formatSeconds(now() - started),
       ];
       const longest = [...running.values()].slice(0, mostListed);
       return [
         "",
         facts.join(", "),
-        ...longest.map(({ text, since }) => `${seconds(now() - since).padStart(7)}  ${text}`),
+        ...longest.map(({ text, since }) => `${formatSeconds(now() - since).padStart(7)}  ${text}`),
       ];
     },
   };
@@ -75,7 +75,7 @@ function verbOf(event: ResourceEvent): string | undefined {
     case "applyStart":
     case "applyDone":
     case "applyFailed":
-      return present(event.action);
+      return actionInProgress(event.action);
     default:
       return undefined;
   }
