@@ -8,6 +8,7 @@ export { located } from "./located.js";
 export { findProgram, lookUpProgram } from "./programs/find-program.js";
 export { ignoreHangup } from "./programs/hangup.js";
 export type { ProgramExit } from "./programs/program-exit.js";
+export { runHelper } from "./programs/run-helper.js";
 export { type FinishedProgram, type RunOptions, runProgram } from "./programs/run-program.js";
 export { type DetachedProcess, startDetached } from "./programs/start-detached.js";
 export type { NotStarted } from "./programs/start-failure.js";

@@ -56,10 +56,13 @@ function isProcessAlive(processId: number): boolean {
   }
 }
 
-/** Linux lists who holds POSIX locks: `1: POSIX ADVISORY WRITE 4711 08:01:131 0 EOF`, by device and inode. */
+/**
+ * Linux lists who holds POSIX locks: `1: POSIX ADVISORY WRITE 4711 08:01:131 0 EOF`, by device and inode. The lock of
+ * an open file is `OFDLCK`, with the process -1.
+ */
 async function isLockedByOthers(statePath: string): Promise<boolean> {
   const locks = await readFile("/proc/locks", "latin1").catch(() => "");
-  if (!locks.includes("POSIX")) return false;
+  if (!/POSIX|OFDLCK/.test(locks)) return false;
   const { ino } = await stat(statePath, { bigint: true });
-  return new RegExp(`POSIX .* WRITE \\d+ \\w+:\\w+:${ino} `).test(locks);
+  return new RegExp(`(?:POSIX|OFDLCK) .* WRITE -?\\d+ \\w+:\\w+:${ino} `).test(locks);
 }

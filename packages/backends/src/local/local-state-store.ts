@@ -1,7 +1,6 @@
-import { close, open, type Stats } from "node:fs";
+import { closeSync, openSync, type Stats } from "node:fs";
 import { rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { promisify } from "node:util";
 import { type Diagnostic, fileProblem, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { LockAttempt, LockInfo, StateLocking, StateStore, UnlockResult } from "@landform/state";
@@ -10,10 +9,6 @@ import { tryExclusiveLock } from "./exclusive-lock.js";
 import { readLockInfo, removeLockInfo, writeLockInfo } from "./lock-info-file.js";
 import { type PosixLock, tryPosixLock } from "./posix-lock.js";
 import { readSnapshot, recoverSnapshot, writeSnapshot } from "./snapshot-file.js";
-
-/** The lock needs only a descriptor, and the code of a `FileHandle` takes a millisecond or two to load. */
-const openDescriptor = promisify(open);
-const closeDescriptor = promisify(close);
 
 export interface LocalStatePaths {
   /** Where the first snapshot is read; after a write, `writePath` is. */
@@ -120,7 +115,7 @@ export class LocalStateStore implements StateStore, StateLocking {
       if (held.created) await removeIfEmpty(this.#paths.writePath);
     } finally {
       await held.posixLock?.release();
-      await closeDescriptor(held.file);
+      closeSync(held.file);
     }
     return { kind: "unlocked" };
   }
@@ -132,7 +127,8 @@ export class LocalStateStore implements StateStore, StateLocking {
     }
     const created = (await statusOf(path)) === undefined;
     await makeDirectory(dirname(path));
-    const file = await openDescriptor(path, "a+", 0o666);
+    // The lock needs only a descriptor, and the code of a `FileHandle` takes a millisecond or two to load.
+    const file = openSync(path, "a+", 0o666);
     let locked = false;
     try {
       const taken = await takeLock(file, path, info, this.#log);
@@ -141,7 +137,7 @@ export class LocalStateStore implements StateStore, StateLocking {
       locked = true;
       return { kind: "locked", id: info.id, diagnostics: await recover(path) };
     } finally {
-      if (!locked) await closeDescriptor(file);
+      if (!locked) closeSync(file);
     }
   }
 

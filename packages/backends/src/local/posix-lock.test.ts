@@ -46,27 +46,63 @@ async function tryOnce(): Promise<string> {
 }
 
 describe("tryPosixLock", () => {
-  it.skipIf(find("perl") === undefined)("lets Perl hold the lock (skipped where there is none)", async () => {
+  it.skipIf(find("perl") === undefined)("lets Perl take the lock (skipped where there is none)", async () => {
     await haveOnly(["perl"]);
+    await expectExclusion();
+  });
+
+  it.skipIf(find("perl") === undefined)("uses a waiting helper where open files have no locks (needs Perl)", async () => {
+    await withoutOpenFileLocks();
     await expectExclusion();
   });
 
   it.skipIf(find("python3") === undefined)("lets Python hold the lock (skipped where there is none)", async () => {
     await haveOnly(["python3", "bash", "sed"]);
     process.env.PATH = `${directory}${delimiter}/usr/bin${delimiter}/bin`;
-    await writeFile(join(directory, "perl"), "#!/bin/sh\nexit 1\n");
-    await chmod(join(directory, "perl"), 0o755);
+    await writePerl("exit 0");
     await expectExclusion();
   });
 
-  async function expectExclusion(): Promise<void> {
+  it.skipIf(find("perl") === undefined)("excludes a process's lock, as other tools take it (needs Perl)", async () => {
     const file = await open(path, "r+");
     const first = await tryPosixLock(file.fd);
-    expect(first.kind).toBe("locked");
-    expect(await tryPosixLock(file.fd)).toEqual({ kind: "busy", message: "resource temporarily unavailable" });
+    await withoutOpenFileLocks();
+    expect([first.kind, await tryOnce()]).toEqual(["locked", "busy"]);
     if (first.kind === "locked") await first.lock.release();
-    expect(await tryOnce()).toBe("locked");
     await file.close();
+  });
+
+  it.skipIf(find("perl") === undefined)("is excluded by a process's lock (needs Perl)", async () => {
+    await withoutOpenFileLocks();
+    const file = await open(path, "r+");
+    const first = await tryPosixLock(file.fd);
+    process.env.PATH = searchPath;
+    expect([first.kind, await tryOnce()]).toEqual(["locked", "busy"]);
+    if (first.kind === "locked") await first.lock.release();
+    await file.close();
+  });
+
+  async function writePerl(script: string): Promise<void> {
+    await writeFile(join(directory, "perl"), `#!/bin/sh\n${script}\n`);
+    await chmod(join(directory, "perl"), 0o755);
+  }
+
+  async function withoutOpenFileLocks(): Promise<void> {
+    await haveOnly([]);
+    await writePerl(`case "$2" in *"fcntl(STDIN"*) exit 1;; esac\nexec ${find("perl")} "$@"`);
+  }
+
+  async function expectExclusion(): Promise<void> {
+    const [file, other] = [await open(path, "r+"), await open(path, "r+")];
+    const first = await tryPosixLock(file.fd);
+    expect(first.kind).toBe("locked");
+    expect(await tryPosixLock(other.fd)).toEqual({ kind: "busy", message: "resource temporarily unavailable" });
+    // Closing another descriptor of the file, as reading the state does, leaves the lock alone.
+    await other.close();
+    expect(await tryOnce()).toBe("busy");
+    if (first.kind === "locked") await first.lock.release();
+    await file.close();
+    expect(await tryOnce()).toBe("locked");
   }
 
   it("is unsupported where there is neither", async () => {
@@ -100,7 +136,7 @@ describe("tryPosixLock", () => {
       process.on("SIGINT", () => console.log("interrupted"));
       const file = await open(${JSON.stringify(path)}, "r+");
       console.log((await tryPosixLock(file.fd)).kind);
-      setInterval(() => {}, 1000);`;
+      setInterval(() => file, 1000);`;
     const stdin = { contents: source, resolveDir: import.meta.dirname, loader: "ts" } as const;
     buildSync({
       stdin,

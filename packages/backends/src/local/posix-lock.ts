@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { constants } from "node:os";
-import { type DetachedProcess, startDetached } from "@landform/system";
+import { type DetachedProcess, runHelper, startDetached } from "@landform/system";
 
 /**
  * The answer to one try. `busy`: another process holds the lock. `failed`: the system can't lock this file; `message`
@@ -12,12 +12,20 @@ export type PosixLockResult =
   | { readonly kind: "failed"; readonly message: string }
   | { readonly kind: "unsupported" };
 
+export interface PosixLock {
+  /** Whether the lock has ended although nobody released it. */
+  readonly isLost: boolean;
+  /** The lock is free once this has resolved and the file is closed. */
+  release(): Promise<void>;
+}
+
 /**
- * Try once to take the write lock on the whole of the open file `fd`: the lock that Terraform and OpenTofu take
- * (`fcntl`, `F_SETLK`). Node can't take it, so a small helper process does; it gets the same open file and gives the
- * lock up by ending, which it does when its standard input closes: at `release()`, or when we die.
+ * Try once to take a write lock on the whole of the open file `fd`, which excludes the one that Terraform and OpenTofu
+ * take (`fcntl`, `F_SETLK`). Node can't take it, so a small helper process does. The lock ends when we die.
  */
 export async function tryPosixLock(fd: number): Promise<PosixLockResult> {
+  const own = await tryOpenFileLock(fd);
+  if (own.kind !== "unsupported") return own;
   for (const helper of helpers()) {
     const result = await tryHelper(helper, fd);
     if (result.kind !== "unsupported") return result;
@@ -25,8 +33,34 @@ export async function tryPosixLock(fd: number): Promise<PosixLockResult> {
   return { kind: "unsupported" };
 }
 
-/** A lock that is held as long as its helper process lives. */
-export class PosixLock {
+/** Exit codes that no failure of Perl itself has. */
+const exitCodes = { locked: 200, busy: 201 } as const;
+const setOpenFileLock = 37;
+
+/**
+ * Linux has locks that belong to the open file instead of a process (`F_OFD_SETLK`). The helper exits at once, and the
+ * lock lasts until we close the file. Every failure counts as `unsupported`: the other helpers can say what is wrong.
+ */
+async function tryOpenFileLock(fd: number): Promise<PosixLockResult> {
+  const layout = flockLayout();
+  if (process.platform !== "linux" || layout === undefined) return { kind: "unsupported" };
+  const script = `
+my $request = ${layout.request};
+exit(fcntl(STDIN, ${setOpenFileLock}, $request) ? ${exitCodes.locked} : $! == ${constants.errno.EAGAIN} ? ${exitCodes.busy} : 1)`;
+  const code = await runHelper("perl", ["-e", script], { env: helperEnvironment(), input: fd });
+  if (code === exitCodes.locked) return { kind: "locked", lock: { isLost: false, async release() {} } };
+  return code === exitCodes.busy
+    ? { kind: "busy", message: "resource temporarily unavailable" }
+    : { kind: "unsupported" };
+}
+
+function helperEnvironment(): Readonly<Record<string, string>> {
+  const { PATH } = process.env;
+  return { LC_ALL: "C", ...(PATH !== undefined && { PATH }) };
+}
+
+/** A lock that belongs to a helper process, which ends when its standard input closes: at `release()`, or when we die. */
+class HelperLock implements PosixLock {
   readonly #helper: DetachedProcess;
   #lost = false;
 
@@ -37,7 +71,6 @@ export class PosixLock {
     });
   }
 
-  /** Did the helper end although nobody asked it to? */
   get isLost(): boolean {
     return this.#lost;
   }
@@ -59,9 +92,12 @@ interface Helper {
 /** Both wait for the end of their input, and answer `ok`, `busy MESSAGE` or `failed MESSAGE`. */
 function helpers(): readonly Helper[] {
   const python = { command: "python3", args: ["-S", "-E", "-c", pythonHelper] };
-  const layout = flockLayouts.get(process.platform);
-  if (layout === undefined || !sixtyFourBit.has(process.arch)) return [python];
-  return [perlHelper(layout), python];
+  const layout = flockLayout();
+  return layout === undefined ? [python] : [perlHelper(layout), python];
+}
+
+function flockLayout(): FlockLayout | undefined {
+  return sixtyFourBit.has(process.arch) ? flockLayouts.get(process.platform) : undefined;
 }
 
 const sixtyFourBit: ReadonlySet<string> = new Set(["x64", "arm64", "riscv64", "ppc64", "s390x", "loong64"]);
@@ -104,14 +140,14 @@ async function tryHelper(helper: Helper, fd: number): Promise<PosixLockResult> {
   // Detached: an interrupt from the terminal goes to us only, and must not make the helper drop the lock.
   const child = startDetached(helper.command, helper.args, {
     stdio: ["pipe", "pipe", "ignore", fd],
-    env: { PATH: process.env.PATH, LC_ALL: "C" },
+    env: helperEnvironment(),
   });
   const answer = await firstLine(child);
   if (answer === "ok") {
     child.unref();
     unrefStream(child.stdin);
     child.stdout?.destroy();
-    return { kind: "locked", lock: new PosixLock(child) };
+    return { kind: "locked", lock: new HelperLock(child) };
   }
   const [, kind, message] = /^(busy|failed) (.*)$/.exec(answer) ?? [];
   if ((kind === "busy" || kind === "failed") && message !== undefined) return { kind, message };

@@ -1,0 +1,24 @@
+import { closeSync, openSync } from "node:fs";
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { runHelper } from "./run-helper.js";
+
+afterEach(() => vi.restoreAllMocks());
+
+describe.each([{ hasBinding: true }, { hasBinding: false }])("runHelper, binding: $hasBinding", ({ hasBinding }) => {
+  it.each([
+    { file: "sh", script: "exit 0", want: 0 },
+    { file: "sh", script: 'exit "$ANSWER"', want: 200 },
+    { file: "sh", script: 'read -r first rest; [ "$first" = import ] && exit 7', want: 7 },
+    { file: "sh", script: "kill -9 $$", want: undefined },
+    { file: "no-such-program", script: "", want: undefined },
+  ])("$file $script", async ({ file, script, want }) => {
+    if (!hasBinding) {
+      vi.spyOn(process, "binding").mockImplementation(() => {
+        throw new Error("denied");
+      });
+    }
+    const input = openSync(import.meta.filename, "r");
+    expect(await runHelper(file, ["-c", script], { env: { PATH: "/usr/bin:/bin", ANSWER: "200" }, input })).toBe(want);
+    closeSync(input);
+  });
+});
