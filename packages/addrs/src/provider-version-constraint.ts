@@ -8,11 +8,10 @@ export interface ConstraintError {
   readonly message: string;
 }
 
-const constraintStart =
-  /^([^\d\s\p{L}.*]*)([\sv]*)((?:\d+|[*xX])(?:\.(?:\d+|[*xX]))*)?(-[0-9A-Za-z.-]+)?(\+[0-9A-Za-z.-]+)?/u;
-
 /** Parse a comma-separated list, as in `required_providers`; stricter than `parseConstraints`. */
 export function parseProviderConstraints(text: string): readonly VersionConstraint[] | ConstraintError {
+  const constraintStart =
+    /^([^\d\s\p{L}.*]*)([\sv]*)((?:\d+|[*xX])(?:\.(?:\d+|[*xX]))*)?(-[0-9A-Za-z.-]+)?(\+[0-9A-Za-z.-]+)?/u;
   const constraints: VersionConstraint[] = [];
   let rest = text.trim();
   while (rest !== "") {

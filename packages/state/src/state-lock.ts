@@ -44,13 +44,13 @@ export async function releaseStateLock(
 
 /** Until locked, hopeless or out of time; waits 1 s after the first try, then twice as long each time, up to 16 s. */
 async function tryUntil(locking: StateLocking, info: LockInfo, options: LockOptions): Promise<LockAttempt> {
-  const ended = timeoutSignal(options.timeoutMs, options.signal);
+  const ended = options.timeoutMs > 0 ? timeoutSignal(options.timeoutMs, options.signal) : undefined;
   for (let delayMs = firstDelayMs; ; ) {
     const attempt = await tryOnce(locking, info);
     if (attempt.kind !== "held") return attempt;
     if (attempt.retryNow === true) continue;
     const mayBeReleased = attempt.retryLater ?? Boolean(attempt.holder?.id);
-    if (!mayBeReleased || options.timeoutMs <= 0) return attempt;
+    if (!mayBeReleased || ended === undefined) return attempt;
     if (!(await sleepUnlessEnded(delayMs, ended))) return attempt;
     delayMs = Math.min(delayMs * 2, longestDelayMs);
   }

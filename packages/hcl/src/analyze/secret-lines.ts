@@ -21,8 +21,6 @@ export function declarationsIn(text: string, filename: string): readonly Declara
   return filename.endsWith(".json") ? jsonDeclarations(text) : nativeDeclarations(text.split("\n"));
 }
 
-const assignment = /(?<![\w.-])([\p{L}_][\p{L}\p{N}_-]*)["\u201d]?\s*[=:](?!=)/gu;
-const firstName = /^(\s*)["\u201c]?([\p{L}_][\p{L}\p{N}_-]*|\})/u;
 /** For names that no variable has, such as the arguments of a backend. */
 const credentialName = /password|secret|token|credentials|(?:access|private|encryption|customer)_key|conn_str/;
 
@@ -31,6 +29,9 @@ const credentialName = /password|secret|token|credentials|(?:access|private|encr
  * the end of the enclosing block, because a broken value has no reliable end. `isSecret` has every declared variable.
  */
 export function assignedSecretLines(text: string, isSecret: ReadonlyMap<string, boolean>): readonly number[] {
+  // Not at the top level, where Unicode classes would cost every run their parsing.
+  const assignment = /(?<![\w.-])([\p{L}_][\p{L}\p{N}_-]*)["\u201d]?\s*[=:](?!=)/gu;
+  const firstName = /^(\s*)["\u201c]?([\p{L}_][\p{L}\p{N}_-]*|\})/u;
   const hides = (name: string) => isSecret.get(name) ?? credentialName.test(name);
   const found: number[] = [];
   let secretIndent: number | undefined;

@@ -45,13 +45,15 @@ const asciiClasses = classifyAscii();
 
 function classifyAscii(): Uint8Array {
   const classes = new Uint8Array(128);
-  for (let code = 0; code < 128; code++) {
-    const character = String.fromCharCode(code);
-    if (/[A-Za-z_]/.test(character)) classes[code] = identifierStart | identifierPart;
-    else if (/[0-9]/.test(character)) classes[code] = identifierPart;
-    else if (character === "-") classes[code] = identifierPart;
-    else if (character === " " || character === "\t") classes[code] = blank;
-  }
+  const mark = (first: string, last: string, value: number) =>
+    classes.fill(value, first.charCodeAt(0), last.charCodeAt(0) + 1);
+  mark("A", "Z", identifierStart | identifierPart);
+  mark("a", "z", identifierStart | identifierPart);
+  mark("_", "_", identifierStart | identifierPart);
+  mark("0", "9", identifierPart);
+  mark("-", "-", identifierPart);
+  mark(" ", " ", blank);
+  mark("\t", "\t", blank);
   return classes;
 }
 

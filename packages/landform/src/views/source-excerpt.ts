@@ -1,8 +1,6 @@
 import type { SourceLookup, SourceRange } from "@landform/diagnostics";
 import { isScriptFile, redactSource } from "@landform/hcl";
 
-/** Not with a colon, which can also follow the first result of a conditional. */
-const nativeName = /(?:[\p{ID_Continue}-]+|"(?:[^"\\{}]|\\.)*")\s*=\s*\[?$/u;
 const jsonName = /"(?:[^"\\{}]|\\.)*"\s*:\s*\[?$/;
 const scriptName = /[\w$]+\s*:\s*$/;
 const blockOpening = /^\s*\{\s*$/;
@@ -28,6 +26,8 @@ export function sourceExcerpt(
   if (isScriptFile(filename) && hideStrings) return "";
   const isJson = filename.endsWith(".json");
   if (isJson && isShifted(line, from, to)) return "";
+  // Not with a colon, which can also follow the first result of a conditional.
+  const nativeName = /(?:[\p{ID_Continue}-]+|"(?:[^"\\{}]|\\.)*")\s*=\s*\[?$/u;
   const argumentName = isJson ? jsonName : isScriptFile(filename) ? scriptName : nativeName;
   const name = argumentName.exec(line.toString("utf8", Math.max(0, from - maxNameBytes), from))?.[0] ?? "";
   const rest = line.toString("utf8", to);

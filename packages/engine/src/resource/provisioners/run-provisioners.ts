@@ -68,13 +68,11 @@ function evaluate(
     const how = connectionBody(base, connection);
     const through =
       how === undefined
-        ? noConnection
+        ? nullValue(impliedType(connectionSchema))
         : reportDeprecatedArguments(decodeBody(how, connectionSchema, scope, found), how, undefined, found);
     return { config, connection: through };
   });
 }
-
-const noConnection = nullValue(impliedType(connectionSchema));
 
 async function runOne(
   { block, address, name }: ResourceInstance,

@@ -36,10 +36,17 @@ export function inflate(input: Uint8Array, start: number): Inflated | InflateErr
 /** The symbol of each code. A key is the code's bits in the order read, lowest first, below a one that marks its length. */
 type Decoder = ReadonlyMap<number, number>;
 
-const fixedLiterals = decoderOf(
-  Uint8Array.from({ length: 288 }, (_, symbol) => (symbol < 144 ? 8 : symbol < 256 ? 9 : symbol < 280 ? 7 : 8)),
-);
-const fixedDistances = decoderOf(new Uint8Array(30).fill(5));
+let knownFixedDecoders: readonly [literals: Decoder, distances: Decoder] | undefined;
+
+function fixedDecoders(): readonly [literals: Decoder, distances: Decoder] {
+  knownFixedDecoders ??= [
+    decoderOf(
+      Uint8Array.from({ length: 288 }, (_, symbol) => (symbol < 144 ? 8 : symbol < 256 ? 9 : symbol < 280 ? 7 : 8)),
+    ),
+    decoderOf(new Uint8Array(30).fill(5)),
+  ];
+  return knownFixedDecoders;
+}
 
 class Inflater {
   /** The input ended too early; what was read since then is zeros. */
@@ -79,7 +86,7 @@ class Inflater {
       case 0:
         return this.#stored();
       case 1:
-        return this.#compressed(fixedLiterals, fixedDistances);
+        return this.#compressed(...fixedDecoders());
       case 2:
         return this.#dynamic();
       default:
