@@ -22,9 +22,9 @@ function openCodeCache(dist, command, env) {
     hasCommand = fs.existsSync(path.join(directory, marker));
   }
   return {
-    read(name) {
+    read(name, readFile) {
       try {
-        return fs.readFileSync(path.join(directory, name));
+        return readFile(`${directory}${path.sep}${name}`);
       } catch {
         return undefined;
       }

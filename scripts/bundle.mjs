@@ -70,7 +70,7 @@ function bundle(name, entry, { root, outdir }) {
     ...common,
     cwd: root,
     input: { [name]: entry },
-    plugins: [otherBundles, webCryptoOnly, bufferAlloc],
+    plugins: [otherBundles, plainDefaultImports, webCryptoOnly, bufferAlloc],
     output: {
       dir: outdir,
       format: "cjs",
@@ -97,6 +97,17 @@ const otherBundles = {
     handler: (specifier, _importer, { isEntry }) =>
       isEntry ? undefined : { id: `./${path.basename(specifier, ".js")}.cjs`, external: true },
   },
+};
+
+/** For a default import, the bundler would copy every member of Node's module at each start. */
+const plainDefaultImports = {
+  name: "plain-default-imports",
+  transform: {
+    filter: { id: /\.ts$/, code: /^import (path|process) from/m },
+    handler: (code) => ({ code: code.replace(/^(import (?:path|process) from ")node:/gm, "$1whole:"), map: null }),
+  },
+  resolveId: { filter: { id: /^whole:/ }, handler: (id) => id },
+  load: { filter: { id: /^whole:/ }, handler: (id) => `export default require("${id.replace("whole:", "node:")}");` },
 };
 
 /** bcryptjs asks for Node's crypto where there is no Web Crypto, which every Node we run on has: we do not load both. */

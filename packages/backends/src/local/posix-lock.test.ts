@@ -51,10 +51,13 @@ describe("tryPosixLock", () => {
     await expectExclusion();
   });
 
-  it.skipIf(find("perl") === undefined)("uses a waiting helper where open files have no locks (needs Perl)", async () => {
-    await withoutOpenFileLocks();
-    await expectExclusion();
-  });
+  it.skipIf(find("perl") === undefined)(
+    "uses a waiting helper where open files have no locks (needs Perl)",
+    async () => {
+      await withoutOpenFileLocks();
+      await expectExclusion();
+    },
+  );
 
   it.skipIf(find("python3") === undefined)("lets Python hold the lock (skipped where there is none)", async () => {
     await haveOnly(["python3", "bash", "sed"]);

@@ -30,6 +30,7 @@ export function isFamily(entry: CommandEntry | CommandFamily): entry is CommandF
 
 // Each group is a bundle of its own (scripts/bundle.mjs).
 const validate = () => import("../groups/validate.js");
+const planOnly = () => import("../groups/plan.js");
 const operate = () => import("../groups/operate.js");
 const inspect = () => import("../groups/inspect.js");
 const manage = () => import("../groups/manage.js");
@@ -56,7 +57,7 @@ const workspace: CommandFamily = {
 export const commands: CommandTable = {
   init: entry("Prepare your working directory for other commands", async () => (await manage()).init, true),
   validate: entry("Check whether the configuration is valid", async () => (await validate()).validate, true),
-  plan: entry("Show changes required by the current configuration", async () => (await operate()).plan, true),
+  plan: entry("Show changes required by the current configuration", async () => (await planOnly()).plan, true),
   apply: entry("Create or update infrastructure", async () => (await operate()).apply, true),
   destroy: entry("Destroy previously-created infrastructure", async () => (await operate()).destroy, true),
 

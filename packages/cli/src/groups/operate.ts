@@ -1,3 +1,2 @@
-/** Commands that plan and apply. */
+/** Commands that apply. */
 export { apply, destroy, refresh } from "../commands/apply.js";
-export { plan } from "../commands/plan.js";
