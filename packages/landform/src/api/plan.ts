@@ -15,6 +15,7 @@ import type { PlanToReview } from "../operations/review-plan.js";
 import { encodeProjectPlan, writePlanBytes } from "../plan/plan-files.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { planText } from "../views/plan-text.js";
+import { redactedDocument } from "../views/redacted-document.js";
 import { loadReviewViews, type ReviewOptions } from "../views/review-views.js";
 import { LandformError } from "./error.js";
 
@@ -120,6 +121,12 @@ export class LandformPlan {
   /** The same document as text, in which every number is an exact JSON number. */
   jsonText(): string {
     return formatJson(this.#document());
+  }
+
+  /** The changes and their schemas with placeholders for sensitive values: what a server gives Terraform to render. */
+  redactedJsonText(): string {
+    const { plan, schemas, project } = this.#content;
+    return formatJson(redactedDocument(plan, schemas, project.dialect));
   }
 
   #document(): PlanDocument {
