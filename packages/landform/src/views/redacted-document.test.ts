@@ -38,7 +38,7 @@ it("hides sensitive values, and keeps their types and whether they change", asyn
     const project = await open({
       files: { "main.tf": text },
       backend,
-      providers: [vault],
+      providers: { vault },
       env: { TF_CLI_CONFIG_FILE: undefined },
     });
     onTestFinished(() => project.close());
