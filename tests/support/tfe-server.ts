@@ -18,6 +18,10 @@ export interface Workspace {
   executionMode: string;
   terraformVersion: string;
   isLocked: boolean;
+  /** More attributes, as the API names them. */
+  attributes: Record<string, unknown>;
+  /** The attributes of each variable. */
+  readonly variables: Record<string, unknown>[];
 }
 
 export interface StateVersion {
@@ -33,19 +37,20 @@ export interface Reply {
   readonly body?: unknown;
 }
 
-interface Resource {
+export interface Resource {
   readonly id?: string;
   readonly attributes?: Record<string, unknown>;
   readonly relationships?: Record<string, { readonly data: Resource | Resource[] | null }>;
 }
 
-interface Request {
+export interface Request {
   readonly query: URLSearchParams;
+  readonly bytes: Buffer;
   readonly text: string;
   readonly data: Resource | Resource[];
 }
 
-const notFound = refusal(404, "not found");
+export const notFound = refusal(404, "not found");
 const pageSize = 2;
 
 export function refusal(status: number, title: string, detail?: string): Reply {
@@ -64,14 +69,16 @@ export class TfeServer {
   hasUploadUrls = true;
   /** Stands between a request and its handler, to inject faults. */
   intercept = (_request: string, handle: () => Reply, _body: string): Reply => handle();
+  /** Handles requests before the server does, unless it returns undefined. `TfeRuns` sets it. */
+  extension = (_line: string, _request: Request): Reply | undefined => undefined;
   readonly #server = createServer({ key: testdata("localhost.key"), cert: testdata("localhost.pem") });
 
   async start(): Promise<this> {
     this.#server.on("request", async (request, response) => {
-      const { status, body } = this.#answer(request, String(await buffer(request)));
+      const { status, body } = this.#answer(request, await buffer(request));
       const type = request.url?.startsWith("/api/") ? "application/vnd.api+json" : "application/json";
       response.writeHead(status, { ...this.headers, "Content-Type": type });
-      response.end(typeof body === "string" ? body : JSON.stringify(body));
+      response.end(typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body));
     });
     await once(this.#server.listen(0, "127.0.0.1"), "listening");
     const address = this.#server.address();
@@ -86,7 +93,7 @@ export class TfeServer {
 
   add(name: string, settings: Partial<Workspace> = {}): Workspace {
     const defaults = { project: undefined, executionMode: "local", terraformVersion: "latest", isLocked: false };
-    const workspace = { name, tags: {}, versions: [], ...defaults, ...settings };
+    const workspace = { name, tags: {}, versions: [], attributes: {}, variables: [], ...defaults, ...settings };
     this.workspaces.set(name, workspace);
     return workspace;
   }
@@ -96,14 +103,16 @@ export class TfeServer {
     return this.workspaces.get(name)?.versions.findLast(({ state }) => state !== undefined);
   }
 
-  #answer({ method, url = "", headers }: IncomingMessage, text: string): Reply {
+  #answer({ method, url = "", headers }: IncomingMessage, bytes: Buffer): Reply {
+    const text = String(bytes);
     const { pathname, searchParams: query } = new URL(url, "https://localhost");
     const line = `${method} ${pathname.replace("/api/v2", "")}`;
     this.requests.push(line);
-    const isPublic = method === "PUT" || /\/ping$|well-known/.test(line);
+    const isPublic = method === "PUT" || /\/ping$|well-known| \/logs\//.test(line);
     if (!isPublic && headers.authorization !== `Bearer ${token}`) return refusal(401, "unauthorized");
-    const data = JSON.parse(text || "{}").data ?? {};
-    return this.intercept(line, () => this.#route(line, { query, text, data }), text);
+    const data = (method === "PUT" ? undefined : JSON.parse(text || "{}")?.data) ?? {};
+    const request = { query, bytes, text, data };
+    return this.intercept(line, () => this.extension(line, request) ?? this.#route(line, request), text);
   }
 
   #route(line: string, request: Request): Reply {
@@ -129,6 +138,12 @@ export class TfeServer {
         return update(this.add(name), request);
     }
     if (line.startsWith("GET /state-versions/")) return found({ type: "state-versions", id: line.split("/").at(-1) });
+    if (line.startsWith("GET /state-version-outputs/")) {
+      const outputs = [...this.workspaces.values()].flatMap((each) =>
+        outputResources(each, this.current(each.name), true),
+      );
+      return found(outputs.find(({ id }) => line.endsWith(`/${id}`)));
+    }
     const [, method, key = "", rest = ""] =
       /^(\w+) \/(?:organizations\/acme\/workspaces\/|workspaces\/ws-|objects\/)([^/]+)(.*)$/.exec(line) ?? [];
     const workspace = this.workspaces.get(key);
@@ -160,11 +175,14 @@ export class TfeServer {
         return setLock(workspace, false);
       case "GET /vars":
       case "GET /all-vars":
-        return page([], request);
+        return page(
+          workspace.variables.map((attributes) => ({ type: "vars", id: `var-${attributes.key}`, attributes })),
+          request,
+        );
       case "GET /current-state-version":
         return current === undefined ? notFound : this.#describe(workspace, current);
       case "GET /current-state-version-outputs":
-        return found(outputResources(current));
+        return found(outputResources(workspace, current, false));
       case "POST /state-versions":
         return this.#createVersion(workspace, request);
       default:
@@ -243,15 +261,17 @@ function matches({ name, tags, project }: Workspace, { query }: Request): boolea
   });
 }
 
-function workspaceResource({ name, tags, executionMode, terraformVersion, isLocked, versions }: Workspace) {
+export function workspaceResource(workspace: Workspace) {
+  const { name, tags, executionMode, terraformVersion, isLocked, versions } = workspace;
   const attributes = {
     name,
     locked: isLocked,
     operations: executionMode !== "local",
-    permissions: { "can-force-delete": true },
+    permissions: { "can-force-delete": true, "can-queue-run": true, "can-queue-apply": true },
     "execution-mode": executionMode,
     "terraform-version": terraformVersion,
     "tag-names": Object.keys(tags),
+    ...workspace.attributes,
   };
   const index = versions.findLastIndex(({ state }) => state !== undefined);
   const data = index < 0 ? null : { type: "state-versions", id: `sv-${index}` };
@@ -266,13 +286,13 @@ function bindingResource([key, value]: readonly [string, string]) {
   return { type: "tag-bindings", id: `tb-${key}`, attributes: { key, value } };
 }
 
-function outputResources(version: StateVersion | undefined) {
+function outputResources(workspace: Workspace, version: StateVersion | undefined, withSecrets: boolean) {
   const text = decoded(version?.attributes["json-state-outputs"]) ?? "{}";
   const outputs: Record<string, Record<string, unknown>> = JSON.parse(text) ?? {};
   return Object.entries(outputs).map(([name, { type, value, sensitive }]) => ({
     type: "state-version-outputs",
-    id: `wsout-${name}`,
-    attributes: { name, value, sensitive, "detailed-type": type },
+    id: `wsout-${workspace.name}-${name}`,
+    attributes: { name, value: sensitive && !withSecrets ? null : value, sensitive, "detailed-type": type },
   }));
 }
 
@@ -283,11 +303,11 @@ function page(all: readonly unknown[], { query }: Request): Reply {
   return { status: 200, body: { data: all.slice((number - 1) * pageSize, number * pageSize), meta: { pagination } } };
 }
 
-function found(data: unknown): Reply {
+export function found(data: unknown): Reply {
   return { status: 200, body: { data } };
 }
 
-function one({ data }: Request): Resource {
+export function one({ data }: Request): Resource {
   return Array.isArray(data) ? {} : data;
 }
 

@@ -3,6 +3,7 @@ import type { Diagnostic, Log, WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { BlockSchema } from "@landform/schema";
 import type { State, StateEncryption, StateStore } from "@landform/state";
+import type { RemoteWorkspace } from "./tfe/remote-workspace.js";
 import type { WorkspaceMapping } from "./tfe/workspace-mapping.js";
 
 /** The workspace that always exists, unless a `WorkspaceMapping` says otherwise. */
@@ -18,6 +19,8 @@ export interface Backend {
   workspaces(): Promise<WithDiagnostics<readonly string[]>>;
   /** Open a workspace's store, creating the workspace if necessary. The value is undefined after an error. */
   open(workspace: string): Promise<WithDiagnostics<StateStore | undefined>>;
+  /** Only in the `cloud` and `remote` backends: like `open`, but for the runs, variables and outputs on the server. */
+  openRemote?(workspace: string): Promise<WithDiagnostics<RemoteWorkspace | undefined>>;
   /** Deletes a workspace with its state. Without `force`, a server may refuse to delete one that is in use. */
   deleteWorkspace(workspace: string, options?: { readonly force?: boolean }): Promise<readonly Diagnostic[]>;
 }
@@ -32,6 +35,8 @@ export interface BackendContext {
   readonly directory?: string;
   /** States are only read: a backend need not create or change the workspace that is opened. */
   readonly readOnly?: boolean;
+  /** The run may happen here although its workspace has remote execution. */
+  readonly allowsLocalRun?: boolean;
   /** Called with warnings that must not wait for the end of a call, such as that the backend is not answering. */
   readonly onNotice?: ((warning: Diagnostic) => void) | undefined;
   /** The encryption of the empty state that a new workspace gets. Its value is undefined if there is none. */

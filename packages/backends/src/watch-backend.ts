@@ -6,6 +6,7 @@ import type { Watchdog } from "./watchdog.js";
 /** A backend whose calls all end in time, as do those of its remote stores. */
 export function watchBackend(backend: Backend, watchdog: Watchdog): Backend {
   const { hasWorkspaces, mapping } = backend;
+  const { openRemote } = backend;
   return {
     hasWorkspaces,
     ...(mapping && { mapping }),
@@ -18,6 +19,9 @@ export function watchBackend(backend: Backend, watchdog: Watchdog): Backend {
       const { value: store, diagnostics } = await watchdog.watch(() => backend.open(workspace), withoutValue);
       return { value: store === undefined || store.writesUnchanged ? store : watchStore(store, watchdog), diagnostics };
     },
+    ...(openRemote && {
+      openRemote: (workspace) => watchdog.watch(() => openRemote.call(backend, workspace), withoutValue),
+    }),
     deleteWorkspace: (workspace, options) =>
       watchdog.watch(
         () => backend.deleteWorkspace(workspace, options),

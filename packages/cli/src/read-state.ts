@@ -1,5 +1,6 @@
+import type { WithDiagnostics } from "@landform/diagnostics";
 import type { State } from "@landform/state";
-import { openProject, type Project, StateSession } from "landform";
+import { findRemoteWorkspace, loadRemoteRuns, openProject, type Project, StateSession } from "landform";
 import type { CommandContext } from "./command.js";
 import { projectOptions } from "./project-options.js";
 import { report, showNotice } from "./views/report.js";
@@ -17,8 +18,27 @@ export interface FoundState {
  */
 export async function readStateOnly(context: CommandContext, statePath?: string): Promise<FoundState | undefined> {
   const project = await openForState(context);
+  return project && foundState(context, project, await openToRead(context, project, statePath));
+}
+
+/** Like `readStateOnly`, for the outputs. A server may give them to a token that cannot read the state. */
+export async function readOutputs(context: CommandContext, statePath?: string): Promise<State["outputs"] | undefined> {
+  const project = await openForState(context);
   if (project === undefined) return undefined;
-  const { value, diagnostics } = await openToRead(context, project, statePath);
+  const opened = await openToRead(context, project, statePath);
+  const isForbidden = opened.diagnostics.some(({ extra }) => extra?.kind === "stateForbidden");
+  const workspace = isForbidden ? (await findRemoteWorkspace(project)).value : undefined;
+  if (workspace === undefined) return foundState(context, project, opened)?.state.outputs;
+  const { value, diagnostics } = await (await loadRemoteRuns()).readRemoteOutputs(workspace);
+  if (value === undefined) report(context, [...opened.diagnostics, ...diagnostics]);
+  return value;
+}
+
+function foundState(
+  context: CommandContext,
+  project: Project,
+  { value, diagnostics }: WithDiagnostics<StateSession | undefined>,
+): FoundState | undefined {
   const failed = report({ ...context, printsDocument: true }, [...diagnostics, ...(value?.journalWarnings ?? [])], {
     sources: project.lookup,
   });

@@ -1,9 +1,12 @@
+import type { RemoteWorkspace } from "@landform/backends";
 import { type InputValue, parseInputs, type RawInput, type VariableConfig, withoutRequired } from "@landform/config";
 import { unknownValue } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import {
   checkLocalRun,
   collectInputs,
+  findRemoteWorkspace,
+  loadRemoteRuns,
   openProject,
   type Project,
   type ProjectOptions,
@@ -48,6 +51,8 @@ export interface InputOptions {
   readonly options: readonly VariableOption[];
   /** Required variables without a value: `require` asks if the context allows it, else fails; `leave` makes them unknown. */
   readonly missing: "require" | "leave";
+  /** Supplies the values that are not given here. */
+  readonly workspace?: RemoteWorkspace | undefined;
 }
 
 export interface ReadInputs {
@@ -60,7 +65,7 @@ export interface ReadInputs {
 export async function readInputs(
   context: CommandContext,
   project: Project,
-  { options, missing }: InputOptions,
+  { options, missing, workspace }: InputOptions,
 ): Promise<ReadInputs | undefined> {
   const sources = new Map(project.sources);
   const collected = await collectInputs({ directory: project.directory, env: context.env, options, sources });
@@ -68,15 +73,34 @@ export async function readInputs(
   const fail = () => void report(context, diags.items, { sources: sourceLookup(sources) });
   diags.addAll(collected.diagnostics);
   const given = new Map(collected.value);
-  if (missing === "require" && !diags.hasErrors && missingVariables(project, given).length > 0) {
+  const stored = workspace && (await (await loadRemoteRuns()).workspaceInputs(project, workspace, given));
+  diags.addAll(stored?.diagnostics ?? []);
+  const variables = new Map([...project.root.module.variables].filter(([name]) => !stored?.value.has(name)));
+  if (missing === "require" && !diags.hasErrors && missingVariables(variables, given).length > 0) {
     // The missing values may be on a server. Say so instead of asking for them.
     diags.addAll(await checkLocalRun(project));
     if (diags.hasErrors) return fail();
-    await askForMissing(context, project, given);
+    await askForMissing(context, variables, given);
   }
-  const { variables } = project.root.module;
   const values = missing === "leave" ? withUnknown(given, variables, diags) : parseInputs(given, variables, diags);
-  return diags.hasErrors ? fail() : { values, warnings: diags.items };
+  return diags.hasErrors ? fail() : { values: new Map([...values, ...(stored?.value ?? [])]), warnings: diags.items };
+}
+
+/**
+ * Like `readInputs`, for `import` and `console`, which run here even if the workspace has remote execution. They then
+ * use its variables, and must go on with the returned project.
+ */
+export async function readLocalInputs(
+  context: CommandContext,
+  loaded: Project,
+  options: InputOptions,
+): Promise<(ReadInputs & { readonly project: Project }) | undefined> {
+  const { value, diagnostics } = await findRemoteWorkspace(loaded);
+  if (report(context, diagnostics, { sources: loaded.lookup })) return undefined;
+  const workspace = value?.runsRemotely ? value : undefined;
+  const project = workspace === undefined ? loaded : { ...loaded, allowsLocalRun: true };
+  const inputs = await readInputs(context, project, { ...options, workspace });
+  return inputs && { ...inputs, project };
 }
 
 function withUnknown(
@@ -92,18 +116,21 @@ function withUnknown(
 }
 
 /** In name order. */
-function missingVariables({ root }: Project, given: ReadonlyMap<string, RawInput>): readonly VariableConfig[] {
-  return [...root.module.variables.values()]
+function missingVariables(
+  variables: ReadonlyMap<string, VariableConfig>,
+  given: ReadonlyMap<string, RawInput>,
+): readonly VariableConfig[] {
+  return [...variables.values()]
     .filter((variable) => variable.default === undefined && !given.has(variable.name))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 async function askForMissing(
   { askVariable }: CommandContext,
-  project: Project,
+  variables: ReadonlyMap<string, VariableConfig>,
   given: Map<string, RawInput>,
 ): Promise<void> {
-  for (const variable of missingVariables(project, given)) {
+  for (const variable of missingVariables(variables, given)) {
     const text = await askVariable?.(variable);
     if (text === undefined) return;
     given.set(variable.name, { kind: "text", text, source: "prompt" });

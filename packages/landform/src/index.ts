@@ -126,6 +126,7 @@ export type { ProviderResolver, ResolvedProvider } from "./providers/resolve-pro
 export { type SavedLocks, saveLocks } from "./providers/save-locks.js";
 export { SchemaCatalog } from "./providers/schema-catalog.js";
 export { translateProviders } from "./providers/translate-providers.js";
+export { findRemoteWorkspace, loadRemoteRuns, type RemoteRuns } from "./remote/lazy-remote.js";
 export {
   applyPlan,
   drawProject,

@@ -86,6 +86,8 @@ export interface Project extends LoadedConfig {
   readonly ownBackend: Backend | undefined;
   /** The backend of a saved plan that this project was opened for. */
   readonly plannedBackend?: PlanBackend;
+  /** The caller supplies the variables of a workspace with remote execution, so an operation may run here. */
+  readonly allowsLocalRun?: boolean;
   /** The environment variables of the run. */
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The encryption of states and plans, resolved on first use. */

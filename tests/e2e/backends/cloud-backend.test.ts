@@ -158,10 +158,10 @@ describe("workspaces", () => {
     await succeeds(apply);
     await succeeds("plan -destroy -out=saved");
     env.TF_FORCE_LOCAL_BACKEND = "";
-    for (const command of ["plan", apply, "apply saved", "refresh", "console", "import terraform_data.a x"])
+    for (const command of ["apply saved", "why terraform_data.a"])
       expect(await fails(command)).toContain("TF_FORCE_LOCAL_BACKEND=1");
     here.write({ "variables.tf": 'variable "on_server" {}' });
-    expect(await fails("plan")).toMatch(/^Error: Remote execution is not supported/);
+    expect(await fails("why terraform_data.a")).toMatch(/^Error: Remote execution is not supported/);
     await succeeds("state rm terraform_data.a");
     const { project, session } = await librarySession();
     const { diagnostics } = await planProject(project, session, { variables: new Map() });

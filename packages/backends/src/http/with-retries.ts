@@ -1,4 +1,4 @@
-import { setTimeout } from "node:timers/promises";
+import { sleepUnlessEnded } from "@landform/diagnostics";
 import {
   discardBody,
   type HttpAnswer,
@@ -13,26 +13,32 @@ export interface RetryRule {
   readonly max: number;
   readonly leastMs: number;
   readonly mostMs: number;
+  /** Repeat only after 429, because any other failure may have had an effect. */
+  readonly onlyIfThrottled?: boolean;
 }
 
 /** The answer of a server that can answer; a text says why there is none. */
 export async function withRetries(
   client: HttpClient,
   request: HttpRequest,
-  { max, leastMs, mostMs }: RetryRule,
+  { max, leastMs, mostMs, onlyIfThrottled = false }: RetryRule,
 ): Promise<HttpAnswer | string> {
   for (let attempts = 1; ; attempts++) {
     const outcome = await client.send(request);
     const isProblem = isHttpProblem(outcome);
-    if (!isProblem && !isBusy(outcome.status)) return outcome;
+    if (!isProblem && !(onlyIfThrottled ? outcome.status === 429 : isBusy(outcome.status))) return outcome;
     if (!isProblem) discardBody(outcome);
-    if (attempts > max || request.signal?.aborted === true || (isProblem && !outcome.isTemporary)) {
+    if (
+      attempts > max ||
+      request.signal?.aborted === true ||
+      (isProblem && (onlyIfThrottled || !outcome.isTemporary))
+    ) {
       const cause = isProblem ? `: ${outcome.message}` : "";
       return `${request.method ?? "GET"} ${withoutPassword(request.url)} giving up after ${attempts} attempt(s)${cause}`;
     }
     const wanted = isProblem ? undefined : outcome.headers.get("retry-after");
     const waitMs = /^\d+$/.test(wanted ?? "") ? Number(wanted) * 1000 : leastMs * 2 ** (attempts - 1);
-    await setTimeout(Math.min(waitMs, mostMs));
+    await sleepUnlessEnded(Math.min(waitMs, mostMs), request.signal);
   }
 }
 

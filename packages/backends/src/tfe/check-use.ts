@@ -8,8 +8,12 @@ import type { TfeConnection } from "./tfe-connection.js";
 export function checkUse(use: StateUse, workspace: ApiResource, connection: TfeConnection): readonly Diagnostic[] {
   if (executionMode(workspace) === "local") return [];
   if (use.kind === "edit") return checkVersion(workspace, use.ignoreRemoteVersion, connection);
-  const { hasRemoteRuns, context } = connection;
-  return hasRemoteRuns && !context.env.TF_FORCE_LOCAL_BACKEND ? [runsRemotely(workspace, connection)] : [];
+  return runsRemotely(workspace, connection) ? [notLocal(workspace, connection)] : [];
+}
+
+export function runsRemotely(workspace: ApiResource, { hasRemoteRuns, context }: TfeConnection): boolean {
+  const isForcedLocal = Boolean(context.env.TF_FORCE_LOCAL_BACKEND) || context.allowsLocalRun === true;
+  return hasRemoteRuns && executionMode(workspace) !== "local" && !isForcedLocal;
 }
 
 /** Servers that predate execution modes have the flag `operations`. */
@@ -17,11 +21,11 @@ function executionMode(workspace: ApiResource): string {
   return textOf(workspace, "execution-mode") || (workspace.attributes.operations === false ? "local" : "remote");
 }
 
-function runsRemotely(workspace: ApiResource, { settings }: TfeConnection): Diagnostic {
+function notLocal(workspace: ApiResource, { settings }: TfeConnection): Diagnostic {
   return {
     severity: "error",
     summary: "Remote execution is not supported",
-    detail: `The workspace ${settings.organization}/${textOf(workspace, "name")} has the execution mode "${executionMode(workspace)}". landform stores its state on ${settings.hostname}, but runs only on this machine, without the workspace's variables, credentials and policies.
+    detail: `The workspace ${settings.organization}/${textOf(workspace, "name")} has the execution mode "${executionMode(workspace)}". The plan, apply and destroy commands start runs on ${settings.hostname}, but this operation can only run on this machine, without the workspace's variables, credentials and policies.
 
 Change the execution mode to "local" in the workspace's settings, or set TF_FORCE_LOCAL_BACKEND=1 to run here anyway. In both cases, provide the variables and credentials locally.`,
   };

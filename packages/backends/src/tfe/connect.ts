@@ -34,7 +34,7 @@ async function createClient(settings: TfeSettings, context: BackendContext): Pro
   if (typeof service === "string")
     return { ...problem(service.replace(/^./, (first) => first.toUpperCase())), argument: "hostname" };
   const token = settings.token || service.token;
-  if (token) return new TfeClient(service.url, token, context);
+  if (token) return new TfeClient(service.url, token, { ...context, isCloudBlock: type === "cloud" });
   const detail = `There is no token for ${hostname}. To get one, run:\n    ${commandOf(context.dialect)} login ${hostname}`;
   return { severity: "error", summary: "Required token could not be found", detail };
 }

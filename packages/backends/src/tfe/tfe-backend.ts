@@ -2,14 +2,16 @@ import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import type { StateStore } from "@landform/state";
 import { type Backend, defaultWorkspace } from "../backend.js";
 import { problem } from "../remote-problems.js";
-import { textOf } from "./json-api.js";
+import { runsRemotely } from "./check-use.js";
+import { type ApiResource, textOf } from "./json-api.js";
 import type { Organization } from "./organization.js";
+import type { RemoteWorkspace } from "./remote-workspace.js";
 import { isTfeError } from "./tfe-client.js";
 import type { TfeConnection } from "./tfe-connection.js";
 import { TfeStateStore } from "./tfe-state-store.js";
 import { formatTags, type WorkspaceMapping, withPrefix } from "./workspace-mapping.js";
 
-type Opened = WithDiagnostics<StateStore | undefined>;
+type Found = WithDiagnostics<ApiResource | undefined>;
 
 /** Maps local workspaces to those of an organization. */
 export class TfeBackend implements Backend {
@@ -36,7 +38,24 @@ export class TfeBackend implements Backend {
     return { value: names.map((name) => name.slice(prefix.length)), diagnostics: [] };
   }
 
-  async open(localName: string): Promise<Opened> {
+  async open(localName: string): Promise<WithDiagnostics<StateStore | undefined>> {
+    const { value, diagnostics } = await this.#findOrCreate(localName);
+    return { value: value && new TfeStateStore(value, this.#connection), diagnostics };
+  }
+
+  async openRemote(localName: string): Promise<WithDiagnostics<RemoteWorkspace | undefined>> {
+    const { value: resource, diagnostics } = await this.#findOrCreate(localName);
+    if (resource === undefined) return { value: undefined, diagnostics };
+    const { client, settings } = this.#connection;
+    const { type, hostname, organization } = settings;
+    const place = { type, hostname, organization, name: textOf(resource, "name") };
+    return {
+      value: { ...place, runsRemotely: runsRemotely(resource, this.#connection), resource, client },
+      diagnostics,
+    };
+  }
+
+  async #findOrCreate(localName: string): Promise<Found> {
     const name = remoteName(localName, this.mapping);
     if (typeof name !== "string") return { value: undefined, diagnostics: [name] };
     const { readOnly } = this.#connection.context;
@@ -46,7 +65,7 @@ export class TfeBackend implements Backend {
       return readOnly ? failed(`Workspace ${name} does not exist, or the token may not read it`) : this.#create(name);
     const error = readOnly ? undefined : await this.#organization.addMissingTags(workspace);
     if (error !== undefined) return failed(`Error updating the tags of workspace ${name}: ${error.message}`);
-    return { value: new TfeStateStore(workspace, this.#connection), diagnostics: [] };
+    return { value: workspace, diagnostics: [] };
   }
 
   async deleteWorkspace(localName: string, { force = false } = {}): Promise<readonly Diagnostic[]> {
@@ -72,19 +91,19 @@ export class TfeBackend implements Backend {
     return diagnostics[0] ?? notFound(`with the tags specified in your configuration:\n[${tags}]`);
   }
 
-  async #create(name: string): Promise<Opened> {
+  async #create(name: string): Promise<Found> {
     const { version } = this.#connection.context.dialect;
     const created = await this.#organization.createWorkspace(name);
     if (isTfeError(created)) return failed(`Error creating workspace ${name}: ${created.message}`);
     // A separate request, because the server may not offer this version.
     const updated = await this.#organization.setVersion(created, version);
-    if (!isTfeError(updated)) return { value: new TfeStateStore(updated, this.#connection), diagnostics: [] };
+    if (!isTfeError(updated)) return { value: updated, diagnostics: [] };
     const warning: Diagnostic = {
       severity: "warning",
       summary: "Version not available on the server",
       detail: `The new workspace ${name} uses version ${textOf(created, "terraform-version")} instead of ${version}: ${updated.message}`,
     };
-    return { value: new TfeStateStore(created, this.#connection), diagnostics: [warning] };
+    return { value: created, diagnostics: [warning] };
   }
 }
 
@@ -105,6 +124,6 @@ const noDefault: Diagnostic = {
   detail: 'This backend has only named workspaces. Pick one with "workspace select", or add one with "workspace new".',
 };
 
-function failed(summary: string): Opened {
+function failed(summary: string): Found {
   return { value: undefined, diagnostics: [problem(summary)] };
 }

@@ -1,6 +1,6 @@
 import type { Log } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { HttpClient, type HttpRequest, isHttpProblem, readBytes } from "@landform/http";
-import type { BackendContext } from "../backend.js";
 import { type RetryRule, withRetries } from "../http/with-retries.js";
 import { memberAt, parseDocument } from "../json-document.js";
 import { type ApiResource, decodeResource, errorText } from "./json-api.js";
@@ -23,7 +23,21 @@ export interface TfeResponse {
   readonly body: Buffer;
 }
 
+export interface ClientOptions {
+  readonly dialect: Dialect;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly log: Log;
+  /** HCP Terraform writes JSON logs only for runs that come from a `cloud` block. */
+  readonly isCloudBlock: boolean;
+}
+
 export type ResourceResponse = ApiResource & Pick<TfeResponse, "headers">;
+
+export interface CallOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** The request must not be repeated if it may have reached the server. */
+  readonly isUnrepeatable?: boolean;
+}
 
 /** About half a minute in all. */
 const retries: RetryRule = { max: 10, leastMs: 100, mostMs: 8000 };
@@ -38,19 +52,31 @@ export class TfeClient {
   readonly #log: Log;
   readonly #headers: Readonly<Record<string, string>>;
 
-  constructor(base: URL, token: string, { dialect, env, log }: BackendContext) {
+  constructor(base: URL, token: string, { dialect, env, log, isCloudBlock }: ClientOptions) {
     this.#base = new URL(base.href.replace(/\/?$/, "/"));
     this.#token = token;
     this.#http = new HttpClient({ dialect, env });
     this.#log = log;
-    this.#headers = { Authorization: `Bearer ${token}`, "Terraform-Version": dialect.version };
+    this.#headers = {
+      Authorization: `Bearer ${token}`,
+      "Terraform-Version": dialect.version,
+      ...(isCloudBlock && { "X-Terraform-Integration": "cloud" }),
+    };
   }
 
   /** `path` is relative to the API's base URL. */
-  async call(method: string, path: string, document?: object): Promise<TfeResponse | TfeError> {
+  async call(
+    method: string,
+    path: string,
+    document?: object,
+    options: CallOptions = {},
+  ): Promise<TfeResponse | TfeError> {
     const url = new URL(path, this.#base);
     const headers = { ...this.#headers, Accept: mediaType, "Content-Type": mediaType };
-    const response = await this.#send({ url, method, headers, ...(document && { body: JSON.stringify(document) }) });
+    const response = await this.#send(
+      { url, method, headers, ...(document && { body: JSON.stringify(document) }) },
+      options,
+    );
     this.#log.debug?.(`cloud: ${method} ${url.pathname}: ${isTfeError(response) ? response.message : "OK"}`);
     return response;
   }
@@ -79,26 +105,30 @@ export class TfeClient {
   }
 
   /** Read from a URL that the API returned. Only the API's own origin gets the token. */
-  async download(address: string): Promise<TfeResponse | TfeError> {
+  async download(address: string, options: CallOptions = {}): Promise<TfeResponse | TfeError> {
     const url = this.#resolve(address);
     if (url === undefined) return malformed;
     const headers = { Accept: "application/json", ...(url.origin === this.#base.origin && this.#headers) };
-    return this.#send({ url, headers });
+    return this.#send({ url, headers }, options);
   }
 
   /** Write to a signed URL that the API returned. */
-  async upload(address: string, body: Uint8Array | string): Promise<TfeResponse | TfeError> {
+  async upload(address: string, body: Uint8Array | string, options: CallOptions = {}): Promise<TfeResponse | TfeError> {
     const url = this.#resolve(address);
     if (url === undefined) return malformed;
-    return this.#send({ url, method: "PUT", headers: { "Content-Type": "application/octet-stream" }, body });
+    return this.#send({ url, method: "PUT", headers: { "Content-Type": "application/octet-stream" }, body }, options);
   }
 
   #resolve(address: string): URL | undefined {
     return address !== "" && URL.canParse(address, this.#base.href) ? new URL(address, this.#base) : undefined;
   }
 
-  async #send(request: HttpRequest): Promise<TfeResponse | TfeError> {
-    const answer = await withRetries(this.#http, request, retries);
+  async #send(request: HttpRequest, { signal, isUnrepeatable = false }: CallOptions): Promise<TfeResponse | TfeError> {
+    const answer = await withRetries(
+      this.#http,
+      { ...request, signal },
+      { ...retries, onlyIfThrottled: isUnrepeatable },
+    );
     if (typeof answer === "string") return this.#error(answer);
     const body = await readBytes(answer, Number.POSITIVE_INFINITY);
     if (isHttpProblem(body)) return this.#error(body.message);

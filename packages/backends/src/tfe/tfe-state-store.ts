@@ -32,13 +32,15 @@ export class TfeStateStore implements StateStore {
   async read(): Promise<WithDiagnostics<Uint8Array | undefined>> {
     const version = await this.#request("GET", "current-state-version");
     if (isTfeError(version)) {
-      if (version.status !== 404) return unreadable(`error retrieving state: ${version.message}`);
+      if (version.status !== 404) return unreadable(`error retrieving state: ${version.message}`, version);
       const isHidden = memberAt(this.#workspace.relationships, "current-state-version", "data", "id") !== undefined;
-      if (isHidden) return unreadable("the workspace has a state, but the token may not read it");
+      if (isHidden) return unreadable("the workspace has a state, but the token may not read it", version);
       return { value: undefined, diagnostics: [] };
     }
-    const response = await this.#connection.client.download(textOf(version, "hosted-state-download-url"));
-    if (isTfeError(response)) return unreadable(`error downloading state: ${response.message}`);
+    const url = textOf(version, "hosted-state-download-url");
+    if (url === "") return unreadable("the server gave no address for the state", { status: 403 });
+    const response = await this.#connection.client.download(url);
+    if (isTfeError(response)) return unreadable(`error downloading state: ${response.message}`, response);
     return { value: response.body, diagnostics: [] };
   }
 
@@ -108,6 +110,8 @@ function notUploaded({ message }: TfeError): Diagnostic {
   return savingProblem(`error uploading state: ${message}`);
 }
 
-function unreadable(message: string): WithDiagnostics<undefined> {
-  return { value: undefined, diagnostics: [loadingProblem(message)] };
+function unreadable(message: string, { status }: Pick<TfeError, "status">): WithDiagnostics<undefined> {
+  const problem = loadingProblem(message);
+  const isForbidden = status === 401 || status === 403 || status === 404;
+  return { value: undefined, diagnostics: [isForbidden ? { ...problem, extra: { kind: "stateForbidden" } } : problem] };
 }

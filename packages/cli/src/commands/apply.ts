@@ -239,6 +239,8 @@ async function applySaved(job: ApplyJob, file: string): Promise<number> {
   const options = await projectOptions({ ...asking, variables: args.variables });
   const { value, diagnostics } = await openPlanFile(file, { ...options, toApply: true });
   if (value === undefined || hasErrors(diagnostics)) {
+    const code = await (await import("../remote/saved-run.js")).applyIfRemotePlan(job, file);
+    if (code !== undefined) return code;
     report(context, diagnostics, value === undefined ? {} : { sources: value.project.lookup });
     return 1;
   }

@@ -6,7 +6,7 @@ import type { OutputState } from "@landform/state";
 import { formatValue, outputLines } from "landform";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
-import { readStateOnly } from "../read-state.js";
+import { readOutputs } from "../read-state.js";
 import { report } from "../views/report.js";
 import { usageDiagnostic, usageError } from "../views/usage-error.js";
 
@@ -33,9 +33,8 @@ export const output: Command = {
     const name = given || undefined;
     const problem = argumentProblem(parsed.flags, name, extra);
     if (problem !== undefined) return usageDiagnostic(context, output.usage, problem);
-    const found = await readStateOnly(context, parsed.flags.state);
-    if (found === undefined) return 1;
-    const { outputs } = found.state;
+    const outputs = await readOutputs(context, parsed.flags.state);
+    if (outputs === undefined) return 1;
     const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;
     if (name === undefined) writeJson?.(formatOutputs(outputs));
     if (outputs.size === 0 && !parsed.flags.json) {

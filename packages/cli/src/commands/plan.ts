@@ -93,6 +93,7 @@ function planHere(
     flags: values,
     args,
     interrupts,
+    command: "plan",
     operation: "OperationTypePlan",
     noConfiguration,
     isSummary: values.summary,

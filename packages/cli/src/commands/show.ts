@@ -177,6 +177,8 @@ async function showPlan(context: CommandContext, file: string, view: View): Prom
     return 1;
   }
   if (isArchive(bytes)) return showPlanFile(context, file, view);
+  const code = await showIfRemotePlan(context, bytes, view);
+  if (code !== undefined) return code;
   const encryption = await encryptionOfDirectory(await projectOptions(context));
   if (report(context, encryption.diagnostics)) return 1;
   const decrypted = await encryption.value?.plan?.decrypt(bytes);
@@ -184,6 +186,13 @@ async function showPlan(context: CommandContext, file: string, view: View): Prom
     return showPlanFile(context, file, view);
   report(context, [noPlan(bytes)]);
   return 1;
+}
+
+/** Undefined unless `bytes` refer to a plan on a server. */
+async function showIfRemotePlan(context: CommandContext, bytes: Buffer, view: View): Promise<number | undefined> {
+  if (!bytes.includes('"remote_plan_format"')) return undefined;
+  const remote = await import("../remote/saved-run.js");
+  return remote.showIfRemotePlan(context, bytes, view.format === "json", planOnlyOption(view)?.replace(/=.*/s, ""));
 }
 
 async function readIfFile(file: string) {
@@ -220,6 +229,8 @@ async function showFile(context: CommandContext, file: string, view: View): Prom
     return 1;
   }
   if (isArchive(bytes)) return showPlanFile(context, file, view);
+  const code = await showIfRemotePlan(context, bytes, view);
+  if (code !== undefined) return code;
   const encryption = await encryptionOfDirectory(await projectOptions(context));
   if (report(context, encryption.diagnostics) || encryption.value === undefined) return 1;
   const { plan, state } = encryption.value;

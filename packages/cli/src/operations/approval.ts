@@ -1,7 +1,7 @@
 import type { Plan } from "@landform/plan";
 import type { PlanReviewer, Project } from "landform";
 import type { CommandContext } from "../command.js";
-import { ask } from "../views/prompt.js";
+import { ask, type Question } from "../views/prompt.js";
 
 const noAnswer =
   "The input ended without an answer, so nothing was applied. In a script, apply a saved plan or pass -auto-approve.";
@@ -20,7 +20,11 @@ export function approvalPrompt(context: CommandContext, signal: AbortSignal): Pl
   };
 }
 
-function approvalQuestion({ dialect }: CommandContext, { workspace }: Project, plan: Plan) {
+export function approvalQuestion(
+  { dialect }: CommandContext,
+  { workspace }: Pick<Project, "workspace">,
+  plan: Pick<Plan, "mode" | "invoke">,
+): Question {
   const product = dialect.productName;
   const where = workspace === "default" ? "" : ` in workspace "${workspace}"`;
   if (plan.invoke !== undefined) {

@@ -5,6 +5,7 @@ import { planLines } from "@landform/json-output";
 import type { Plan } from "@landform/plan";
 import { rule } from "@landform/plan-view";
 import {
+  findRemoteWorkspace,
   generationProblem,
   operationCanceled,
   type Policies,
@@ -22,6 +23,7 @@ import type { PlanArguments } from "../arguments/plan-arguments.js";
 import { withProviderPrompts, withVariablePrompts } from "../ask-variable.js";
 import type { CommandContext } from "../command.js";
 import type { Interrupts } from "../interrupts.js";
+import type { RemoteCommand } from "../remote/remote-run.js";
 import {
   closingSession,
   isEmptyConfiguration,
@@ -48,6 +50,8 @@ export interface PlanningJob {
   readonly operation: "OperationTypePlan" | "OperationTypeApply";
   /** The error for a directory without configuration files; undefined if the command works there. */
   readonly noConfiguration: Diagnostic | undefined;
+  /** What to run on the server if the workspace has remote execution. Without it, such a workspace is an error. */
+  readonly command?: RemoteCommand;
   /** Is the plan shown? */
   readonly isShown?: boolean;
   /** Show the summary instead of the whole plan, and no line for each object that is read. */
@@ -90,6 +94,13 @@ export async function withPlan(job: PlanningJob, use: UsePlan): Promise<number> 
     return fail(job.noConfiguration);
   const cannotGenerate = generateConfigPath && generationProblem(args, generateConfigPath);
   if (cannotGenerate) return fail(cannotGenerate);
+  if (job.command !== undefined) {
+    const { value: workspace, diagnostics: problems } = await findRemoteWorkspace(project);
+    if (hasErrors(problems)) return fail(...problems);
+    report(context, problems);
+    if (workspace?.runsRemotely)
+      return (await import("../remote/remote-run.js")).runOnServer(job, job.command, project, workspace);
+  }
   const policies = await loadPolicies(context, job.policyPaths ?? []);
   if (policies === undefined) return fail();
   const inputs = await readInputs(context, project, { options: args.variables, missing: "require" });

@@ -29,7 +29,7 @@ export async function writeGeneratedConfig(plan: Plan, file: string, dialect: Di
   const blocks = plan.changes.flatMap(({ change: { generatedConfig, importing } }) =>
     generatedConfig === undefined ? [] : [{ text: generatedConfig, id: importing?.id ?? "" }],
   );
-  const written = await writeSections(blocks, plan, file, dialect);
+  const written = await writeGeneratedBlocks(blocks, plan, file, dialect);
   return written.isWritten ? { ...written, diagnostics: [experimental] } : written;
 }
 
@@ -45,11 +45,11 @@ export function writeQueryConfig(
       .join("");
     return text === "" ? [] : [{ text, id: "" }];
   });
-  return writeSections(sections, { mode: "normal" }, file, dialect);
+  return writeGeneratedBlocks(sections, { mode: "normal" }, file, dialect);
 }
 
 /** Each section gets a comment, which names the import `id` unless that is empty. */
-async function writeSections(
+export async function writeGeneratedBlocks(
   sections: readonly { readonly text: string; readonly id: string }[],
   plan: Pick<Plan, "mode">,
   file: string,

@@ -1,0 +1,6 @@
+export { applySavedRun, type Bookmark, parseBookmark, readSavedRun } from "@landform/backends/remote-runs";
+export { itemsIn, objectIn, parseExactJson, textIn } from "./exact-json.js";
+export { decodeRedactedPlan, type RedactedPlan } from "./redacted-plan.js";
+export { decodeOutput, readRemoteOutputs } from "./remote-outputs.js";
+export { workspaceInputs } from "./remote-variables.js";
+export { type RemoteRunOptions, runRemotely, unreadablePlan } from "./run-remotely.js";

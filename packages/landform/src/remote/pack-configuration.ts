@@ -1,0 +1,128 @@
+import type { Stats } from "node:fs";
+import { lstat, readdir, readFile, readlink, realpath, stat } from "node:fs/promises";
+import path from "node:path";
+import { buffer } from "node:stream/consumers";
+import { createGzip } from "node:zlib";
+import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import type { Headers, Pack } from "tar-stream";
+import { exclusionOf, type IgnoreRule, parseIgnoreRules } from "./ignore-rules.js";
+
+interface Entry {
+  /** The path in the archive. */
+  readonly name: string;
+  readonly file: string;
+  readonly info: Stats;
+  readonly linkTarget?: string;
+}
+
+/**
+ * The directory to upload for the root module in `directory`. If the module is at the workspace's working directory in
+ * a larger tree, that whole tree is needed, because of the local modules in it.
+ */
+export function uploadRoot(directory: string, workingDirectory: string): string {
+  const steps = path.posix
+    .normalize(workingDirectory)
+    .split("/")
+    .filter((step) => step !== "" && step !== ".");
+  const root = path.resolve(directory, ...steps.map(() => ".."));
+  return path.join(root, ...steps) === path.resolve(directory) ? root : path.resolve(directory);
+}
+
+/**
+ * A gzipped tar file of `directory`, without what `.terraformignore` excludes. A link to something inside it stays a link,
+ * and any other is replaced by its target.
+ */
+export async function packConfiguration(
+  directory: string,
+  signal: AbortSignal,
+): Promise<WithDiagnostics<Uint8Array | undefined>> {
+  const { default: tar } = await import("tar-stream");
+  const archive = tar.pack();
+  const packed = buffer(archive.pipe(createGzip()));
+  try {
+    const root = await realpath(directory);
+    for await (const { name, file, info, linkTarget } of entriesIn({ root, rules: await readRules(root) }, "", [
+      root,
+    ])) {
+      if (signal.aborted) return failed("The command was interrupted.");
+      const header = { name, mode: info.mode & 0o777, mtime: info.mtime };
+      if (linkTarget !== undefined) archive.entry({ ...header, type: "symlink", linkname: linkTarget });
+      else if (info.isDirectory()) archive.entry({ ...header, type: "directory" });
+      else await addFile(archive, header, await readFile(file));
+    }
+  } catch (error) {
+    if (error instanceof SyntaxError) return failed(`.terraformignore has an invalid pattern: ${error.message}.`);
+    if (codeOf(error) === undefined) throw error;
+    const file = error instanceof Error && "path" in error ? String(error.path) : directory;
+    return failed(`${file} could not be read: ${fileProblem(error)}. Correct that, or list it in .terraformignore.`);
+  } finally {
+    archive.finalize();
+  }
+  return { value: await packed, diagnostics: [] };
+}
+
+/** Waits until the content is compressed, so that only one file is in memory at a time. */
+function addFile(archive: Pack, header: Headers, content: Buffer): Promise<void> {
+  return new Promise((resolve, reject) =>
+    archive.entry(header, content, (error) => (error ? reject(error) : resolve())),
+  );
+}
+
+async function readRules(root: string): Promise<readonly IgnoreRule[]> {
+  try {
+    return parseIgnoreRules(await readFile(path.join(root, ".terraformignore"), "utf8"));
+  } catch (error) {
+    if (codeOf(error) !== "ENOENT") throw error;
+    return parseIgnoreRules("");
+  }
+}
+
+interface Tree {
+  readonly root: string;
+  readonly rules: readonly IgnoreRule[];
+}
+
+/** `directories`: the real paths of the directory to list and of those that led to it, innermost first. */
+async function* entriesIn(
+  tree: Tree,
+  prefix: string,
+  directories: readonly [string, ...string[]],
+): AsyncGenerator<Entry> {
+  const [directory] = directories;
+  for (const base of (await readdir(directory)).sort()) {
+    const name = prefix + base;
+    const file = path.join(directory, base);
+    const isExcluded = exclusionOf(name, tree.rules) !== "none";
+    const own = await lstat(file);
+    if (isExcluded && !own.isDirectory()) continue;
+    const entry = own.isSymbolicLink()
+      ? await resolveLink(tree.root, { name, file, info: own })
+      : { name, file, info: own };
+    if (entry.linkTarget !== undefined || entry.info.isFile()) yield entry;
+    if (!entry.info.isDirectory()) continue;
+    const exclusion = exclusionOf(`${name}/`, tree.rules);
+    if (exclusion === "all" && !isExcluded) continue;
+    if (directories.includes(entry.file))
+      throw Object.assign(new Error("links form a cycle"), { code: "ELOOP", path: file });
+    if (exclusion === "none" && !isExcluded) yield { ...entry, name: `${name}/` };
+    yield* entriesIn(tree, `${name}/`, [entry.file, ...directories]);
+  }
+}
+
+async function resolveLink(root: string, link: Entry): Promise<Entry> {
+  const target = path.resolve(path.dirname(link.file), await readlink(link.file));
+  const steps = path.relative(root, target).split(path.sep);
+  if (steps[0] === ".." || path.isAbsolute(steps.join(path.sep)))
+    return { name: link.name, info: await stat(link.file), file: await realpath(link.file) };
+  return {
+    ...link,
+    linkTarget: path.posix.relative(`/${path.posix.dirname(link.name)}`, `/${steps.join("/")}`) || ".",
+  };
+}
+
+function failed(detail: string): WithDiagnostics<undefined> {
+  return {
+    value: undefined,
+    diagnostics: [{ severity: "error", summary: "Failed to upload configuration files", detail }],
+  };
+}

@@ -1,0 +1,90 @@
+import { type RemoteWorkspace, readWorkspaceVariables, type WorkspaceVariable } from "@landform/backends/remote-runs";
+import {
+  type InputValue,
+  parseInput,
+  parseInputs,
+  type RawInput,
+  type VariableConfig,
+  withoutRequired,
+} from "@landform/config";
+import { stringValue, unknownValue } from "@landform/cty";
+import { DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
+import { formatValue } from "@landform/hcl";
+import { collectInputs, type VariableOption } from "../inputs/collect-inputs.js";
+import type { Project } from "../project.js";
+
+/**
+ * The values that go with a run, as HCL expressions: those of `-var`, `-var-file` and the environment. The server reads
+ * the automatic variable files from the upload, and may have values for the required variables that are left.
+ * `sources` receives the files that are read.
+ */
+export async function runVariables(
+  project: Project,
+  { type }: RemoteWorkspace,
+  options: readonly VariableOption[],
+  sources: Map<string, Uint8Array>,
+  diags: DiagnosticSink,
+): Promise<ReadonlyMap<string, string>> {
+  const { directory, env, root } = project;
+  const { value: given, diagnostics } = await collectInputs({ directory, env, options, sources });
+  for (const diagnostic of diagnostics) diags.add(diagnostic);
+  const namedFiles = new Set(options.flatMap((option) => (option.kind === "file" ? [option.path] : [])));
+  const isExplicit = (raw: RawInput | undefined) =>
+    raw?.kind !== "expression" || namedFiles.has(raw.expression.range.filename);
+  const values = [...parseInputs(given, withoutRequired(root.module.variables), diags)].filter(([name]) =>
+    isExplicit(given.get(name)),
+  );
+  if (type === "cloud") return new Map(values.map(([name, { value }]) => [name, formatValue(value)]));
+  const names = values.map(([name]) => name).join(", ");
+  if (names !== "")
+    diags.add({
+      severity: values.every(([, { source }]) => source === "environment") ? "warning" : "error",
+      summary: "Run variables are currently not supported",
+      detail: `The "remote" backend cannot send the values for ${names} with a run. Set them in the workspace or in a *.auto.tfvars file, or use a cloud block.`,
+    });
+  return new Map();
+}
+
+/**
+ * For an operation that runs here: the workspace's values for the declared variables that are not in `given`. A
+ * sensitive one is unknown.
+ */
+export async function workspaceInputs(
+  { root }: Project,
+  workspace: RemoteWorkspace,
+  given: ReadonlyMap<string, unknown>,
+): Promise<WithDiagnostics<ReadonlyMap<string, InputValue>>> {
+  const { value: stored = [], diagnostics } = await readWorkspaceVariables(workspace);
+  const diags = new DiagnosticList();
+  diags.addAll(diagnostics);
+  const values = new Map<string, InputValue>();
+  for (const each of stored) {
+    const variable = given.has(each.name) ? undefined : root.module.variables.get(each.name);
+    const value = variable && decodeVariable(each, variable, diags);
+    if (value !== undefined) values.set(each.name, value);
+  }
+  return { value: values, diagnostics: diags.items };
+}
+
+function decodeVariable(
+  { name, text, isHcl }: WorkspaceVariable,
+  variable: VariableConfig,
+  diags: DiagnosticSink,
+): InputValue | undefined {
+  if (text === undefined) {
+    const detail =
+      "The variable is sensitive in the workspace, so the server does not return its value, and it is unknown here. If this command needs it, set it with -var.";
+    diags.add({ severity: "warning", summary: `Value for var.${name} unavailable`, detail });
+    return { value: unknownValue(variable.type), source: "prompt" };
+  }
+  if (!isHcl) return { value: stringValue(text), source: "prompt" };
+  const value = parseInput(
+    { kind: "text", text, source: "prompt" },
+    { ...variable, parsing: "expression" },
+    new DiagnosticList(),
+  );
+  const detail =
+    "The workspace marks this variable as HCL, but its value is not a constant expression. Correct it there.";
+  if (value === undefined) diags.add({ severity: "error", summary: `Invalid expression for var.${name}`, detail });
+  return value;
+}
