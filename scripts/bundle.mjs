@@ -22,7 +22,7 @@ const libraries = [
 
 /** Libraries that stay installed packages: large SDKs that load their own files, and LGPL code. */
 export const installedLibraries =
-  /^(@aws-sdk\/|@smithy\/|@azure\/|@opentelemetry\/|(esbuild-wasm|google-auth-library|jiti|openpgp)($|\/))/;
+  /^(@aws-sdk\/|@smithy\/|@azure\/|@dbos-inc\/|@opentelemetry\/|(esbuild-wasm|google-auth-library|jiti|openpgp)($|\/))/;
 
 const common = {
   platform: "node",

@@ -27,6 +27,7 @@ const layers = [
   ],
   ["program", "plan-view", "policy"],
   ["landform"],
+  ["server"],
   ["cli"],
 ];
 const layerOf = new Map(layers.flatMap((names, index) => names.map((name) => [name, index])));

@@ -99,7 +99,15 @@ const documentCommands: ReadonlySet<string> = new Set([
 ]);
 
 /** What has nothing to do with workspaces. */
-const withoutState: ReadonlySet<string> = new Set(["fmt", "login", "logout", "version", "metadata_functions"]);
+const withoutState: ReadonlySet<string> = new Set([
+  "fmt",
+  "login",
+  "logout",
+  "version",
+  "metadata_functions",
+  "server",
+  "worker",
+]);
 
 const strayFlags =
   "Invalid flags before the subcommand. Only global options such as -chdir go\nthere: move the others after it.\n";

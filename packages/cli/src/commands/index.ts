@@ -4,8 +4,8 @@ import type { Command, Usage } from "../command.js";
 export interface CommandEntry {
   readonly summary: string;
   readonly primary: boolean;
-  /** Not in the list of commands: what it did is gone. */
-  readonly isRetired?: true;
+  /** Not in the list of commands, because it is retired or only for other commands. */
+  readonly isUnlisted?: true;
   readonly load: () => Promise<Command>;
 }
 
@@ -36,6 +36,7 @@ const inspect = () => import("../groups/inspect.js");
 const manage = () => import("../groups/manage.js");
 const account = () => import("../groups/account.js");
 const author = () => import("../groups/author.js");
+const serve = () => import("../groups/serve.js");
 const text = () => import("../groups/text.js");
 
 function entry(summary: string, load: () => Promise<Command>, primary = false): CommandEntry {
@@ -101,6 +102,7 @@ export const commands: CommandTable = {
   },
   query: entry("Search and list remote infrastructure", async () => (await manage()).query),
   refresh: entry("Update the state to match remote systems", async () => (await operate()).refresh),
+  server: entry("Serve remote runs and states to the cloud block", async () => (await serve()).server),
   show: entry("Print the state or a saved plan", async () => (await inspect()).show),
   state: {
     summary: "Advanced state management",
@@ -123,11 +125,16 @@ export const commands: CommandTable = {
   types: entry("Write TypeScript declarations for providers and modules", async () => (await manage()).types),
   untaint: entry("Stop a tainted object from being replaced", async () => (await manage()).untaint),
   why: entry("Tell why something is planned for a resource", async () => (await manage()).why),
+  worker: entry("Execute the runs of a server", async () => (await serve()).worker),
   workspace,
   env: { ...workspace, isOld: true },
   push: {
     ...entry("Gone, like the service it was for", async () => (await import("./push.js")).push),
-    isRetired: true,
+    isUnlisted: true,
+  },
+  "worker-job": {
+    ...entry("Execute one plan or apply for a worker", async () => (await import("../groups/job.js")).workerJob),
+    isUnlisted: true,
   },
   version: entry("Show the current version", async () => (await import("./version.js")).version),
 };
@@ -138,7 +145,7 @@ export function commandNamed(name: string): CommandEntry | CommandFamily | undef
 
 /** Is it told of where all commands are listed? */
 export function isListed(entry: CommandEntry | CommandFamily): boolean {
-  return isFamily(entry) ? entry.isOld === undefined : entry.isRetired === undefined;
+  return isFamily(entry) ? entry.isOld === undefined : entry.isUnlisted === undefined;
 }
 
 /** What a family shows for `-help`. */

@@ -49,6 +49,8 @@ export interface RunningProgram {
   /** Resolves when the output has ended, which a descendant of the program can delay. */
   readonly drained: Promise<void>;
   kill(): Promise<void>;
+  /** Does nothing once the process has exited. */
+  signal(name: NodeJS.Signals): void;
   /** Close our ends of the pipes, and drop unread output. */
   closePipes(): void;
 }
@@ -182,6 +184,7 @@ function running(child: ChildProcess, pid: number, streams: Streams, { isGuarded
       await watchdog?.trigger();
       child.kill("SIGKILL");
     },
+    signal: (name) => void child.kill(name),
     closePipes() {
       for (const stream of [stdin, stdout, stderr]) stream?.destroy();
     },

@@ -1,0 +1,141 @@
+import {
+  createAdminToken,
+  openDatabase,
+  type ServerSettings,
+  SetupError,
+  serve,
+  startDevServer,
+} from "@landform/server";
+import { type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
+import type { Command } from "../command.js";
+import { databaseSettings, readFlagFile, runService, type Service } from "../service/run-service.js";
+import { ownCommand, workerFlags, workerSettings } from "../service/worker-flags.js";
+import { tooManyArguments, usageError } from "../views/usage-error.js";
+
+const serverFlags = {
+  ...workerFlags,
+  "create-token": flag.string(),
+  data: flag.string("landform-server"),
+  dev: flag.bool(),
+  listen: flag.string("127.0.0.1:8443"),
+  organization: flag.optionalString(),
+  "rate-limit": flag.integer(100),
+  "tls-cert": flag.string(),
+  "tls-key": flag.string(),
+  url: flag.string(),
+};
+
+type Flags = FlagValues<typeof serverFlags>;
+
+export const server: Command = {
+  usage: {
+    synopsis: "server [options]",
+    summary: "Serve remote runs and states to the cloud block",
+    description: [
+      "Serves the API of the cloud block, and a web page, from the database that LANDFORM_DATABASE_URL names, with the keys in LANDFORM_SERVER_KEYS. Workers execute the runs.",
+      "With -dev, the options of the worker command apply too, except for -drain.",
+    ],
+    options: [
+      { flag: "-dev", text: "Also start a private PostgreSQL and a worker, and create a certificate and a token." },
+      { flag: "-data=path", text: "The directory for the files of -dev. Defaults to landform-server." },
+      { flag: "-listen=HOST:PORT", text: "Defaults to 127.0.0.1:8443." },
+      { flag: "-url=URL", text: "Where clients reach the server, if that is not the address that it listens on." },
+      {
+        flag: "-tls-cert=path",
+        text: "The certificate chain, as PEM. Without it, the server speaks plain HTTP to a proxy at -url.",
+      },
+      { flag: "-tls-key=path", text: "The certificate's key, as PEM." },
+      { flag: "-rate-limit=100", text: "Requests a second for each token." },
+      { flag: "-create-token=NAME", text: "Print an administrator's token for this holder, and exit." },
+      { flag: "-organization=NAME", text: "Limit that token to an organization, which is created if necessary." },
+    ],
+  },
+  async run(context, argv) {
+    const given: OrderedFlag[] = [];
+    const { flags, args, error } = parseFlags(argv, serverFlags, (each) => given.push(each));
+    const problem = error ?? given.map(({ name }) => misplacedFlag(name, flags)).find((each) => each !== undefined);
+    if (problem !== undefined) return usageError(context, server.usage, problem);
+    if (args.length > 0) return tooManyArguments(context, server.usage);
+    const workerArguments = given
+      .filter(({ name }) => name in workerFlags)
+      .map(({ name, value }) => `-${name}=${value}`);
+    return runService(context, (service) => {
+      if (flags["create-token"] !== "") return printToken(service, flags);
+      return flags.dev ? serveForDevelopment(service, flags, workerArguments) : serveAlone(service, flags);
+    });
+  },
+};
+
+function misplacedFlag(name: string, flags: Flags): string | undefined {
+  if ((name === "data" || name in workerFlags) && !flags.dev) return `-${name} needs -dev.`;
+  if (/^(tls-|create-token)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
+  return name === "organization" && flags["create-token"] === "" ? "-organization needs -create-token." : undefined;
+}
+
+async function printToken(service: Service, { "create-token": name, organization }: Flags): Promise<number> {
+  service.terminal.out(`${await createAdminToken(databaseSettings(service), { name, organization }, service.note)}\n`);
+  return 0;
+}
+
+async function serveAlone(service: Service, flags: Flags): Promise<number> {
+  const connection = databaseSettings(service);
+  const settings = { ...addressOf(flags), tls: await certificateOf(flags) };
+  const database = await openDatabase(connection, service.note);
+  const { url, stop } = await serve(database, settings, service.note);
+  service.note(`Serving ${url}`);
+  await service.signals[0];
+  await stop();
+  return 0;
+}
+
+async function serveForDevelopment(
+  service: Service,
+  flags: Flags,
+  workerArguments: readonly string[],
+): Promise<number> {
+  const { env, note, signals, terminal } = service;
+  const { runAs, jobCommand } = await workerSettings(flags, service);
+  const workerCommand = [...ownCommand("worker"), "-drain=0s", ...workerArguments] as const;
+  const running = await startDevServer(
+    { ...addressOf(flags), dataDirectory: flags.data, runAs, jobCommand, workerCommand, env },
+    note,
+  );
+  terminal.out(`
+The server is ready. In the shell where you run terraform, tofu or landform:
+
+  set -a; . '${running.clientFile.replaceAll("'", "'\\''")}'; set +a
+
+Its web page is ${running.url}, with a certificate that your browser does not know.
+Sign in with the token in ${running.tokenFile}
+
+`);
+  const lastOutput = await Promise.race([signals[0], running.databaseEnded]);
+  await running.stop();
+  if (lastOutput !== undefined) throw new SetupError("PostgreSQL has stopped", lastOutput.trim());
+  return 0;
+}
+
+function addressOf({ listen, url, "rate-limit": requestsPerSecond }: Flags): Omit<ServerSettings, "tls"> {
+  const [, host, port] = /^\[?([^\s/\]]*)]?:(\d{1,5})$/.exec(listen) ?? [];
+  if (host === undefined || Number(port) > 65_535)
+    throw new SetupError("Invalid -listen", `${JSON.stringify(listen)} is not an address such as 127.0.0.1:8443.`);
+  if (url !== "" && !(/^https:\/\/[^/?#@]+\/?$/.test(url) && URL.canParse(url)))
+    throw new SetupError("Invalid -url", "Clients need HTTPS and no path, as in https://landform.example.com.");
+  if (url === "" && ["", "0.0.0.0", "::"].includes(host))
+    throw new SetupError(
+      "Missing -url",
+      "The server listens on every interface, so say where clients reach it, as in -url=https://landform.example.com.",
+    );
+  if (requestsPerSecond < 1) throw new SetupError("Invalid -rate-limit", "Use 1 or more.");
+  return { host, port: Number(port), url: url === "" ? undefined : new URL(url), requestsPerSecond };
+}
+
+async function certificateOf({ "tls-cert": certificate, "tls-key": key, url }: Flags): Promise<ServerSettings["tls"]> {
+  if (certificate === "" && key === "" && url !== "") return undefined;
+  if (certificate === "" || key === "")
+    throw new SetupError(
+      "Missing certificate",
+      "Clients need HTTPS. Give -tls-cert and -tls-key, or the -url of a proxy that ends TLS.",
+    );
+  return { certificate: await readFlagFile("tls-cert", certificate), key: await readFlagFile("tls-key", key) };
+}

@@ -1,0 +1,110 @@
+import { STATUS_CODES } from "node:http";
+import { isRecord } from "@landform/diagnostics";
+import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { z } from "zod";
+import { RequestError } from "../errors.js";
+import { pageRequest, readBody, validated } from "../http/input.js";
+import type { Visit } from "../http/route.js";
+import type { Page } from "../store/pages.js";
+import { parseJson } from "../store/state-file.js";
+
+// The API's documents follow JSON:API (https://jsonapi.org).
+
+export interface Resource {
+  readonly type: string;
+  readonly id: string;
+  readonly attributes: object;
+  readonly relationships?: object;
+}
+
+export function link(type: string, id: string | null): object {
+  return { data: id === null ? null : { type, id } };
+}
+
+export function sendDocument({ http }: Visit, document: object, status: ContentfulStatusCode = 200): Response {
+  return http.body(JSON.stringify(document), status, { "Content-Type": "application/vnd.api+json" });
+}
+
+export function send(visit: Visit, data: Resource, status: 200 | 201 = 200): Response {
+  return sendDocument(visit, { data }, status);
+}
+
+export function sendNothing({ http }: Visit, status: 202 | 204 = 204): Response {
+  return http.body(null, status);
+}
+
+export function sendPage<Item>(
+  visit: Visit,
+  { items, number, size, total }: Page<Item>,
+  resourceOf: (item: Item) => Resource,
+): Response {
+  const pages = Math.max(1, Math.ceil(total / size));
+  const pagination = {
+    "current-page": number,
+    "page-size": size,
+    "prev-page": number > 1 ? number - 1 : null,
+    "next-page": number < pages ? number + 1 : null,
+    "total-pages": pages,
+    "total-count": total,
+  };
+  return sendDocument(visit, { data: items.map(resourceOf), meta: { pagination } });
+}
+
+/** For short lists. Clients read only the first page of some, so that has everything unless they ask for a size. */
+export function sendList<Item>(visit: Visit, all: readonly Item[], resourceOf: (item: Item) => Resource): Response {
+  const asked = pageRequest(visit);
+  const { number } = asked;
+  const size = visit.http.req.query("page[size]") === undefined ? Math.max(all.length, 1) : asked.size;
+  return sendPage(
+    visit,
+    { number, size, total: all.length, items: all.slice((number - 1) * size, number * size) },
+    resourceOf,
+  );
+}
+
+export function errorDocument(visit: Visit, status: ContentfulStatusCode, detail: string): Response {
+  return sendDocument(visit, { errors: [{ status: String(status), title: STATUS_CODES[status], detail }] }, status);
+}
+
+/** An empty body counts as an empty object. */
+export async function readDocument<T>(visit: Visit, schema: z.ZodType<T>, mostBytes?: number): Promise<T> {
+  const body = await readBody(visit, mostBytes);
+  const document = body.toString().trim() === "" ? {} : parseJson(body);
+  if (document === undefined) throw new RequestError(400, "The request's body is not JSON.");
+  return validated(schema, document ?? {});
+}
+
+/** Read a document with one resource. */
+export async function readResource<Attributes extends z.ZodRawShape, Relationships extends z.ZodRawShape>(
+  visit: Visit,
+  shape: { readonly attributes: Attributes; readonly relationships: Relationships },
+  mostBytes?: number,
+) {
+  const part = z.unknown().optional();
+  const { data } = await readDocument(
+    visit,
+    z.object({ data: z.object({ attributes: part, relationships: part }) }),
+    mostBytes,
+  );
+  return {
+    ...validated(members(shape.attributes), data.attributes),
+    ...validated(members(shape.relationships), data.relationships),
+  };
+}
+
+/** Clients send members that this server lacks. That is an error only if they ask for something. */
+function members<Shape extends z.ZodRawShape>(shape: Shape) {
+  const isMeant = ([name, value]: [string, unknown]): boolean =>
+    Object.hasOwn(shape, name) ? value !== null : !isEmpty(value);
+  return z.preprocess(
+    (input = {}) => (isRecord(input) ? Object.fromEntries(Object.entries(input).filter(isMeant)) : input),
+    z.strictObject(shape),
+  );
+}
+
+function isEmpty(value: unknown): boolean {
+  return typeof value === "object" && value !== null ? Object.values(value).every(isEmpty) : !value;
+}
+
+/** A relationship to one resource, as its ID. */
+export const linkedId = z.object({ data: z.object({ id: z.string() }).nullable() }).transform(({ data }) => data?.id);

@@ -1,0 +1,89 @@
+import { z } from "zod";
+import { dialectOfClient } from "../dialect-names.js";
+import { RequestError } from "../errors.js";
+import { type InWorkspace, withWorkspace } from "../http/finders.js";
+import { type Call, forbidden } from "../http/route.js";
+import type { RunOptions } from "../job/protocol.js";
+import type { RunRequest } from "../runs/create-run.js";
+import { may } from "../security/access.js";
+import { type Configuration, findConfiguration } from "../store/configurations.js";
+import { findRun, readRunVariables } from "../store/runs.js";
+import { variableName } from "../store/variables.js";
+import { linkedId, readResource } from "./json-api.js";
+
+const flag = z.boolean().default(false);
+const addresses = z.array(z.string()).default([]);
+
+const shape = {
+  attributes: {
+    message: z.string().max(1000).default(""),
+    "auto-apply": z.boolean().optional(),
+    "plan-only": flag,
+    "save-plan": flag,
+    "is-destroy": flag,
+    "refresh-only": flag,
+    refresh: z.boolean().default(true),
+    "allow-empty-apply": flag,
+    "target-addrs": addresses,
+    "replace-addrs": addresses,
+    "invoke-action-addrs": z.array(z.string()).max(1).default([]),
+    variables: z.array(z.object({ key: z.string().regex(variableName), value: z.string() })).default([]),
+  },
+  relationships: { workspace: linkedId, "configuration-version": linkedId.optional() },
+};
+
+/** The workspace of a new run is in the request's body. */
+export async function inRequestedWorkspace(call: Call) {
+  const given = await readResource(call, shape);
+  return withWorkspace(call, given.workspace ?? "", { given });
+}
+
+type RunCall = Call & NonNullable<Awaited<ReturnType<typeof inRequestedWorkspace>>>;
+
+export async function runRequestOf(call: RunCall): Promise<RunRequest> {
+  const { given, token, workspace } = call;
+  const mayApply = may(token, "apply", { workspace });
+  const { configuration, variables } = await configurationOf(call, given["configuration-version"]);
+  const kind =
+    given["plan-only"] || configuration.isSpeculative ? "speculative" : given["save-plan"] ? "saved" : "apply";
+  if (kind === "apply" && given["auto-apply"] === true && !mayApply) throw forbidden("apply", { workspace });
+  const autoApply = given["auto-apply"] ?? (workspace.autoApply && mayApply);
+  const byKey = new Map([...variables, ...given.variables].map((variable) => [variable.key, variable]));
+  return {
+    kind,
+    autoApply,
+    message: given.message,
+    configuration,
+    options: optionsOf(call),
+    variables: [...byKey.values()],
+    token,
+  };
+}
+
+/** A run that names no configuration repeats the one that was applied last, with that run's variables. */
+async function configurationOf(
+  { database, workspace }: Call & InWorkspace,
+  id: string | undefined,
+): Promise<{ readonly configuration: Configuration } & Pick<RunRequest, "variables">> {
+  const applied = id === undefined ? await findRun(database, workspace.appliedRunId) : undefined;
+  const configuration = await findConfiguration(database, id ?? applied?.configurationId ?? "");
+  if (configuration?.workspaceId !== workspace.id)
+    throw new RequestError(422, "The workspace has no such configuration version. Upload one, and name it in the run.");
+  return { configuration, variables: applied ? await readRunVariables(database, applied.id) : [] };
+}
+
+function optionsOf({ given, workspace, http: { req } }: RunCall): RunOptions {
+  const [invoke] = given["invoke-action-addrs"];
+  if (given["is-destroy"] && given["refresh-only"])
+    throw new RequestError(422, "A run cannot both destroy and only refresh.");
+  const ofClient = dialectOfClient(req.header("User-Agent"), req.header("Terraform-Version"));
+  return {
+    mode: given["is-destroy"] ? "destroy" : given["refresh-only"] || invoke !== undefined ? "refresh-only" : "normal",
+    refresh: given.refresh,
+    targets: given["target-addrs"],
+    replace: given["replace-addrs"],
+    invoke,
+    allowsEmptyApply: given["allow-empty-apply"],
+    dialect: workspace.dialect === "auto" ? ofClient : workspace.dialect,
+  };
+}

@@ -1,0 +1,104 @@
+import { setTimeout } from "node:timers/promises";
+import type { DBOSClient } from "@dbos-inc/dbos-sdk";
+import { codeOf, messageOf } from "@landform/diagnostics";
+import type { Pool, PoolClient, QueryResultRow } from "pg";
+import type { Keyring } from "../security/keyring.js";
+import type { Sql } from "./sql.js";
+import { application, queueOf, topics, type Workflows } from "./workflows.js";
+
+/** Queries, inside or outside of a transaction, with the keys for the values that are stored encrypted. */
+export interface Store {
+  readonly keys: Keyring;
+  rows<Row extends QueryResultRow>(query: Sql): Promise<Row[]>;
+  row<Row extends QueryResultRow>(query: Sql): Promise<Row | undefined>;
+}
+
+/** Workflows start and receive messages only if the transaction commits. */
+export interface Transaction extends Store {
+  enqueue<Name extends keyof Workflows>(name: Name, options: EnqueueOptions, ...args: Workflows[Name]): Promise<void>;
+  /** Make a run's workflow read the run again. */
+  wake(workflowId: string): Promise<void>;
+}
+
+interface EnqueueOptions {
+  readonly workflowID?: string;
+  readonly queuePartitionKey?: string;
+}
+
+const retryDelayMs = 500;
+
+/** The connections of one server or worker. */
+export class Database implements Store {
+  readonly keys: Keyring;
+  readonly rows: Store["rows"];
+  readonly row: Store["row"];
+  readonly workflows: DBOSClient;
+  readonly #pool: Pool;
+
+  /** Use `openDatabase`. */
+  constructor(pool: Pool, workflows: DBOSClient, keys: Keyring) {
+    const store = storeOf(pool, keys);
+    this.keys = keys;
+    this.rows = store.rows;
+    this.row = store.row;
+    this.workflows = workflows;
+    this.#pool = pool;
+  }
+
+  async transaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    const client = await this.#pool.connect();
+    try {
+      await client.query("BEGIN");
+      const result = await work(this.#transactionOf(client));
+      await client.query("COMMIT");
+      return result;
+    } catch (error) {
+      await client.query("ROLLBACK").catch(() => undefined);
+      throw error;
+    } finally {
+      client.release();
+    }
+  }
+
+  /** Repeat a transaction until the database is back. A commit's answer can be lost, so `work` must be idempotent. */
+  async persistently<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    for (;;) {
+      try {
+        return await this.transaction(work);
+      } catch (error) {
+        if (!isTransient(error)) throw error;
+        await setTimeout(retryDelayMs);
+      }
+    }
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.#pool.end(), this.workflows.destroy()]);
+  }
+
+  #transactionOf(client: PoolClient): Transaction {
+    return {
+      ...storeOf(client, this.keys),
+      enqueue: async (name, options, ...args) => {
+        const target = { workflowName: name, queueName: queueOf[name], appVersion: application.version };
+        await this.workflows.enqueueInTransaction(client, { ...target, ...options }, ...args);
+      },
+      wake: (workflowId) => this.workflows.sendInTransaction(client, workflowId, true, topics.changed),
+    };
+  }
+}
+
+function storeOf(connection: Pool | PoolClient, keys: Keyring): Store {
+  const rows = async <Row extends QueryResultRow>(query: Sql): Promise<Row[]> =>
+    (await connection.query<Row>(query.toQuery())).rows;
+  return { keys, rows, row: async <Row extends QueryResultRow>(query: Sql) => (await rows<Row>(query))[0] };
+}
+
+/** Lost connections, rollbacks, exhausted resources, shutdowns and a standby that has not been promoted yet. */
+const transientCodes = /^(08|40|53|57P|25P03|25006|ECONN|EPIPE|ETIMEDOUT|EHOST|ENET|ENOTFOUND|EAI_AGAIN)/;
+
+/** Whether the same request can succeed later. The driver's own connection errors have no code. */
+export function isTransient(error: unknown): boolean {
+  const code = codeOf(error);
+  return code === "" ? /connect|timeout/i.test(messageOf(error)) : transientCodes.test(code);
+}

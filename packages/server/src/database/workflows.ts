@@ -1,0 +1,28 @@
+import type { DLogger } from "@dbos-inc/dbos-sdk";
+import type { Log } from "../errors.js";
+
+/** DBOS resumes a workflow only under the same version. Raise it when a workflow's sequence of steps changes. */
+export const application = { name: "landform", version: "1" } as const;
+
+/** The arguments of each workflow. They are stored unencrypted. */
+export interface Workflows {
+  /** Takes a run from its creation, or a saved plan from its approval, to its end. */
+  readonly run: [runId: string];
+  /** One process that plans or applies. */
+  readonly job: [runId: string, runWorkflowId: string];
+  readonly webhook: [webhookId: string, payload: string];
+}
+
+/** `runs` admits one workflow for each partition, and `jobs` as many as the workers have room for. */
+export const queueOf = { run: "runs", job: "jobs", webhook: "chores" } as const;
+
+/** The messages that a run's workflow waits for. */
+export const topics = { changed: "changed", jobEnded: "job-ended" } as const;
+
+/** A process that is frozen inside a transaction loses its locks after this time. */
+export const idleTransactionMs = 10_000;
+
+export function dbosLogger(log: Log): DLogger {
+  const report = (entry: unknown): void => log(`DBOS: ${entry}`);
+  return { debug() {}, info() {}, warn: report, error: report };
+}

@@ -1,0 +1,22 @@
+/** A request that is refused. Its message is shown to the client. */
+export class RequestError extends Error {
+  readonly status: 400 | 401 | 403 | 404 | 409 | 413 | 422 | 429;
+
+  constructor(status: RequestError["status"], message: string) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** A reason why a server or worker cannot start, for the person who started it. */
+export class SetupError extends Error {
+  readonly summary: string;
+
+  constructor(summary: string, detail: string) {
+    super(detail);
+    this.summary = summary;
+  }
+}
+
+/** Writes one line of the operator's log. It must not be given secrets. */
+export type Log = (message: string) => void;

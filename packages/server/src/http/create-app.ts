@@ -1,0 +1,116 @@
+import { getConnInfo } from "@hono/node-server/conninfo";
+import { codeOf, messageOf } from "@landform/diagnostics";
+import { Hono } from "hono";
+import { apiRoutes, signedRoutes } from "../api/index.js";
+import { errorDocument } from "../api/json-api.js";
+import { type Database, isTransient } from "../database/database.js";
+import { type Log, RequestError } from "../errors.js";
+import { findToken, findTokenBySecret, type Token } from "../store/tokens.js";
+import { errorPage, openPages, pages } from "../web/index.js";
+import { checkOrigin, sessionTokenId } from "../web/session.js";
+import { createMetrics } from "./metrics.js";
+import { publicRoutes } from "./public-routes.js";
+import { rateLimit } from "./rate-limit.js";
+import { notFound, type Route, type Visit } from "./route.js";
+import { signerOf } from "./signed-urls.js";
+
+export interface AppSettings {
+  /** The public origin. */
+  readonly url: string;
+  /** For each token, and for each address without one. */
+  readonly requestsPerSecond: number;
+}
+
+type Authenticate = (visit: Visit) => Promise<Token | undefined>;
+type ShowError = (
+  visit: Visit,
+  status: RequestError["status"] | 500 | 503,
+  message: string,
+) => Response | Promise<Response>;
+
+const headers = {
+  "TFP-API-Version": "2.6",
+  "TFP-AppName": "landform",
+  "Cache-Control": "no-store",
+  "X-Content-Type-Options": "nosniff",
+  "Referrer-Policy": "same-origin",
+  "Content-Security-Policy":
+    "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
+};
+
+/** All routes, each behind the one kind of credential that it accepts. */
+export function createApp(database: Database, { url, requestsPerSecond }: AppSettings, log: Log): Hono {
+  const app = new Hono();
+  const metrics = createMetrics(database);
+  const limit = rateLimit(requestsPerSecond);
+  const limitAddress = (visit: Visit): Promise<void> => limit(visit, getConnInfo(visit.http).remote.address ?? "");
+
+  const withoutToken = ({ endpoint, answer }: Route<Visit>): Route<Visit> => ({
+    endpoint,
+    answer: (visit) => limitAddress(visit).then(() => answer(visit)),
+  });
+  const withToken =
+    (authenticate: Authenticate) =>
+    ({ endpoint, answer }: Route): Route<Visit> => ({
+      endpoint,
+      async answer(visit) {
+        const token = await authenticate(visit);
+        await (token === undefined ? limitAddress(visit) : limit(visit, token.id));
+        if (token === undefined)
+          throw new RequestError(401, "The token or signed URL is missing, has expired or has been revoked.");
+        return answer({ ...visit, token });
+      },
+    });
+  const mount = (routes: readonly Route<Visit>[], showError: ShowError, prefix = ""): void => {
+    for (const { endpoint, answer } of routes) {
+      const [method = "", path = ""] = endpoint.split(" ");
+      app.on(method, prefix + path, async (http) => {
+        const [visit, started] = [{ http, database, url }, performance.now()];
+        for (const [name, value] of Object.entries(headers)) http.header(name, value);
+        const response = await Promise.resolve(answer(visit)).catch((error: unknown) => {
+          const { status, message } = refusalOf(error);
+          if (status === 500) log(`${endpoint}: ${messageOf(error)}`);
+          return showError(visit, status, message);
+        });
+        metrics.observe(endpoint, response.status, (performance.now() - started) / 1000);
+        return response;
+      });
+    }
+  };
+
+  mount(publicRoutes(metrics).map(withoutToken), errorDocument);
+  mount(apiRoutes.map(withToken(bearerToken)), errorDocument, "/api/v2");
+  mount(signedRoutes.map(withToken((visit) => tokenById(visit, signerOf(visit)))), errorDocument);
+  mount(openPages.map(withoutToken), errorPage);
+  mount(pages.map(withToken(sessionToken)), errorPage);
+  app.notFound((http) =>
+    (http.req.path.startsWith("/app") ? errorPage : errorDocument)({ http, database, url }, 404, notFound().message),
+  );
+  return app;
+}
+
+async function bearerToken({ http, database }: Visit): Promise<Token | undefined> {
+  const [, secret] = /^Bearer (\S+)$/i.exec(http.req.header("Authorization") ?? "") ?? [];
+  return secret === undefined ? undefined : findTokenBySecret(database, secret);
+}
+
+async function sessionToken(visit: Visit): Promise<Token | undefined> {
+  checkOrigin(visit);
+  return tokenById(visit, sessionTokenId(visit));
+}
+
+async function tokenById({ database }: Visit, id: string | undefined): Promise<Token | undefined> {
+  return id === undefined ? undefined : findToken(database, id);
+}
+
+function refusalOf(error: unknown): { readonly status: Parameters<ShowError>[1]; readonly message: string } {
+  if (error instanceof RequestError) return error;
+  const code = codeOf(error);
+  if (code === "23505") return { status: 422, message: "That name is already in use." };
+  if (code === "23503")
+    return { status: 409, message: "Something that the request refers to has just been deleted or is still in use." };
+  if (code.startsWith("22"))
+    return { status: 422, message: "The request has a value that cannot be stored, such as a NUL character." };
+  if (isTransient(error)) return { status: 503, message: "The database does not answer. Try again in a moment." };
+  return { status: 500, message: "The server failed. Its log has the cause." };
+}

@@ -1,0 +1,22 @@
+import { issueTicket, redeemTicket } from "../security/tickets.js";
+import { type Call, param, type Visit } from "./route.js";
+
+/** Clients ask for a log's URL once, however long the run takes or waits. */
+const lifetimeSeconds = {
+  uploads: 15 * 60,
+  "state-uploads": 15 * 60,
+  "json-uploads": 15 * 60,
+  states: 5 * 60,
+  logs: 24 * 3600,
+} as const;
+
+/** A URL that acts as the caller's token for one object. The ticket is in the path, because clients replace the query. */
+export function signedUrl({ database, url, token }: Call, kind: keyof typeof lifetimeSeconds, id: string): string {
+  const path = `/signed/${kind}/${id}`;
+  return `${url}${path}/${issueTicket(database.keys, path, token.id, lifetimeSeconds[kind])}`;
+}
+
+/** The ID of the token that the request's URL was signed for. */
+export function signerOf(visit: Visit): string | undefined {
+  return redeemTicket(visit.database.keys, visit.http.req.path.replace(/\/[^/]*$/, ""), param(visit, "ticket"));
+}

@@ -1,0 +1,99 @@
+import { type LandformPlan, type LandformProject, type OpenOptions, open } from "landform";
+import { openOperations, replacedObjects, unapprovedChanges, unknownOutcomes } from "./continuation.js";
+import { packWork, prepareDirectory } from "./job-directory.js";
+import { maskJson } from "./mask-secrets.js";
+import type { ArtifactName, Outcome, RunOptions, Task } from "./protocol.js";
+import { workerBackend } from "./worker-backend.js";
+import type { WorkerChannel } from "./worker-channel.js";
+
+interface Job {
+  readonly root: string;
+  readonly task: Task;
+  readonly channel: WorkerChannel;
+  readonly project: LandformProject;
+  readonly signal: AbortSignal;
+}
+
+const mostAddresses = 100;
+
+/** Plan or apply in the empty directory `root`. The library's errors are in the log when this rejects. */
+export async function executeTask(root: string, task: Task, channel: WorkerChannel): Promise<Outcome> {
+  const signal = channel.stopSignal;
+  const options: OpenOptions = {
+    ...(await prepareDirectory(root, task, channel)),
+    workspace: task.workspace,
+    backend: workerBackend(channel, task),
+    onOutput: channel.log,
+  };
+  // Before anything is installed, which can fail.
+  const recovery = task.action === "continue" || task.action === "recover" ? await recover(options) : [];
+  if (task.action === "recover") return { kind: "stopped" };
+  const job = { root, task, channel, signal, project: await open({ ...options, init: {}, signal }) };
+  if (task.action === "plan") {
+    const plan = await createPlan(job, task.options);
+    const unknown = openOperations(plan.warnings);
+    return keepPlan(job, plan, unknown.length > 0 ? unknownOutcomes(unknown, plan.json()) : undefined);
+  }
+  const approved = await channel.request({ kind: "readArtifact", name: "plan" });
+  if (task.action === "continue") return continueApply(job, await job.project.loadPlan(approved), recovery);
+  // The saved plan lacks the ephemeral variables.
+  await job.project.apply(approved, { signal, variableFiles: options.variableFiles });
+  return { kind: "applied" };
+}
+
+async function recover(options: OpenOptions): Promise<LandformPlan["warnings"]> {
+  return (await open({ ...options, init: false })).state.recover();
+}
+
+function createPlan(
+  { project, signal }: Job,
+  { mode, refresh, targets, replace, invoke }: RunOptions,
+): Promise<LandformPlan> {
+  return project.plan({ signal, mode, refresh, replace, invoke, targets: targets.length > 0 ? targets : undefined });
+}
+
+/** Plan what is left, and apply it if the approval covers it and no outcome is unknown. */
+async function continueApply(
+  job: Job,
+  approvedPlan: LandformPlan,
+  recovery: LandformPlan["warnings"],
+): Promise<Outcome> {
+  const approved = approvedPlan.json();
+  const options = { ...job.task.options, refresh: true };
+  let plan = await createPlan(job, options);
+  const replaced = replacedObjects(approved, plan.json());
+  if (options.replace.some((address) => replaced.has(address))) {
+    job.channel.log("\nSome of the requested replacements are done. Planning without them...\n\n");
+    plan = await createPlan(job, { ...options, replace: options.replace.filter((address) => !replaced.has(address)) });
+  }
+  const rest = plan.json();
+  const holdReason =
+    unknownOutcomes(openOperations([...recovery, ...plan.warnings]), rest) ?? unapprovedChanges(approved, rest);
+  if (holdReason !== undefined) return keepPlan(job, plan, holdReason);
+  job.channel.log("\nThe approval covers everything that is left. Continuing...\n\n");
+  await job.project.apply(plan, { signal: job.signal });
+  return { kind: "applied" };
+}
+
+async function keepPlan(
+  { root, task, channel }: Job,
+  plan: LandformPlan,
+  holdReason: string | undefined,
+): Promise<Outcome> {
+  const { secrets } = task;
+  const keep = (name: ArtifactName, content: Uint8Array | string): Promise<unknown> =>
+    channel.request({ kind: "writeArtifact", name }, typeof content === "string" ? Buffer.from(content) : content);
+  await keep(
+    "html",
+    await plan.html({ secrets, findings: plan.warnings.filter(({ extra }) => extra?.kind === "policy") }),
+  );
+  await keep("json", plan.jsonText());
+  await keep("redacted-json", maskJson(plan.redactedJsonText(), secrets));
+  if (task.keepsPlan) {
+    await keep("plan", await plan.bytes());
+    await keep("directory", await packWork(root));
+  }
+  const changed = plan.changes.filter(({ action }) => action !== "read").slice(0, mostAddresses);
+  const { hasChanges, summary } = plan;
+  return { kind: "planned", hasChanges, summary, changedAddresses: changed.map(({ address }) => address), holdReason };
+}

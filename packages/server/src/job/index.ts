@@ -1,0 +1,16 @@
+import type { Readable, Writable } from "node:stream";
+import { messageOf } from "@landform/diagnostics";
+import { LandformError } from "landform";
+import { executeTask } from "./execute-task.js";
+import type { Outcome } from "./protocol.js";
+import { WorkerChannel } from "./worker-channel.js";
+
+/** The body of a job's process: execute in the empty `directory` the task that a worker sends, and report the outcome. */
+export async function runJob(directory: string, input: Readable, output: Writable): Promise<void> {
+  const channel = new WorkerChannel(input, output);
+  const outcome = await executeTask(directory, await channel.task, channel).catch((error: unknown): Outcome => {
+    if (!(error instanceof LandformError)) channel.log(`\nError: The run failed\n\n${messageOf(error)}\n`);
+    return { kind: channel.stopSignal.aborted ? "stopped" : "failed" };
+  });
+  await channel.request({ kind: "finish", outcome });
+}

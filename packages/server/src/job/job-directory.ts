@@ -1,0 +1,93 @@
+import { existsSync } from "node:fs";
+import { mkdir, readFile } from "node:fs/promises";
+import path from "node:path";
+import { writeInPlace } from "@landform/system";
+import type { OpenOptions } from "landform";
+import { detectDialect, dialects } from "landform/dialects";
+import { packDirectory } from "../archive/pack-directory.js";
+import { unpackArchive } from "../archive/unpack-archive.js";
+import { type DialectName, dialectNames } from "../dialect-names.js";
+import type { Task, TaskVariable } from "./protocol.js";
+import type { WorkerChannel } from "./worker-channel.js";
+
+// A job's directory has the same path on every worker, because plans can contain absolute paths:
+//
+//   home/, tmp/, policies/, cli.tfrc    new in each job
+//   work/                               passed from the plan to the apply, with the files that the plan has generated
+//     configuration/, variables/, inputs.json
+
+/** What the apply must repeat from the plan. */
+interface Inputs {
+  readonly version: 1;
+  readonly dialect: DialectName | undefined;
+  readonly workingDirectory: string;
+  readonly variableFiles: readonly string[];
+}
+
+export type PreparedProject = Pick<OpenOptions, "directory" | "dialect" | "variableFiles" | "policies" | "env">;
+
+/** Fill the empty directory `root`, and return the options that open the project in it. */
+export async function prepareDirectory(root: string, task: Task, channel: WorkerChannel): Promise<PreparedProject> {
+  const work = path.join(root, "work");
+  for (const name of ["home", "tmp", "policies"]) await mkdir(path.join(root, name));
+  if (task.action === "plan") await prepareWork(work, task, await channel.request({ kind: "readConfiguration" }));
+  else await unpackArchive(await channel.request({ kind: "readArtifact", name: "directory" }), work);
+  const inputs: Inputs = JSON.parse(await readFile(path.join(work, "inputs.json"), "utf8"));
+  const policies = task.policies.map(({ name, source }) => writeBelow(root, `policies/${name}.ts`, source));
+  return {
+    directory: path.join(work, "configuration", inputs.workingDirectory),
+    dialect: inputs.dialect,
+    variableFiles: inputs.variableFiles.map((file) => path.join(work, file)),
+    policies: await Promise.all(policies),
+    env: { ...task.env, ...recoverySettings, TF_CLI_CONFIG_FILE: await writeBelow(root, "cli.tfrc", task.cliConfig) },
+  };
+}
+
+/** Providers are installed again from the lock file. */
+export function packWork(root: string): Promise<Buffer> {
+  return packDirectory(path.join(root, "work"), (name) => /\/\.terraform\/(providers|journal|.*\/\.git)$/.test(name));
+}
+
+/** The worker's lease replaces the lock's, and a write waits for as long as the database is away. */
+const recoverySettings = {
+  LANDFORM_REMOTE_JOURNAL: "auto",
+  LANDFORM_LOCK_LEASE: "0",
+  LANDFORM_BACKEND_TIMEOUT: "86400",
+  TF_DATA_DIR: undefined,
+};
+
+async function prepareWork(
+  work: string,
+  { workingDirectory, variables, options }: Task,
+  archive: Buffer,
+): Promise<void> {
+  const directory = path.join(work, "configuration", workingDirectory);
+  await unpackArchive(archive, path.join(work, "configuration"));
+  if (!existsSync(directory))
+    throw new Error(`The upload lacks the workspace's working directory, ${workingDirectory}.`);
+  await mkdir(path.join(work, "variables"));
+  const files = variables.map(variableFile);
+  for (const { name, text } of files) await writeBelow(work, name, text);
+  const dialect = options.dialect ?? (await detectedDialect(directory));
+  const inputs: Inputs = { version: 1, dialect, workingDirectory, variableFiles: files.map(({ name }) => name) };
+  await writeBelow(work, "inputs.json", JSON.stringify(inputs));
+}
+
+/** One file each, so that an error in an expression names its variable. */
+function variableFile({ source, key, value, isHcl }: TaskVariable): { readonly name: string; readonly text: string } {
+  const name = `variables/${source}.${key}.tfvars`;
+  return isHcl
+    ? { name, text: `${key} = ${value}\n` }
+    : { name: `${name}.json`, text: JSON.stringify({ [key]: value }) };
+}
+
+async function detectedDialect(directory: string): Promise<DialectName | undefined> {
+  const detected = await detectDialect({ directory, env: {} });
+  return dialectNames.find((name) => dialects[name] === detected);
+}
+
+async function writeBelow(directory: string, name: string, text: string): Promise<string> {
+  const file = path.join(directory, name);
+  await writeInPlace(file, text);
+  return file;
+}

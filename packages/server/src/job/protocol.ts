@@ -1,0 +1,75 @@
+import type { PlanSummary } from "landform";
+import type { DialectName } from "../dialect-names.js";
+
+// A job executes its author's code, so it has no access to the database. It asks its worker, over standard input and
+// output, for exactly the data of its own run. The worker trusts nothing that it says.
+
+export interface RunOptions {
+  readonly mode: "normal" | "destroy" | "refresh-only";
+  readonly refresh: boolean;
+  readonly targets: readonly string[];
+  readonly replace: readonly string[];
+  readonly invoke?: string | undefined;
+  readonly allowsEmptyApply?: boolean;
+  /** Detected from the files by default. */
+  readonly dialect?: DialectName | undefined;
+}
+
+export interface TaskVariable {
+  readonly source: "workspace" | "run";
+  readonly key: string;
+  readonly value: string;
+  readonly isHcl: boolean;
+}
+
+export interface Task {
+  /** After an interrupted apply, `continue` recovers the state and applies the rest, and `recover` only recovers it. */
+  readonly action: "plan" | "apply" | "continue" | "recover";
+  /** The run does not hold the workspace's lock, so the state is read-only. */
+  readonly isUnlocked: boolean;
+  /** The plan may be applied later, so it is kept with the working directory. */
+  readonly keepsPlan: boolean;
+  readonly workspace: string;
+  readonly workingDirectory: string;
+  readonly options: RunOptions;
+  /** Later ones override earlier ones. */
+  readonly variables: readonly TaskVariable[];
+  readonly env: Readonly<Record<string, string>>;
+  /** The values of sensitive variables. */
+  readonly secrets: readonly string[];
+  readonly policies: readonly { readonly name: string; readonly source: string }[];
+  readonly cliConfig: string;
+}
+
+export const artifactNames = ["plan", "directory", "html", "json", "redacted-json"] as const;
+export type ArtifactName = (typeof artifactNames)[number];
+
+export type Outcome =
+  | {
+      readonly kind: "planned";
+      readonly hasChanges: boolean;
+      readonly summary: PlanSummary;
+      readonly changedAddresses: readonly string[];
+      /** Why the plan must not be applied without a new approval. */
+      readonly holdReason?: string | undefined;
+    }
+  /** `stopped`: at the worker's request, with the state saved. */
+  | { readonly kind: "applied" | "failed" | "stopped" };
+
+/** Data travels in the body of the message or of its reply. */
+export type JobRequest =
+  | { readonly kind: "log" | "readConfiguration" | "readState" | "writeState" | "confirmLock" | "listJournal" }
+  | { readonly kind: "readJournal" | "writeJournal" | "deleteJournal"; readonly name: string }
+  | { readonly kind: "readArtifact" | "writeArtifact"; readonly name: ArtifactName }
+  | { readonly kind: "finish"; readonly outcome: Outcome };
+
+export interface JobMessage {
+  readonly id: number;
+  readonly request: JobRequest;
+}
+
+export type WorkerMessage =
+  | { readonly kind: "start"; readonly task: Task }
+  /** Start no more changes, and save the results of the running ones. */
+  | { readonly kind: "stop" }
+  | { readonly kind: "reply"; readonly id: number; readonly error?: string };

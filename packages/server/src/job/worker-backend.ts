@@ -1,0 +1,58 @@
+import { messageOf } from "@landform/diagnostics";
+import type { Backend, StateStore } from "landform";
+import type { JobRequest, Task } from "./protocol.js";
+import type { WorkerChannel } from "./worker-channel.js";
+
+/** The workspace's state and journal, which the worker keeps in the database. */
+export function workerBackend(channel: WorkerChannel, { workspace, isUnlocked }: Task): Backend {
+  const store = isUnlocked ? privateCopy(channel) : lockedStore(channel);
+  return {
+    hasWorkspaces: true,
+    workspaces: async () => ({ value: [workspace], diagnostics: [] }),
+    open: async () => ({ value: store, diagnostics: [] }),
+    deleteWorkspace: async () => [{ severity: "error", summary: "A run cannot delete its workspace", detail: "" }],
+  };
+}
+
+/** The run took the lock before this job started. The worker refuses every write once the job has lost the run. */
+function lockedStore(channel: WorkerChannel): StateStore {
+  const attempt = <T>(request: JobRequest, read: (reply: Buffer) => T, body?: Uint8Array) =>
+    channel.request(request, body).then(
+      (reply) => ({ kind: "done", value: read(reply) }) as const,
+      (error: unknown) => ({ kind: "failed", message: messageOf(error) }) as const,
+    );
+  const nothing = (): void => undefined;
+  return {
+    writesUnchanged: false,
+    writesConditionally: true,
+    read: async () => ({ value: await channel.request({ kind: "readState" }), diagnostics: [] }),
+    write: (snapshot) => channel.request({ kind: "writeState" }, snapshot).then(() => []),
+    locking: {
+      tryLock: async ({ id }) => ({ kind: "locked", id, diagnostics: [] }),
+      unlock: async () => ({ kind: "unlocked" }),
+      confirm: async () => ((await attempt({ kind: "confirmLock" }, nothing)).kind === "done" ? "held" : "lost"),
+    },
+    sideObjects: {
+      put: (name, data) => attempt({ kind: "writeJournal", name }, nothing, data),
+      get: (name) => attempt({ kind: "readJournal", name }, (reply) => (reply.length > 0 ? reply : undefined)),
+      list: () => attempt({ kind: "listJournal" }, (reply) => reply.toString().match(/\S+/g) ?? []),
+      delete: (name) => attempt({ kind: "deleteJournal", name }, nothing),
+    },
+  };
+}
+
+/** A plan writes the state when it recovers an interrupted apply. Without the lock, only this job sees that. */
+function privateCopy(channel: WorkerChannel): StateStore {
+  let snapshot: Uint8Array | undefined;
+  return {
+    writesUnchanged: false,
+    async read() {
+      snapshot ??= await channel.request({ kind: "readState" });
+      return { value: snapshot, diagnostics: [] };
+    },
+    async write(next) {
+      snapshot = next;
+      return [];
+    },
+  };
+}

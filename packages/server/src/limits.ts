@@ -1,0 +1,18 @@
+const mebibyte = 1024 * 1024;
+
+/** docs/server.md lists these. */
+export const limits = {
+  bodyBytes: mebibyte,
+  uploadBytes: 64 * mebibyte,
+  unpackedBytes: 1024 * mebibyte,
+  archiveEntries: 100_000,
+  /** Also for a plan, each of its views, and the packed working directory. */
+  stateBytes: 128 * mebibyte,
+  /** For each of a run's two logs. */
+  logBytes: 32 * mebibyte,
+  pageSize: 100,
+} as const;
+
+export function formatSize(bytes: number): string {
+  return `${bytes / mebibyte} MiB`;
+}

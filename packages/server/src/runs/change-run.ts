@@ -1,0 +1,80 @@
+import type { Transaction } from "../database/database.js";
+import { deleteApplyInputs } from "../store/run-artifacts.js";
+import { type Cause, recordEvent } from "../store/run-events.js";
+import { appendLog } from "../store/run-logs.js";
+import { type FinalStatus, findRun, type Run, type RunStatus, runForUpdate, updateRun } from "../store/runs.js";
+import { deleteRunTokens } from "../store/tokens.js";
+import { type Changes, updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { unlocked } from "./locks.js";
+import { notifyOfStatus } from "./notify.js";
+import { currentPhase } from "./status.js";
+
+/** A run and its workspace, whose rows are locked until the transaction ends. All changes of status go through it. */
+export class RunChange {
+  readonly transaction: Transaction;
+  run: Run;
+  workspace: Workspace;
+
+  constructor(transaction: Transaction, workspace: Workspace, run: Run) {
+    this.transaction = transaction;
+    this.workspace = workspace;
+    this.run = run;
+  }
+
+  /** Undefined if the run has been deleted. */
+  static async begin(transaction: Transaction, runId: string): Promise<RunChange | undefined> {
+    const found = await findRun(transaction, runId);
+    if (found === undefined) return undefined;
+    const workspace = await workspaceForUpdate(transaction, found.workspaceId);
+    const run = await runForUpdate(transaction, runId);
+    return run && new RunChange(transaction, workspace, run);
+  }
+
+  async update(changes: Changes<Run>): Promise<void> {
+    this.run = await updateRun(this.transaction, this.run, changes);
+  }
+
+  async updateWorkspace(changes: Changes<Workspace>): Promise<void> {
+    this.workspace = await updateWorkspace(this.transaction, this.workspace, changes);
+  }
+
+  async moveTo(status: Exclude<RunStatus, FinalStatus>, cause: Cause = {}, changes: Changes<Run> = {}): Promise<void> {
+    await this.update({ ...changes, status });
+    await this.announce(cause);
+  }
+
+  /** Also releases the workspace's lock, and deletes what only an apply would need. */
+  async end(status: FinalStatus, cause: Cause = {}): Promise<void> {
+    const { id, kind } = this.run;
+    await this.update({ status, workerId: null, endedAt: new Date() });
+    await deleteApplyInputs(this.transaction, id);
+    await deleteRunTokens(this.transaction, id);
+    const matchesState = status === "applied" || (status === "planned_and_finished" && kind === "apply");
+    if (this.workspace.lockRunId === id)
+      await this.updateWorkspace({ ...unlocked, ...(matchesState && { appliedRunId: id, drift: null }) });
+    await this.announce(cause);
+  }
+
+  /** End the run with an error of the server's own, which clients see in the log. */
+  async fail(summary: string, detail: string): Promise<void> {
+    await this.log(`\nError: ${summary}\n\n${detail}\n`);
+    await this.end("errored", { comment: summary });
+  }
+
+  /** False if somebody else holds the workspace's lock. */
+  async takeLock(): Promise<boolean> {
+    const { id } = this.run;
+    if (this.workspace.lockHolder === null) await this.updateWorkspace({ lockHolder: id, lockRunId: id });
+    return this.workspace.lockRunId === id;
+  }
+
+  log(text: string): Promise<void> {
+    return appendLog(this.transaction, { runId: this.run.id, phase: currentPhase(this.run) }, text);
+  }
+
+  /** Record the present status in the history, and send its webhooks. */
+  async announce(cause: Cause): Promise<void> {
+    await recordEvent(this.transaction, this.run.id, this.run.status, cause);
+    await notifyOfStatus(this, cause);
+  }
+}

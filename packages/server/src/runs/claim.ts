@@ -1,0 +1,69 @@
+import type { Transaction } from "../database/database.js";
+import type { Task } from "../job/protocol.js";
+import { recordEvent } from "../store/run-events.js";
+import type { Run } from "../store/runs.js";
+import { deleteRunTokens } from "../store/tokens.js";
+import { holdsLease } from "../store/workers.js";
+import type { Workspace } from "../store/workspaces.js";
+import { RunChange } from "./change-run.js";
+import { endCanceled } from "./decisions.js";
+import { recordDrift } from "./drift.js";
+import { isExecuting } from "./status.js";
+
+/** The right of one job to write for a run. It ends when the run's `workerId` or `attempt` changes. */
+export interface Claim {
+  readonly action: Task["action"];
+  readonly run: Run;
+  readonly workspace: Workspace;
+}
+
+/** A run that kills its process, for example by exhausting the memory, must not do so forever. */
+const mostInterruptions = 5;
+
+/** Give a run to a worker, and so take it from any earlier job. Undefined if there is nothing to execute. */
+export async function claimRun(transaction: Transaction, runId: string, workerId: string): Promise<Claim | undefined> {
+  if (!(await holdsLease(transaction, workerId))) return undefined;
+  const change = await RunChange.begin(transaction, runId);
+  const action = change && (isExecuting(change.run) ? await resume(change) : await start(change));
+  if (change === undefined || action === undefined) return undefined;
+  await change.update({ workerId, attempt: change.run.attempt + 1 });
+  await deleteRunTokens(transaction, runId);
+  return { action, run: change.run, workspace: change.workspace };
+}
+
+export function isClaimCurrent({ run: claimed }: Claim, run: Run | undefined): boolean {
+  return run?.workerId === claimed.workerId && run.attempt === claimed.attempt;
+}
+
+async function start(change: RunChange): Promise<Claim["action"] | undefined> {
+  const { status, plannedStateId } = change.run;
+  if (status === "plan_queued") {
+    await change.moveTo("planning");
+    return "plan";
+  }
+  if (status !== "apply_queued") return undefined;
+  await change.moveTo("applying", {}, { hasStartedApply: true });
+  if (plannedStateId === change.workspace.stateVersionId) return "apply";
+  await change.fail("Saved plan is stale", "The state has changed since this plan was made. Create a new plan.");
+  return undefined;
+}
+
+async function resume(change: RunChange): Promise<Claim["action"] | undefined> {
+  const { id, kind, status, cancellation, interruptions } = change.run;
+  if (cancellation !== null && (status === "planning" || interruptions >= mostInterruptions)) {
+    await endCanceled(change);
+    return undefined;
+  }
+  if (interruptions >= mostInterruptions) {
+    const detail = `Its process ended ${interruptions + 1} times without a result. Check the workers' logs and memory. The next run recovers what this one has recorded.`;
+    await change.fail("The run was interrupted too often", detail);
+    if (kind === "drift") await recordDrift(change, undefined);
+    return undefined;
+  }
+  await change.update({ interruptions: interruptions + 1, cancellation: cancellation && "requested" });
+  await recordEvent(change.transaction, id, "interrupted", {});
+  const next = status === "planning" ? "Planning again" : "Recovering its changes from the journal";
+  await change.log(`\nThe run was interrupted. ${next}...\n\n`);
+  if (status === "planning") return "plan";
+  return cancellation === null ? "continue" : "recover";
+}

@@ -1,0 +1,68 @@
+import { unreachable } from "@landform/diagnostics";
+import type { Outcome } from "../job/protocol.js";
+import { type SealedArtifact, saveArtifact } from "../store/run-artifacts.js";
+import { publishedUrl } from "../store/settings.js";
+import { deleteRunTokens } from "../store/tokens.js";
+import type { RunChange } from "./change-run.js";
+import { endCanceled } from "./decisions.js";
+import { recordDrift } from "./drift.js";
+import { runPath } from "./notify.js";
+
+export interface JobResult {
+  /** Undefined if the process died. */
+  readonly outcome: Outcome | undefined;
+  readonly artifacts: readonly SealedArtifact[];
+  /** The state version that the job last read or wrote. */
+  readonly stateId: string | null;
+}
+
+type Planned = Extract<Outcome, { kind: "planned" }>;
+
+/** Record how a job ended. Without a result the status stays, and the run's workflow starts another job. */
+export async function concludeJob(change: RunChange, result: JobResult): Promise<void> {
+  const { outcome } = result;
+  const { id, kind, status, cancellation } = change.run;
+  await change.update({ workerId: null });
+  await deleteRunTokens(change.transaction, id);
+  if (outcome === undefined) return;
+  if (outcome.kind === "applied" && status === "applying") return change.end("applied");
+  if (cancellation !== null) return endCanceled(change);
+  switch (outcome.kind) {
+    case "stopped":
+      return;
+    case "planned":
+      return concludePlan(change, outcome, result);
+    case "applied":
+    case "failed":
+      await change.end("errored");
+      return kind === "drift" ? recordDrift(change, undefined) : undefined;
+    default:
+      return unreachable(outcome);
+  }
+}
+
+async function concludePlan(change: RunChange, outcome: Planned, { artifacts, stateId }: JobResult): Promise<void> {
+  const { hasChanges, summary, changedAddresses } = outcome;
+  const { kind, autoApply, createdBy, creatorTokenId, hasStartedApply, options } = change.run;
+  for (const artifact of artifacts) await saveArtifact(change.transaction, artifact);
+  await change.update({ hasChanges, summary, plannedStateId: stateId, interruptions: 0 });
+  if (hasStartedApply) return hold(change, outcome.holdReason ?? "The apply was interrupted.");
+  if (kind === "speculative" || kind === "drift" || !(hasChanges || options.allowsEmptyApply)) {
+    await change.end("planned_and_finished");
+    return kind === "drift" ? recordDrift(change, changedAddresses) : undefined;
+  }
+  if (kind === "saved") return change.moveTo("planned_and_saved");
+  if (outcome.holdReason !== undefined) return hold(change, outcome.holdReason);
+  if (!autoApply) return change.moveTo("planned");
+  return change.moveTo("confirmed", {
+    actor: { id: creatorTokenId ?? "", name: createdBy },
+    comment: "Approved in advance.",
+  });
+}
+
+/** A client that has approved the run is following the apply's log, so the reason goes there. */
+async function hold(change: RunChange, holdReason: string): Promise<void> {
+  const url = (await publishedUrl(change.transaction)) + runPath(change.workspace, change.run.id);
+  await change.log(`\nThis run waits for a person.\n\n${holdReason}\n\nApprove or discard its plan at\n${url}\n\n`);
+  await change.moveTo("planned", { comment: holdReason }, { holdReason });
+}

@@ -1,0 +1,94 @@
+import type { Database } from "../database/database.js";
+import { RequestError } from "../errors.js";
+import { may } from "../security/access.js";
+import { type Cause, recordEvent } from "../store/run-events.js";
+import type { Run } from "../store/runs.js";
+import type { Token } from "../store/tokens.js";
+import type { Workspace } from "../store/workspaces.js";
+import { RunChange } from "./change-run.js";
+import { isCancelable, isConfirmable, isDiscardable, isExecuting, isForceCancelable } from "./status.js";
+
+/** What a person can do to a run, by the names of the API's actions. */
+export const decisions = ["apply", "discard", "cancel", "force-cancel"] as const;
+export type Decision = (typeof decisions)[number];
+
+interface Rule {
+  readonly isPossible: (run: Run) => boolean;
+  /** The run's author may do this without the role `apply`. */
+  readonly isOpenToAuthor: boolean;
+  readonly perform: (change: RunChange, cause: Cause) => Promise<void>;
+}
+
+const rules: Readonly<Record<Decision, Rule>> = {
+  apply: { isPossible: isConfirmable, isOpenToAuthor: false, perform: confirm },
+  discard: { isPossible: isDiscardable, isOpenToAuthor: true, perform: discard },
+  cancel: { isPossible: isCancelable, isOpenToAuthor: true, perform: cancel },
+  "force-cancel": { isPossible: isForceCancelable, isOpenToAuthor: false, perform: forceCancel },
+};
+
+export function isPossible(decision: Decision, run: Run): boolean {
+  return rules[decision].isPossible(run);
+}
+
+export function mayDecide(token: Token, decision: Decision, workspace: Workspace, run: Run): boolean {
+  return may(token, "apply", { workspace }) || (rules[decision].isOpenToAuthor && run.creatorTokenId === token.id);
+}
+
+export interface DecisionRequest {
+  readonly decision: Decision;
+  readonly token: Token;
+  readonly comment: string;
+  /** The run's `attempt` when the person looked at it. A later job may have replaced the plan. */
+  readonly seenAttempt?: number;
+}
+
+export function decide(database: Database, runId: string, request: DecisionRequest): Promise<void> {
+  const { decision, token, comment, seenAttempt } = request;
+  return database.transaction(async (transaction) => {
+    const change = await RunChange.begin(transaction, runId);
+    if (change === undefined) throw new RequestError(404, "The run has been deleted.");
+    const { run, workspace } = change;
+    if (!mayDecide(token, decision, workspace, run))
+      throw new RequestError(403, `To ${decision} this run, a token needs the role "apply".`);
+    if (!isPossible(decision, run))
+      throw new RequestError(
+        409,
+        `The run is ${run.status.replaceAll("_", " ")}, so "${decision}" is not possible now.`,
+      );
+    if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
+      throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");
+    await rules[decision].perform(change, { actor: token, comment });
+    // A saved plan has no workflow while it waits.
+    if (run.status !== "planned_and_saved") await transaction.wake(run.workflowId);
+  });
+}
+
+async function confirm(change: RunChange, cause: Cause): Promise<void> {
+  const { id, status, workspaceId } = change.run;
+  const workflowId = status === "planned_and_saved" ? `${id}-apply` : undefined;
+  await change.moveTo("confirmed", cause, { holdReason: null, workflowId });
+  if (workflowId !== undefined)
+    await change.transaction.enqueue("run", { workflowID: workflowId, queuePartitionKey: workspaceId }, id);
+}
+
+/** A client that waits for the apply would report success for a run that ends as `discarded`. */
+function discard(change: RunChange, cause: Cause): Promise<void> {
+  const { holdReason, status } = change.run;
+  return holdReason === null && status !== "pending" ? change.end("discarded", cause) : endCanceled(change, cause);
+}
+
+async function cancel(change: RunChange, cause: Cause): Promise<void> {
+  if (!isExecuting(change.run)) return endCanceled(change, cause);
+  await change.update({ cancellation: "requested" });
+  await recordEvent(change.transaction, change.run.id, "cancel_requested", cause);
+}
+
+async function forceCancel(change: RunChange, cause: Cause): Promise<void> {
+  await change.update({ cancellation: "forced" });
+  await recordEvent(change.transaction, change.run.id, "force_cancel_requested", cause);
+}
+
+export async function endCanceled(change: RunChange, cause: Cause = {}): Promise<void> {
+  await change.log("\nThe run has been canceled.\n");
+  await change.end("canceled", cause);
+}

@@ -1,0 +1,65 @@
+import type { Database, Transaction } from "../database/database.js";
+import { sql } from "../database/sql.js";
+import { RequestError } from "../errors.js";
+import { findConfiguration } from "../store/configurations.js";
+import { deleteEndedDriftChecks, findRun, type Run, readRunVariables, unfinishedRuns } from "../store/runs.js";
+import type { Token } from "../store/tokens.js";
+import { type Drift, updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import type { RunChange } from "./change-run.js";
+import { createRun } from "./create-run.js";
+import { notify } from "./notify.js";
+
+/** Plan the configuration that was applied last, with the variables of that run. Any change in that plan is drift. */
+export async function startDriftCheck(transaction: Transaction, workspace: Workspace, token?: Token): Promise<Run> {
+  const { id: workspaceId, organization, appliedRunId, resourceCount } = workspace;
+  const applied = await findRun(transaction, appliedRunId);
+  const configuration = applied && (await findConfiguration(transaction, applied.configurationId));
+  if (applied === undefined || configuration === undefined || resourceCount === 0)
+    throw new RequestError(409, "No run has created objects in this workspace, so nothing can drift.");
+  const active = await unfinishedRuns(transaction, { organization, workspaceId }, [
+    "pending",
+    "plan_queued",
+    "planning",
+  ]);
+  const running = active.find(({ kind }) => kind === "drift");
+  if (running !== undefined) return running;
+  const options = {
+    mode: "normal",
+    refresh: true,
+    targets: [],
+    replace: [],
+    dialect: applied.options.dialect,
+  } as const;
+  const variables = await readRunVariables(transaction, applied.id);
+  const request = { kind: "drift", autoApply: false, message: "Drift check" } as const;
+  return createRun(transaction, { ...request, configuration, options, variables, token });
+}
+
+/** Start the scheduled checks that are due. A locked workspace stays due. */
+export async function startDueDriftChecks(database: Database): Promise<void> {
+  const isDue = sql`next_drift_at <= now() AND lock_holder IS NULL`;
+  for (const { id } of await database.rows<{ id: string }>(sql`SELECT id FROM workspaces WHERE ${isDue}`)) {
+    await database.transaction(async (transaction) => {
+      if (!(await transaction.row(sql`SELECT id FROM workspaces WHERE id = ${id} AND ${isDue} FOR NO KEY UPDATE`)))
+        return;
+      const workspace = await workspaceForUpdate(transaction, id);
+      // The schedule looks once a minute, and a check that was due just after that would be a minute late.
+      const nextDriftAt = new Date(Date.now() + (workspace.driftIntervalSeconds - 30) * 1000);
+      await updateWorkspace(transaction, workspace, { nextDriftAt });
+      await startDriftCheck(transaction, workspace).catch((error: unknown) => {
+        if (!(error instanceof RequestError)) throw error;
+      });
+    });
+  }
+}
+
+/** Keep the result of a check, and delete the checks before it. `addresses` is undefined if it failed. */
+export async function recordDrift(change: RunChange, addresses: readonly string[] | undefined): Promise<void> {
+  const { run, transaction } = change;
+  const status: Drift["status"] = addresses === undefined ? "failed" : addresses.length > 0 ? "drifted" : "none";
+  await deleteEndedDriftChecks(transaction, run);
+  const drift = { status, runId: run.id, checkedAt: new Date().toISOString(), addresses: addresses ?? [] };
+  await change.updateWorkspace({ drift });
+  if (status === "drifted") await notify(change, "assessment:drifted", { message: "Drift detected", addresses });
+  if (status === "failed") await notify(change, "assessment:failed", { message: "Drift check failed" });
+}

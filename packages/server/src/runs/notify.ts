@@ -1,0 +1,65 @@
+import type { Transaction } from "../database/database.js";
+import type { Cause } from "../store/run-events.js";
+import type { Run, RunStatus } from "../store/runs.js";
+import { publishedUrl } from "../store/settings.js";
+import { listWebhooks, type Trigger } from "../store/webhooks.js";
+import type { Workspace } from "../store/workspaces.js";
+
+interface Subject {
+  readonly transaction: Transaction;
+  readonly workspace: Workspace;
+  readonly run: Run;
+}
+
+const statusTriggers: Readonly<Partial<Record<RunStatus, Trigger>>> = {
+  pending: "run:created",
+  planning: "run:planning",
+  planned: "run:needs_attention",
+  planned_and_saved: "run:needs_attention",
+  applying: "run:applying",
+  applied: "run:completed",
+  planned_and_finished: "run:completed",
+  discarded: "run:completed",
+  canceled: "run:errored",
+  errored: "run:errored",
+};
+
+export function runPath({ organization, name }: Workspace, runId: string): string {
+  return `/app/${organization}/${name}/runs/${runId}`;
+}
+
+/** Drift checks have triggers of their own. */
+export async function notifyOfStatus(subject: Subject, { actor }: Cause): Promise<void> {
+  const { kind, status, holdReason } = subject.run;
+  const trigger = statusTriggers[status];
+  if (trigger === undefined || kind === "drift") return;
+  const message = (status === "planned" ? holdReason : null) ?? `Run ${status.replaceAll("_", " ")}`;
+  await notify(subject, trigger, { message, run_updated_by: actor?.name ?? null });
+}
+
+/** Queue a delivery for each webhook that asks for `trigger`. The payload's members are those that HCP Terraform sends. */
+export async function notify(
+  { transaction, workspace, run }: Subject,
+  trigger: Trigger,
+  details: { readonly message: string; readonly [member: string]: unknown },
+): Promise<void> {
+  const webhooks = await listWebhooks(transaction, { organization: workspace.organization, workspaceId: workspace.id });
+  for (const { id } of webhooks.filter(({ triggers }) => triggers.includes(trigger))) {
+    const payload = {
+      payload_version: 1,
+      notification_configuration_id: id,
+      run_url: (await publishedUrl(transaction)) + runPath(workspace, run.id),
+      run_id: run.id,
+      run_message: run.message,
+      run_created_at: run.createdAt,
+      run_created_by: run.createdBy,
+      workspace_id: workspace.id,
+      workspace_name: workspace.name,
+      organization_name: workspace.organization,
+      notifications: [
+        { trigger, run_status: run.status, run_updated_at: new Date(), summary: run.summary, ...details },
+      ],
+    };
+    await transaction.enqueue("webhook", {}, id, JSON.stringify(payload));
+  }
+}

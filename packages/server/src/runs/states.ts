@@ -1,0 +1,69 @@
+import type { Database, Transaction } from "../database/database.js";
+import { RequestError } from "../errors.js";
+import { newId } from "../ids.js";
+import { unfinishedRuns } from "../store/runs.js";
+import { withSerial } from "../store/state-file.js";
+import {
+  findStateVersion,
+  readState,
+  type SealedState,
+  type StateOrigin,
+  type StateVersion,
+  saveStateVersion,
+  sealState,
+} from "../store/state-versions.js";
+import type { Token } from "../store/tokens.js";
+import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { RunChange } from "./change-run.js";
+import { lockedError } from "./locks.js";
+
+/** Make `state` the current state. The transaction must have locked the workspace's row. */
+export async function replaceState(
+  transaction: Transaction,
+  workspace: Workspace,
+  state: SealedState,
+  origin: Omit<StateOrigin, "workspaceId">,
+): Promise<StateVersion> {
+  const { id: workspaceId, organization } = workspace;
+  const version = await saveStateVersion(transaction, { workspaceId, ...origin, ...state });
+  await updateWorkspace(transaction, workspace, { stateVersionId: version.id, resourceCount: version.resourceCount });
+  for (const { id } of await unfinishedRuns(transaction, { organization, workspaceId }, ["planned_and_saved"]))
+    await (await RunChange.begin(transaction, id))?.end("discarded", {
+      comment: "The state has changed since this plan.",
+    });
+  return version;
+}
+
+/** Throw unless `token` may store `next` now. Returns the workspace, whose row is then locked. */
+export async function checkClientWrite(
+  transaction: Transaction,
+  token: Token,
+  next: Pick<StateVersion, "workspaceId" | "serial" | "lineage" | "md5" | "isForced">,
+): Promise<Workspace> {
+  const workspace = await workspaceForUpdate(transaction, next.workspaceId);
+  if (workspace.lockHolder === null) throw new RequestError(409, "Lock the workspace before you write its state.");
+  if (workspace.lockTokenId !== token.id) throw lockedError(workspace);
+  const current = await findStateVersion(transaction, workspace.stateVersionId);
+  if (current === undefined || next.isForced || next.md5 === current.md5) return workspace;
+  if (next.lineage !== "" && next.lineage !== current.lineage)
+    throw new RequestError(409, "The state has another lineage than the workspace's. Force the write to replace it.");
+  if (next.serial <= current.serial)
+    throw new RequestError(
+      409,
+      `The state's serial is ${next.serial}, and the workspace already has ${current.serial}.`,
+    );
+  return workspace;
+}
+
+/** Store a copy of an earlier version as the newest. No object changes. */
+export function restoreState(database: Database, token: Token, earlier: StateVersion): Promise<StateVersion> {
+  return database.transaction(async (transaction) => {
+    const workspace = await workspaceForUpdate(transaction, earlier.workspaceId);
+    if (workspace.lockHolder !== null && workspace.lockTokenId !== token.id) throw lockedError(workspace);
+    const current = await findStateVersion(transaction, workspace.stateVersionId);
+    const content = await readState(transaction, earlier.id);
+    if (content === undefined) throw new RequestError(409, `${earlier.id} was never uploaded.`);
+    const state = await sealState(database.keys, newId("sv"), withSerial(content, (current?.serial ?? 0) + 1));
+    return replaceState(transaction, workspace, state, { createdBy: token.name, restoredFrom: earlier.id });
+  });
+}

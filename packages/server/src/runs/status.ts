@@ -1,0 +1,52 @@
+import type { Phase } from "../store/run-logs.js";
+import type { Run, RunStatus } from "../store/runs.js";
+
+// pending -> plan_queued -> planning -> planned -> confirmed -> apply_queued -> applying -> applied
+//
+// A saved plan waits in `planned_and_saved` instead of `planned`. A plan that is not to be applied ends in
+// `planned_and_finished`. An interrupted apply that cannot continue returns to `planned`, with a `holdReason`.
+
+/** A job has the run, or had it and was interrupted. */
+export function isExecuting({ status }: Run): boolean {
+  return status === "planning" || status === "applying";
+}
+
+export function isConfirmable({ status }: Run): boolean {
+  return status === "planned" || status === "planned_and_saved";
+}
+
+export function isDiscardable(run: Run): boolean {
+  return isConfirmable(run) || run.status === "pending";
+}
+
+export function isCancelable(run: Run): boolean {
+  return run.endedAt === null && !isConfirmable(run) && run.cancellation === null;
+}
+
+export function isForceCancelable(run: Run): boolean {
+  return isExecuting(run) && run.cancellation !== null;
+}
+
+export type PhaseStatus = "pending" | "queued" | "running" | "finished" | "errored" | "canceled" | "unreachable";
+
+const activeStatuses: Readonly<Record<Phase, Partial<Record<RunStatus, PhaseStatus>>>> = {
+  plan: { plan_queued: "queued", planning: "running" },
+  apply: { apply_queued: "queued", applying: "running" },
+};
+
+export function phaseStatus(run: Run, phase: Phase): PhaseStatus {
+  if (phase === "plan" ? run.summary !== null : run.status === "applied") return "finished";
+  if (run.endedAt === null) return activeStatuses[phase][run.status] ?? "pending";
+  if (phase === "apply" && !run.hasStartedApply) return "unreachable";
+  return run.status === "errored" ? "errored" : "canceled";
+}
+
+/** Whether the phase's log is complete. */
+export function hasPhaseEnded(run: Run, phase: Phase): boolean {
+  return run.endedAt !== null || phaseStatus(run, phase) === "finished";
+}
+
+/** The log that a client is following. */
+export function currentPhase({ summary }: Run): Phase {
+  return summary === null ? "plan" : "apply";
+}

@@ -1,0 +1,68 @@
+import { once } from "node:events";
+import { createServer as createHttpServer, type Server } from "node:http";
+import { createServer as createHttpsServer } from "node:https";
+import { getRequestListener } from "@hono/node-server";
+import { messageOf } from "@landform/diagnostics";
+import type { Database } from "./database/database.js";
+import type { Certificate } from "./dev/certificate.js";
+import { type Log, SetupError } from "./errors.js";
+import { createApp } from "./http/create-app.js";
+import { publishUrl } from "./store/settings.js";
+
+export interface ServerSettings {
+  readonly host: string;
+  /** 0: any free port. */
+  readonly port: number;
+  /** Where clients reach the server. By default, the address that it listens on. */
+  readonly url: URL | undefined;
+  /** Undefined: plain HTTP, behind a proxy that ends TLS. */
+  readonly tls: Certificate | undefined;
+  readonly requestsPerSecond: number;
+}
+
+export interface RunningServer {
+  readonly url: string;
+  /** Let the requests in progress finish. */
+  stop(): Promise<void>;
+}
+
+const stopGraceMs = 5000;
+
+/** Answer the API and the web pages. Throws a `SetupError` if the address or the certificate cannot be used. */
+export async function serve(database: Database, settings: ServerSettings, log: Log): Promise<RunningServer> {
+  const { host, port, tls, requestsPerSecond } = settings;
+  const server = createListener(tls);
+  // Clients and proxies keep idle connections for up to 90 seconds, and do not repeat a request that meets a closing one.
+  server.keepAliveTimeout = 120_000;
+  const authority = host.includes(":") ? `[${host}]` : host;
+  await once(server.listen(port, host), "listening").catch((error: unknown) => {
+    throw new SetupError(
+      `Failed to listen on ${authority}:${port}`,
+      `${messageOf(error)}. Choose another address with -listen.`,
+    );
+  });
+  const address = server.address();
+  const url = (settings.url ?? new URL(`https://${authority}:${typeof address === "object" ? address?.port : port}`))
+    .origin;
+  server.on("request", getRequestListener(createApp(database, { url, requestsPerSecond }, log).fetch));
+  await publishUrl(database, url);
+  return {
+    url,
+    async stop() {
+      const timer = setTimeout(() => server.closeAllConnections(), stopGraceMs);
+      await new Promise((resolve) => server.close(resolve));
+      clearTimeout(timer);
+    },
+  };
+}
+
+function createListener(tls: Certificate | undefined): Server {
+  try {
+    return tls === undefined ? createHttpServer() : createHttpsServer({ cert: tls.certificate, key: tls.key });
+  } catch (error) {
+    throw new SetupError(
+      "Invalid certificate",
+      `-tls-cert and -tls-key must name PEM files that belong together: ${messageOf(error)}`,
+    );
+  }
+}

@@ -1,0 +1,52 @@
+import { z } from "zod";
+import { RequestError } from "../errors.js";
+
+const output = z.object({ value: z.unknown(), type: z.unknown().optional(), sensitive: z.boolean().default(false) });
+
+/** An encrypted state has only a serial and a lineage. */
+const stateFile = z.object({
+  serial: z.number().int().nonnegative(),
+  lineage: z.string().default(""),
+  encrypted_data: z.string().optional(),
+  outputs: z.record(z.string(), output).nullish(),
+  resources: z.array(z.object({ mode: z.string(), instances: z.array(z.unknown()).nullish() })).nullish(),
+});
+
+export type StateOutput = z.infer<typeof output>;
+
+/** What the server needs to know about a state. It stores the bytes unchanged. */
+export interface StateFacts {
+  readonly serial: number;
+  readonly lineage: string;
+  readonly isEncrypted: boolean;
+  readonly outputs: Readonly<Record<string, StateOutput>>;
+  /** An encrypted state counts as one object, so that its workspace is not taken for empty. */
+  readonly resourceCount: number;
+}
+
+export function inspectState(content: Buffer): StateFacts {
+  const { data } = stateFile.safeParse(parseJson(content));
+  if (data === undefined)
+    throw new RequestError(422, "This is not a state file. Upload the JSON that `state pull` prints.");
+  const { serial, lineage, outputs, resources } = data;
+  const isEncrypted = data.encrypted_data !== undefined;
+  const objects = (resources ?? []).flatMap(({ mode, instances }) => (mode === "managed" ? (instances ?? []) : []));
+  return { serial, lineage, isEncrypted, outputs: outputs ?? {}, resourceCount: isEncrypted ? 1 : objects.length };
+}
+
+/** Edits the text, because parsing would round large numbers. An encrypted state cannot be edited, and keeps its serial. */
+export function withSerial(content: Buffer, serial: number): Buffer {
+  if (inspectState(content).isEncrypted) return content;
+  const edited = Buffer.from(content.toString().replace(/("serial"\s*:\s*)\d+/, `$1${serial}`));
+  if (inspectState(edited).serial === serial) return edited;
+  throw new RequestError(422, "The serial of this state cannot be changed. Download it, and use `state push -force`.");
+}
+
+/** The parser's message would quote the text, which may be secret. */
+export function parseJson(content: Buffer): unknown {
+  try {
+    return JSON.parse(content.toString());
+  } catch {
+    return undefined;
+  }
+}

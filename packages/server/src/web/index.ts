@@ -1,0 +1,41 @@
+import { STATUS_CODES } from "node:http";
+import { html } from "hono/html";
+import type { ContentfulStatusCode } from "hono/utils/http-status";
+import type { Route, Visit } from "../http/route.js";
+import { sendPage } from "./layout.js";
+import { organizationPages } from "./organization-pages.js";
+import { runPages } from "./run-pages.js";
+import { script } from "./script.js";
+import { settingsPages } from "./settings-pages.js";
+import { signInPage, signInPages } from "./sign-in-pages.js";
+import { styles } from "./styles.js";
+import { tokenPages } from "./token-pages.js";
+import { workspacePages } from "./workspace-pages.js";
+
+/** These need no session. */
+export const openPages: readonly Route<Visit>[] = [
+  ...signInPages,
+  { endpoint: "GET /", answer: ({ http }) => http.redirect("/app") },
+  { endpoint: "GET /assets/style.css", answer: ({ http }) => http.body(styles, 200, { "Content-Type": "text/css" }) },
+  {
+    endpoint: "GET /assets/script.js",
+    answer: ({ http }) => http.body(script, 200, { "Content-Type": "text/javascript" }),
+  },
+];
+
+/** These take the session's cookie. The tokens' path would also match a workspace's, so it comes first. */
+export const pages: readonly Route[] = [
+  ...tokenPages,
+  ...organizationPages,
+  ...workspacePages,
+  ...settingsPages,
+  ...runPages,
+];
+
+export function errorPage(visit: Visit, status: ContentfulStatusCode, message: string): Response | Promise<Response> {
+  const { method, path } = visit.http.req;
+  if (status === 401) return signInPage(visit, method === "GET" ? path : "/app");
+  const title = STATUS_CODES[status] ?? "Error";
+  const body = html`<div class="card narrow" role="alert"><h1>${title}</h1><p>${message}</p><a href="/app">Workspaces</a></div>`;
+  return sendPage(visit, { title, body }, status);
+}

@@ -1,0 +1,93 @@
+import { html } from "hono/html";
+import type { ContentfulStatusCode } from "hono/utils/http-status";
+import type { Visit } from "../http/route.js";
+import type { Page } from "../store/pages.js";
+import type { Token } from "../store/tokens.js";
+
+/** The `html` tag escapes every value that is not itself the result of that tag. */
+export type Html = ReturnType<typeof html>;
+
+export interface Link {
+  readonly text: string;
+  readonly href: string;
+}
+
+export interface PageContent {
+  readonly title: string;
+  readonly trail?: readonly Link[];
+  readonly body: Html;
+}
+
+export function sendPage(
+  { http, token }: Visit & { readonly token?: Token },
+  { title, trail = [], body }: PageContent,
+  status: ContentfulStatusCode = 200,
+): Response | Promise<Response> {
+  const account = html`<a href="/app/settings/tokens">Tokens</a>
+    <span>${token?.name} <span class="muted">${token?.role}</span></span>
+    <form method="post" action="/sign-out"><button class="quiet">Sign out</button></form>`;
+  const page = html`<!doctype html>
+    <html lang="en">
+      <meta charset="utf-8">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <title>${title} · landform</title>
+      <link rel="icon" href="data:,">
+      <link rel="stylesheet" href="/assets/style.css">
+      <script type="module" src="/assets/script.js"></script>
+      <header>
+        <nav aria-label="Location"><a class="brand" href="/app">landform</a>${trail.map(({ text, href }) => html`<a href="${href}">${text}</a>`)}</nav>
+        <div class="account">${token && account}</div>
+      </header>
+      <main>${body}</main>
+    </html>`;
+  return http.html(page, status);
+}
+
+export function table(
+  headings: readonly string[],
+  rows: readonly (readonly unknown[])[],
+  whenEmpty: Html | string,
+): Html {
+  if (rows.length === 0) return html`<p class="empty">${whenEmpty}</p>`;
+  return html`<div class="scroll"><table>
+    <thead><tr>${headings.map((heading) => html`<th>${heading}</th>`)}</tr></thead>
+    <tbody>${rows.map((cells) => html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody>
+  </table></div>`;
+}
+
+export function pager({ http }: Visit, { number, size, total }: Page<unknown>): Html | false {
+  const pages = Math.ceil(total / size);
+  const to = (target: number, text: string): Html | false =>
+    target >= 1 &&
+    target <= pages &&
+    html`<a href="?${new URLSearchParams({ ...http.req.query(), "page[number]": String(target) }).toString()}">${text}</a>`;
+  return (
+    pages > 1 &&
+    html`<nav class="pager">${to(number - 1, "Previous")}<span>Page ${number} of ${pages}</span>${to(number + 1, "Next")}</nav>`
+  );
+}
+
+export type Tone = "good" | "bad" | "attention" | "busy" | "neutral";
+
+export function badge(tone: Tone, text: string): Html {
+  return html`<span class="badge ${tone}">${text}</span>`;
+}
+
+/** The script replaces the text with the visitor's local time. */
+export function time(date: Date): Html {
+  const text = date.toISOString();
+  return html`<time datetime="${text}" title="${text}">${text.slice(0, 19).replace("T", " ")} UTC</time>`;
+}
+
+/** A button that posts to `action`. With `question`, the visitor has to confirm first. */
+export function postButton(action: string, text: string, question?: string): Html {
+  return html`<form method="post" action="${action}" data-confirm="${question ?? ""}"><button>${text}</button></form>`;
+}
+
+export function select(name: string, choices: readonly string[], chosen = ""): Html {
+  return html`<select name="${name}">${choices.map((choice) => html`<option ${choice === chosen && "selected"}>${choice}</option>`)}</select>`;
+}
+
+export function checkbox(name: string, label: string, isChecked = false): Html {
+  return html`<label class="check"><input type="checkbox" name="${name}" ${isChecked && "checked"}> ${label}</label>`;
+}

@@ -1,0 +1,64 @@
+import { html } from "hono/html";
+import { anyToken, organizationMember } from "../http/finders.js";
+import { pageRequest } from "../http/input.js";
+import { type Route, route } from "../http/route.js";
+import { runPath } from "../runs/notify.js";
+import { listOrganizations } from "../store/organizations.js";
+import { findRuns, type Run } from "../store/runs.js";
+import { listWorkspaces, type Workspace } from "../store/workspaces.js";
+import { driftBadge, statusBadge, workspacePath } from "./describe.js";
+import { badge, checkbox, pager, sendPage, table, time } from "./layout.js";
+
+export const organizationPages: readonly Route[] = [
+  route("GET /app", "read", anyToken, async (call) => {
+    const organizations = await listOrganizations(call.database, call.token);
+    const [only] = organizations;
+    if (only !== undefined && organizations.length === 1) return call.http.redirect(`/app/${only.name}`);
+    const rows = organizations.map(({ name, workspaceCount }) => [
+      html`<a href="/app/${name}">${name}</a>`,
+      workspaceCount,
+    ]);
+    const body = html`<h1>Organizations</h1>${table(["Name", "Workspaces"], rows, "There is no organization yet.")}`;
+    return sendPage(call, { title: "Organizations", body });
+  }),
+  route("GET /app/:organization", "read", organizationMember, async (call) => {
+    const { database, http, organization, token } = call;
+    const filter = { namePart: http.req.query("name") ?? "", isDrifted: http.req.query("drifted") === "on" };
+    const page = await listWorkspaces(database, { organization, grant: token }, filter, pageRequest(call, 50));
+    const runs = await findRuns(
+      database,
+      page.items.flatMap(({ latestRunId }) => latestRunId ?? []),
+    );
+    const rows = page.items.map((workspace) =>
+      rowOf(
+        workspace,
+        runs.find(({ id }) => id === workspace.latestRunId),
+      ),
+    );
+    const firstSteps = html`There is no workspace yet. Add <code>cloud { workspaces { name = "example" } }</code> to a
+      <code>terraform</code> block, and run <code>terraform init</code>.`;
+    const body = html`<div class="heading">
+        <h1>Workspaces <span class="muted">${page.total}</span></h1>
+        <form class="row" role="search">
+          <input type="search" name="name" value="${filter.namePart}" placeholder="Name" aria-label="Name">
+          ${checkbox("drifted", "Drifted", filter.isDrifted)}<button>Filter</button>
+        </form>
+      </div>
+      ${table(["Name", "Latest run", "Drift", "Objects"], rows, call.record.workspaceCount === 0 ? firstSteps : "No workspace matches.")}
+      ${pager(call, page)}`;
+    return sendPage(call, { title: organization, trail: [{ text: organization, href: `/app/${organization}` }], body });
+  }),
+];
+
+function rowOf(workspace: Workspace, run: Run | undefined): readonly unknown[] {
+  const { name, lockTokenId, tags, resourceCount } = workspace;
+  return [
+    html`<a class="name" href="${workspacePath(workspace)}">${name}</a> ${lockTokenId !== null && badge("neutral", "Locked")}
+      ${Object.entries(tags).map(([key, value]) => html`<span class="tag">${value === "" ? key : `${key}: ${value}`}</span>`)}`,
+    run
+      ? html`<a href="${runPath(workspace, run.id)}">${statusBadge(run)}</a> ${time(run.createdAt)}`
+      : html`<span class="muted">None</span>`,
+    driftBadge(workspace),
+    resourceCount,
+  ];
+}

@@ -1,0 +1,132 @@
+import { html } from "hono/html";
+import { z } from "zod";
+import { sendArtifact } from "../api/run-routes.js";
+import { inRun } from "../http/finders.js";
+import { readForm, validated, wholeNumber } from "../http/input.js";
+import { type Route, route } from "../http/route.js";
+import { limits } from "../limits.js";
+import { type Decision, decide, decisions, isPossible, mayDecide } from "../runs/decisions.js";
+import { runPath } from "../runs/notify.js";
+import { listEvents, type RunEvent } from "../store/run-events.js";
+import { type Phase, readLog } from "../store/run-logs.js";
+import type { Run } from "../store/runs.js";
+import { changeCounts, runTitle, statusBadge, statuses, trailTo } from "./describe.js";
+import { type Html, sendPage, table, time } from "./layout.js";
+import type { WorkspaceCall } from "./workspace-frame.js";
+
+type RunCall = WorkspaceCall & { readonly run: Run };
+
+const base = "/app/:organization/:workspace/runs/:run";
+
+/** A job writes the plan's page, so its author controls it. It gets an origin of its own, and no network. */
+const planPolicy =
+  "sandbox allow-scripts; default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'self'";
+
+export const runPages: readonly Route[] = [
+  route(`GET ${base}`, "read", inRun, showRun),
+  route(`GET ${base}/plan`, "read", inRun, (call) => {
+    call.http.header("Content-Security-Policy", planPolicy);
+    return sendArtifact(call, "html", "text/html; charset=utf-8");
+  }),
+  route(`GET ${base}/log`, "read", inRun, async ({ http, database, run }) => {
+    const query = z.object({ phase: z.enum(["plan", "apply"]), offset: wholeNumber.default(0) });
+    const { phase, offset } = validated(query, http.req.query());
+    const text = await readLog(database, { runId: run.id, phase }, offset, 2 * limits.logBytes);
+    return http.body(new Uint8Array(text), 200, {
+      "Content-Type": "text/plain; charset=utf-8",
+      "X-Run-Revision": revisionOf(run),
+    });
+  }),
+  route(`POST ${base}`, "plan", inRun, async (call) => {
+    const form = z.object({
+      decision: z.enum(decisions),
+      comment: z.string().max(1000).default(""),
+      attempt: wholeNumber,
+    });
+    const { decision, comment, attempt } = validated(form, await readForm(call));
+    await decide(call.database, call.run.id, { decision, comment, token: call.token, seenAttempt: attempt });
+    return call.http.redirect(runPath(call.workspace, call.run.id), 303);
+  }),
+];
+
+/** The page loads itself again when this changes. */
+function revisionOf({ status, attempt, cancellation }: Run): string {
+  return `${status} ${attempt} ${cancellation}`;
+}
+
+async function showRun(call: RunCall): Promise<Response> {
+  const { database, workspace, run } = call;
+  const { summary, status, holdReason, hasStartedApply, endedAt } = run;
+  const path = runPath(workspace, run.id);
+  const log = (phase: Phase, title: string, isOpen: boolean): Html =>
+    html`<details ${isOpen && "open"}><summary>${title} <a href="${path}/log?phase=${phase}">Plain text</a></summary>
+      <pre class="log" tabindex="0" data-log="${path}/log?phase=${phase}"></pre></details>`;
+  const showsPlan = summary !== null && run.hasChanges;
+  const plan = html`<details ${(!hasStartedApply || status === "planned") && "open"}><summary>Plan <a href="${path}/plan">Full window</a></summary>
+    <iframe title="Plan" sandbox="allow-scripts" loading="lazy" src="${path}/plan"></iframe></details>`;
+  const events = (await listEvents(database, run.id)).filter(({ action }) => !action.endsWith("_queued"));
+  const body = html`<div class="heading" id="run" data-revision="${endedAt === null ? revisionOf(run) : ""}">
+      <div><h1>${runTitle(run)} ${statusBadge(run)}</h1>
+        <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}</p></div>
+      ${changeCounts(run)}
+    </div>
+    ${status === "planned" && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
+    ${waitingNotice(call)} ${decisionForm(call)}
+    ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}
+    ${showsPlan && plan}
+    ${hasStartedApply && status === "planned" && log("apply", "Apply log", false)}
+    ${log("plan", "Plan log", !showsPlan)}
+    <h2>History</h2>${table(["When", "What", "Who", ""], events.map(eventRow), "")}`;
+  return sendPage(call, { title: `${runTitle(run)} · ${workspace.name}`, trail: trailTo(workspace), body });
+}
+
+function optionsOf({ options: { targets, replace, refresh } }: Run): string {
+  const flags = [
+    ...targets.map((each) => `-target=${each}`),
+    ...replace.map((each) => `-replace=${each}`),
+    ...(refresh ? [] : ["-refresh=false"]),
+  ];
+  return flags.length === 0 ? "" : ` · ${flags.join(" ")}`;
+}
+
+function waitingNotice({ run, workspace }: RunCall): Html | false {
+  const { lockHolder, lockRunId } = workspace;
+  const needsLock = (run.status === "pending" && run.kind === "apply") || run.status === "confirmed";
+  if (!needsLock || lockHolder === null || lockRunId === run.id) return false;
+  const holder = lockRunId === null ? lockHolder : html`<a href="${runPath(workspace, lockRunId)}">an earlier run</a>`;
+  return html`<p class="notice busy"><span>Waiting for the workspace's lock, which ${holder} holds.</span></p>`;
+}
+
+const buttons: Readonly<Record<Decision, string>> = {
+  apply: "Approve and apply",
+  discard: "Discard",
+  cancel: "Cancel run",
+  "force-cancel": "Kill the process",
+};
+
+/** The disabled button is the form's default, so Enter in the comment decides nothing. */
+function decisionForm({ run, workspace, token }: RunCall): Html | false {
+  const offered = decisions.filter(
+    (decision) => isPossible(decision, run) && mayDecide(token, decision, workspace, run),
+  );
+  return (
+    offered.length > 0 &&
+    html`<form class="row decision" method="post">
+      <input type="hidden" name="attempt" value="${run.attempt}"><button disabled hidden></button>
+      <input name="comment" maxlength="1000" placeholder="Comment (optional)" aria-label="Comment">
+      ${offered.map((each) => html`<button name="decision" value="${each}" class="${each === "apply" && "primary"}">${buttons[each]}</button>`)}
+    </form>`
+  );
+}
+
+const eventTexts: ReadonlyMap<string, string> = new Map([
+  ...Object.entries(statuses).map(([status, [, text]]) => [status, text] as const),
+  ["pending", "Created"],
+  ["interrupted", "Interrupted"],
+  ["cancel_requested", "Cancellation requested"],
+  ["force_cancel_requested", "Kill requested"],
+]);
+
+function eventRow({ action, actor, comment, createdAt }: RunEvent): readonly unknown[] {
+  return [time(createdAt), eventTexts.get(action), actor, html`<span class="value">${comment}</span>`];
+}

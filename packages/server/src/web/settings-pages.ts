@@ -1,0 +1,97 @@
+import { html } from "hono/html";
+import { z } from "zod";
+import { variableAttributes } from "../api/variable-routes.js";
+import { dialectChoices, settingsOf, workspaceForm } from "../api/workspace-settings.js";
+import { inVariable, inWorkspace } from "../http/finders.js";
+import { readForm, validated } from "../http/input.js";
+import { type Route, route } from "../http/route.js";
+import { may } from "../security/access.js";
+import { createVariable, deleteVariable, listVariables, updateVariable } from "../store/variables.js";
+import { configureWorkspace } from "../store/workspaces.js";
+import { workspacePath } from "./describe.js";
+import { badge, checkbox, type Html, postButton, select, table } from "./layout.js";
+import { backTo, sendTab, type WorkspaceCall } from "./workspace-frame.js";
+
+const base = "/app/:organization/:workspace";
+
+export const settingsPages: readonly Route[] = [
+  route(`GET ${base}/variables`, "read", inWorkspace, showVariables),
+  route(`POST ${base}/variables`, "admin", inWorkspace, saveVariable),
+  route(`POST ${base}/variables/:variable/delete`, "admin", inVariable, (call) =>
+    deleteVariable(call.database, call.variable).then(() => backTo(call, "Variables")),
+  ),
+  route(`GET ${base}/settings`, "read", inWorkspace, (call) => sendTab(call, "Settings", settingsForm(call))),
+  route(`POST ${base}/settings`, "admin", inWorkspace, async (call) => {
+    const form = await readForm(call);
+    const converted = {
+      "global-remote-state": "global-remote-state" in form,
+      "drift-interval-seconds": 60 * Number(form["drift-minutes"]),
+    };
+    const settings = settingsOf(validated(workspaceForm, { ...form, ...converted }), call.workspace);
+    return backTo(
+      { ...call, workspace: await configureWorkspace(call.database, call.workspace, settings) },
+      "Settings",
+    );
+  }),
+];
+
+async function showVariables(call: WorkspaceCall): Promise<Response> {
+  const { database, workspace, token } = call;
+  const path = `${workspacePath(workspace)}/variables`;
+  const isAdmin = may(token, "admin", { workspace });
+  const rows = (await listVariables(database, workspace.id)).map(({ id, key, value, category, isHcl, isSensitive }) => [
+    html`<code>${key}</code>`,
+    isSensitive ? badge("neutral", "Sensitive") : html`<code class="value">${value}</code>`,
+    category === "env" ? "Environment" : isHcl ? "Expression" : "String",
+    isAdmin && html`<div class="row end">${postButton(`${path}/${id}/delete`, "Delete", `Delete ${key}?`)}</div>`,
+  ]);
+  const form = html`<form class="card" method="post" action="${path}">
+    <h2>Set a variable</h2>
+    <div class="row"><label>Name <input name="key" required></label><label>Category ${select("category", ["terraform", "env"])}</label></div>
+    <label>Value <textarea name="value" rows="2" spellcheck="false" autocomplete="off"></textarea></label>
+    <div class="row">${checkbox("sensitive", "Sensitive: only runs can read it")}${checkbox("hcl", "An expression, such as a list or a map")}</div>
+    <button class="primary">Save</button>
+  </form>`;
+  const empty = "There are no variables. Give providers their credentials as variables of the category env.";
+  return sendTab(call, "Variables", html`${table(["Name", "Value", "Kind", ""], rows, empty)}${isAdmin && form}`);
+}
+
+/** A variable of the same name is replaced, and stays sensitive if it was. */
+async function saveVariable(call: WorkspaceCall): Promise<Response> {
+  const { database, workspace } = call;
+  const form = await readForm(call);
+  const { hcl, sensitive, ...given } = validated(z.object(variableAttributes), {
+    ...form,
+    hcl: "hcl" in form,
+    sensitive: "sensitive" in form,
+  });
+  const before = (await listVariables(database, workspace.id)).find(
+    ({ key, category }) => key === given.key && category === given.category,
+  );
+  if (before === undefined)
+    await createVariable(database, workspace.id, { ...given, isHcl: hcl, isSensitive: sensitive });
+  else
+    await updateVariable(database, before, {
+      value: given.value,
+      isHcl: hcl,
+      isSensitive: sensitive || before.isSensitive,
+    });
+  return backTo(call, "Variables");
+}
+
+function settingsForm({ workspace, token }: WorkspaceCall): Html {
+  const field = (label: string, control: Html, help: string): Html =>
+    html`<label>${label} ${control}<span class="muted">${help}</span></label>`;
+  const text = (name: string, value: string): Html => html`<input name="${name}" value="${value}">`;
+  const minutes = html`<input name="drift-minutes" type="number" min="0" value="${Math.ceil(workspace.driftIntervalSeconds / 60)}">`;
+  return html`<form method="post"><fieldset class="card" ${!may(token, "admin", { workspace }) && "disabled"}>
+    ${field("Description", text("description", workspace.description), "")}
+    ${field("Execution mode", select("execution-mode", ["remote", "local"], workspace.executionMode), "With local, the server only stores the state.")}
+    ${field("Working directory", text("working-directory", workspace.workingDirectory), "The root module's path inside the repository. Clients then upload its parents too.")}
+    ${field("Dialect", select("dialect", dialectChoices, workspace.dialect), "With auto, a run behaves like the client that starts it.")}
+    ${field("Client version", text("terraform-version", workspace.terraformVersion), "Clients of another version refuse to edit the state. latest admits all.")}
+    ${field("Minutes between drift checks", minutes, "0 turns them off.")}
+    ${checkbox("global-remote-state", "Runs of other workspaces may read this state", workspace.sharesState)}
+    <button class="primary">Save</button>
+  </fieldset></form>`;
+}

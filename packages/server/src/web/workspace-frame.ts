@@ -1,0 +1,46 @@
+import { html } from "hono/html";
+import type { InWorkspace } from "../http/finders.js";
+import type { Call } from "../http/route.js";
+import { runPath } from "../runs/notify.js";
+import { may } from "../security/access.js";
+import { driftBadge, trailTo, workspacePath } from "./describe.js";
+import { type Html, postButton, sendPage } from "./layout.js";
+
+export type WorkspaceCall = Call & InWorkspace;
+
+const tabs = { Runs: "", States: "/states", Variables: "/variables", Settings: "/settings" } as const;
+
+/** One tab of a workspace, below its name, drift and lock. */
+export function sendTab(call: WorkspaceCall, tab: keyof typeof tabs, content: Html): Response | Promise<Response> {
+  const { workspace, token } = call;
+  const { name, description, resourceCount, appliedRunId } = workspace;
+  const path = workspacePath(workspace);
+  const canCheck = appliedRunId !== null && resourceCount > 0 && may(token, "plan", { workspace });
+  const body = html`<div class="heading">
+      <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${resourceCount} ${resourceCount === 1 ? "object" : "objects"}</p></div>
+      <div class="row"><span>${driftBadge(workspace)}</span>${canCheck && postButton(`${path}/check-drift`, "Check for drift")}</div>
+    </div>
+    ${lockNotice(call)}
+    <nav class="tabs">${Object.entries(tabs).map(([text, suffix]) => html`<a href="${path}${suffix}" aria-current="${text === tab ? "page" : "false"}">${text}</a>`)}</nav>
+    ${content}`;
+  return sendPage(call, { title: name, trail: trailTo(workspace), body });
+}
+
+/** After a form has been handled. */
+export function backTo({ http, workspace }: WorkspaceCall, tab: keyof typeof tabs): Response {
+  return http.redirect(workspacePath(workspace) + tabs[tab], 303);
+}
+
+function lockNotice({ workspace, token }: WorkspaceCall): Html | false {
+  const { lockHolder, lockRunId, lockReason } = workspace;
+  if (lockRunId !== null)
+    return html`<p class="notice busy"><span><a href="${runPath(workspace, lockRunId)}">A run</a> holds the lock. Later applies wait for it.</span></p>`;
+  const question = "Unlock only if the holder has stopped. Otherwise two runs can change the same objects.";
+  const button =
+    may(token, "admin", { workspace }) &&
+    postButton(`${workspacePath(workspace)}/force-unlock`, "Force unlock", question);
+  return (
+    lockHolder !== null &&
+    html`<div class="notice attention"><span>Locked by ${lockHolder}${lockReason && `: ${lockReason}`}</span>${button}</div>`
+  );
+}

@@ -1,0 +1,88 @@
+import { html } from "hono/html";
+import { sendState } from "../api/state-routes.js";
+import { inStateVersion, inWorkspace } from "../http/finders.js";
+import { pageRequest } from "../http/input.js";
+import { type Route, route } from "../http/route.js";
+import { startDriftCheck } from "../runs/drift.js";
+import { unlockWorkspace } from "../runs/locks.js";
+import { runPath } from "../runs/notify.js";
+import { restoreState } from "../runs/states.js";
+import { may } from "../security/access.js";
+import { listRuns } from "../store/runs.js";
+import { listStateVersions, type StateVersion } from "../store/state-versions.js";
+import { workspaceForUpdate } from "../store/workspaces.js";
+import { changeCounts, runTitle, statusBadge, workspacePath } from "./describe.js";
+import { badge, pager, postButton, table, time } from "./layout.js";
+import { backTo, sendTab, type WorkspaceCall } from "./workspace-frame.js";
+
+const base = "/app/:organization/:workspace";
+
+export const workspacePages: readonly Route[] = [
+  route(`GET ${base}`, "read", inWorkspace, showRuns),
+  route(`GET ${base}/runs`, "read", inWorkspace, showRuns),
+  route(`POST ${base}/check-drift`, "plan", inWorkspace, async ({ database, http, token, workspace }) => {
+    const run = await database.transaction(async (transaction) =>
+      startDriftCheck(transaction, await workspaceForUpdate(transaction, workspace.id), token),
+    );
+    return http.redirect(runPath(workspace, run.id), 303);
+  }),
+  route(`POST ${base}/force-unlock`, "admin", inWorkspace, async (call) => {
+    await call.database.transaction((transaction) => unlockWorkspace(transaction, call.workspace.id, call.token, true));
+    return backTo(call, "Runs");
+  }),
+  route(`GET ${base}/states`, "read", inWorkspace, async (call) => {
+    const page = await listStateVersions(call.database, call.workspace.id, pageRequest(call));
+    const rows = page.items.map((version) => versionRow(call, version));
+    const headings = ["Serial", "Stored", "By", "Objects", ""];
+    return sendTab(
+      call,
+      "States",
+      html`${table(headings, rows, "The workspace has no state yet.")}${pager(call, page)}`,
+    );
+  }),
+  route(`GET ${base}/states/:version`, "read", inStateVersion, (call) => {
+    call.http.header(
+      "Content-Disposition",
+      `attachment; filename="${call.workspace.name}.${call.version.serial}.tfstate"`,
+    );
+    return sendState(call, call.version);
+  }),
+  route(`POST ${base}/states/:version/restore`, "apply", inStateVersion, async (call) => {
+    await restoreState(call.database, call.token, call.version);
+    return backTo(call, "States");
+  }),
+];
+
+async function showRuns(call: WorkspaceCall): Promise<Response> {
+  const { database, workspace } = call;
+  const page = await listRuns(database, workspace, pageRequest(call));
+  const rows = page.items.map((run) => [
+    html`<a class="name" href="${runPath(workspace, run.id)}">${runTitle(run)}</a>`,
+    statusBadge(run),
+    changeCounts(run),
+    run.createdBy,
+    time(run.createdAt),
+  ]);
+  const empty = html`There is no run yet. Start one with <code>terraform apply</code>.`;
+  return sendTab(
+    call,
+    "Runs",
+    html`${table(["Run", "Status", "Changes", "By", "Started"], rows, empty)}${pager(call, page)}`,
+  );
+}
+
+function versionRow({ workspace, token }: WorkspaceCall, version: StateVersion): readonly unknown[] {
+  const { id, serial, runId, restoredFrom, createdBy, createdAt, resourceCount } = version;
+  const path = `${workspacePath(workspace)}/states/${id}`;
+  const isCurrent = id === workspace.stateVersionId;
+  const question = `Make serial ${serial} the current state? No object changes, and objects that were created since are forgotten.`;
+  const restore =
+    !isCurrent && may(token, "apply", { workspace }) && postButton(`${path}/restore`, "Restore", question);
+  return [
+    html`${serial} ${isCurrent && badge("good", "Current")} ${restoredFrom !== null && badge("neutral", "Restored")}`,
+    time(createdAt),
+    runId === null ? createdBy : html`<a href="${runPath(workspace, runId)}">Run by ${createdBy}</a>`,
+    resourceCount,
+    html`<div class="row end">${restore}<a href="${path}">Download</a></div>`,
+  ];
+}

@@ -1,0 +1,53 @@
+import type { Store } from "../database/database.js";
+import type { Task, TaskVariable } from "../job/protocol.js";
+import type { Claim } from "../runs/claim.js";
+import { listPolicies } from "../store/policies.js";
+import { readRunVariables } from "../store/runs.js";
+import { publishedUrl } from "../store/settings.js";
+import { issueToken } from "../store/tokens.js";
+import { listVariables, type Variable } from "../store/variables.js";
+import type { WorkerSettings } from "./settings.js";
+
+/** Collect what a job needs. An apply gets the environment variables and policies of its own time, not of the plan's. */
+export async function buildTask(store: Store, claim: Claim, settings: WorkerSettings): Promise<Task> {
+  const { action, run, workspace } = claim;
+  const own = await listVariables(store, workspace.id);
+  const variables = [
+    ...own
+      .filter(({ category }) => category === "terraform")
+      .map(({ key, value, isHcl }): TaskVariable => ({ source: "workspace", key, value, isHcl })),
+    ...(await readRunVariables(store, run.id)).map((each): TaskVariable => ({ source: "run", ...each, isHcl: true })),
+  ];
+  const env = own.filter(({ category }) => category === "env").map(({ key, value }) => [key, value] as const);
+  const credentials = await runCredentials(store, claim, settings);
+  return {
+    action,
+    isUnlocked: workspace.lockRunId !== run.id,
+    keepsPlan: run.kind === "apply" || run.kind === "saved",
+    workspace: workspace.name,
+    workingDirectory: workspace.workingDirectory,
+    options: run.options,
+    variables,
+    env: { TFC_RUN_ID: run.id, TFC_WORKSPACE_NAME: workspace.name, ...Object.fromEntries(env) },
+    secrets: [credentials.secret, ...own.filter(({ isSensitive }) => isSensitive).flatMap(secretsIn)],
+    policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
+    cliConfig: `${settings.cliConfig}\n${credentials.block}`,
+  };
+}
+
+/** A token with which `terraform_remote_state` reads shared states. It is deleted when the job ends. */
+async function runCredentials(store: Store, { run, workspace }: Claim, { jobTimeoutMs }: WorkerSettings) {
+  const grant = { role: "state", organization: workspace.organization, workspaceId: null } as const;
+  const expiresAt = new Date(Date.now() + jobTimeoutMs);
+  const { secret } = await issueToken(store, { ...grant, name: run.id, runId: run.id, expiresAt });
+  const { host } = new URL(await publishedUrl(store));
+  return { secret, block: `credentials "${host}" {\n  token = "${secret}"\n}\n` };
+}
+
+/** A plan shows the strings of an expression one by one. */
+function secretsIn({ value, isHcl }: Variable): readonly string[] {
+  return [
+    value,
+    ...(isHcl ? Array.from(value.matchAll(/"((?:[^"\\]|\\.)*)"(?!\s*[:=])/g), ([, text = ""]) => text) : []),
+  ];
+}

@@ -1,0 +1,105 @@
+import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { messageOf } from "@landform/diagnostics";
+import type { Database } from "../database/database.js";
+import type { Log } from "../errors.js";
+import { RunChange } from "../runs/change-run.js";
+import { type Claim, claimRun, isClaimCurrent } from "../runs/claim.js";
+import { concludeJob, type JobResult } from "../runs/conclude.js";
+import { findRun } from "../store/runs.js";
+import { buildTask } from "./build-task.js";
+import { JobProcess } from "./job-process.js";
+import { JobSession } from "./job-session.js";
+import type { JobUsers } from "./job-users.js";
+import type { WorkerSettings } from "./settings.js";
+import { withJobDirectory } from "./work-directory.js";
+
+export interface WorkerParts {
+  readonly id: string;
+  readonly database: Database;
+  readonly settings: WorkerSettings;
+  readonly users: JobUsers;
+  readonly log: Log;
+}
+
+const watchIntervalMs = 500;
+/** How long a job that has run out of time gets to save its state. */
+const timeoutGraceMs = 60_000;
+
+/** Executes the jobs of one worker. */
+export class JobRunner {
+  readonly #worker: WorkerParts;
+  readonly #active = new Set<Promise<void>>();
+  /** What the worker wants of its jobs. Each value includes those before it. */
+  #demand: "work" | "finish" | "stop" | "die" = "work";
+
+  constructor(worker: WorkerParts) {
+    this.#worker = worker;
+  }
+
+  /** Execute whatever the run needs now. If this achieves nothing, the run's workflow queues another job. */
+  async run(runId: string): Promise<void> {
+    if (this.#demand !== "work") return sleep(1000);
+    const job = this.#claimAndExecute(runId).catch(async (error: unknown) => {
+      this.#worker.log(`${runId}: ${messageOf(error)}`);
+      await sleep(1000);
+    });
+    this.#active.add(job);
+    await job;
+    this.#active.delete(job);
+  }
+
+  /** Take no more jobs, and resolve when the present ones have ended. Other workers continue their runs. */
+  async drain(demand: "finish" | "stop" | "die"): Promise<void> {
+    this.#demand = demand;
+    await Promise.all(this.#active);
+  }
+
+  async #claimAndExecute(runId: string): Promise<void> {
+    const { id, database, log } = this.#worker;
+    const claim = await database.persistently((transaction) => claimRun(transaction, runId, id));
+    if (claim === undefined) return;
+    const { organization, name } = claim.workspace;
+    log(`${runId}: ${claim.action} in ${organization}/${name}`);
+    const result = await this.#execute(claim);
+    await database.persistently(async (transaction) => {
+      const change = await RunChange.begin(transaction, runId);
+      if (change === undefined || !isClaimCurrent(claim, change.run)) return;
+      await concludeJob(change, result);
+    });
+    log(`${runId}: ${result.outcome?.kind ?? "interrupted"}`);
+  }
+
+  async #execute(claim: Claim): Promise<JobResult> {
+    const { database, settings, users } = this.#worker;
+    const task = await database.persistently((store) => buildTask(store, claim, settings));
+    const session = new JobSession(database, claim, task);
+    const place = { directory: path.join(settings.workDirectory, claim.run.id), user: users() };
+    const started = performance.now();
+    const overtimeMs = (): number => performance.now() - started - settings.jobTimeoutMs;
+    const { failure } = await withJobDirectory(place.directory, place.user, async () => {
+      const job = await JobProcess.start(settings, place, task, session);
+      const watch = setInterval(() => this.#supervise(job, claim, overtimeMs()), watchIntervalMs);
+      return job.ended.finally(() => clearInterval(watch));
+    });
+    const { outcome } = session.result;
+    if (overtimeMs() > 0 && (outcome === undefined || outcome.kind === "stopped")) {
+      await session.log(
+        `\nError: The run took too long\n\nThe worker's limit is ${settings.jobTimeoutMs / 1000} seconds.\n`,
+      );
+      return { ...session.result, outcome: { kind: "failed" } };
+    }
+    if (outcome === undefined)
+      await session.log(`\nThe run's process ended without a result (${failure ?? "exit status 0"}).\n`);
+    return session.result;
+  }
+
+  async #supervise(job: JobProcess, claim: Claim, overtimeMs: number): Promise<void> {
+    if (this.#demand === "die" || overtimeMs > timeoutGraceMs) job.kill();
+    else if (this.#demand === "stop" || overtimeMs > 0) job.stop();
+    // While the database is away, the job waits at its next write.
+    const run = await findRun(this.#worker.database, claim.run.id).catch(() => claim.run);
+    if (!isClaimCurrent(claim, run) || run?.cancellation === "forced") job.kill();
+    else if (run?.cancellation === "requested") job.stop();
+  }
+}

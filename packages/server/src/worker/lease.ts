@@ -1,0 +1,60 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { messageOf } from "@landform/diagnostics";
+import { sql } from "../database/sql.js";
+import { deadWorkers, declareDead, renewLease, silentWorkers } from "../store/workers.js";
+import type { WorkerParts } from "./job-runner.js";
+
+const beatsPerLease = 8;
+/** After an outage of the database every lease has expired, so the others get time to renew theirs. */
+const beatsBeforeTakeover = 3;
+const takeoverLock = 0x74616b65;
+
+/** Renew this worker's lease and take over from dead workers. Resolves when this worker has itself been declared dead. */
+export async function keepLease(worker: WorkerParts): Promise<void> {
+  const { id, database, settings, log } = worker;
+  let [beats, lastBeatAt] = [0, performance.now()];
+  let isReachable = true;
+  for (; ; await sleep(settings.leaseMs / beatsPerLease)) {
+    try {
+      if (!(await renewLease(database, id))) return;
+      // The machine may have been suspended, together with the other workers.
+      beats = performance.now() - lastBeatAt > settings.leaseMs / 2 ? 0 : beats + 1;
+      lastBeatAt = performance.now();
+      isReachable = true;
+      if (beats > beatsBeforeTakeover) await expireLeases(worker);
+      await resumeOrphans(worker);
+    } catch (error) {
+      if (isReachable) log(`The database does not answer: ${messageOf(error)}`);
+      [beats, isReachable] = [0, false];
+    }
+  }
+}
+
+async function expireLeases({ database, settings, log }: WorkerParts): Promise<void> {
+  for (const id of await silentWorkers(database, settings.leaseMs / 1000)) {
+    await database.transaction((transaction) => declareDead(transaction, id));
+    log(`${id} has lost its lease`);
+  }
+}
+
+/** Put the workflows of dead workers back into their queues. DBOS does not check their owner, so one worker at a time does. */
+function resumeOrphans({ database }: WorkerParts): Promise<void> {
+  return database.transaction(async (transaction) => {
+    const executorId = await deadWorkers(transaction);
+    if (
+      executorId.length === 0 ||
+      !(await transaction.row(sql`SELECT WHERE pg_try_advisory_xact_lock(${takeoverLock})`))
+    )
+      return;
+    const orphans = await database.workflows.listWorkflows({
+      status: "PENDING",
+      executorId,
+      loadInput: false,
+      loadOutput: false,
+    });
+    for (const queueName of new Set(orphans.map((orphan) => orphan.queueName))) {
+      const ids = orphans.filter((orphan) => orphan.queueName === queueName).map(({ workflowID }) => workflowID);
+      await database.workflows.resumeWorkflows(ids, queueName === undefined ? {} : { queueName });
+    }
+  });
+}

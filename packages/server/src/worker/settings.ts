@@ -1,0 +1,46 @@
+import type { Environment } from "@landform/system";
+
+export interface WorkerSettings {
+  /** The program and arguments that call `runJob`. */
+  readonly jobCommand: readonly [program: string, ...args: string[]];
+  /** Jobs at once on each worker. All workers use the number of the one that started last. */
+  readonly concurrency: number;
+  /** `self`, a user's name, or a range of user IDs such as `50000-59999`. */
+  readonly runAs: string;
+  /** The parent of the jobs' directories. It must be the same path on all workers. */
+  readonly workDirectory: string;
+  /** The whole environment of a job, apart from its `HOME` and `TMPDIR` and the workspace's variables. */
+  readonly jobEnv: Environment;
+  /** The text of a CLI configuration for the jobs. */
+  readonly cliConfig: string;
+  readonly jobTimeoutMs: number;
+  /** A worker that has been silent for this long is declared dead. */
+  readonly leaseMs: number;
+}
+
+const alwaysPassed = [
+  "PATH",
+  "LANG",
+  "LC_*",
+  "TZ",
+  "SSL_CERT_FILE",
+  "SSL_CERT_DIR",
+  "HTTP_PROXY",
+  "HTTPS_PROXY",
+  "NO_PROXY",
+  "http_proxy",
+  "https_proxy",
+  "no_proxy",
+  "AWS_EC2_METADATA_DISABLED",
+  "CHECKPOINT_DISABLE",
+];
+
+/** The variables of a worker that its jobs get. A name may end in `*`. The server's own secrets never match. */
+export function passedEnvironment(env: Environment, names: readonly string[]): Environment {
+  const matches = (name: string, pattern: string): boolean =>
+    pattern.endsWith("*") ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
+  const isPassed = (name: string): boolean =>
+    !/^(LANDFORM_DATABASE_URL|LANDFORM_SERVER_KEYS|PG[A-Z]+)$/.test(name) &&
+    [...alwaysPassed, ...names].some((pattern) => matches(name, pattern));
+  return Object.fromEntries(Object.entries(env).filter(([name]) => isPassed(name)));
+}

@@ -1,0 +1,48 @@
+import { hostname } from "node:os";
+import { type DatabaseSettings, openDatabase } from "../database/open-database.js";
+import type { Log } from "../errors.js";
+import { newId } from "../ids.js";
+import { declareDead, registerWorker } from "../store/workers.js";
+import { JobRunner } from "./job-runner.js";
+import { openJobUsers } from "./job-users.js";
+import { keepLease } from "./lease.js";
+import type { WorkerSettings } from "./settings.js";
+import { openWorkDirectory, removeAbandonedDirectories } from "./work-directory.js";
+import { launchWorkflows } from "./workflows.js";
+
+/** Its process must exit when `retire` has resolved: the workflows in it then belong to other workers. */
+export interface RunningWorker {
+  readonly id: string;
+  /** Resolves if other workers have declared this one dead, after its jobs have been killed. */
+  readonly expelled: Promise<void>;
+  readonly drain: JobRunner["drain"];
+  /** Hand the workflows over at once, instead of after the lease. */
+  retire(): Promise<void>;
+}
+
+const sweepIntervalMs = 600_000;
+
+/** Throws a `SetupError` if the worker cannot start. */
+export async function startWorker(
+  connection: DatabaseSettings,
+  given: WorkerSettings,
+  log: Log,
+): Promise<RunningWorker> {
+  const users = await openJobUsers(given);
+  const settings = { ...given, workDirectory: await openWorkDirectory(given.workDirectory) };
+  const database = await openDatabase(connection, log);
+  const worker = { id: newId(hostname()), database, settings, users, log };
+  const jobs = new JobRunner(worker);
+  await registerWorker(database, worker.id);
+  const expelled = keepLease(worker).then(() => jobs.drain("die"));
+  const sweep = (): void => void removeAbandonedDirectories(database, settings.workDirectory).catch(() => undefined);
+  sweep();
+  setInterval(sweep, sweepIntervalMs).unref();
+  await launchWorkflows(connection, worker, jobs);
+  return {
+    id: worker.id,
+    expelled,
+    drain: (demand) => jobs.drain(demand),
+    retire: () => database.transaction((transaction) => declareDead(transaction, worker.id)).catch(() => undefined),
+  };
+}

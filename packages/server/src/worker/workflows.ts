@@ -1,0 +1,87 @@
+import { DBOS } from "@dbos-inc/dbos-sdk";
+import { messageOf } from "@landform/diagnostics";
+import type { DatabaseSettings } from "../database/open-database.js";
+import { application, dbosLogger, idleTransactionMs, queueOf, topics, type Workflows } from "../database/workflows.js";
+import { advanceRun, type NextStep } from "../runs/advance.js";
+import { startDueDriftChecks } from "../runs/drift.js";
+import { cleanUp } from "./clean-up.js";
+import { deliverWebhook } from "./deliver-webhook.js";
+import type { JobRunner, WorkerParts } from "./job-runner.js";
+
+const day = { timeoutSeconds: 24 * 3600 };
+const minPollingIntervalMs = 200;
+const webhookDelaysSeconds = [5, 30, 120, 600];
+
+/** Start executing workflows. DBOS is global, so a process can call this once. */
+export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerParts, jobs: JobRunner): Promise<void> {
+  const { id, database, settings, log } = worker;
+  registerRunWorkflows(worker, jobs);
+  registerWebhookWorkflow(worker);
+  const schedules = [
+    schedule("drift-checks", "* * * * *", () => startDueDriftChecks(database)),
+    schedule("clean-up", "17 * * * *", () => cleanUp(database)),
+  ];
+  DBOS.setConfig({
+    name: application.name,
+    applicationVersion: application.version,
+    executorID: id,
+    systemDatabaseUrl: url,
+    systemDatabaseIdleTransactionTimeoutMs: idleTransactionMs,
+    runMigrations: false,
+    logger: dbosLogger(log),
+  });
+  await DBOS.launch();
+  const onConflict = "always_update";
+  await DBOS.registerQueue(queueOf.run, { onConflict, minPollingIntervalMs, partitionConcurrency: 1 });
+  await DBOS.registerQueue(queueOf.job, { onConflict, minPollingIntervalMs, workerConcurrency: settings.concurrency });
+  await DBOS.registerQueue(queueOf.webhook, { onConflict });
+  await DBOS.applySchedules(schedules);
+}
+
+/**
+ * A run's workflow only waits, which takes no worker's capacity, and its jobs do the work. The run's row says what is
+ * next, so a job that DBOS repeats, or that ends without a result, needs no special case here.
+ */
+function registerRunWorkflows({ database, log }: WorkerParts, jobs: JobRunner): void {
+  const job = register("job", async (runId, runWorkflowId) => {
+    await DBOS.runStep(() => jobs.run(runId), { name: "execute" });
+    await DBOS.send(runWorkflowId, true, topics.jobEnded);
+  });
+  const advance = (runId: string, workflowId: string): Promise<NextStep | { kind: "retry" }> =>
+    database
+      .persistently((transaction) => advanceRun(transaction, runId, workflowId))
+      .catch((error: unknown) => {
+        log(`${runId}: ${messageOf(error)}`);
+        return { kind: "retry" };
+      });
+  register("run", async (runId) => {
+    const workflowId = DBOS.workflowID ?? runId;
+    for (;;) {
+      const next = await DBOS.runStep(() => advance(runId, workflowId), { name: "advance" });
+      if (next.kind === "end") return;
+      if (next.kind === "job") {
+        const enqueueOptions = { priority: next.isUrgent ? 1 : 2 };
+        await DBOS.startWorkflow(job, { queueName: queueOf.job, enqueueOptions })(runId, workflowId);
+        while ((await DBOS.recv(topics.jobEnded, day)) === null);
+      } else await DBOS.recv(topics.changed, next.kind === "retry" ? { timeoutSeconds: 10 } : day);
+    }
+  });
+}
+
+function registerWebhookWorkflow({ database }: WorkerParts): void {
+  register("webhook", async (id, payload) => {
+    for (const seconds of [0, ...webhookDelaysSeconds]) {
+      if (seconds > 0) await DBOS.sleepSeconds(seconds);
+      if (await DBOS.runStep(() => deliverWebhook(database, id, payload), { name: "deliver" })) return;
+    }
+  });
+}
+
+function register<Name extends keyof Workflows>(name: Name, body: (...args: Workflows[Name]) => Promise<void>) {
+  return DBOS.registerWorkflow(body, { name });
+}
+
+function schedule(scheduleName: string, cron: string, work: () => Promise<void>) {
+  const workflowFn = DBOS.registerWorkflow(() => DBOS.runStep(work, { name: "work" }), { name: scheduleName });
+  return { scheduleName, schedule: cron, workflowFn };
+}
