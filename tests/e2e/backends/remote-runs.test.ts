@@ -277,6 +277,13 @@ describe("a remote run", () => {
     expect(here.read("new.tf")).toContain('from "x"\nresource "a_b" "c" {}');
   });
 
+  it("uploads a file that keeps Terraform from ignoring TypeScript", async () => {
+    const { here, runs, env } = await initialized();
+    here.write({ "more.tf.ts": 'import { resource } from "landform/config";\nresource("terraform_data", "b", {});\n' });
+    expect((await here.run(["plan"], { env, dialect: "terraform" })).code).toBe(0);
+    expect(Object.keys(await runs.uploaded())).toContain("landform.generated.tf.json");
+  });
+
   it("is not created twice after a server error, and survives an expired log address", async () => {
     const { run, server, runs } = await initialized();
     server.intercept = (request, handle) => (request === "POST /runs" ? { ...handle(), status: 502 } : handle());
