@@ -1,4 +1,6 @@
-import { DBOS, DBOSClient } from "@dbos-inc/dbos-sdk";
+import { DBOSClient } from "@dbos-inc/dbos-sdk";
+import { migrateSystemDatabase } from "@dbos-inc/dbos-sdk/internal/system_database";
+import { GlobalLogger } from "@dbos-inc/dbos-sdk/internal/telemetry/logs";
 import { messageOf } from "@landform/diagnostics";
 import pg from "pg";
 import { type Log, SetupError } from "../errors.js";
@@ -26,7 +28,7 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
     );
   const pool = createPool(url);
   try {
-    await migrate(pool, url);
+    await migrate(pool, url, log);
     await checkKeys(pool, keys);
     const workflows = await DBOSClient.create({
       systemDatabaseUrl: url,
@@ -61,7 +63,7 @@ function createPool(url: string): pg.Pool {
 }
 
 /** Processes that start together take turns. */
-async function migrate(pool: pg.Pool, url: string): Promise<void> {
+async function migrate(pool: pg.Pool, url: string, log: Log): Promise<void> {
   const client = await pool.connect();
   try {
     await lockForMigration(client);
@@ -74,7 +76,8 @@ async function migrate(pool: pg.Pool, url: string): Promise<void> {
     for (const [index, statements] of migrations.entries())
       if (index >= applied)
         await client.query(`BEGIN; ${statements}; INSERT INTO schema_migrations VALUES (${index + 1}); COMMIT`);
-    await DBOS.migrate(url);
+    // `DBOS.migrate` takes no logger, and writes to standard output, where scripts expect only a new token.
+    await migrateSystemDatabase(url, new GlobalLogger(undefined, { logger: dbosLogger(log) }));
   } finally {
     // Closing the connection releases the lock, and rolls back a failed migration.
     client.release(true);

@@ -22,7 +22,18 @@ export const topics = { changed: "changed", jobEnded: "job-ended" } as const;
 /** A process that is frozen inside a transaction loses its locks after this time. */
 export const idleTransactionMs = 10_000;
 
+const quietMs = 60_000;
+
+/** Omits repetitions: while the database is away, each queue reports that several times a second. */
 export function dbosLogger(log: Log): DLogger {
-  const report = (entry: unknown): void => log(`DBOS: ${entry}`);
+  const recent = new Set<string>();
+  const report = (entry: unknown): void => {
+    const line = `DBOS: ${entry}`;
+    const gist = line.replace(/ Retrying in .*/, "");
+    if (recent.has(gist)) return;
+    recent.add(gist);
+    setTimeout(() => recent.delete(gist), quietMs).unref();
+    log(line);
+  };
   return { debug() {}, info() {}, warn: report, error: report };
 }
