@@ -8,6 +8,8 @@ import type { Task, WorkerMessage } from "../job/protocol.js";
 import { ClaimLost, type JobSession, jobMessage } from "./job-session.js";
 import type { WorkerSettings } from "./settings.js";
 
+export type JobServices = Pick<JobSession, "answer" | "log">;
+
 const mostStandardErrorCharacters = 64 * 1024;
 
 /** The process of one job. It dies with the worker, and its descendants with it. */
@@ -16,7 +18,7 @@ export class JobProcess {
   readonly ended: Promise<ProgramExit>;
   readonly #child: RunningProgram;
 
-  private constructor(child: RunningProgram, session: JobSession) {
+  private constructor(child: RunningProgram, session: JobServices) {
     this.#child = child;
     const serving = this.#serve(session).catch(() => this.kill());
     const logging = readText(child.stderr).then((text) => (text === "" ? undefined : session.log(text)));
@@ -34,7 +36,7 @@ export class JobProcess {
     { jobCommand: [program, ...args], jobEnv }: WorkerSettings,
     { directory, user }: { readonly directory: string; readonly user: ProcessUser | undefined },
     task: Task,
-    session: JobSession,
+    session: JobServices,
   ): Promise<JobProcess> {
     const env = { ...jobEnv, HOME: path.join(directory, "home"), TMPDIR: path.join(directory, "tmp") };
     const child = await startProgram(program, args, {
@@ -60,7 +62,7 @@ export class JobProcess {
     void this.#child.kill();
   }
 
-  async #serve(session: JobSession): Promise<void> {
+  async #serve(session: JobServices): Promise<void> {
     if (this.#child.stdout === undefined) return;
     for await (const { header, body } of readFrames(this.#child.stdout)) {
       const { id, request } = jobMessage.parse(JSON.parse(header));

@@ -7,6 +7,7 @@ import { JobRunner } from "./job-runner.js";
 import { openJobUsers } from "./job-users.js";
 import { keepLease } from "./lease.js";
 import type { WorkerSettings } from "./settings.js";
+import { warmUp } from "./warm-up.js";
 import { openWorkDirectory, removeAbandonedDirectories } from "./work-directory.js";
 import { launchWorkflows } from "./workflows.js";
 
@@ -31,6 +32,8 @@ export async function startWorker(
   const users = await openJobUsers(given);
   const settings = { ...given, workDirectory: await openWorkDirectory(given.workDirectory) };
   const database = await openDatabase(connection, log);
+  // A job of the worker's own user fills the cache itself. A failure only makes jobs slower.
+  if (settings.runAs !== "self") await warmUp(settings).catch(() => undefined);
   const worker = { id: newId(hostname()), database, settings, users, log };
   const jobs = new JobRunner(worker);
   await registerWorker(database, worker.id);
