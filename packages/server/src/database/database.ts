@@ -22,6 +22,7 @@ export interface Transaction extends Store {
 
 interface EnqueueOptions {
   readonly workflowID?: string;
+  /** The transaction must hold a lock that all who enqueue in this partition take. */
   readonly queuePartitionKey?: string;
 }
 
@@ -81,11 +82,21 @@ export class Database implements Store {
       ...storeOf(client, this.keys),
       enqueue: async (name, options, ...args) => {
         const target = { workflowName: name, queueName: queueOf[name], appVersion: application.version };
-        await this.workflows.enqueueInTransaction(client, { ...target, ...options }, ...args);
+        const place = options.queuePartitionKey === undefined ? {} : { priority: await nextQueuePosition(client) };
+        await this.workflows.enqueueInTransaction(client, { ...target, ...options, ...place }, ...args);
       },
       wake: (workflowId) => this.workflows.sendInTransaction(client, workflowId, true, topics.changed),
     };
   }
+}
+
+/**
+ * DBOS orders a partition by the times at which the transactions began. One that commits late would get ahead of a run
+ * that already has the workspace's lock, and after a takeover each would wait for the other.
+ */
+async function nextQueuePosition(client: PoolClient): Promise<number> {
+  const { rows } = await client.query<{ nextval: number }>("SELECT nextval('queue_positions')");
+  return rows[0]?.nextval ?? 0;
 }
 
 function storeOf(connection: Pool | PoolClient, keys: Keyring): Store {

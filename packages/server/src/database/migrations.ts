@@ -114,6 +114,8 @@ export const migrations: readonly string[] = [
   CREATE INDEX ON runs (workspace_id, status) WHERE ended_at IS NULL;
   CREATE INDEX ON runs (worker_id) WHERE worker_id IS NOT NULL;
 
+  CREATE SEQUENCE queue_positions AS integer;
+
   CREATE TABLE run_events (
     id bigint GENERATED ALWAYS AS IDENTITY,
     run_id text NOT NULL REFERENCES runs ON DELETE CASCADE,

@@ -22,10 +22,11 @@ const mostInterruptions = 5;
 
 /** Give a run to a worker, and so take it from any earlier job. Undefined if there is nothing to execute. */
 export async function claimRun(transaction: Transaction, runId: string, workerId: string): Promise<Claim | undefined> {
-  if (!(await holdsLease(transaction, workerId))) return undefined;
   const change = await RunChange.begin(transaction, runId);
-  const action = change && (isExecuting(change.run) ? await resume(change) : await start(change));
-  if (change === undefined || action === undefined) return undefined;
+  // With the run locked, so that a dead worker cannot take it back from its successor.
+  if (change === undefined || !(await holdsLease(transaction, workerId))) return undefined;
+  const action = isExecuting(change.run) ? await resume(change) : await start(change);
+  if (action === undefined) return undefined;
   await change.update({ workerId, attempt: change.run.attempt + 1 });
   await deleteRunTokens(transaction, runId);
   return { action, run: change.run, workspace: change.workspace };

@@ -15,9 +15,9 @@ export async function renewLease(store: Store, id: string): Promise<boolean> {
   );
 }
 
-/** The worker cannot be declared dead before the transaction ends. */
-export async function holdsLease(transaction: Transaction, id: string): Promise<boolean> {
-  return (await transaction.row(sql`SELECT id FROM workers WHERE id = ${id} AND NOT is_dead FOR SHARE`)) !== undefined;
+/** Takes no lock, which would hold up the worker's renewals for as long as the caller waits for a workspace. */
+export async function holdsLease(store: Store, id: string): Promise<boolean> {
+  return (await store.row(sql`SELECT id FROM workers WHERE id = ${id} AND NOT is_dead`)) !== undefined;
 }
 
 export async function silentWorkers(store: Store, leaseSeconds: number): Promise<readonly string[]> {
@@ -25,7 +25,7 @@ export async function silentWorkers(store: Store, leaseSeconds: number): Promise
   return (await store.rows<{ id: string }>(query)).map(({ id }) => id);
 }
 
-/** From the commit on, the worker can neither claim a run nor write for one. */
+/** Ends the worker's claims. One that is being made at this moment ends when the next job claims that run. */
 export async function declareDead(transaction: Transaction, id: string): Promise<void> {
   await transaction.rows(
     sql`INSERT INTO workers VALUES (${id}, true) ON CONFLICT (id) DO UPDATE SET is_dead = true, seen_at = now()`,

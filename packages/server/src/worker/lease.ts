@@ -3,6 +3,7 @@ import { messageOf } from "@landform/diagnostics";
 import { sql } from "../database/sql.js";
 import { deadWorkers, declareDead, renewLease, silentWorkers } from "../store/workers.js";
 import type { WorkerParts } from "./job-runner.js";
+import { requeue } from "./requeue.js";
 
 const beatsPerLease = 8;
 /** After an outage of the database every lease has expired, so the others get time to renew theirs. */
@@ -41,20 +42,7 @@ async function expireLeases({ database, settings, log }: WorkerParts): Promise<v
 function resumeOrphans({ database }: WorkerParts): Promise<void> {
   return database.transaction(async (transaction) => {
     const executorId = await deadWorkers(transaction);
-    if (
-      executorId.length === 0 ||
-      !(await transaction.row(sql`SELECT WHERE pg_try_advisory_xact_lock(${takeoverLock})`))
-    )
-      return;
-    const orphans = await database.workflows.listWorkflows({
-      status: "PENDING",
-      executorId,
-      loadInput: false,
-      loadOutput: false,
-    });
-    for (const queueName of new Set(orphans.map((orphan) => orphan.queueName))) {
-      const ids = orphans.filter((orphan) => orphan.queueName === queueName).map(({ workflowID }) => workflowID);
-      await database.workflows.resumeWorkflows(ids, queueName === undefined ? {} : { queueName });
-    }
+    if (executorId.length > 0 && (await transaction.row(sql`SELECT WHERE pg_try_advisory_xact_lock(${takeoverLock})`)))
+      await requeue(database, { executorId });
   });
 }

@@ -7,6 +7,7 @@ import { startDueDriftChecks } from "../runs/drift.js";
 import { cleanUp } from "./clean-up.js";
 import { deliverWebhook } from "./deliver-webhook.js";
 import type { JobRunner, WorkerParts } from "./job-runner.js";
+import { OwnWorkflows } from "./requeue.js";
 
 const day = { timeoutSeconds: 24 * 3600 };
 const minPollingIntervalMs = 200;
@@ -15,8 +16,9 @@ const webhookDelaysSeconds = [5, 30, 120, 600];
 /** Start executing workflows. DBOS is global, so a process can call this once. */
 export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerParts, jobs: JobRunner): Promise<void> {
   const { id, database, settings, log } = worker;
-  registerRunWorkflows(worker, jobs);
-  registerWebhookWorkflow(worker);
+  const own = new OwnWorkflows(worker);
+  registerRunWorkflows(worker, own, jobs);
+  registerWebhookWorkflow(worker, own);
   const schedules = [
     schedule("drift-checks", "* * * * *", () => startDueDriftChecks(database)),
     schedule("clean-up", "17 * * * *", () => cleanUp(database)),
@@ -36,14 +38,15 @@ export async function launchWorkflows({ url }: DatabaseSettings, worker: WorkerP
   await DBOS.registerQueue(queueOf.job, { onConflict, minPollingIntervalMs, workerConcurrency: settings.concurrency });
   await DBOS.registerQueue(queueOf.webhook, { onConflict });
   await DBOS.applySchedules(schedules);
+  void own.watch();
 }
 
 /**
  * A run's workflow only waits, which takes no worker's capacity, and its jobs do the work. The run's row says what is
  * next, so a job that DBOS repeats, or that ends without a result, needs no special case here.
  */
-function registerRunWorkflows({ database, log }: WorkerParts, jobs: JobRunner): void {
-  const job = register("job", async (runId, runWorkflowId) => {
+function registerRunWorkflows({ database, log }: WorkerParts, own: OwnWorkflows, jobs: JobRunner): void {
+  const job = register(own, "job", async (runId, runWorkflowId) => {
     await DBOS.runStep(() => jobs.run(runId), { name: "execute" });
     await DBOS.send(runWorkflowId, true, topics.jobEnded);
   });
@@ -54,7 +57,7 @@ function registerRunWorkflows({ database, log }: WorkerParts, jobs: JobRunner): 
         log(`${runId}: ${messageOf(error)}`);
         return { kind: "retry" };
       });
-  register("run", async (runId) => {
+  register(own, "run", async (runId) => {
     const workflowId = DBOS.workflowID ?? runId;
     for (;;) {
       const next = await DBOS.runStep(() => advance(runId, workflowId), { name: "advance" });
@@ -68,8 +71,8 @@ function registerRunWorkflows({ database, log }: WorkerParts, jobs: JobRunner): 
   });
 }
 
-function registerWebhookWorkflow({ database }: WorkerParts): void {
-  register("webhook", async (id, payload) => {
+function registerWebhookWorkflow({ database }: WorkerParts, own: OwnWorkflows): void {
+  register(own, "webhook", async (id, payload) => {
     for (const seconds of [0, ...webhookDelaysSeconds]) {
       if (seconds > 0) await DBOS.sleepSeconds(seconds);
       if (await DBOS.runStep(() => deliverWebhook(database, id, payload), { name: "deliver" })) return;
@@ -77,8 +80,9 @@ function registerWebhookWorkflow({ database }: WorkerParts): void {
   });
 }
 
-function register<Name extends keyof Workflows>(name: Name, body: (...args: Workflows[Name]) => Promise<void>) {
-  return DBOS.registerWorkflow(body, { name });
+function register<Name extends keyof Workflows>(own: OwnWorkflows, name: Name, body: (...args: Workflows[Name]) => Promise<void>) {
+  const workflow = (...args: Workflows[Name]): Promise<void> => own.execute(DBOS.workflowID ?? "", () => body(...args));
+  return DBOS.registerWorkflow(workflow, { name });
 }
 
 function schedule(scheduleName: string, cron: string, work: () => Promise<void>) {

@@ -1,0 +1,62 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { GetWorkflowsInput, WorkflowStatus } from "@dbos-inc/dbos-sdk";
+import { type Database, isTransient } from "../database/database.js";
+import { queueOf } from "../database/workflows.js";
+import type { WorkerParts } from "./job-runner.js";
+
+/** Put started workflows back into their queues. Whoever is executing them can record no further step. */
+export async function requeue(database: Database, filter: GetWorkflowsInput): Promise<void> {
+  const started = await startedWorkflows(database, filter);
+  for (const queueName of new Set(started.map((each) => each.queueName))) {
+    const ids = started.filter((each) => each.queueName === queueName).map(({ workflowID }) => workflowID);
+    await database.workflows.resumeWorkflows(ids, queueName === undefined ? {} : { queueName });
+  }
+}
+
+/** Requeues the workflows that DBOS drops when a connection breaks. Their worker is alive, so nobody takes them over. */
+export class OwnWorkflows {
+  readonly #worker: WorkerParts;
+  readonly #executing = new Set<string>();
+
+  constructor(worker: WorkerParts) {
+    this.#worker = worker;
+  }
+
+  /** DBOS repeats its queries after most connection errors. After others, such as EPIPE, it fails the workflow for good. */
+  async execute(workflowId: string, body: () => Promise<void>): Promise<void> {
+    this.#executing.add(workflowId);
+    try {
+      await body();
+    } catch (error) {
+      if (isTransient(error)) await this.#worker.database.persistently(() => this.#requeue([workflowId]));
+      throw error;
+    } finally {
+      this.#executing.delete(workflowId);
+    }
+  }
+
+  /** DBOS never starts a workflow if it loses the answer to the commit that dequeued it. Never resolves. */
+  async watch(): Promise<void> {
+    const { id, database, settings } = this.#worker;
+    let suspects = new Set<string>();
+    for (; ; await sleep(settings.leaseMs)) {
+      const filter = { executorId: id, queueName: Object.values(queueOf) };
+      const started = await startedWorkflows(database, filter).catch(() => []);
+      const idle = started.map(({ workflowID }) => workflowID).filter((each) => !this.#executing.has(each));
+      // At first sight, a workflow may be just starting or ending.
+      const dropped = idle.filter((each) => suspects.has(each));
+      suspects = new Set(idle);
+      if (dropped.length > 0) await this.#requeue(dropped).catch(() => undefined);
+    }
+  }
+
+  #requeue(workflowIDs: string[]): Promise<void> {
+    const { id, database, log } = this.#worker;
+    log(`Queueing again after a lost connection: ${workflowIDs.join(", ")}`);
+    return requeue(database, { workflowIDs, executorId: id });
+  }
+}
+
+function startedWorkflows(database: Database, filter: GetWorkflowsInput): Promise<readonly WorkflowStatus[]> {
+  return database.workflows.listWorkflows({ ...filter, status: "PENDING", loadInput: false, loadOutput: false });
+}
