@@ -142,7 +142,8 @@ export class JobSession {
     const started = performance.now();
     const result = await this.#database.persistently(async (transaction) => {
       const workspace = await workspaceForUpdate(transaction, this.#claim.workspace.id);
-      if (!isClaimCurrent(this.#claim, await runForUpdate(transaction, this.#claim.run.id))) throw new ClaimLost("another worker has taken the run over");
+      if (!isClaimCurrent(this.#claim, await runForUpdate(transaction, this.#claim.run.id)))
+        throw new ClaimLost("another worker has taken the run over");
       return work(transaction, workspace);
     });
     // The reply lets the job begin a change, so it must not rest on an old check.

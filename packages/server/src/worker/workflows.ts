@@ -80,7 +80,11 @@ function registerWebhookWorkflow({ database }: WorkerParts, own: OwnWorkflows): 
   });
 }
 
-function register<Name extends keyof Workflows>(own: OwnWorkflows, name: Name, body: (...args: Workflows[Name]) => Promise<void>) {
+function register<Name extends keyof Workflows>(
+  own: OwnWorkflows,
+  name: Name,
+  body: (...args: Workflows[Name]) => Promise<void>,
+) {
   const workflow = (...args: Workflows[Name]): Promise<void> => own.execute(DBOS.workflowID ?? "", () => body(...args));
   return DBOS.registerWorkflow(workflow, { name });
 }

@@ -1,0 +1,245 @@
+// A deployment of the run server on loopback, for the server-*.mjs scripts: PostgreSQL with its default durability, and
+// `landform server` and `landform worker` as separate processes. Needs Linux, and Debian's PostgreSQL or one on the PATH.
+import { execFileSync, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import fs from "node:fs";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import pg from "pg";
+
+const landform = fileURLToPath(new URL("../bin/landform", import.meta.url));
+const isRoot = process.getuid() === 0;
+/** The address of a proxy that does not exist. Requests go to the server's own port. */
+const publicUrl = "https://localhost";
+
+export const organization = "bench";
+
+export const smallConfiguration = {
+  "main.tf": `variable "generation" {}
+resource "terraform_data" "item" {
+  count = 3
+  input = "\${count.index} of \${var.generation}"
+}
+`,
+};
+
+export class Deployment {
+  directory = fs.mkdtempSync(path.join(tmpdir(), "landform-bench-"));
+  /** The output of all processes. */
+  logFile = path.join(this.directory, "log");
+  #keys = randomBytes(32).toString("hex");
+  #children = new Set();
+  #postgresPort;
+  #pool;
+  #origin;
+  #token;
+
+  /** Start PostgreSQL and a server. Everything is stopped and deleted when this process exits. */
+  static async start() {
+    const deployment = new Deployment();
+    process.once("exit", () => deployment.#remove());
+    for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
+    await deployment.#createDatabase();
+    await deployment.#startServer();
+    return deployment;
+  }
+
+  /** Resolves to the child process, with the worker's `id`. */
+  async startWorker(...flags) {
+    const place = [`-work-dir=${this.directory}/runs`, ...(isRoot ? [] : ["-run-as=self"])];
+    const worker = this.#landform("worker", ...place, ...flags);
+    [, worker.id] = await lineOf(worker, /^\S+ (\S+) is ready/);
+    return worker;
+  }
+
+  /** `mode` is `fast` or `immediate`, as for `pg_ctl`. */
+  async restartPostgres(mode, pauseMs) {
+    await stop(this.postgres, { fast: "SIGINT", immediate: "SIGQUIT" }[mode]);
+    await sleep(pauseMs);
+    await this.#startPostgres();
+  }
+
+  /** Waits for the database if it is restarting. */
+  async rows(text, ...values) {
+    for (; ; await sleep(250)) {
+      try {
+        return (await this.#pool.query(text, values)).rows;
+      } catch (error) {
+        if (!/^(ECONN|EPIPE|57P|Connection terminated)/.test(error.code ?? error.message)) throw error;
+      }
+    }
+  }
+
+  async count(source, ...values) {
+    return Number((await this.rows(`SELECT count(*) FROM ${source}`, ...values))[0].count);
+  }
+
+  /** `url` is a path, or a URL that the server has issued. Resolves to the response, with its body as `content`. */
+  async request(url, { headers, ...options } = {}) {
+    const response = await fetch(this.#origin + url.replace(publicUrl, ""), {
+      redirect: "manual",
+      headers: { Authorization: `Bearer ${this.#token}`, Origin: publicUrl, ...headers },
+      ...options,
+    });
+    const { status } = response;
+    const content = await response.text();
+    if (status >= 400) throw Object.assign(new Error(`${url}: ${status} ${content}`), { status });
+    return { headers: response.headers, content };
+  }
+
+  /** GET, or POST with `data`. Resolves to the `data` of the answer. */
+  async api(route, data) {
+    const { content } = await this.request(
+      `/api/v2${route}`,
+      data && { method: "POST", body: JSON.stringify({ data }) },
+    );
+    return content === "" ? undefined : JSON.parse(content).data;
+  }
+
+  /** The cookie for the web pages. */
+  async signIn() {
+    const { headers } = await this.request("/sign-in", {
+      method: "POST",
+      body: new URLSearchParams({ token: this.#token }),
+    });
+    return headers.get("set-cookie").split(";")[0];
+  }
+
+  /** An archive of `files`, which maps names to texts. */
+  pack(files) {
+    const directory = fs.mkdtempSync(path.join(this.directory, "upload-"));
+    for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(directory, name), text);
+    return execFileSync("tar", ["-czf", "-", "-C", directory, ...Object.keys(files)]);
+  }
+
+  async createWorkspace(name, archive) {
+    const { id } = await this.api(`/organizations/${organization}/workspaces`, { attributes: { name } });
+    const configuration = await this.api(`/workspaces/${id}/configuration-versions`, {
+      attributes: { "auto-queue-runs": false },
+    });
+    await this.request(configuration.attributes["upload-url"], { method: "PUT", body: archive });
+    return { id, name, configurationId: configuration.id };
+  }
+
+  /** Resolves to the run's ID. */
+  async queueRun({ id, configurationId }, values, autoApply = true) {
+    const variables = Object.entries(values).map(([key, value]) => ({ key, value: JSON.stringify(value) }));
+    const run = await this.api("/runs", {
+      attributes: { "auto-apply": autoApply, variables },
+      relationships: { workspace: { data: { id } }, "configuration-version": { data: { id: configurationId } } },
+    });
+    return run.id;
+  }
+
+  /** Resolves when every run has ended, and throws unless all were applied. */
+  async allApplied() {
+    await until(async () => (await this.count("runs WHERE ended_at IS NULL")) === 0);
+    const failed = await this.count("runs WHERE status <> 'applied'");
+    if (failed > 0) throw new Error(`${failed} runs were not applied`);
+  }
+
+  async #createDatabase() {
+    const data = path.join(this.directory, "postgres");
+    const { uid = -1, gid = -1 } = postgresUser();
+    fs.chmodSync(this.directory, 0o711);
+    fs.mkdirSync(data);
+    fs.chownSync(data, uid, gid);
+    const settings = ["-D", data, "-U", "landform", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"];
+    execFileSync(postgresProgram("initdb"), settings, { ...postgresUser(), cwd: "/" });
+    this.#postgresPort = await freePort();
+    await this.#startPostgres();
+    this.#pool = new pg.Pool({ connectionString: this.#databaseUrl("bench"), max: 2 }).on("error", () => {});
+  }
+
+  async #startPostgres() {
+    const settings = ["-D", `${this.directory}/postgres`, "-h", "127.0.0.1", "-p", this.#postgresPort, "-k", ""];
+    this.postgres = this.#spawn("postgres", postgresProgram("postgres"), settings, postgresUser());
+    await lineOf(this.postgres, /ready to accept connections/);
+  }
+
+  async #startServer() {
+    const creator = this.#landform("server", "-create-token=bench", `-organization=${organization}`);
+    this.#token = (await creator.stdout.toArray()).join("").trim();
+    const address = `127.0.0.1:${await freePort()}`;
+    this.#origin = `http://${address}`;
+    this.server = this.#landform("server", `-listen=${address}`, `-url=${publicUrl}`, "-rate-limit=1000000");
+    await lineOf(this.server, /Serving/);
+  }
+
+  #databaseUrl(client) {
+    return `postgres://landform@127.0.0.1:${this.#postgresPort}/postgres?application_name=${client}`;
+  }
+
+  #landform(command, ...flags) {
+    const secrets = { LANDFORM_DATABASE_URL: this.#databaseUrl(command), LANDFORM_SERVER_KEYS: this.#keys };
+    const env = { PATH: process.env.PATH, ...secrets };
+    return this.#spawn(command, process.execPath, [landform, command, ...flags], { env });
+  }
+
+  #spawn(name, program, args, options) {
+    const child = spawn(program, args, { cwd: "/", stdio: ["ignore", "pipe", "pipe"], ...options });
+    child.lines = createInterface(child.stderr);
+    child.lines.on("line", (line) => fs.appendFileSync(this.logFile, `${name} ${child.pid}: ${line}\n`));
+    this.#children.add(child);
+    return child.once("exit", () => this.#children.delete(child));
+  }
+
+  #remove() {
+    for (const child of this.#children) child.kill(child === this.postgres ? "SIGQUIT" : "SIGKILL");
+    fs.rmSync(this.directory, { recursive: true, force: true, maxRetries: 10 });
+  }
+}
+
+export async function stop(child, signal) {
+  const exited = once(child, "exit");
+  if (child.kill(signal)) await exited;
+}
+
+/** Resolves to the first truthy result of `check`. */
+export async function until(check, intervalMs = 250) {
+  for (; ; await sleep(intervalMs)) {
+    const result = await check();
+    if (result) return result;
+  }
+}
+
+export const range = (length) => Array.from({ length }, (_, index) => index);
+export const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+
+function lineOf(child, pattern) {
+  const seen = [];
+  return new Promise((resolve, reject) => {
+    const read = (line) => {
+      seen.push(line);
+      if (!pattern.test(line)) return;
+      child.lines.off("line", read);
+      resolve(pattern.exec(line));
+    };
+    child.lines
+      .on("line", read)
+      .once("close", () => reject(new Error(`${child.spawnfile} ended:\n${seen.join("\n")}`)));
+  });
+}
+
+function postgresProgram(name) {
+  const versions = fs.existsSync("/usr/lib/postgresql") ? fs.readdirSync("/usr/lib/postgresql") : [];
+  return versions.length === 0 ? name : `/usr/lib/postgresql/${Math.max(...versions)}/bin/${name}`;
+}
+
+/** PostgreSQL refuses to run as root. */
+function postgresUser() {
+  return isRoot ? { uid: 65534, gid: 65534 } : {};
+}
+
+async function freePort() {
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const { port } = server.address();
+  await once(server.close(), "close");
+  return String(port);
+}

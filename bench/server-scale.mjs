@@ -1,0 +1,93 @@
+// Times listing and polling in a large database and in one with a tenth of its rows, with alternating requests.
+// Both hold one real run, and copies of its rows. Encrypted values do not open in a copy, so the log is the real run's.
+import { parseArgs } from "node:util";
+import { Deployment, median, organization, range, smallConfiguration, stop } from "./server-deployment.mjs";
+
+const { values } = parseArgs({
+  options: {
+    workspaces: { type: "string", default: "10000" },
+    runs: { type: "string", default: "100000" },
+    requests: { type: "string", default: "200" },
+  },
+});
+const mostRatio = 2;
+/** Workers limit this number, so it does not grow with the database. */
+const executingRuns = 12;
+
+const sites = [];
+for (const share of [0.1, 1]) sites.push(await createSite(values.workspaces * share, values.runs * share));
+console.log(`median ms with ${sites.map(({ size }) => size).join(" and with ")}`);
+const ratios = [];
+for (const name of Object.keys(sites[0].urls)) {
+  const times = sites.map(() => []);
+  for (const _ of range(Number(values.requests)))
+    for (const [index, site] of sites.entries()) times[index].push(await timeRequest(site, name));
+  const [small, large] = times.map(median);
+  ratios.push(large / small);
+  console.log(
+    `${name.padEnd(30)} ${small.toFixed(2).padStart(6)} ${large.toFixed(2).padStart(6)}  x${(large / small).toFixed(2)}`,
+  );
+}
+process.exit(Math.max(...ratios) <= mostRatio ? 0 : 1);
+
+async function timeRequest({ deployment, cookie, urls }, name) {
+  const startedAt = performance.now();
+  const { content } = await deployment.request(urls[name], { headers: { Cookie: cookie } });
+  if (content === "" || content.startsWith('{"data":[]')) throw new Error(`${name}: the answer is empty`);
+  return performance.now() - startedAt;
+}
+
+async function createSite(workspaces, runs) {
+  const deployment = await Deployment.start();
+  const worker = await deployment.startWorker();
+  const original = await deployment.createWorkspace("original", deployment.pack(smallConfiguration));
+  const runId = await deployment.queueRun(original, { generation: 1 });
+  await deployment.allApplied();
+  await stop(worker, "SIGTERM");
+  await seed(deployment, workspaces, runs);
+  const [{ id, name }] = await deployment.rows("SELECT id, name FROM workspaces WHERE id = 'ws-7'");
+  const list = `/api/v2/organizations/${organization}/workspaces`;
+  const urls = {
+    "workspaces, first page": list,
+    "workspaces, last page": `${list}?page[number]=${Math.ceil(workspaces / 20)}`,
+    "name search, 1 match": `${list}?search[name]=${name.slice(-12)}`,
+    "name search, a tenth match": `${list}?search[name]=billing`,
+    "tag, 20 match": `${list}?search[tags]=app-1`,
+    "tag, a quarter match": `${list}?filter[tagged][0][key]=env&filter[tagged][0][value]=production`,
+    "workspace by name": `${list}/${name}`,
+    "a workspace's runs": `/api/v2/workspaces/${id}/runs`,
+    run: `/api/v2/runs/${runId}`,
+    log: `${(await deployment.api(`/applies/${runId}`)).attributes["log-read-url"]}?offset=100&limit=65536`,
+    "current state version": `/api/v2/workspaces/${id}/current-state-version`,
+    "web page of workspaces": `/app/${organization}`,
+    "run queue": `/api/v2/organizations/${organization}/runs/queue`,
+    metrics: "/metrics",
+  };
+  return { deployment, urls, cookie: await deployment.signIn(), size: `${workspaces} workspaces, ${runs} runs` };
+}
+
+/** One workspace in 20 has drifted, and one in 20 has a run that waits for approval. */
+async function seed(deployment, workspaces, runs) {
+  const copy = (table, count, changes) => `
+    INSERT INTO ${table} OVERRIDING SYSTEM VALUE
+    SELECT copy.* FROM ${table} original, generate_series(1, ${count}) n, jsonb_populate_record(original, jsonb_build_object(${changes})) copy;`;
+  const choice = (words) => `('{${words}}'::text[])[1 + n % ${words.split(",").length}]`;
+  const team = choice("billing,search,network,data,identity,mobile,payments,storage,web,reports");
+  const env = choice("production,staging,test,development");
+  const owner = `(1 + (n - 1) % ${workspaces})`;
+  const latest = `(n + ${runs - workspaces})`;
+  await deployment.rows(`
+    SET LOCAL session_replication_role = replica;
+    ${copy("workspaces", workspaces, `'id', 'ws-' || n, 'name', concat_ws('-', ${team}, ${env}, left(md5(n::text), 8)), 'tags', jsonb_build_object('env', ${env}, 'app-' || n / 20, ''), 'state_version_id', 'sv-' || ${latest}, 'latest_run_id', 'run-' || ${latest}, 'run_count', ${runs / workspaces}`)}
+    ${copy("configurations", runs, `'id', 'cv-' || n, 'workspace_id', 'ws-' || ${owner}`)}
+    ${copy("runs", runs, `'id', 'run-' || n, 'position', n + 1, 'workspace_id', 'ws-' || ${owner}, 'configuration_id', 'cv-' || n`)}
+    ${copy("state_versions", runs, `'id', 'sv-' || n, 'workspace_id', 'ws-' || ${owner}, 'run_id', 'run-' || n`)}
+    ${copy("run_logs", runs, "'run_id', 'run-' || n")}
+    UPDATE organizations SET workspace_count = ${workspaces + 1};
+    UPDATE workspaces SET drift = jsonb_build_object('status', 'drifted', 'runId', latest_run_id, 'checkedAt', now(), 'addresses', '[]'::jsonb)
+      WHERE random() < 0.05;
+    UPDATE runs SET status = 'planned', ended_at = NULL WHERE position > ${runs - workspaces} AND position % 20 = 0;
+    UPDATE runs SET status = 'applying', ended_at = NULL WHERE position > ${runs + 1 - executingRuns}`);
+  await deployment.rows("VACUUM ANALYZE");
+  await deployment.rows("CHECKPOINT");
+}
