@@ -59,6 +59,13 @@ export async function startBrowser(program: string) {
       errors.length = 0;
       await Promise.all([next("Page.loadEventFired"), send("Page.navigate", { url: pathToFileURL(file).href + hash })]);
     },
+    async visit(url: string): Promise<void> {
+      await Promise.all([next("Page.loadEventFired"), send("Page.navigate", { url })]);
+    },
+    /** Click an element that leads to another page. */
+    async follow(selector: string): Promise<void> {
+      await Promise.all([next("Page.loadEventFired"), evaluate(`document.querySelector(${JSON.stringify(selector)}).click()`)]);
+    },
     /** Each key is a character or a name such as `ArrowDown`. */
     async press(...keys: readonly string[]): Promise<void> {
       for (const key of keys) {

@@ -98,7 +98,9 @@ function members<Shape extends z.ZodRawShape>(shape: Shape) {
     Object.hasOwn(shape, name) ? value !== null : !isEmpty(value);
   return z.preprocess(
     (input = {}) => (isRecord(input) ? Object.fromEntries(Object.entries(input).filter(isMeant)) : input),
-    z.strictObject(shape),
+    z.strictObject(shape, {
+      error: (issue) => (issue.code === "unrecognized_keys" ? `This server does not support ${issue.keys.join(", ")}` : undefined),
+    }),
   );
 }
 

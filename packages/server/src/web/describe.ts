@@ -20,7 +20,8 @@ export const statuses: Readonly<Record<RunStatus, readonly [Tone, string]>> = {
   errored: ["bad", "Failed"],
 };
 
-export function statusBadge({ status, holdReason, cancellation, endedAt }: Run): Html {
+export function statusBadge({ kind, status, hasChanges, holdReason, cancellation, endedAt }: Run): Html {
+  if (kind === "drift" && status === "planned_and_finished" && hasChanges) return badge("attention", "Has changes");
   if (status === "planned" && holdReason !== null) return badge("bad", "Needs a person");
   if (endedAt === null && cancellation !== null) return badge("busy", "Canceling");
   return badge(...statuses[status]);
@@ -49,7 +50,7 @@ export function changeCounts({ summary, hasChanges }: Run): Html | string {
 
 export function driftBadge(workspace: Workspace): Html {
   const { drift } = workspace;
-  if (drift === null) return html`<span class="muted">Not checked</span>`;
+  if (drift === null) return html`<span class="muted">No drift check yet</span>`;
   const shown = {
     none: badge("good", "No drift"),
     drifted: badge("attention", "Drifted"),

@@ -1,0 +1,149 @@
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { setTimeout } from "node:timers/promises";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { havePostgres } from "../../support/postgres-server.js";
+import { until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { sharedDirectory } from "../../support/shared-directory.js";
+
+const lease = "-lease=4s";
+
+/** Each create adds a line to the file `created`. One with a gate then waits until the file `open` exists. */
+function object(world, name: string, { after = "", hasGate = false, input = "null" } = {}): string {
+  const wait = hasGate ? `; until test -e ${world.path}/open; do sleep 0.1; done` : "";
+  return `resource "terraform_data" "${name}" {
+    input      = ${input}
+    depends_on = [${after}]
+    provisioner "local-exec" { command = "echo ${name} >> ${world.path}/created${wait}" }
+  }\n`;
+}
+
+function newWorld() {
+  const world = sharedDirectory();
+  world.write("created");
+  return { ...world, created: () => world.read("created").split("\n").slice(0, -1) };
+}
+
+describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
+  const server = useRunServer(lease);
+  const names = async (workspace) =>
+    (await server.state(workspace)).resources.flatMap(({ mode, name }) => (mode === "managed" ? [name] : []));
+
+  /** An apply that is inside the create of `b`. */
+  async function insideChange() {
+    const [workspace, world] = [await server.workspace(), newWorld()];
+    const main = object(world, "a") + object(world, "b", { after: "terraform_data.a", hasGate: true }) + object(world, "c", { after: "terraform_data.b" });
+    const run = await server.startRun(workspace, main, { "auto-apply": true });
+    await until(() => world.created().includes("b"));
+    return { workspace, world, run, main };
+  }
+
+  /** An apply that has created `a`, and waits for a read from a pipe. Nothing of it is unknown. */
+  async function betweenChanges(input = "null") {
+    const [workspace, world] = [await server.workspace(), newWorld()];
+    world.write("setting", "approved");
+    execFileSync("mkfifo", ["-m", "666", `${world.path}/pipe`]);
+    const gate = `data "local_file" "gate" {\nfilename = "${world.path}/pipe"\ndepends_on = [terraform_data.a]\n}\n`;
+    const main = object(world, "a") + gate + object(world, "b", { after: "data.local_file.gate", input: input.replace("WORLD", world.path) });
+    const run = await server.startRun(workspace, main, { "auto-apply": true });
+    await server.untilLogged(run, "Reading...");
+    // The second batch of the journal has the result of the first.
+    await until(() => Number(server.sql(`SELECT count(*) FROM journal_entries WHERE workspace_id = '${workspace.id}'`)) > 1);
+    await setTimeout(1000);
+    return { workspace, world, run };
+  }
+
+  it("continues an approved apply on another worker", async () => {
+    const { workspace, world, run } = await betweenChanges();
+    process.kill(server.workerPid, "SIGKILL");
+    world.write("pipe");
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(world.created()).toEqual(["a", "b"]);
+    expect(await names(workspace)).toEqual(["a", "b"]);
+    expect((await server.events(run)).filter((action) => action === "interrupted")).toHaveLength(1);
+  });
+
+  it("waits for a person if the rest is not what was approved", async () => {
+    const { world, run } = await betweenChanges('file("WORLD/setting")');
+    process.kill(server.workerPid, "SIGKILL");
+    world.write("pipe");
+    world.write("setting", "changed");
+    expect(await server.settled(run)).toMatchObject({
+      status: "planned",
+      "hold-reason": expect.stringMatching(/differ from the approved ones:\n {2}- terraform_data.b \(create\)/),
+    });
+    expect(world.created()).toEqual(["a"]);
+    await server.api("POST", `/runs/${run}/actions/apply`);
+    expect(await server.settled(run)).toMatchObject({ status: "applied", "hold-reason": null });
+    expect(world.created()).toEqual(["a", "b"]);
+  });
+
+  it("fences off a frozen worker, and waits for a person because an outcome is unknown", async () => {
+    const { workspace, world, run } = await insideChange();
+    const frozen = server.workerPid;
+    process.kill(frozen, "SIGSTOP");
+    const other = await server.startWorker(lease);
+    onTestFinished(() => once((other.kill(), other), "exit").then(() => undefined));
+    expect(await server.settled(run)).toMatchObject({
+      status: "planned",
+      "hold-reason": expect.stringMatching(/not known how these operations ended:\n {2}- terraform_data.b/),
+    });
+    expect(await server.log(run, "apply")).toContain(`${server.url}/app/default/${workspace.name}/runs/${run}`);
+    const before = [await server.state(workspace), await server.log(run, "apply")];
+    // The frozen worker's job finishes `b`, and asks to begin `c`.
+    world.write("open");
+    await setTimeout(1000);
+    process.kill(frozen, "SIGCONT");
+    await until(() => !existsSync(`/proc/${frozen}`));
+    expect([await server.state(workspace), await server.log(run, "apply")]).toEqual(before);
+    expect(world.created()).toEqual(["a", "b"]);
+    await server.api("POST", `/runs/${run}/actions/discard`);
+    expect(await server.run(run)).toMatchObject({ status: "canceled" });
+    await until(() => server.output.match(/worker: \S+ is ready/g).length === server.output.split("Starting another").length);
+  });
+
+  it("cancels an apply, and keeps what it has created", async () => {
+    const { workspace, world, run } = await insideChange();
+    await server.api("POST", `/runs/${run}/actions/cancel`);
+    expect(await server.settled(run)).toMatchObject({ status: "canceled" });
+    expect(await names(workspace)).toEqual(["a", "b"]);
+    expect(world.created()).toEqual(["a", "b"]);
+    expect((await server.api("GET", `/workspaces/${workspace.id}`)).attributes.locked).toBe(false);
+  });
+
+  it("kills an apply that does not stop, and recovers its journal", async () => {
+    const { workspace, run } = await betweenChanges();
+    await server.api("POST", `/runs/${run}/actions/cancel`);
+    await server.api("POST", `/runs/${run}/actions/force-cancel`);
+    expect(await server.settled(run)).toMatchObject({ status: "canceled" });
+    expect(await names(workspace)).toEqual(["a"]);
+  });
+
+  it("keeps a run that waits for approval, and the one behind it, through a stop and a crash of everything", async () => {
+    const [workspace, world] = [await server.workspace(), newWorld()];
+    const first = await server.startRun(workspace, object(world, "a"));
+    const second = await server.startRun(workspace, object(world, "a") + object(world, "b"), { "auto-apply": true });
+    await server.settled(first);
+    const children = () => execFileSync("pgrep", ["-P", String(server.pid)], { encoding: "utf8" }).trim().split("\n");
+    for (const [signal, code] of [["SIGTERM", 0], ["SIGKILL", null]]) {
+      const started = children();
+      expect(await server.stop(signal)).toBe(code);
+      await until(() => started.every((pid) => !existsSync(`/proc/${pid}`)));
+      await server.start();
+    }
+    expect([(await server.run(first)).status, (await server.run(second)).status]).toEqual(["planned", "pending"]);
+    await server.api("POST", `/runs/${first}/actions/apply`);
+    expect(await server.settled(second)).toMatchObject({ status: "applied" });
+    expect(world.created()).toEqual(["a", "b"]);
+  });
+
+  it("finishes an apply whose connections to the database break", async () => {
+    const { world, run } = await insideChange();
+    server.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()");
+    world.write("open");
+    await until(() => server.run(run).catch(() => undefined));
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(world.created()).toEqual(["a", "b", "c"]);
+  });
+});

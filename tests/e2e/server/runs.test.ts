@@ -1,0 +1,235 @@
+import { createHash, createHmac } from "node:crypto";
+import { existsSync } from "node:fs";
+import { createServer } from "node:http";
+import { text as textOf } from "node:stream/consumers";
+import { gzipSync } from "node:zlib";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { listen } from "../../support/loopback-service.js";
+import { havePostgres } from "../../support/postgres-server.js";
+import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+import { sharedDirectory } from "../../support/shared-directory.js";
+
+const item = (name: string, body = "") => `resource "terraform_data" "${name}" {\n${body}\n}\n`;
+const exec = (command: string) => `provisioner "local-exec" { command = ${JSON.stringify(command)} }`;
+
+describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => {
+  const server = useRunServer();
+  const setVariable = ({ id }, attributes) => server.api("POST", `/workspaces/${id}/vars`, resource(attributes));
+
+  it("applies one run at a time, in order, while plans pass", async () => {
+    const workspace = await server.workspace();
+    const first = await server.startRun(workspace, item("a"));
+    const second = await server.startRun(workspace, item("a") + item("b"), { "auto-apply": true });
+    const dropped = await server.startRun(workspace, item("c"), { "auto-apply": true });
+    await server.settled(first);
+    const speculative = await server.startRun(workspace, item("c"), { "plan-only": true });
+    expect(await server.settled(speculative)).toMatchObject({ status: "planned_and_finished" });
+    expect(await server.run(second)).toMatchObject({ status: "pending" });
+    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/lock`)).rejects.toThrow(`locked by Run ${first}`);
+    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/force-unlock`)).rejects.toThrow("discard that run");
+    await server.api("POST", `/runs/${dropped}/actions/cancel`);
+    await server.api("POST", `/runs/${first}/actions/apply`, { comment: "fine" }, await server.createToken("apply", undefined, "dana"));
+    expect(await server.settled(second)).toMatchObject({ status: "applied" });
+    expect(await server.log(second, "plan")).toContain("Plan: 1 to add");
+    expect((await server.state(workspace)).resources.map(({ name }) => name)).toEqual(["a", "b"]);
+    const approval = (await server.api("GET", `/runs/${first}/run-events`)).find(({ attributes }) => attributes.action === "confirmed");
+    expect(approval.attributes).toMatchObject({ "actor-name": "dana", description: "fine", "created-at": expect.stringMatching(/^20/) });
+    await expect(server.api("POST", `/runs/${first}/actions/apply`)).rejects.toThrow("409");
+  });
+
+  it("serves a log in pieces of any size, with one start and one end", async () => {
+    const run = await server.apply(await server.workspace(), item("a", exec("printf 'grün \\033[2J\\003\\n'")));
+    const { attributes } = await server.api("GET", `/applies/${run.replace("run", "apply")}`);
+    const whole = await server.log(run, "apply");
+    expect(whole).toMatch(/^\x02\n\n\n[^\x00-\x09\x0b-\x1f]*grün[^\x00-\x09\x0b-\x1f]*\x03$/);
+    const bytes = Buffer.from(whole);
+    for (const offset of [0, 1, 4, 5, 30, bytes.length - 8, bytes.length - 7, bytes.length - 1, bytes.length, bytes.length + 9]) {
+      const { text } = await server.send("GET", `${attributes["log-read-url"]}?offset=${offset}&limit=7`);
+      expect(text, `at ${offset}`).toBe(bytes.toString("utf8", offset, offset + 7));
+    }
+  });
+
+  it("gives the apply the plan's variables, files and paths", async () => {
+    const workspace = await server.workspace({ "working-directory": "envs/prod" });
+    await setVariable(workspace, { key: "zones", value: '["a", "b"]', hcl: true });
+    await setVariable(workspace, { key: "size", value: "1" });
+    await setVariable(workspace, { key: "session", value: "short-lived" });
+    await setVariable(workspace, { key: "undeclared", value: "x" });
+    await setVariable(workspace, { key: "REGION", value: "north", category: "env" });
+    const files = {
+      "envs/prod/main.tf": `variable "zones" { type = list(string) }
+        variable "size" { type = number }
+        variable "session" { ephemeral = true }
+        ${item("a", `input = abspath(path.module)\n${exec("echo in $REGION")}`)}
+        output "all" { value = [var.zones, var.size, file("link.txt")] }`,
+      "envs/prod/terraform.tfvars": 'zones = ["z"]\nsize = 0',
+      "envs/prod/link.txt": { type: "symlink", linkname: "../../shared.txt" },
+      "shared.txt": "shared",
+    };
+    const run = await server.apply(workspace, files, { variables: [{ key: "size", value: "3" }] });
+    expect((await server.state(workspace)).outputs.all.value).toEqual([["a", "b"], 3, "shared"]);
+    expect(await server.log(run, "apply")).toContain("in north");
+    expect(await server.log(run, "plan")).toContain("Warning: Value for undeclared variable");
+  });
+
+  it("keeps sensitive values out of logs, views, answers and the database", async () => {
+    const workspace = await server.workspace();
+    const [password, key, literal] = ["correct-horse-battery", "AKIA-not-a-real-key", "only-in-the-configuration"];
+    const variable = await setVariable(workspace, { key: "password", value: password, sensitive: true });
+    await setVariable(workspace, { key: "CLOUD_KEY", value: key, category: "env", sensitive: true });
+    const main = `variable "password" {}\n${item("a", `input = [var.password, "${literal}"]\n${exec("echo $CLOUD_KEY")}`)}`;
+    const run = await server.apply(workspace, main);
+    const headers = { Cookie: await server.signIn(server.token) };
+    const pages = ["variables", `runs/${run}/plan`].map((page) => server.send("GET", `/app/default/${workspace.name}/${page}`, { headers }));
+    const documents = [`/workspaces/${workspace.id}/vars`, `/plans/${run.replace("run", "plan")}/json-output-redacted`];
+    const answers = await Promise.all([...pages, ...documents.map((each) => server.send("GET", `/api/v2${each}`, { token: server.token }))]);
+    expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
+    const shown = [await server.log(run, "plan"), await server.log(run, "apply"), server.output, ...answers.map(({ text }) => text)].join();
+    expect(shown).toContain(literal);
+    expect([password, key, server.token].filter((secret) => shown.includes(secret))).toEqual([]);
+    await expect(server.api("PATCH", `/workspaces/${workspace.id}/vars/${variable.id}`, resource({ sensitive: false }))).rejects.toThrow("422");
+
+    const dump = server.sql(`SELECT query_to_xml(format('SELECT t::text FROM %I.%I t', schemaname, tablename), true, true, '')
+      FROM pg_tables WHERE schemaname IN ('public', 'dbos')`);
+    expect(dump).toContain(workspace.name);
+    const spellings = [password, key, literal, server.token].flatMap((secret) => [secret, Buffer.from(secret).toString("hex")]);
+    expect([...spellings, "\\x1f8b08"].filter((secret) => dump.includes(secret))).toEqual([]);
+  });
+
+  it("gives a run its own user and directory, and none of the server's secrets", async ({ skip }) => {
+    const look = `echo user $(id -u) in $PWD.; env; cat /proc/${server.workerPid}/environ ${server.directory}/server-key; ls ../../..; true`;
+    const run = await server.apply(await server.workspace(), item("a", exec(look)));
+    const log = await server.log(run, "apply");
+    const [, uid, directory] = /: user (\d+) in (\S+)\.\n/.exec(log);
+    await until(() => !existsSync(directory));
+    expect(log).not.toMatch(/: LANDFORM_(DATABASE_URL|SERVER_KEYS)=/);
+    skip(server.output.includes("runs execute as this user"), "another user needs root, and a checkout that everybody can read");
+    expect(Number(uid)).toBeGreaterThanOrEqual(50_000);
+    expect(log.match(/Permission denied/g)).toHaveLength(3);
+  });
+
+  it("lets a run read only the states that are shared", async () => {
+    const [source, reader] = [await server.workspace(), await server.workspace()];
+    await server.apply(source, 'output "network" { value = "10.0.0.0/16" }');
+    const main = `data "terraform_remote_state" "source" {
+      backend = "remote"
+      config = { hostname = "${server.env.TF_CLOUD_HOSTNAME}", organization = "default", workspaces = { name = "${source.name}" } }
+    }
+    output "copy" { value = data.terraform_remote_state.source.outputs.network }`;
+    expect(await server.settled(await server.startRun(reader, main))).toMatchObject({ status: "errored" });
+    await server.api("PATCH", `/workspaces/${source.id}`, resource({ "global-remote-state": true }));
+    await server.apply(reader, main);
+    expect((await server.state(reader)).outputs.copy.value).toBe("10.0.0.0/16");
+    expect(server.sql("SELECT count(*) FROM tokens WHERE run_id IS NOT NULL")).toBe("0");
+  });
+
+  it("checks the organization's policies at the plan and again at the apply", async () => {
+    await server.api("POST", "/organizations", resource({ name: "strict" }));
+    const workspace = await server.workspace({}, "strict");
+    const approvedEarlier = await server.startRun(workspace, item("forbidden"));
+    await server.settled(approvedEarlier);
+    const policy = `import { definePolicy } from "landform/policy";
+      export default definePolicy({ name: "names", check({ changes, deny }) {
+        for (const change of changes) if (change.name === "forbidden") deny(change, "Choose another name.");
+      } });`;
+    await server.api("PUT", "/organizations/strict/policies/names", policy);
+    await server.api("POST", `/runs/${approvedEarlier}/actions/apply`);
+    expect(await server.settled(approvedEarlier)).toMatchObject({ status: "errored" });
+    expect(await server.log(approvedEarlier, "apply")).toContain("Choose another name.");
+    const denied = await server.startRun(workspace, item("forbidden"), { "auto-apply": true });
+    expect(await server.settled(denied)).toMatchObject({ status: "errored" });
+    expect(await server.log(denied, "plan")).toMatch(/Plan: 1 to add.*Denied by policy "names"/s);
+    await server.apply(workspace, item("allowed"));
+  });
+
+  it("finds drift on schedule, and reports results to a signed webhook", async () => {
+    const deliveries = [];
+    let refusals = 1;
+    const receiver = createServer(async (request, response) => {
+      const body = await textOf(request);
+      const isSigned = request.headers["x-tfe-notification-signature"] === createHmac("sha512", "shared").update(body).digest("hex");
+      if (refusals-- <= 0) deliveries.push({ isSigned, ...JSON.parse(body) });
+      response.writeHead(refusals >= 0 ? 503 : 200).end();
+    });
+    const url = `http://127.0.0.1:${await listen(receiver)}/hook`;
+    onTestFinished(() => void receiver.close());
+    const [workspace, world] = [await server.workspace(), sharedDirectory()];
+    const settings = { name: "chat", url, token: "shared", triggers: ["run:completed", "assessment:drifted"] };
+    await server.api("POST", `/workspaces/${workspace.id}/notification-configurations`, resource(settings));
+    const main = `variable "file" {}\nresource "local_file" "a" {\nfilename = var.file\ncontent = "x"\n}`;
+    const run = await server.apply(workspace, main, { variables: [{ key: "file", value: `"${world.path}/a"` }] });
+    const drift = async () => (await server.api("GET", `/workspaces/${workspace.id}`)).attributes.drift;
+    await server.api("POST", `/workspaces/${workspace.id}/actions/check-drift`);
+    expect(await until(drift)).toMatchObject({ status: "none" });
+
+    world.remove("a");
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ "assessments-enabled": true }));
+    server.sql(`UPDATE workspaces SET next_drift_at = now() WHERE id = '${workspace.id}'`);
+    await until(() => deliveries.length === 2);
+    expect(await drift()).toMatchObject({ status: "drifted", addresses: ["local_file.a"] });
+    expect(deliveries.find(({ run_id }) => run_id === run)).toMatchObject({
+      isSigned: true,
+      run_url: `${server.url}/app/default/${workspace.name}/runs/${run}`,
+      notifications: [{ trigger: "run:completed", run_status: "applied" }],
+    });
+    expect(deliveries.find(({ run_id }) => run_id !== run).notifications).toMatchObject([{ addresses: ["local_file.a"] }]);
+    expect(await server.api("GET", `/workspaces/${workspace.id}/runs`)).toHaveLength(2);
+    expect((await server.send("GET", "/metrics")).text).toMatch(/^landform_workers 1$.*^landform_drifted_workspaces 1$/ms);
+  });
+
+  it("guards the state's history, and restores an earlier version as the newest", async () => {
+    const workspace = await server.workspace();
+    const base = `/workspaces/${workspace.id}`;
+    const write = (serial: number, changes = {}, token = server.token) => {
+      const text = `{"version":4,"serial":${serial},"lineage":"${changes.lineage ?? "one"}","outputs":{"n":{"value":${serial}0000000000000000001,"type":"number"}}}`;
+      const md5 = createHash("md5").update(text).digest("hex");
+      return server.api("POST", `${base}/state-versions`, resource({ serial, md5, state: btoa(text), ...changes }), token);
+    };
+    await expect(write(1)).rejects.toThrow("Lock the workspace");
+    await server.api("POST", `${base}/actions/lock`);
+    const first = await write(1);
+    await write(3);
+    await expect(write(2)).rejects.toThrow("already has 3");
+    await expect(write(4, { lineage: "two" })).rejects.toThrow("another lineage");
+    await expect(write(4, { md5: "0" })).rejects.toThrow("MD5");
+    await expect(write(4, {}, await server.createToken("admin"))).rejects.toThrow("locked by User admin");
+    const restored = await server.api("PATCH", `${base}/state-versions`, resource({}, { "rollback-state-version": first.id }));
+    expect((await server.send("GET", restored.attributes["hosted-state-download-url"])).text).toMatch(/"serial":4,.*:10000000000000000001,/);
+    const history = await server.api("GET", `/state-versions?filter[organization][name]=default&filter[workspace][name]=${workspace.name}`);
+    expect(history.map(({ attributes }) => attributes.serial)).toEqual([4, 3, 1]);
+  });
+
+  it("refuses bad requests with a reason", async () => {
+    const workspace = await server.workspace();
+    const { attributes } = await server.newConfiguration(workspace);
+    const upload = (body: Buffer) => server.send("PUT", attributes["upload-url"], { body });
+    const post = (route: string, body) => server.send("POST", `/api/v2${route}`, { token: server.token, body });
+    const create = (settings) => post("/organizations/default/workspaces", resource(settings));
+    const answers = [
+      await upload(await archiveOf({ "../main.tf": "" })),
+      await upload(gzipSync("not a tar archive".repeat(100))),
+      await post("/runs", "{"),
+      await post("/runs", " ".repeat(1024 * 1024 + 1)),
+      await post("/runs", resource({ "allow-config-generation": true }, { workspace: workspace.id })),
+      await create({ name: workspace.name }),
+      await create({ name: "a/b" }),
+      await create({ name: "c", "working-directory": "../up" }),
+      await create({ name: "d", description: "\0" }),
+      await upload(await archiveOf({ "main.tf": "" })).then(async () => upload(await archiveOf({ "other.tf": "" }))),
+    ];
+    expect(answers.map(({ status, json }) => `${status} ${json.errors[0].detail.replace(/cv-\w+/, "ID")}`)).toMatchInlineSnapshot(`
+      [
+        "422 The upload was refused: "../main.tf" is outside of the configuration's directory.",
+        "422 The upload was refused: it is not a gzipped tar archive (Invalid tar header. Maybe the tar is corrupted or it needs to be gunzipped?).",
+        "400 The request's body is not JSON.",
+        "413 The request's body is larger than the limit of 1 MiB.",
+        "422 This server does not support allow-config-generation.",
+        "422 That name is already in use.",
+        "422 name: Use up to 90 letters, digits, "-" and "_".",
+        "422 working-directory: Use a path inside the upload.",
+        "422 The request has a value that cannot be stored, such as a NUL character.",
+        "409 ID has been uploaded already. Create another configuration version.",
+      ]
+    `);
+  });
+});

@@ -1,0 +1,209 @@
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { request } from "node:https";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { buffer } from "node:stream/consumers";
+import { setTimeout } from "node:timers/promises";
+import { gzipSync } from "node:zlib";
+import tar from "tar-stream";
+import { afterAll, beforeAll } from "vitest";
+import { cleanEnvironment, landform } from "./sandbox.js";
+
+export const withoutPostgres = "skipped without PostgreSQL";
+
+/** Resolves to the first truthy result. */
+export async function until(check, what = String(check)) {
+  for (const deadline = Date.now() + 120_000; Date.now() < deadline; await setTimeout(100)) {
+    const result = await check();
+    if (result) return result;
+  }
+  throw new Error(`gave up waiting for ${what}`);
+}
+
+/** Each entry is a file's text, or the header of another kind of entry. */
+export async function archiveOf(entries) {
+  const pack = tar.pack();
+  for (const [name, entry] of Object.entries(entries))
+    typeof entry === "string" ? pack.entry({ name }, entry) : pack.entry({ name, ...entry });
+  pack.finalize();
+  return gzipSync(await buffer(pack));
+}
+
+export const resource = (attributes = {}, links = {}) => ({
+  data: {
+    attributes,
+    relationships: Object.fromEntries(Object.entries(links).map(([name, id]) => [name, { data: { id } }])),
+  },
+});
+
+/** One `landform server -dev` for the tests of the enclosing `describe`. */
+export function useRunServer(...flags: string[]): RunServer {
+  const server = new RunServer(flags);
+  beforeAll(() => server.start());
+  afterAll(() => server.remove());
+  return server;
+}
+
+export class RunServer {
+  directory = "";
+  output = "";
+  /** The content of `client.env`. */
+  env: Record<string, string> = {};
+  url = "";
+  token = "";
+  #child;
+  readonly #flags: string[];
+  #workspaces = 0;
+
+  constructor(flags: string[] = []) {
+    this.#flags = flags;
+  }
+
+  get pid(): number {
+    return this.#child.pid;
+  }
+
+  get workerPid(): number {
+    return Number(execFileSync("pgrep", ["-P", String(this.pid), "-f", " worker -drain"], { encoding: "utf8" }));
+  }
+
+  /** Another start continues with the same data and port. */
+  async start() {
+    this.directory ||= mkdtempSync(path.join(tmpdir(), "landform-server-"));
+    const listen = `-listen=${this.env.TF_CLOUD_HOSTNAME ?? "127.0.0.1:0"}`;
+    const argv = ["server", "-dev", `-data=${this.directory}`, listen, "-rate-limit=5000", ...this.#flags];
+    rmSync(path.join(this.directory, "client.env"), { force: true });
+    this.#child = this.#spawn(argv, {});
+    await until(() => this.#child.exitCode !== null || existsSync(path.join(this.directory, "client.env")));
+    if (this.#child.exitCode !== null) throw new Error(this.output);
+    this.env = this.readEnvironment("client.env");
+    this.url = `https://${this.env.TF_CLOUD_HOSTNAME}`;
+    this.token = readFileSync(path.join(this.directory, "token"), "utf8").trim();
+  }
+
+  /** Resolves to the exit code. */
+  async stop(signal = "SIGTERM") {
+    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return this.#child.exitCode;
+    this.#child.kill(signal);
+    return (await once(this.#child, "exit"))[0];
+  }
+
+  async remove() {
+    await this.stop();
+    rmSync(this.directory, { recursive: true, force: true });
+  }
+
+  /** Another worker on the same database. The caller stops it. */
+  async startWorker(...flags: string[]) {
+    const before = this.output.length;
+    const worker = this.#spawn(["worker", "-run-as=self", ...flags], this.readEnvironment("server.env"));
+    await until(() => / \S+ is ready\n/.test(this.output.slice(before)));
+    return worker;
+  }
+
+  readEnvironment(name: string): Record<string, string> {
+    const lines = readFileSync(path.join(this.directory, name), "utf8").trim().split("\n");
+    return Object.fromEntries(lines.map((line) => [line.slice(0, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]));
+  }
+
+  sql(statement: string): string {
+    const url = this.readEnvironment("server.env").LANDFORM_DATABASE_URL;
+    return execFileSync("psql", ["-Atc", statement, url], { encoding: "utf8", maxBuffer: 2 ** 28 }).trim();
+  }
+
+  /** `target` is a path or a URL. A plain object is sent as JSON. */
+  async send(method: string, target: string, { body = undefined, token = "", headers = {} } = {}) {
+    const ca = readFileSync(path.join(this.directory, "tls.crt"));
+    const authorization = token === "" ? {} : { Authorization: `Bearer ${token}` };
+    const content = body === undefined || typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body);
+    const length = { "Content-Length": Buffer.byteLength(content ?? "") };
+    const sent = request(new URL(target, this.url), { method, ca, headers: { ...authorization, ...length, ...headers } });
+    const [response] = await once(sent.end(content), "response");
+    const text = (await buffer(response)).toString();
+    const json = response.headers["content-type"]?.includes("json") ? JSON.parse(text) : undefined;
+    return { status: response.statusCode, headers: response.headers, text, json };
+  }
+
+  /** A request to the API that must succeed. Resolves to its `data`. */
+  async api(method: string, route: string, body = undefined, token = this.token) {
+    const { status, text, json } = await this.send(method, `/api/v2${route}`, { body, token });
+    if (status >= 300) throw new Error(`${method} ${route}: ${status} ${text}`);
+    return json?.data;
+  }
+
+  async workspace(attributes = {}, organization = "default") {
+    const name = `workspace-${++this.#workspaces}`;
+    const created = await this.api("POST", `/organizations/${organization}/workspaces`, resource({ name, ...attributes }));
+    return { id: created.id, name: created.attributes.name };
+  }
+
+  /** `scope` is the path of an organization or a workspace. */
+  async createToken(role: string, scope = "/organizations/default", name = role): Promise<string> {
+    return (await this.api("POST", `${scope}/tokens`, resource({ name, role }))).attributes.token;
+  }
+
+  /** The value of a `Cookie` header. */
+  async signIn(token: string): Promise<string> {
+    const { headers } = await this.send("POST", "/sign-in", { body: `token=${token}`, headers: { Origin: this.url } });
+    return headers["set-cookie"][0].split(";")[0];
+  }
+
+  newConfiguration({ id }, token = this.token) {
+    return this.api("POST", `/workspaces/${id}/configuration-versions`, resource({ "auto-queue-runs": false }), token);
+  }
+
+  /** Upload a `main.tf` or several files, and resolve to the run's ID. */
+  async startRun(workspace, files, attributes = {}, token = this.token): Promise<string> {
+    const configuration = await this.newConfiguration(workspace, token);
+    const body = await archiveOf(typeof files === "string" ? { "main.tf": files } : files);
+    await this.send("PUT", configuration.attributes["upload-url"], { body });
+    const links = { workspace: workspace.id, "configuration-version": configuration.id };
+    return (await this.api("POST", "/runs", resource(attributes, links), token)).id;
+  }
+
+  async run(id: string) {
+    return (await this.api("GET", `/runs/${id}`)).attributes;
+  }
+
+  /** Wait until the run has ended or waits for a person, and resolve to its attributes. */
+  settled(id: string) {
+    return until(async () => {
+      const run = await this.run(id);
+      return /^(applied|planned|discarded|canceled|errored)/.test(run.status) && run;
+    }, `${id} to settle`);
+  }
+
+  /** Plan and apply, and resolve to the run's ID. */
+  async apply(workspace, files, attributes = {}): Promise<string> {
+    const id = await this.startRun(workspace, files, { "auto-apply": true, ...attributes });
+    const { status } = await this.settled(id);
+    if (status !== "applied") throw new Error(`${status}: ${await this.log(id, "plan")}${await this.log(id, "apply")}`);
+    return id;
+  }
+
+  async log(id: string, phase: "plan" | "apply"): Promise<string> {
+    const { attributes } = await this.api("GET", `/${phase === "plan" ? "plans" : "applies"}/${id.replace("run", phase)}`);
+    return (await this.send("GET", attributes["log-read-url"])).text;
+  }
+
+  untilLogged(id: string, text: string) {
+    return until(async () => (await this.log(id, "apply")).includes(text), `"${text}" in the log`);
+  }
+
+  async state({ id }) {
+    const { attributes } = await this.api("GET", `/workspaces/${id}/current-state-version`);
+    return (await this.send("GET", attributes["hosted-state-download-url"])).json;
+  }
+
+  async events(id: string): Promise<string[]> {
+    return (await this.api("GET", `/runs/${id}/run-events`)).map(({ attributes }) => attributes.action);
+  }
+
+  #spawn(argv: string[], env: Record<string, string>) {
+    const child = spawn(landform, argv, { env: cleanEnvironment({ ...env, AWS_EC2_METADATA_DISABLED: "true" }) });
+    for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (this.output += chunk));
+    return child;
+  }
+}
