@@ -64,7 +64,10 @@ export async function startBrowser(program: string) {
     },
     /** Click an element that leads to another page. */
     async follow(selector: string): Promise<void> {
-      await Promise.all([next("Page.loadEventFired"), evaluate(`document.querySelector(${JSON.stringify(selector)}).click()`)]);
+      await Promise.all([
+        next("Page.loadEventFired"),
+        evaluate(`document.querySelector(${JSON.stringify(selector)}).click()`),
+      ]);
     },
     /** Each key is a character or a name such as `ArrowDown`. */
     async press(...keys: readonly string[]): Promise<void> {

@@ -26,7 +26,8 @@ export async function until(check, what = String(check)) {
 export async function archiveOf(entries) {
   const pack = tar.pack();
   for (const [name, entry] of Object.entries(entries))
-    typeof entry === "string" ? pack.entry({ name }, entry) : pack.entry({ name, ...entry });
+    if (typeof entry === "string") pack.entry({ name }, entry);
+    else pack.entry({ name, ...entry });
   pack.finalize();
   return gzipSync(await buffer(pack));
 }
@@ -105,7 +106,9 @@ export class RunServer {
 
   readEnvironment(name: string): Record<string, string> {
     const lines = readFileSync(path.join(this.directory, name), "utf8").trim().split("\n");
-    return Object.fromEntries(lines.map((line) => [line.slice(0, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]));
+    return Object.fromEntries(
+      lines.map((line) => [line.slice(0, line.indexOf("=")), line.slice(line.indexOf("=") + 1)]),
+    );
   }
 
   sql(statement: string): string {
@@ -117,9 +120,14 @@ export class RunServer {
   async send(method: string, target: string, { body = undefined, token = "", headers = {} } = {}) {
     const ca = readFileSync(path.join(this.directory, "tls.crt"));
     const authorization = token === "" ? {} : { Authorization: `Bearer ${token}` };
-    const content = body === undefined || typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body);
+    const content =
+      body === undefined || typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body);
     const length = { "Content-Length": Buffer.byteLength(content ?? "") };
-    const sent = request(new URL(target, this.url), { method, ca, headers: { ...authorization, ...length, ...headers } });
+    const sent = request(new URL(target, this.url), {
+      method,
+      ca,
+      headers: { ...authorization, ...length, ...headers },
+    });
     const [response] = await once(sent.end(content), "response");
     const text = (await buffer(response)).toString();
     const json = response.headers["content-type"]?.includes("json") ? JSON.parse(text) : undefined;
@@ -135,7 +143,11 @@ export class RunServer {
 
   async workspace(attributes = {}, organization = "default") {
     const name = `workspace-${++this.#workspaces}`;
-    const created = await this.api("POST", `/organizations/${organization}/workspaces`, resource({ name, ...attributes }));
+    const created = await this.api(
+      "POST",
+      `/organizations/${organization}/workspaces`,
+      resource({ name, ...attributes }),
+    );
     return { id: created.id, name: created.attributes.name };
   }
 
@@ -184,7 +196,10 @@ export class RunServer {
   }
 
   async log(id: string, phase: "plan" | "apply"): Promise<string> {
-    const { attributes } = await this.api("GET", `/${phase === "plan" ? "plans" : "applies"}/${id.replace("run", phase)}`);
+    const { attributes } = await this.api(
+      "GET",
+      `/${phase === "plan" ? "plans" : "applies"}/${id.replace("run", phase)}`,
+    );
     return (await this.send("GET", attributes["log-read-url"])).text;
   }
 

@@ -118,7 +118,8 @@ const rows = table
 const roles = ["state", "read", "plan", "apply", "admin"];
 const main = 'resource "terraform_data" "a" {}\noutput "x" { value = 1 }';
 
-const policy = 'import { definePolicy } from "landform/policy";\nexport default definePolicy({ name: "any", check() {} });';
+const policy =
+  'import { definePolicy } from "landform/policy";\nexport default definePolicy({ name: "any", check() {} });';
 
 it("the table has every route", () => {
   const endpoints = [...apiRoutes, ...signedRoutes, ...pages].map(({ endpoint }) => endpoint);
@@ -127,14 +128,15 @@ it("the table has every route", () => {
 
 describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () => {
   const server = useRunServer();
-  let keys;
-  let workspace;
-  let ids;
+  let keys: Keyring;
+  let workspace: { id: string; name: string };
+  let ids: Record<string, string>;
   /** `holds` is what the token is for: `server`, `organization`, `workspace`, `sibling`, `stranger` or `nothing`. */
   const holders = [];
 
   const idOf = (secret: string) => server.sql(`SELECT id FROM tokens WHERE hash = sha256('${secret}')`);
-  const statusOf = async (route: string, token: string, method = "GET") => (await server.send(method, `/api/v2${route}`, { token })).status;
+  const statusOf = async (route: string, token: string, method = "GET") =>
+    (await server.send(method, `/api/v2${route}`, { token })).status;
 
   beforeAll(async () => {
     keys = new Keyring(readFileSync(path.join(server.directory, "server-key"), "utf8"));
@@ -144,7 +146,13 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     const run = await server.apply(workspace, main);
     const { id: version } = await server.api("GET", `/workspaces/${workspace.id}/current-state-version`);
     const [output] = await server.api("GET", `/workspaces/${workspace.id}/current-state-version-outputs`);
-    ids = { run, version, output: output.id, configuration: (await server.newConfiguration(workspace)).id, name: "policy" };
+    ids = {
+      run,
+      version,
+      output: output.id,
+      configuration: (await server.newConfiguration(workspace)).id,
+      name: "policy",
+    };
     // The waiting run keeps the workspace from being deleted, locked or restored.
     await server.settled(await server.startRun(workspace, `${main}\nresource "terraform_data" "b" {}`));
 
@@ -153,7 +161,9 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
       add(role, "organization", await server.createToken(role));
       add(role, "workspace", await server.createToken(role, `/workspaces/${workspace.id}`));
     }
-    const [ofRun, expired, revoked] = await Promise.all(["read", "admin", "admin"].map((role) => server.createToken(role)));
+    const [ofRun, expired, revoked] = await Promise.all(
+      ["read", "admin", "admin"].map((role) => server.createToken(role)),
+    );
     server.sql(`UPDATE tokens SET role = 'state' WHERE id = '${idOf(ofRun)}'`);
     server.sql(`UPDATE tokens SET expires_at = now() WHERE id = '${idOf(expired)}'`);
     await server.api("DELETE", `/tokens/${idOf(revoked)}`);
@@ -168,13 +178,23 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
 
   /** What a request may delete is created for it. */
   const fresh = {
-    variable: async () => (await server.api("POST", `/workspaces/${workspace.id}/vars`, resource({ key: `v${Math.random()}`.replace(".", "") }))).id,
+    variable: async () =>
+      (
+        await server.api(
+          "POST",
+          `/workspaces/${workspace.id}/vars`,
+          resource({ key: `v${Math.random()}`.replace(".", "") }),
+        )
+      ).id,
     webhook: async () => {
       const settings = { name: "hook", url: "http://127.0.0.1:1", triggers: ["assessment:drifted"] };
-      return (await server.api("POST", `/workspaces/${workspace.id}/notification-configurations`, resource(settings))).id;
+      return (await server.api("POST", `/workspaces/${workspace.id}/notification-configurations`, resource(settings)))
+        .id;
     },
     name: () => server.api("PUT", "/organizations/default/policies/policy", policy).then(() => "policy"),
-    token: async ({ secret }) => (await server.send("POST", "/api/v2/account/tokens", { token: secret, body: resource() })).json.data?.id ?? "at-none",
+    token: async ({ secret }) =>
+      (await server.send("POST", "/api/v2/account/tokens", { token: secret, body: resource() })).json.data?.id ??
+      "at-none",
   };
 
   async function attempt({ method, route }, holder): Promise<string> {
@@ -185,22 +205,31 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     const target = route.replace("/:ticket", "").replace(/:(\w+)/g, (_, parameter) => values[parameter]);
     const ticket = (purpose: string) => (holder.id === "" ? "none" : issueTicket(keys, purpose, holder.id, 60));
     const query = `?filter[organization][name]=default&filter[workspace][name]=${workspace.name}`;
-    const body = route === "/runs" ? resource({}, { workspace: workspace.id, "configuration-version": "cv-none" }) : undefined;
+    const body =
+      route === "/runs" ? resource({}, { workspace: workspace.id, "configuration-version": "cv-none" }) : undefined;
     const browser = { Cookie: `__Host-landform=${ticket("session")}`, Origin: server.url };
     const { status } = await (route.startsWith("/signed/")
       ? server.send(method, `${target}/${ticket(target)}`)
       : /^\/app\b/.test(route)
-        ? server.send(method, target, { headers: browser, body: method === "POST" ? "decision=apply&attempt=0" : undefined })
+        ? server.send(method, target, {
+            headers: browser,
+            body: method === "POST" ? "decision=apply&attempt=0" : undefined,
+          })
         : server.send(method, `/api/v2${target}${query}`, { token: holder.secret, body }));
     return [401, 403, 404].includes(status) || status >= 500 ? String(status) : "admitted";
   }
 
   function expected({ role, scope }, holder): string {
     if (holder.holds === "nothing") return "401";
-    const isHidden = holder.holds === "stranger" ? !["self", "server"].includes(scope) : holder.holds === "sibling" && scope === "workspace";
+    const isHidden =
+      holder.holds === "stranger"
+        ? !["self", "server"].includes(scope)
+        : holder.holds === "sibling" && scope === "workspace";
     if (isHidden) return "404";
     const enough = { server: ["server"], organization: ["server", "organization"] }[scope];
-    return roles.indexOf(holder.role) >= roles.indexOf(role) && (enough?.includes(holder.holds) ?? true) ? "admitted" : "403";
+    return roles.indexOf(holder.role) >= roles.indexOf(role) && (enough?.includes(holder.holds) ?? true)
+      ? "admitted"
+      : "403";
   }
 
   it.each(rows)("$method $route needs $role for $scope", async (row) => {
@@ -224,7 +253,9 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
   });
 
   it("keeps an administrator within their scope", async () => {
-    const [stranger, local] = ["stranger", "workspace"].map((holds) => holders.find((each) => each.role === "admin" && each.holds === holds));
+    const [stranger, local] = ["stranger", "workspace"].map((holds) =>
+      holders.find((each) => each.role === "admin" && each.holds === holds),
+    );
     expect(await statusOf(`/tokens/${local.id}`, stranger.secret, "DELETE")).toBe(404);
     expect(await statusOf(`/tokens/${idOf(server.token)}`, local.secret, "DELETE")).toBe(404);
     for (const { secret } of [stranger, local]) {
@@ -234,9 +265,13 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     }
     const own = await server.workspace({}, "other");
     const borrowed = resource({}, { workspace: own.id, "configuration-version": ids.configuration });
-    await expect(server.api("POST", "/runs", borrowed, stranger.secret)).rejects.toThrow("no such configuration version");
+    await expect(server.api("POST", "/runs", borrowed, stranger.secret)).rejects.toThrow(
+      "no such configuration version",
+    );
     const restore = resource({}, { "rollback-state-version": ids.version });
-    await expect(server.api("PATCH", `/workspaces/${own.id}/state-versions`, restore, stranger.secret)).rejects.toThrow("no such state version");
+    await expect(server.api("PATCH", `/workspaces/${own.id}/state-versions`, restore, stranger.secret)).rejects.toThrow(
+      "no such state version",
+    );
   });
 
   it("lets the role plan neither approve in advance nor apply a speculative upload, but end its own run", async () => {
@@ -248,7 +283,12 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     expect(await statusOf(`/runs/${run}/actions/apply`, token, "POST")).toBe(403);
     expect(await statusOf(`/runs/${run}/actions/discard`, token, "POST")).toBe(202);
 
-    const upload = await server.api("POST", `/workspaces/${own.id}/configuration-versions`, resource({ speculative: true }), token);
+    const upload = await server.api(
+      "POST",
+      `/workspaces/${own.id}/configuration-versions`,
+      resource({ speculative: true }),
+      token,
+    );
     await server.send("PUT", upload.attributes["upload-url"], { body: await archiveOf({ "main.tf": main }) });
     const [queued] = await server.api("GET", `/workspaces/${own.id}/runs`);
     expect(await server.settled(queued.id)).toMatchObject({ status: "planned_and_finished", "has-changes": true });
@@ -276,12 +316,18 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
       server.send("GET", `${target}/${issueTicket(keys, target, id, -1)}`),
       server.send("GET", `${target}/${issueTicket(keys, `/signed/logs/${ids.run}`, id, 60)}`),
       server.send("GET", `${target}/${issueTicket(new Keyring("0".repeat(64)), target, id, 60)}`),
-      server.send("GET", "/app/default", { headers: { Cookie: `__Host-landform=${issueTicket(keys, target, id, 60)}` } }),
+      server.send("GET", "/app/default", {
+        headers: { Cookie: `__Host-landform=${issueTicket(keys, target, id, 60)}` },
+      }),
       server.send("GET", "/api/v2/account/details", { headers: { Cookie } }),
     ];
     expect((await Promise.all(refused)).map(({ status }) => status)).toEqual([401, 401, 401, 401, 401]);
-    const forged = await server.send("POST", "/app/settings/tokens/copy", { headers: { Cookie, Origin: "https://example.test" } });
+    const forged = await server.send("POST", "/app/settings/tokens/copy", {
+      headers: { Cookie, Origin: "https://example.test" },
+    });
     expect(forged.status).toBe(403);
-    expect(server.sql("SELECT encode(hash, 'hex') FROM tokens")).toContain(createHash("sha256").update(server.token).digest("hex"));
+    expect(server.sql("SELECT encode(hash, 'hex') FROM tokens")).toContain(
+      createHash("sha256").update(server.token).digest("hex"),
+    );
   });
 });

@@ -35,7 +35,11 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
       it.skipIf(!isInstalled).concurrent(`${name} ${title} (skipped without it)`, ({ onTestFinished }) => {
         const box = sandbox(files, onTestFinished);
         const start = (line: string, options = {}) =>
-          box.run(line.split(" "), { program, ...options, env: { ...server.env, TF_CLI_ARGS: "-no-color", ...options.env } });
+          box.run(line.split(" "), {
+            program,
+            ...options,
+            env: { ...server.env, TF_CLI_ARGS: "-no-color", ...options.env },
+          });
         const run = async (line: string, code = 0, options = {}) => {
           const { stdout, stderr, ...result } = await start(line, options);
           expect(result.code, `${line}\n${stdout}${stderr}`).toBe(code);
@@ -52,10 +56,14 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
       await run("init");
       const workspace = await workspaceNamed(name);
       await server.api("POST", `/workspaces/${workspace.id}/vars`, resource({ key: "greeting", value: 'say "hi"' }));
-      expect(await run("plan -detailed-exitcode -var size=2", 2)).toMatch(new RegExp(`${product} will perform.*Plan: 2 to add`, "s"));
+      expect(await run("plan -detailed-exitcode -var size=2", 2)).toMatch(
+        new RegExp(`${product} will perform.*Plan: 2 to add`, "s"),
+      );
       await run("apply", 1, { input: "no\n" });
       expect((await latestRun(name)).attributes.status).toBe("discarded");
-      expect(await run("apply -var size=2", 0, { input: "yes\n" })).toMatch(/^module.item\[0\].*Creating.*Resources: 2 added.*password = <sensitive>/ms);
+      expect(await run("apply -var size=2", 0, { input: "yes\n" })).toMatch(
+        /^module.item\[0\].*Creating.*Resources: 2 added.*password = <sensitive>/ms,
+      );
       expect(JSON.parse(await run("output -json"))).toMatchObject({
         greeting: { value: `say "hi" from ${name}` },
         password: { value: "hunter2", sensitive: true },
@@ -86,7 +94,10 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
       const { id } = await workspaceNamed(`${name}-waits`);
       await server.api("POST", `/workspaces/${id}/actions/lock`, { reason: "maintenance" });
       let output = "";
-      const applying = start("apply", { endInput: false, onStart: (child) => child.stdout.on("data", (text) => (output += text)) });
+      const applying = start("apply", {
+        endInput: false,
+        onStart: (child) => child.stdout.on("data", (text) => (output += text)),
+      });
       await until(() => /Waiting for .*lock/.test(output), "the lock to be reported");
       await run(`force-unlock -force default/${name}-waits`);
       await until(() => output.includes("Enter a value"), "the prompt");
@@ -126,8 +137,20 @@ describe.skipIf(!havePostgres)(`clients of the server (${withoutPostgres})`, () 
     test("logs in with a token from the web page", async ({ box, run }) => {
       box.write({ ".terraform.d/credentials.tfrc.json": "{}" });
       const token = await server.createToken("read", undefined, "dana");
-      const env = { HOME: box.directory, XDG_CONFIG_HOME: "", TF_CLI_CONFIG_FILE: "", TF_CLI_ARGS: "", BROWSER: "true", DISPLAY: "" };
-      const output = await run(`login ${server.env.TF_CLOUD_HOSTNAME}`, 0, { env, input: "", endInput: false, onStart: answers(token) });
+      const env = {
+        HOME: box.directory,
+        XDG_CONFIG_HOME: "",
+        TF_CLI_CONFIG_FILE: "",
+        TF_CLI_ARGS: "",
+        BROWSER: "true",
+        DISPLAY: "",
+      };
+      const output = await run(`login ${server.env.TF_CLOUD_HOSTNAME}`, 0, {
+        env,
+        input: "",
+        endInput: false,
+        onStart: answers(token),
+      });
       expect(output).toContain("dana");
       expect(box.read(".terraform.d/credentials.tfrc.json")).toContain(token);
     });

@@ -33,7 +33,10 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
   /** An apply that is inside the create of `b`. */
   async function insideChange() {
     const [workspace, world] = [await server.workspace(), newWorld()];
-    const main = object(world, "a") + object(world, "b", { after: "terraform_data.a", hasGate: true }) + object(world, "c", { after: "terraform_data.b" });
+    const main =
+      object(world, "a") +
+      object(world, "b", { after: "terraform_data.a", hasGate: true }) +
+      object(world, "c", { after: "terraform_data.b" });
     const run = await server.startRun(workspace, main, { "auto-apply": true });
     await until(() => world.created().includes("b"));
     return { workspace, world, run, main };
@@ -45,11 +48,16 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     world.write("setting", "approved");
     execFileSync("mkfifo", ["-m", "666", `${world.path}/pipe`]);
     const gate = `data "local_file" "gate" {\nfilename = "${world.path}/pipe"\ndepends_on = [terraform_data.a]\n}\n`;
-    const main = object(world, "a") + gate + object(world, "b", { after: "data.local_file.gate", input: input.replace("WORLD", world.path) });
+    const main =
+      object(world, "a") +
+      gate +
+      object(world, "b", { after: "data.local_file.gate", input: input.replace("WORLD", world.path) });
     const run = await server.startRun(workspace, main, { "auto-apply": true });
     await server.untilLogged(run, "Reading...");
     // The second batch of the journal has the result of the first.
-    await until(() => Number(server.sql(`SELECT count(*) FROM journal_entries WHERE workspace_id = '${workspace.id}'`)) > 1);
+    await until(
+      () => Number(server.sql(`SELECT count(*) FROM journal_entries WHERE workspace_id = '${workspace.id}'`)) > 1,
+    );
     await setTimeout(1000);
     return { workspace, world, run };
   }
@@ -84,7 +92,10 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     const frozen = server.workerPid;
     process.kill(frozen, "SIGSTOP");
     const other = await server.startWorker(lease);
-    onTestFinished(() => once((other.kill(), other), "exit").then(() => undefined));
+    onTestFinished(async () => {
+      other.kill();
+      await once(other, "exit");
+    });
     expect(await server.settled(run)).toMatchObject({
       status: "planned",
       "hold-reason": expect.stringMatching(/not known how these operations ended:\n {2}- terraform_data.b/),
@@ -100,7 +111,9 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     expect(world.created()).toEqual(["a", "b"]);
     await server.api("POST", `/runs/${run}/actions/discard`);
     expect(await server.run(run)).toMatchObject({ status: "canceled" });
-    await until(() => server.output.match(/worker: \S+ is ready/g).length === server.output.split("Starting another").length);
+    await until(
+      () => server.output.match(/worker: \S+ is ready/g).length === server.output.split("Starting another").length,
+    );
   });
 
   it("cancels an apply, and keeps what it has created", async () => {
@@ -125,8 +138,14 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     const first = await server.startRun(workspace, object(world, "a"));
     const second = await server.startRun(workspace, object(world, "a") + object(world, "b"), { "auto-apply": true });
     await server.settled(first);
-    const children = () => execFileSync("pgrep", ["-P", String(server.pid)], { encoding: "utf8" }).trim().split("\n");
-    for (const [signal, code] of [["SIGTERM", 0], ["SIGKILL", null]]) {
+    const children = () =>
+      execFileSync("pgrep", ["-P", String(server.pid)], { encoding: "utf8" })
+        .trim()
+        .split("\n");
+    for (const [signal, code] of [
+      ["SIGTERM", 0],
+      ["SIGKILL", null],
+    ]) {
       const started = children();
       expect(await server.stop(signal)).toBe(code);
       await until(() => started.every((pid) => !existsSync(`/proc/${pid}`)));
@@ -140,7 +159,9 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
 
   it("finishes an apply whose connections to the database break", async () => {
     const { world, run } = await insideChange();
-    server.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()");
+    server.sql(
+      "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()",
+    );
     world.write("open");
     await until(() => server.run(run).catch(() => undefined));
     expect(await server.settled(run)).toMatchObject({ status: "applied" });

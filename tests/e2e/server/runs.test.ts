@@ -25,15 +25,30 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const speculative = await server.startRun(workspace, item("c"), { "plan-only": true });
     expect(await server.settled(speculative)).toMatchObject({ status: "planned_and_finished" });
     expect(await server.run(second)).toMatchObject({ status: "pending" });
-    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/lock`)).rejects.toThrow(`locked by Run ${first}`);
-    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/force-unlock`)).rejects.toThrow("discard that run");
+    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/lock`)).rejects.toThrow(
+      `locked by Run ${first}`,
+    );
+    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/force-unlock`)).rejects.toThrow(
+      "discard that run",
+    );
     await server.api("POST", `/runs/${dropped}/actions/cancel`);
-    await server.api("POST", `/runs/${first}/actions/apply`, { comment: "fine" }, await server.createToken("apply", undefined, "dana"));
+    await server.api(
+      "POST",
+      `/runs/${first}/actions/apply`,
+      { comment: "fine" },
+      await server.createToken("apply", undefined, "dana"),
+    );
     expect(await server.settled(second)).toMatchObject({ status: "applied" });
     expect(await server.log(second, "plan")).toContain("Plan: 1 to add");
     expect((await server.state(workspace)).resources.map(({ name }) => name)).toEqual(["a", "b"]);
-    const approval = (await server.api("GET", `/runs/${first}/run-events`)).find(({ attributes }) => attributes.action === "confirmed");
-    expect(approval.attributes).toMatchObject({ "actor-name": "dana", description: "fine", "created-at": expect.stringMatching(/^20/) });
+    const approval = (await server.api("GET", `/runs/${first}/run-events`)).find(
+      ({ attributes }) => attributes.action === "confirmed",
+    );
+    expect(approval.attributes).toMatchObject({
+      "actor-name": "dana",
+      description: "fine",
+      "created-at": expect.stringMatching(/^20/),
+    });
     await expect(server.api("POST", `/runs/${first}/actions/apply`)).rejects.toThrow("409");
   });
 
@@ -43,7 +58,18 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const whole = await server.log(run, "apply");
     expect(whole).toMatch(/^\x02\n\n\n[^\x00-\x09\x0b-\x1f]*grün[^\x00-\x09\x0b-\x1f]*\x03$/);
     const bytes = Buffer.from(whole);
-    for (const offset of [0, 1, 4, 5, 30, bytes.length - 8, bytes.length - 7, bytes.length - 1, bytes.length, bytes.length + 9]) {
+    for (const offset of [
+      0,
+      1,
+      4,
+      5,
+      30,
+      bytes.length - 8,
+      bytes.length - 7,
+      bytes.length - 1,
+      bytes.length,
+      bytes.length + 9,
+    ]) {
       const { text } = await server.send("GET", `${attributes["log-read-url"]}?offset=${offset}&limit=7`);
       expect(text, `at ${offset}`).toBe(bytes.toString("utf8", offset, offset + 7));
     }
@@ -80,19 +106,35 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const main = `variable "password" {}\n${item("a", `input = [var.password, "${literal}"]\n${exec("echo $CLOUD_KEY")}`)}`;
     const run = await server.apply(workspace, main);
     const headers = { Cookie: await server.signIn(server.token) };
-    const pages = ["variables", `runs/${run}/plan`].map((page) => server.send("GET", `/app/default/${workspace.name}/${page}`, { headers }));
+    const pages = ["variables", `runs/${run}/plan`].map((page) =>
+      server.send("GET", `/app/default/${workspace.name}/${page}`, { headers }),
+    );
     const documents = [`/workspaces/${workspace.id}/vars`, `/plans/${run.replace("run", "plan")}/json-output-redacted`];
-    const answers = await Promise.all([...pages, ...documents.map((each) => server.send("GET", `/api/v2${each}`, { token: server.token }))]);
+    const answers = await Promise.all([
+      ...pages,
+      ...documents.map((each) => server.send("GET", `/api/v2${each}`, { token: server.token })),
+    ]);
     expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
-    const shown = [await server.log(run, "plan"), await server.log(run, "apply"), server.output, ...answers.map(({ text }) => text)].join();
+    const shown = [
+      await server.log(run, "plan"),
+      await server.log(run, "apply"),
+      server.output,
+      ...answers.map(({ text }) => text),
+    ].join();
     expect(shown).toContain(literal);
     expect([password, key, server.token].filter((secret) => shown.includes(secret))).toEqual([]);
-    await expect(server.api("PATCH", `/workspaces/${workspace.id}/vars/${variable.id}`, resource({ sensitive: false }))).rejects.toThrow("422");
+    await expect(
+      server.api("PATCH", `/workspaces/${workspace.id}/vars/${variable.id}`, resource({ sensitive: false })),
+    ).rejects.toThrow("422");
 
-    const dump = server.sql(`SELECT query_to_xml(format('SELECT t::text FROM %I.%I t', schemaname, tablename), true, true, '')
+    const dump =
+      server.sql(`SELECT query_to_xml(format('SELECT t::text FROM %I.%I t', schemaname, tablename), true, true, '')
       FROM pg_tables WHERE schemaname IN ('public', 'dbos')`);
     expect(dump).toContain(workspace.name);
-    const spellings = [password, key, literal, server.token].flatMap((secret) => [secret, Buffer.from(secret).toString("hex")]);
+    const spellings = [password, key, literal, server.token].flatMap((secret) => [
+      secret,
+      Buffer.from(secret).toString("hex"),
+    ]);
     expect([...spellings, "\\x1f8b08"].filter((secret) => dump.includes(secret))).toEqual([]);
   });
 
@@ -103,7 +145,10 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const [, uid, directory] = /: user (\d+) in (\S+)\.\n/.exec(log);
     await until(() => !existsSync(directory));
     expect(log).not.toMatch(/: LANDFORM_(DATABASE_URL|SERVER_KEYS)=/);
-    skip(server.output.includes("runs execute as this user"), "another user needs root, and a checkout that everybody can read");
+    skip(
+      server.output.includes("runs execute as this user"),
+      "another user needs root, and a checkout that everybody can read",
+    );
     expect(Number(uid)).toBeGreaterThanOrEqual(50_000);
     expect(log.match(/Permission denied/g)).toHaveLength(3);
   });
@@ -147,7 +192,8 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     let refusals = 1;
     const receiver = createServer(async (request, response) => {
       const body = await textOf(request);
-      const isSigned = request.headers["x-tfe-notification-signature"] === createHmac("sha512", "shared").update(body).digest("hex");
+      const isSigned =
+        request.headers["x-tfe-notification-signature"] === createHmac("sha512", "shared").update(body).digest("hex");
       if (refusals-- <= 0) deliveries.push({ isSigned, ...JSON.parse(body) });
       response.writeHead(refusals >= 0 ? 503 : 200).end();
     });
@@ -172,9 +218,13 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
       run_url: `${server.url}/app/default/${workspace.name}/runs/${run}`,
       notifications: [{ trigger: "run:completed", run_status: "applied" }],
     });
-    expect(deliveries.find(({ run_id }) => run_id !== run).notifications).toMatchObject([{ addresses: ["local_file.a"] }]);
+    expect(deliveries.find(({ run_id }) => run_id !== run).notifications).toMatchObject([
+      { addresses: ["local_file.a"] },
+    ]);
     expect(await server.api("GET", `/workspaces/${workspace.id}/runs`)).toHaveLength(2);
-    expect((await server.send("GET", "/metrics")).text).toMatch(/^landform_workers 1$.*^landform_drifted_workspaces 1$/ms);
+    expect((await server.send("GET", "/metrics")).text).toMatch(
+      /^landform_workers 1$.*^landform_drifted_workspaces 1$/ms,
+    );
   });
 
   it("guards the state's history, and restores an earlier version as the newest", async () => {
@@ -183,7 +233,12 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const write = (serial: number, changes = {}, token = server.token) => {
       const text = `{"version":4,"serial":${serial},"lineage":"${changes.lineage ?? "one"}","outputs":{"n":{"value":${serial}0000000000000000001,"type":"number"}}}`;
       const md5 = createHash("md5").update(text).digest("hex");
-      return server.api("POST", `${base}/state-versions`, resource({ serial, md5, state: btoa(text), ...changes }), token);
+      return server.api(
+        "POST",
+        `${base}/state-versions`,
+        resource({ serial, md5, state: btoa(text), ...changes }),
+        token,
+      );
     };
     await expect(write(1)).rejects.toThrow("Lock the workspace");
     await server.api("POST", `${base}/actions/lock`);
@@ -193,9 +248,18 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     await expect(write(4, { lineage: "two" })).rejects.toThrow("another lineage");
     await expect(write(4, { md5: "0" })).rejects.toThrow("MD5");
     await expect(write(4, {}, await server.createToken("admin"))).rejects.toThrow("locked by User admin");
-    const restored = await server.api("PATCH", `${base}/state-versions`, resource({}, { "rollback-state-version": first.id }));
-    expect((await server.send("GET", restored.attributes["hosted-state-download-url"])).text).toMatch(/"serial":4,.*:10000000000000000001,/);
-    const history = await server.api("GET", `/state-versions?filter[organization][name]=default&filter[workspace][name]=${workspace.name}`);
+    const restored = await server.api(
+      "PATCH",
+      `${base}/state-versions`,
+      resource({}, { "rollback-state-version": first.id }),
+    );
+    expect((await server.send("GET", restored.attributes["hosted-state-download-url"])).text).toMatch(
+      /"serial":4,.*:10000000000000000001,/,
+    );
+    const history = await server.api(
+      "GET",
+      `/state-versions?filter[organization][name]=default&filter[workspace][name]=${workspace.name}`,
+    );
     expect(history.map(({ attributes }) => attributes.serial)).toEqual([4, 3, 1]);
   });
 
@@ -217,7 +281,9 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
       await create({ name: "d", description: "\0" }),
       await upload(await archiveOf({ "main.tf": "" })).then(async () => upload(await archiveOf({ "other.tf": "" }))),
     ];
-    expect(answers.map(({ status, json }) => `${status} ${json.errors[0].detail.replace(/cv-\w+/, "ID")}`)).toMatchInlineSnapshot(`
+    expect(
+      answers.map(({ status, json }) => `${status} ${json.errors[0].detail.replace(/cv-\w+/, "ID")}`),
+    ).toMatchInlineSnapshot(`
       [
         "422 The upload was refused: "../main.tf" is outside of the configuration's directory.",
         "422 The upload was refused: it is not a gzipped tar archive (Invalid tar header. Maybe the tar is corrupted or it needs to be gunzipped?).",

@@ -1,3 +1,4 @@
+import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
@@ -7,8 +8,12 @@ import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sandbox } from "../../support/sandbox.js";
 
-const run = (line: string, env = {}, onStart = undefined) => sandbox().run([...line.split(" "), "-no-color"], { env, onStart });
-const settings = { LANDFORM_DATABASE_URL: "postgres://user:hunter2@127.0.0.1:1/db", LANDFORM_SERVER_KEYS: "a".repeat(64) };
+const run = (line: string, env = {}, onStart = undefined) =>
+  sandbox().run([...line.split(" "), "-no-color"], { env, onStart });
+const settings = {
+  LANDFORM_DATABASE_URL: "postgres://user:hunter2@127.0.0.1:1/db",
+  LANDFORM_SERVER_KEYS: "a".repeat(64),
+};
 
 it.each([
   { line: "server", env: {}, want: "Missing database settings" },
@@ -32,8 +37,15 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
   const server = useRunServer();
 
   it("writes the client's settings, and keeps its files private", () => {
-    expect(Object.keys(server.env)).toEqual(["TF_CLOUD_HOSTNAME", "TF_CLOUD_ORGANIZATION", "SSL_CERT_FILE", "TF_CLI_CONFIG_FILE"]);
-    expect(readdirSync(server.directory).filter((name) => statSync(path.join(server.directory, name)).mode & 0o077)).toEqual([]);
+    expect(Object.keys(server.env)).toEqual([
+      "TF_CLOUD_HOSTNAME",
+      "TF_CLOUD_ORGANIZATION",
+      "SSL_CERT_FILE",
+      "TF_CLI_CONFIG_FILE",
+    ]);
+    expect(
+      readdirSync(server.directory).filter((name) => statSync(path.join(server.directory, name)).mode & 0o077),
+    ).toEqual([]);
   });
 
   it("refuses a second start on the same data, and leaves the first alone", async () => {
@@ -50,15 +62,22 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
     await server.api("POST", `/workspaces/${workspace.id}/vars`, resource({ key: "old", value: "from before" }));
     const old = server.readEnvironment("server.env");
     const key = randomBytes(32).toString("hex");
-    expect((await run("server -create-token=eve", { ...old, LANDFORM_SERVER_KEYS: key })).stderr).toContain("A server key is missing");
+    expect((await run("server -create-token=eve", { ...old, LANDFORM_SERVER_KEYS: key })).stderr).toContain(
+      "A server key is missing",
+    );
     const env = { ...old, LANDFORM_SERVER_KEYS: `${key},${old.LANDFORM_SERVER_KEYS}` };
     const token = (await run("server -create-token=eve -organization=default", env)).stdout.trim();
 
     const [port] = await freePorts(1);
-    let child;
-    const serving = run(`server -listen=127.0.0.1:${port} -url=${server.url} -rate-limit=3`, env, (started) => (child = started));
+    let child: ChildProcess;
+    const serving = run(
+      `server -listen=127.0.0.1:${port} -url=${server.url} -rate-limit=3`,
+      env,
+      (started) => (child = started),
+    );
     onTestFinished(() => void child.kill("SIGKILL"));
-    const get = (route: string) => fetch(`http://127.0.0.1:${port}${route}`, { headers: { Authorization: `Bearer ${token}` } });
+    const get = (route: string) =>
+      fetch(`http://127.0.0.1:${port}${route}`, { headers: { Authorization: `Bearer ${token}` } });
     await until(() => get("/healthz").catch(() => undefined));
     expect(await (await get(`/api/v2/workspaces/${workspace.id}/vars`)).text()).toContain("from before");
     const burst = await Promise.all(Array.from({ length: 40 }, () => get("/api/v2/account/details")));
@@ -69,6 +88,8 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
 
   it("refuses a database from a newer release", async () => {
     server.sql("INSERT INTO schema_migrations SELECT max(version) + 1 FROM schema_migrations");
-    expect((await run("worker -run-as=self", server.readEnvironment("server.env"))).stderr).toContain("from a newer release");
+    expect((await run("worker -run-as=self", server.readEnvironment("server.env"))).stderr).toContain(
+      "from a newer release",
+    );
   });
 });

@@ -99,7 +99,8 @@ function members<Shape extends z.ZodRawShape>(shape: Shape) {
   return z.preprocess(
     (input = {}) => (isRecord(input) ? Object.fromEntries(Object.entries(input).filter(isMeant)) : input),
     z.strictObject(shape, {
-      error: (issue) => (issue.code === "unrecognized_keys" ? `This server does not support ${issue.keys.join(", ")}` : undefined),
+      error: (issue) =>
+        issue.code === "unrecognized_keys" ? `This server does not support ${issue.keys.join(", ")}` : undefined,
     }),
   );
 }

@@ -13,7 +13,7 @@ const link = (name: string, linkname: string) => ({ name, type: "symlink", linkn
 
 async function tarOf(...headers) {
   const pack = tar.pack();
-  for (const header of headers) header.type ? pack.entry(header) : pack.entry(header, "text");
+  for (const header of headers) pack.entry(header, header.type ? undefined : "text");
   pack.finalize();
   return buffer(pack);
 }
@@ -43,7 +43,9 @@ it.each([
 it("refuses damaged archives, and ones that unpack to too much", async () => {
   await expect(checkArchive(Buffer.from("plain text"))).rejects.toThrow("not a gzipped tar");
   await expect(checkArchive(Buffer.alloc(0))).rejects.toThrow("not a gzipped tar");
-  await expect(checkArchive(gzipSync((await tarOf({ name: "a" })).subarray(0, 514)))).rejects.toThrow("not a gzipped tar");
+  await expect(checkArchive(gzipSync((await tarOf({ name: "a" })).subarray(0, 514)))).rejects.toThrow(
+    "not a gzipped tar",
+  );
   const pack = tar.pack();
   pack.entry({ name: "zeros", size: 2 ** 31 });
   const header = await new Promise((resolve) => pack.once("data", resolve));
@@ -55,14 +57,21 @@ it("lets no chain of links lead outside", async () => {
   const directory = parent();
   await unpackArchive(await archiveOf(link("d/root", ".."), link("up", "d/root/..")), `${directory}/first`);
   expect(readdirSync(`${directory}/first/up`)).toEqual(["root"]);
-  const throughLink = await archiveOf(link("d/e/root", "../.."), link("d/e/root/up", "../.."), { name: "d/e/root/up/x" });
+  const throughLink = await archiveOf(link("d/e/root", "../.."), link("d/e/root/up", "../.."), {
+    name: "d/e/root/up/x",
+  });
   await expect(unpackArchive(throughLink, `${directory}/second`)).rejects.toThrow("EEXIST");
   expect(readdirSync(directory)).toEqual(["first", "second"]);
 });
 
 it("packs what it unpacks, without excluded files and links that point outside", async () => {
   const directory = parent();
-  const archive = await archiveOf({ name: "./bin/tool", mode: 0o4755 }, { name: "skip/x" }, { name: "größe" }, link("tool", "bin/tool"));
+  const archive = await archiveOf(
+    { name: "./bin/tool", mode: 0o4755 },
+    { name: "skip/x" },
+    { name: "größe" },
+    link("tool", "bin/tool"),
+  );
   await unpackArchive(archive, `${directory}/first`);
   symlinkSync("/etc", `${directory}/first/outside`);
   await unpackArchive(await packDirectory(`${directory}/first`, (name) => name === "skip"), `${directory}/second`);

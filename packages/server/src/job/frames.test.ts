@@ -13,8 +13,13 @@ it.each([1, 3, 9, 1000])("reads frames that arrive in pieces of %d bytes", async
   writeFrame(wire, { text: "ü" }, Buffer.from("body"));
   writeFrame(wire, {});
   const bytes = wire.read();
-  const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, index) => bytes.subarray(index * size, (index + 1) * size));
-  expect(await framesOf(chunks)).toEqual([['{"text":"ü"}', "body"], ["{}", ""]]);
+  const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, index) =>
+    bytes.subarray(index * size, (index + 1) * size),
+  );
+  expect(await framesOf(chunks)).toEqual([
+    ['{"text":"ü"}', "body"],
+    ["{}", ""],
+  ]);
 });
 
 it("refuses stray text instead of waiting for gigabytes", async () => {
