@@ -47,6 +47,12 @@ export function useRunServer(...flags: string[]): RunServer {
   return server;
 }
 
+interface Sent {
+  body?: unknown;
+  token?: string;
+  headers?: Record<string, string>;
+}
+
 export class RunServer {
   directory = "";
   output = "";
@@ -117,7 +123,7 @@ export class RunServer {
   }
 
   /** `target` is a path or a URL. A plain object is sent as JSON. */
-  async send(method: string, target: string, { body = undefined, token = "", headers = {} } = {}) {
+  async send(method: string, target: string, { body, token = "", headers = {} }: Sent = {}) {
     const ca = readFileSync(path.join(this.directory, "tls.crt"));
     const authorization = token === "" ? {} : { Authorization: `Bearer ${token}` };
     const content =
@@ -135,7 +141,7 @@ export class RunServer {
   }
 
   /** A request to the API that must succeed. Resolves to its `data`. */
-  async api(method: string, route: string, body = undefined, token = this.token) {
+  async api(method: string, route: string, body?: unknown, token = this.token) {
     const { status, text, json } = await this.send(method, `/api/v2${route}`, { body, token });
     if (status >= 300) throw new Error(`${method} ${route}: ${status} ${text}`);
     return json?.data;

@@ -6,9 +6,9 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { freePorts } from "../../support/loopback-service.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
-import { sandbox } from "../../support/sandbox.js";
+import { type RunOptions, sandbox } from "../../support/sandbox.js";
 
-const run = (line: string, env = {}, onStart = undefined) =>
+const run = (line: string, env = {}, onStart?: RunOptions["onStart"]) =>
   sandbox().run([...line.split(" "), "-no-color"], { env, onStart });
 const settings = {
   LANDFORM_DATABASE_URL: "postgres://user:hunter2@127.0.0.1:1/db",
