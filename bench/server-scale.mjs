@@ -68,21 +68,38 @@ async function createSite(workspaces, runs) {
 
 /** One workspace in 20 has drifted, and one in 20 has a run that waits for approval. */
 async function seed(deployment, workspaces, runs) {
-  const copy = (table, count, changes) => `
-    INSERT INTO ${table} OVERRIDING SYSTEM VALUE
-    SELECT copy.* FROM ${table} original, generate_series(1, ${count}) n, jsonb_populate_record(original, jsonb_build_object(${changes})) copy;`;
+  const columns = await deployment.rows(
+    "SELECT table_name, column_name FROM information_schema.columns WHERE table_schema = 'public' AND is_generated = 'NEVER'",
+  );
+  const copy = (table, count, changes) => {
+    const names = columns.filter(({ table_name }) => table_name === table).map(({ column_name }) => column_name);
+    return `INSERT INTO ${table} (${names}) OVERRIDING SYSTEM VALUE
+      SELECT ${names.map((name) => changes[name] ?? name)} FROM ${table}, generate_series(1, ${count}) n;`;
+  };
   const choice = (words) => `('{${words}}'::text[])[1 + n % ${words.split(",").length}]`;
   const team = choice("billing,search,network,data,identity,mobile,payments,storage,web,reports");
   const env = choice("production,staging,test,development");
-  const owner = `(1 + (n - 1) % ${workspaces})`;
   const latest = `(n + ${runs - workspaces})`;
+  const workspace = {
+    id: "'ws-' || n",
+    name: `concat_ws('-', ${team}, ${env}, left(md5(n::text), 8))`,
+    tags: `jsonb_build_object('env', ${env}, 'app-' || n / 20, '')`,
+    state_version_id: `'sv-' || ${latest}`,
+    latest_run_id: `'run-' || ${latest}`,
+    run_count: runs / workspaces,
+  };
+  const links = {
+    workspace_id: `'ws-' || (1 + (n - 1) % ${workspaces})`,
+    configuration_id: "'cv-' || n",
+    run_id: "'run-' || n",
+  };
   await deployment.rows(`
     SET LOCAL session_replication_role = replica;
-    ${copy("workspaces", workspaces, `'id', 'ws-' || n, 'name', concat_ws('-', ${team}, ${env}, left(md5(n::text), 8)), 'tags', jsonb_build_object('env', ${env}, 'app-' || n / 20, ''), 'state_version_id', 'sv-' || ${latest}, 'latest_run_id', 'run-' || ${latest}, 'run_count', ${runs / workspaces}`)}
-    ${copy("configurations", runs, `'id', 'cv-' || n, 'workspace_id', 'ws-' || ${owner}`)}
-    ${copy("runs", runs, `'id', 'run-' || n, 'position', n + 1, 'workspace_id', 'ws-' || ${owner}, 'configuration_id', 'cv-' || n`)}
-    ${copy("state_versions", runs, `'id', 'sv-' || n, 'workspace_id', 'ws-' || ${owner}, 'run_id', 'run-' || n`)}
-    ${copy("run_logs", runs, "'run_id', 'run-' || n")}
+    ${copy("workspaces", workspaces, workspace)}
+    ${copy("configurations", runs, { ...links, id: links.configuration_id })}
+    ${copy("runs", runs, { ...links, id: links.run_id, position: "n + 1" })}
+    ${copy("state_versions", runs, { ...links, id: "'sv-' || n" })}
+    ${copy("run_logs", runs, links)}
     UPDATE organizations SET workspace_count = ${workspaces + 1};
     UPDATE workspaces SET drift = jsonb_build_object('status', 'drifted', 'runId', latest_run_id, 'checkedAt', now(), 'addresses', '[]'::jsonb)
       WHERE random() < 0.05;

@@ -20,10 +20,16 @@ export const migrations: readonly string[] = [
     UNIQUE (organization, name)
   );
 
+  -- For searches by a part of a name. The extension pg_trgm is not installed everywhere.
+  CREATE FUNCTION trigrams(name text) RETURNS text[] LANGUAGE sql IMMUTABLE AS $$
+    SELECT ARRAY (SELECT substr(lower(name COLLATE "C"), start, 3) FROM generate_series(1, length(name) - 2) start)
+  $$;
+
   CREATE TABLE workspaces (
     id text PRIMARY KEY,
     organization text COLLATE "C" NOT NULL REFERENCES organizations,
     name text COLLATE "C" NOT NULL,
+    name_trigrams text[] COLLATE "C" GENERATED ALWAYS AS (trigrams(name)) STORED,
     project_id text REFERENCES projects,
     description text NOT NULL DEFAULT '',
     execution_mode text NOT NULL DEFAULT 'remote',
@@ -49,6 +55,7 @@ export const migrations: readonly string[] = [
     UNIQUE (organization, name)
   );
   CREATE INDEX ON workspaces USING gin (tags) WITH (fastupdate = off);
+  CREATE INDEX ON workspaces USING gin (name_trigrams) WITH (fastupdate = off);
   CREATE INDEX ON workspaces (project_id, name);
   CREATE INDEX ON workspaces (next_drift_at) WHERE next_drift_at IS NOT NULL;
   CREATE INDEX ON workspaces (organization, name) WHERE drift ->> 'status' = 'drifted';

@@ -118,7 +118,10 @@ export async function listWorkspaces(
 ): Promise<Page<Workspace>> {
   const conditions = conditionsOf(grant, filter);
   const source = sql`workspaces WHERE ${allOf(sql`organization = ${organization}`, ...conditions)}`;
-  const items = await store.rows<Workspace>(sql`SELECT ${selected} FROM ${source} ORDER BY name ${limitTo(page)}`);
+  // The index alone can skip the earlier pages, if no other column is asked for.
+  const names = sql`SELECT name FROM ${source} ORDER BY name ${limitTo(page)}`;
+  const items = await store.rows<Workspace>(sql`
+    SELECT ${selected} FROM workspaces WHERE organization = ${organization} AND name = ANY (ARRAY (${names})) ORDER BY name`);
   if (page.number === 1 && items.length < page.size) return { ...page, items, total: items.length };
   const total = conditions.some((condition) => condition !== false)
     ? await countRows(store, source)
@@ -131,7 +134,7 @@ function conditionsOf({ workspaceId, role }: Grant, filter: WorkspaceFilter): re
   return [
     workspaceId !== null && sql`id = ${workspaceId}`,
     role === "state" && sql`shares_state`,
-    namePart !== "" && sql`strpos(lower(name), lower(${namePart})) > 0`,
+    namePart !== "" && sql`name_trigrams @> trigrams(${namePart}) AND strpos(lower(name), lower(${namePart})) > 0`,
     projectId !== "" && sql`project_id = ${projectId}`,
     tagNames.length > 0 && sql`tags ?& ${tagNames}`,
     Object.keys(tagValues).length > 0 && sql`tags @> ${tagValues}`,
