@@ -4,6 +4,7 @@ import type { DialectName } from "../dialect-names.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import type { Grant } from "../security/access.js";
+import { listJournal } from "./journal.js";
 import { findOrganization } from "./organizations.js";
 import { countRows, limitTo, type Page, type PageRequest, returned } from "./pages.js";
 
@@ -181,7 +182,8 @@ export async function deleteWorkspace(transaction: Transaction, id: string, forc
   const { lockRunId, lockHolder, resourceCount } = await workspaceForUpdate(transaction, id);
   if (lockRunId !== null || (!force && lockHolder !== null))
     throw new RequestError(409, `The workspace is locked by ${lockHolder}.`);
-  if (!force && resourceCount > 0)
+  // A run that was interrupted too often, or killed for its time, leaves its objects in the journal.
+  if (!force && (resourceCount > 0 || (await listJournal(transaction, id)).length > 0))
     throw new RequestError(409, "The workspace still manages objects. Destroy them first.");
   await transaction.rows(sql`DELETE FROM workspaces WHERE id = ${id}`);
 }
