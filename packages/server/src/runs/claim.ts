@@ -7,7 +7,7 @@ import { holdsLease } from "../store/workers.js";
 import type { Workspace } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
-import { recordDrift } from "./drift.js";
+import { cancelDriftChecks, recordDrift } from "./drift.js";
 import { isExecuting } from "./status.js";
 
 /** The right of one job to write for a run. It ends when the run's `workerId` or `attempt` changes. */
@@ -44,6 +44,7 @@ async function start(change: RunChange): Promise<Claim["action"] | undefined> {
   }
   if (status !== "apply_queued") return undefined;
   await change.moveTo("applying", {}, { hasStartedApply: true });
+  await cancelDriftChecks(change);
   if (plannedStateId === change.workspace.stateVersionId) return "apply";
   await change.fail("Saved plan is stale", "The state has changed since this plan was made. Create a new plan.");
   return undefined;

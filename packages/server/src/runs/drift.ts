@@ -5,23 +5,20 @@ import { findConfiguration } from "../store/configurations.js";
 import { deleteEndedDriftChecks, findRun, type Run, readRunVariables, unfinishedRuns } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import { type Drift, updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
-import type { RunChange } from "./change-run.js";
+import { RunChange } from "./change-run.js";
 import { createRun } from "./create-run.js";
 import { notify } from "./notify.js";
 
 /** Plan the configuration that was applied last, with the variables of that run. Any change in that plan is drift. */
 export async function startDriftCheck(transaction: Transaction, workspace: Workspace, token?: Token): Promise<Run> {
-  const { id: workspaceId, organization, appliedRunId, resourceCount } = workspace;
+  const { appliedRunId, lockRunId, resourceCount } = workspace;
   const applied = await findRun(transaction, appliedRunId);
   const configuration = applied && (await findConfiguration(transaction, applied.configurationId));
   if (applied === undefined || configuration === undefined || resourceCount === 0)
     throw new RequestError(409, "No run has created objects in this workspace, so nothing can drift.");
-  const active = await unfinishedRuns(transaction, { organization, workspaceId }, [
-    "pending",
-    "plan_queued",
-    "planning",
-  ]);
-  const running = active.find(({ kind }) => kind === "drift");
+  if ((await findRun(transaction, lockRunId))?.hasStartedApply)
+    throw new RequestError(409, `${lockRunId} is being applied. Check for drift when it has ended.`);
+  const [running] = await unfinishedChecks(transaction, workspace);
   if (running !== undefined) return running;
   const options = {
     mode: "normal",
@@ -53,6 +50,12 @@ export async function startDueDriftChecks(database: Database): Promise<void> {
   }
 }
 
+/** A check that overlaps an apply would report that apply's changes as drift. */
+export async function cancelDriftChecks({ transaction, workspace, run }: RunChange): Promise<void> {
+  for (const { id } of await unfinishedChecks(transaction, workspace))
+    await (await RunChange.begin(transaction, id))?.end("canceled", { comment: `${run.id} is being applied.` });
+}
+
 /** Keep the result of a check, and delete the checks before it. `addresses` is undefined if it failed. */
 export async function recordDrift(change: RunChange, addresses: readonly string[] | undefined): Promise<void> {
   const { run, transaction } = change;
@@ -62,4 +65,13 @@ export async function recordDrift(change: RunChange, addresses: readonly string[
   await change.updateWorkspace({ drift });
   if (status === "drifted") await notify(change, "assessment:drifted", { message: "Drift detected", addresses });
   if (status === "failed") await notify(change, "assessment:failed", { message: "Drift check failed" });
+}
+
+async function unfinishedChecks(transaction: Transaction, { id, organization }: Workspace): Promise<readonly Run[]> {
+  const runs = await unfinishedRuns(transaction, { organization, workspaceId: id }, [
+    "pending",
+    "plan_queued",
+    "planning",
+  ]);
+  return runs.filter(({ kind }) => kind === "drift");
 }

@@ -143,7 +143,7 @@ export class JobSession {
     const result = await this.#database.persistently(async (transaction) => {
       const workspace = await workspaceForUpdate(transaction, this.#claim.workspace.id);
       if (!isClaimCurrent(this.#claim, await runForUpdate(transaction, this.#claim.run.id)))
-        throw new ClaimLost("another worker has taken the run over");
+        throw new ClaimLost("the run has been taken over or has ended");
       return work(transaction, workspace);
     });
     // The reply lets the job begin a change, so it must not rest on an old check.
