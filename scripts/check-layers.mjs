@@ -32,6 +32,9 @@ const layers = [
 ];
 const layerOf = new Map(layers.flatMap((names, index) => names.map((name) => [name, index])));
 
+/** The server reaches the engine only through the library. The others are the edges that every package uses. */
+const serverImports = new Set(["landform", "diagnostics", "system", "http"]);
+
 /** The engine's folders, from the bottom up. "" stands for the files beside `index.ts`. */
 const engineLayers = [
   ["", "providers"],
@@ -96,7 +99,9 @@ for (const parent of ["packages", "providers"]) {
         target === "landform" || target.startsWith("landform/") ? "landform" : target.match(/^@landform\/([^/]+)/)?.[1];
       if (other === undefined || other === own) continue;
       if (isTest) continue;
-      if (!layerOf.has(other)) problems.push(`${path.relative(root, file)}: imports unknown package ${target}`);
+      if (own === "server" && !serverImports.has(other))
+        problems.push(`${path.relative(root, file)}: the server may not import ${other}`);
+      else if (!layerOf.has(other)) problems.push(`${path.relative(root, file)}: imports unknown package ${target}`);
       else if (layerOf.get(other) >= layerOf.get(own)) {
         problems.push(
           `${path.relative(root, file)}: ${own} may not import ${other} (layer ${layerOf.get(own) + 1} from ${layerOf.get(other) + 1})`,

@@ -4,10 +4,15 @@ import { createServer as createHttpsServer } from "node:https";
 import { getRequestListener } from "@hono/node-server";
 import { messageOf } from "@landform/diagnostics";
 import type { Database } from "./database/database.js";
-import type { Certificate } from "./dev/certificate.js";
 import { type Log, SetupError } from "./errors.js";
 import { createApp } from "./http/create-app.js";
 import { publishUrl } from "./store/settings.js";
+
+/** As PEM. */
+export interface Certificate {
+  readonly certificate: string;
+  readonly key: string;
+}
 
 export interface ServerSettings {
   readonly host: string;

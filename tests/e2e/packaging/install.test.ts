@@ -147,6 +147,13 @@ for (const { name, source, isGlobal, skip } of [
       expect(run(project, command, "-chdir=infra", "state", "list")).toEqual(listed);
     });
 
+    it("loads the server with its libraries", () => {
+      expect(run(project, command, "server", "-help")).toMatchObject({
+        status: 0,
+        stdout: expect.stringContaining("-dev"),
+      });
+    });
+
     it.skipIf(!hasGo)("runs two projects at once, each with its own plugin (needs Go)", () => {
       const two = path.join(project, "two");
       const mirror = path.join(two, "mirror/landform.test/fixtures/world/1.0.0", `${goEnv("GOOS")}_${goEnv("GOARCH")}`);

@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import process from "node:process";
 import { escapeLine, fileProblem } from "@landform/diagnostics";
 import { type DatabaseSettings, type Log, SetupError } from "@landform/server";
+import { decodeText } from "@landform/system";
 import type { CommandContext } from "../command.js";
 import { reportError } from "../views/report.js";
 
@@ -38,7 +39,7 @@ export function databaseSettings({ env }: CommandContext): DatabaseSettings {
 }
 
 export function readFlagFile(flag: string, file: string): Promise<string> {
-  return readFile(file, "utf8").catch((error: unknown) => {
+  return readFile(file).then(decodeText, (error: unknown) => {
     throw new SetupError(`Invalid -${flag}`, `${file} cannot be read: ${fileProblem(error)}.`);
   });
 }

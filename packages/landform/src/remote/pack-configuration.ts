@@ -4,6 +4,7 @@ import path from "node:path";
 import { buffer } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
 import { codeOf, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
+import { decodeText } from "@landform/system";
 import type { Headers, Pack } from "tar-stream";
 import { exclusionOf, type IgnoreRule, parseIgnoreRules } from "./ignore-rules.js";
 
@@ -70,7 +71,7 @@ function addFile(archive: Pack, header: Headers, content: Buffer): Promise<void>
 
 async function readRules(root: string): Promise<readonly IgnoreRule[]> {
   try {
-    return parseIgnoreRules(await readFile(path.join(root, ".terraformignore"), "utf8"));
+    return parseIgnoreRules(decodeText(await readFile(path.join(root, ".terraformignore"))));
   } catch (error) {
     if (codeOf(error) !== "ENOENT") throw error;
     return parseIgnoreRules("");

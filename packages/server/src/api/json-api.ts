@@ -1,5 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import { isRecord } from "@landform/diagnostics";
+import { plainUtf8 } from "@landform/system";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { z } from "zod";
 import { RequestError } from "../errors.js";
@@ -68,7 +69,7 @@ export function errorDocument(visit: Visit, status: ContentfulStatusCode, detail
 
 /** An empty body counts as an empty object. */
 export async function readDocument<T>(visit: Visit, schema: z.ZodType<T>, mostBytes?: number): Promise<T> {
-  const body = await readBody(visit, mostBytes);
+  const body = Buffer.from(plainUtf8(await readBody(visit, mostBytes)));
   const document = body.toString().trim() === "" ? {} : parseJson(body);
   if (document === undefined) throw new RequestError(400, "The request's body is not JSON.");
   return validated(schema, document ?? {});

@@ -1,3 +1,4 @@
+import { decodeText } from "@landform/system";
 import { z } from "zod";
 import { anyToken, organizationMember, wholeOrganization, wholeServer } from "../http/finders.js";
 import { readBody } from "../http/input.js";
@@ -60,7 +61,7 @@ export const organizationRoutes: readonly Route[] = [
     })),
   ),
   route("PUT /organizations/:organization/policies/:name", "admin", wholeOrganization, async (call) => {
-    const policy = { name: param(call, "name"), source: (await readBody(call)).toString(), updatedBy: call.token.name };
+    const policy = { name: param(call, "name"), source: decodeText(await readBody(call)), updatedBy: call.token.name };
     await savePolicy(call.database, call.organization, policy);
     return sendNothing(call);
   }),

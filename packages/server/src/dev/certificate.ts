@@ -1,12 +1,7 @@
 import { generateKeyPairSync, randomBytes, X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import forge from "node-forge";
-
-/** As PEM. */
-export interface Certificate {
-  readonly certificate: string;
-  readonly key: string;
-}
+import type { Certificate } from "../serve.js";
 
 const dayMs = 24 * 3600 * 1000;
 

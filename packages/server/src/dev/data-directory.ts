@@ -5,7 +5,8 @@ import { rootCertificates } from "node:tls";
 import { codeOf, fileProblem } from "@landform/diagnostics";
 import { replaceFile } from "@landform/system";
 import { SetupError } from "../errors.js";
-import { type Certificate, createCertificate, isUsable } from "./certificate.js";
+import type { Certificate } from "../serve.js";
+import { createCertificate, isUsable } from "./certificate.js";
 
 /** The files of a development server, which only its owner can read. They last from one start to the next. */
 export class DataDirectory {

@@ -17,7 +17,7 @@ import { signerOf } from "./signed-urls.js";
 export interface AppSettings {
   /** The public origin. */
   readonly url: string;
-  /** For each token, and for each address without one. */
+  /** For each token, and for each address and route without one. */
   readonly requestsPerSecond: number;
 }
 
@@ -43,11 +43,13 @@ export function createApp(database: Database, { url, requestsPerSecond }: AppSet
   const app = new Hono();
   const metrics = createMetrics(database);
   const limit = rateLimit(requestsPerSecond);
-  const limitAddress = (visit: Visit): Promise<void> => limit(visit, getConnInfo(visit.http).remote.address ?? "");
+  // Behind a proxy all clients have one address, so a flood on one route must not close the others.
+  const limitAddress = (visit: Visit, endpoint: string): Promise<void> =>
+    limit(visit, `${getConnInfo(visit.http).remote.address} ${endpoint}`);
 
   const withoutToken = ({ endpoint, answer }: Route<Visit>): Route<Visit> => ({
     endpoint,
-    answer: (visit) => limitAddress(visit).then(() => answer(visit)),
+    answer: (visit) => limitAddress(visit, endpoint).then(() => answer(visit)),
   });
   const withToken =
     (authenticate: Authenticate) =>
@@ -55,7 +57,7 @@ export function createApp(database: Database, { url, requestsPerSecond }: AppSet
       endpoint,
       async answer(visit) {
         const token = await authenticate(visit);
-        await (token === undefined ? limitAddress(visit) : limit(visit, token.id));
+        await (token === undefined ? limitAddress(visit, endpoint) : limit(visit, token.id));
         if (token === undefined)
           throw new RequestError(401, "The token or signed URL is missing, has expired or has been revoked.");
         return answer({ ...visit, token });
