@@ -49,7 +49,7 @@ async function applyAndKill(directory, env) {
   // Most requests are made right after an object starts.
   await setTimeout(Math.random() ** 4 * secondsEach * 900);
   const killedAt = Date.now();
-  if (child.exitCode === null) process.kill(-child.pid, "SIGKILL");
+  if (child.exitCode === null) process.kill(-Number(child.pid), "SIGKILL");
   const { code, output } = await done;
   if (code !== null && code !== 0) throw new Error(`the apply failed:\n${output}`);
   return code === 0 ? undefined : [...finishedAt].filter(([, time]) => time <= killedAt - 5000).map(([index]) => index);

@@ -67,7 +67,7 @@ async function addWorker() {
   worker.once("exit", () => {
     if (!workers.delete(worker)) return;
     faults.crashes++;
-    addWorker();
+    void addWorker();
   });
 }
 

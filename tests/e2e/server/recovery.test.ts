@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { havePostgres } from "../../support/postgres-server.js";
@@ -60,6 +60,20 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     );
     await setTimeout(1000);
     return { workspace, world, run };
+  }
+
+  /** A run that waits for approval, and an approved one behind it. */
+  async function twoInLine() {
+    const [workspace, world] = [await server.workspace(), newWorld()];
+    const first = await server.startRun(workspace, object(world, "a"));
+    const second = await server.startRun(workspace, object(world, "a") + object(world, "b"), { "auto-apply": true });
+    await server.settled(first);
+    async function expectBothApplied() {
+      await server.api("POST", `/runs/${first}/actions/apply`);
+      expect(await server.settled(second)).toMatchObject({ status: "applied" });
+      expect(world.created()).toEqual(["a", "b"]);
+    }
+    return { first, second, expectBothApplied };
   }
 
   it("continues an approved apply on another worker", async () => {
@@ -134,10 +148,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
   });
 
   it("keeps a run that waits for approval, and the one behind it, through a stop and a crash of everything", async () => {
-    const [workspace, world] = [await server.workspace(), newWorld()];
-    const first = await server.startRun(workspace, object(world, "a"));
-    const second = await server.startRun(workspace, object(world, "a") + object(world, "b"), { "auto-apply": true });
-    await server.settled(first);
+    const { first, second, expectBothApplied } = await twoInLine();
     const children = () =>
       execFileSync("pgrep", ["-P", String(server.pid)], { encoding: "utf8" })
         .trim()
@@ -152,9 +163,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
       await server.start();
     }
     expect([(await server.run(first)).status, (await server.run(second)).status]).toEqual(["planned", "pending"]);
-    await server.api("POST", `/runs/${first}/actions/apply`);
-    expect(await server.settled(second)).toMatchObject({ status: "applied" });
-    expect(world.created()).toEqual(["a", "b"]);
+    await expectBothApplied();
   });
 
   it("finishes an apply whose connections to the database break", async () => {
@@ -166,5 +175,60 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     await until(() => server.run(run).catch(() => undefined));
     expect(await server.settled(run)).toMatchObject({ status: "applied" });
     expect(world.created()).toEqual(["a", "b", "c"]);
+  });
+
+  it("starts a run whose worker never learned that it had dequeued it", async () => {
+    const { first, second, expectBothApplied } = await twoInLine();
+    server.sql(`UPDATE dbos.workflow_status SET status = 'PENDING',
+      executor_id = (SELECT executor_id FROM dbos.workflow_status WHERE workflow_uuid = '${first}')
+      WHERE workflow_uuid = '${second}'`);
+    await expectBothApplied();
+  });
+
+  it("keeps the order through a takeover if the later run's transaction began first", async () => {
+    const { second, expectBothApplied } = await twoInLine();
+    server.sql(`UPDATE dbos.workflow_status SET created_at = 0 WHERE workflow_uuid = '${second}'`);
+    process.kill(server.workerPid, "SIGKILL");
+    await expectBothApplied();
+  });
+
+  it("finishes a run whose steps meet a database that is read-only for a moment", async () => {
+    server.sql(`CREATE SEQUENCE steps;
+      CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        IF nextval('steps') % 3 = 0 THEN RAISE read_only_sql_transaction; END IF;
+        RETURN NEW;
+      END $$;
+      CREATE TRIGGER refuse BEFORE INSERT ON dbos.operation_outputs FOR EACH ROW EXECUTE FUNCTION refuse()`);
+    onTestFinished(() => void server.sql("DROP FUNCTION refuse CASCADE"));
+    const world = newWorld();
+    await server.apply(await server.workspace(), object(world, "a"));
+    expect(world.created()).toEqual(["a"]);
+  });
+
+  it("cancels a drift check when an apply starts, and refuses another until that ends", async () => {
+    const [workspace, world] = [await server.workspace(), newWorld()];
+    const checkDrift = `/workspaces/${workspace.id}/actions/check-drift`;
+    world.write("gate");
+    await server.apply(workspace, `${object(world, "a")}data "local_file" "gate" { filename = "${world.path}/gate" }`);
+    const run = await server.startRun(workspace, object(world, "a") + object(world, "b", { hasGate: true }));
+    await server.settled(run);
+    rmSync(`${world.path}/gate`);
+    execFileSync("mkfifo", ["-m", "666", `${world.path}/gate`]);
+    const check = await server.api("POST", checkDrift);
+    await server.api("POST", `/runs/${run}/actions/apply`);
+    expect(await server.settled(check.id)).toMatchObject({ status: "canceled" });
+    await expect(server.api("POST", checkDrift)).rejects.toThrow(`${run} is being applied`);
+    world.write("open");
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+  });
+
+  it("keeps a workspace whose objects are only in the journal", async () => {
+    const { workspace, run } = await betweenChanges();
+    server.sql(`UPDATE runs SET interruptions = 5 WHERE id = '${run}'`);
+    process.kill(server.workerPid, "SIGKILL");
+    expect(await server.settled(run)).toMatchObject({ status: "errored" });
+    await expect(server.api("POST", `/workspaces/${workspace.id}/actions/safe-delete`)).rejects.toThrow(
+      "still manages objects",
+    );
   });
 });
