@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, rmSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { havePostgres } from "../../support/postgres-server.js";
@@ -199,7 +199,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
         RETURN NEW;
       END $$;
       CREATE TRIGGER refuse BEFORE INSERT ON dbos.operation_outputs FOR EACH ROW EXECUTE FUNCTION refuse()`);
-    onTestFinished(() => void server.sql("DROP FUNCTION refuse CASCADE"));
+    onTestFinished(() => void server.sql("DROP TRIGGER refuse ON dbos.operation_outputs"));
     const world = newWorld();
     await server.apply(await server.workspace(), object(world, "a"));
     expect(world.created()).toEqual(["a"]);
@@ -212,7 +212,7 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     await server.apply(workspace, `${object(world, "a")}data "local_file" "gate" { filename = "${world.path}/gate" }`);
     const run = await server.startRun(workspace, object(world, "a") + object(world, "b", { hasGate: true }));
     await server.settled(run);
-    rmSync(`${world.path}/gate`);
+    world.remove("gate");
     execFileSync("mkfifo", ["-m", "666", `${world.path}/gate`]);
     const check = await server.api("POST", checkDrift);
     await server.api("POST", `/runs/${run}/actions/apply`);
