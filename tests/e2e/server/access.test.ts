@@ -61,6 +61,7 @@ const table = `
   plan   workspace     POST /workspaces/:workspace/configuration-versions
   plan   workspace     PUT /signed/uploads/:configuration/:ticket
   plan   workspace     POST /runs
+  plan   workspace     GET /plans/:run/json-output
   plan   workspace     POST /workspaces/:workspace/actions/check-drift
   plan   workspace     POST /app/:organization/:workspace/check-drift
   apply  workspace     POST /runs/:run/actions/apply
@@ -76,7 +77,6 @@ const table = `
   apply  workspace     PUT /signed/json-uploads/:version/:ticket
   apply  workspace     POST /app/:organization/:workspace/states/:version/restore
   admin  self          POST /app/settings/tokens
-  admin  workspace     GET /plans/:run/json-output
   admin  workspace     PATCH /workspaces/:workspace
   admin  workspace     PATCH /organizations/:organization/workspaces/:workspace
   admin  workspace     DELETE /workspaces/:workspace

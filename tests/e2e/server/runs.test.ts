@@ -98,6 +98,28 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     expect(await server.log(run, "plan")).toContain("Warning: Value for undeclared variable");
   });
 
+  it("shows the syntax error in a variable's expression", async () => {
+    const workspace = await server.workspace();
+    await setVariable(workspace, { key: "zones", value: '["a", ', hcl: true });
+    const run = await server.startRun(workspace, 'variable "zones" {}');
+    await server.settled(run);
+    expect(await server.log(run, "plan")).toMatch(/Error: Missing expression.*workspace.zones.tfvars/s);
+  });
+
+  it("stays with the product of the last apply, whatever the client", async () => {
+    const workspace = await server.workspace({ dialect: "terraform" });
+    await server.apply(workspace, item("a"));
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ dialect: "auto" }));
+    const body = resource({ "is-destroy": true, "plan-only": true }, { workspace: workspace.id });
+    const { json } = await server.send("POST", "/api/v2/runs", {
+      body,
+      token: server.token,
+      headers: { "User-Agent": "OpenTofu/1.11.5" },
+    });
+    await server.settled(json.data.id);
+    expect(await server.log(json.data.id, "plan")).toContain("Terraform will perform");
+  });
+
   it("keeps sensitive values out of logs, views, answers and the database", async () => {
     const workspace = await server.workspace();
     const [password, key, literal] = ["correct-horse-battery", "AKIA-not-a-real-key", "only-in-the-configuration"];
@@ -109,12 +131,16 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const pages = ["variables", `runs/${run}/plan`].map((page) =>
       server.send("GET", `/app/default/${workspace.name}/${page}`, { headers }),
     );
-    const documents = [`/workspaces/${workspace.id}/vars`, `/plans/${run.replace("run", "plan")}/json-output-redacted`];
+    const documents = [
+      `/workspaces/${workspace.id}/vars`,
+      `/plans/${run}/json-output-redacted`,
+      `/plans/${run}/json-output`,
+    ];
     const answers = await Promise.all([
       ...pages,
       ...documents.map((each) => server.send("GET", `/api/v2${each}`, { token: server.token })),
     ]);
-    expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200]);
+    expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 200, 200]);
     const shown = [
       await server.log(run, "plan"),
       await server.log(run, "apply"),

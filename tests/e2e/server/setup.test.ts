@@ -9,7 +9,7 @@ import { resource, until, useRunServer, withoutPostgres } from "../../support/ru
 import { type RunOptions, sandbox } from "../../support/sandbox.js";
 
 const run = (line: string, env = {}, onStart?: RunOptions["onStart"]) =>
-  sandbox().run([...line.split(" "), "-no-color"], { env, onStart });
+  sandbox({ "broken.tfrc": "provider_installation {" }).run([...line.split(" "), "-no-color"], { env, onStart });
 const settings = {
   LANDFORM_DATABASE_URL: "postgres://user:hunter2@127.0.0.1:1/db",
   LANDFORM_SERVER_KEYS: "a".repeat(64),
@@ -17,7 +17,7 @@ const settings = {
 
 it.each([
   { line: "server", env: {}, want: "Missing database settings" },
-  { line: "server", env: settings, want: "Missing certificate" },
+  { line: "server", env: settings, want: "Missing certificate or key" },
   { line: "server -data=x", env: settings, want: "-data needs -dev" },
   { line: "server -dev -listen=8443", env: {}, want: "Invalid -listen" },
   { line: "server -listen=:8443", env: settings, want: "Missing -url" },
@@ -26,6 +26,7 @@ it.each([
   { line: "server -url=https://example.test", env: settings, want: "127.0.0.1:1/db cannot be used" },
   { line: "worker -run-as=self", env: { ...settings, LANDFORM_SERVER_KEYS: "hunter2" }, want: "Invalid server key" },
   { line: "worker -run-as=self", env: { ...settings, LANDFORM_DATABASE_URL: "hunter2" }, want: "Invalid database URL" },
+  { line: "worker -cli-config=broken.tfrc", env: settings, want: "Invalid -cli-config" },
   { line: "worker -concurrency=0", env: settings, want: "Invalid -concurrency" },
 ])("$line says: $want", async ({ line, env, want }) => {
   const { code, stderr } = await run(line, env);
@@ -51,7 +52,7 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
   it("refuses a second start on the same data, and leaves the first alone", async () => {
     expect(await run(`server -dev -data=${server.directory} -listen=127.0.0.1:0`)).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining("Failed to start PostgreSQL"),
+      stderr: expect.stringContaining("The data directory is in use"),
     });
     expect(server.readEnvironment("client.env")).toEqual(server.env);
     expect((await server.send("GET", "/readyz")).status).toBe(200);

@@ -134,7 +134,7 @@ async function certificateOf({ "tls-cert": certificate, "tls-key": key, url }: F
   if (certificate === "" && key === "" && url !== "") return undefined;
   if (certificate === "" || key === "")
     throw new SetupError(
-      "Missing certificate",
+      "Missing certificate or key",
       "Clients need HTTPS. Give -tls-cert and -tls-key, or the -url of a proxy that ends TLS.",
     );
   return { certificate: await readFlagFile("tls-cert", certificate), key: await readFlagFile("tls-key", key) };

@@ -2,9 +2,12 @@ import { realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { hasErrors } from "@landform/diagnostics";
+import { loadCliConfig } from "@landform/installer";
 import { defaultUserRange, passedEnvironment, SetupError, type WorkerSettings } from "@landform/server";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import type { CommandContext, OptionHelp } from "../command.js";
+import { report } from "../views/report.js";
 import { readFlagFile } from "./run-service.js";
 
 export const workerFlags = {
@@ -40,7 +43,7 @@ export function ownCommand(name: string): readonly [string, ...string[]] {
 
 export async function workerSettings(
   flags: FlagValues<typeof workerFlags>,
-  { env }: CommandContext,
+  context: CommandContext,
 ): Promise<WorkerSettings> {
   if (flags.concurrency < 1) throw new SetupError("Invalid -concurrency", "Use 1 or more.");
   for (const name of ["lease", "job-timeout"] as const)
@@ -51,9 +54,19 @@ export async function workerSettings(
     concurrency: flags.concurrency,
     runAs: flags["run-as"],
     workDirectory: flags["work-dir"] || path.join(tmpdir(), `landform-runs-${process.getuid?.() ?? 0}`),
-    jobEnv: passedEnvironment(env, names),
-    cliConfig: flags["cli-config"] && (await readFlagFile("cli-config", flags["cli-config"])),
+    jobEnv: passedEnvironment(context.env, names),
+    cliConfig: flags["cli-config"] && (await readCliConfigText(flags["cli-config"], context)),
     jobTimeoutMs: flags["job-timeout"],
     leaseMs: flags.lease,
   };
+}
+
+/** A run would only warn about a mistake, and then download from the registries instead of the mirrors. */
+async function readCliConfigText(file: string, context: CommandContext): Promise<string> {
+  const text = await readFlagFile("cli-config", file);
+  const { problems } = await loadCliConfig({ TF_CLI_CONFIG_FILE: file }, context.dialect);
+  const diagnostics = [...problems.file, ...problems.installation];
+  report(context, diagnostics);
+  if (hasErrors(diagnostics)) throw new SetupError("Invalid -cli-config", `Correct the errors in ${file}.`);
+  return text;
 }

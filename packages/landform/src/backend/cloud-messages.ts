@@ -28,6 +28,6 @@ export function invalidCloudOption(option: string, dialect: Dialect): Diagnostic
   return {
     severity: "error",
     summary: "Invalid command-line option",
-    detail: `${option} applies to a backend block, and this configuration has a cloud block. Change the settings there and run "${commandOf(dialect)} init" without the option. It asks before it migrates any state.`,
+    detail: `${option} applies to a backend block, and this configuration has a cloud block. Change the settings there and run "${commandOf(dialect)} init" without the option. It offers to copy the states of a backend that the cloud block replaces. Between two cloud blocks, use "state pull" and "state push".`,
   };
 }

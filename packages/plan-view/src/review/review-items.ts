@@ -9,6 +9,7 @@ import { resourceAction } from "../render/resource-header.js";
 import { hideCopies } from "./hide-copies.js";
 import { type ItemKind, itemKinds } from "./item-kinds.js";
 import { type SecretMasker, secretMasker } from "./mask-secrets.js";
+import { onlyFillsBlanks } from "./only-fills-blanks.js";
 import type { CauseStep, PlanDetails } from "./review.js";
 
 /** One thing in a plan to review. Its text has no control characters. The costly parts are computed on demand. */
@@ -47,7 +48,9 @@ export const reviewItems = memoize((details: PlanDetails): readonly ReviewItem[]
     ...Object.entries(document.output_changes ?? {})
       .filter(([, { actions }]) => resourceAction(actions) !== "no-op")
       .map(([name, change]) => outputItem(name, change, options)),
-    ...(document.resource_drift ?? []).map((change) => driftItem(change, options)),
+    ...(document.resource_drift ?? [])
+      .filter(({ change }) => details.mode === "refresh-only" || !onlyFillsBlanks(change))
+      .map((change) => driftItem(change, options)),
   ];
   const order = Object.keys(itemKinds);
   return items.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));

@@ -47,8 +47,7 @@ export const uploadRoute: Route = route(
     });
     const configuration = await saveArchive(database, call.configuration, archive);
     if (configuration.queuesRun) {
-      const dialect = workspace.dialect === "auto" ? undefined : workspace.dialect;
-      const options = { mode: "normal", refresh: true, targets: [], replace: [], dialect } as const;
+      const options = { mode: "normal", refresh: true, targets: [], replace: [] } as const;
       const autoApply = workspace.autoApply && may(token, "apply", { workspace });
       const request = {
         kind: "apply",

@@ -72,11 +72,10 @@ async function configurationOf(
   return { configuration, variables: applied ? await readRunVariables(database, applied.id) : [] };
 }
 
-function optionsOf({ given, workspace, http: { req } }: RunCall): RunOptions {
+function optionsOf({ given, http: { req } }: RunCall): RunOptions {
   const [invoke] = given["invoke-action-addrs"];
   if (given["is-destroy"] && given["refresh-only"])
     throw new RequestError(422, "A run cannot both destroy and only refresh.");
-  const ofClient = dialectOfClient(req.header("User-Agent"), req.header("Terraform-Version"));
   return {
     mode: given["is-destroy"] ? "destroy" : given["refresh-only"] || invoke !== undefined ? "refresh-only" : "normal",
     refresh: given.refresh,
@@ -84,6 +83,6 @@ function optionsOf({ given, workspace, http: { req } }: RunCall): RunOptions {
     replace: given["replace-addrs"],
     invoke,
     allowsEmptyApply: given["allow-empty-apply"],
-    dialect: workspace.dialect === "auto" ? ofClient : workspace.dialect,
+    dialect: dialectOfClient(req.header("User-Agent"), req.header("Terraform-Version")),
   };
 }

@@ -77,8 +77,8 @@ export const runRoutes: readonly Route[] = [
   route("GET /plans/:run/json-output-redacted", "read", inRun, (call) =>
     sendArtifact(call, "redacted-json", "application/json"),
   ),
-  // This document has the values of sensitive variables.
-  route("GET /plans/:run/json-output", "admin", inRun, (call) => sendArtifact(call, "json", "application/json")),
+  // This document has the sensitive values of the plan, which whoever may plan can print anyway.
+  route("GET /plans/:run/json-output", "plan", inRun, (call) => sendArtifact(call, "json", "application/json")),
 ];
 
 const logQuery = z.object({ offset: wholeNumber.default(0), limit: wholeNumber.default(limits.logBytes) });

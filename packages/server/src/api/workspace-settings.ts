@@ -24,7 +24,10 @@ export const workspaceAttributes = {
       "Use a path inside the upload",
     )
     .optional(),
-  "terraform-version": z.string().min(1).max(100).optional(),
+  "terraform-version": z
+    .string()
+    .regex(/^(latest|[\d~>=<!][\w.,~>=<! -]{0,99})$/, 'Use "latest", a version or a constraint')
+    .optional(),
   dialect: z.enum(dialectChoices).optional(),
   "global-remote-state": z.boolean().optional(),
   "assessments-enabled": z.boolean().optional(),

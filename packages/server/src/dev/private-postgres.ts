@@ -72,6 +72,11 @@ async function startCluster({ programs, data, options }: Cluster, password: stri
   if (child.kind === "notStarted") throw notStarted(child.message);
   const { ready, ended } = watchOutput(child);
   const failure = await Promise.race([ready, ended]);
+  if (failure?.includes('"postmaster.pid" already exists'))
+    throw new SetupError(
+      "The data directory is in use",
+      "Another server is running on it. Stop that one, or choose another -data.",
+    );
   if (failure !== undefined) throw notStarted(failure);
   return {
     url: `postgres://${role}:${password}@127.0.0.1:${port}/postgres`,

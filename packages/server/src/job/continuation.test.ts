@@ -90,6 +90,7 @@ describe("unapprovedChanges", () => {
 
 it.each([
   { action: "create", rest: plan(), isUnknown: true },
+  { action: "create", rest: plan(change("no-op", { importing: { id: "1" } })), isUnknown: false },
   { action: "replace", rest: plan(), isUnknown: true },
   { action: "update", rest: plan(change("update")), isUnknown: true },
   { action: "update", rest: plan(change("no-op")), isUnknown: false },

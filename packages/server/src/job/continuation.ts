@@ -17,12 +17,12 @@ export function openOperations(warnings: readonly Diagnostic[]): readonly OpenOp
 
 /**
  * Why `plan` must not be applied unattended, or undefined if it may. An update or a delete that the refreshed plan no
- * longer needs has finished. Nothing can tell that of a create.
+ * longer needs has finished. Nothing can tell that of a create, unless somebody has found the object and imports it.
  */
 export function unknownOutcomes(open: readonly OpenOperation[], plan: PlanDocument): string | undefined {
-  const planned = new Set(changesOf(plan).map(({ address }) => address));
-  const unknown = open.filter(
-    ({ address, action }) => action === "create" || action === "replace" || planned.has(address),
+  const planned = new Map(changesOf(plan).map(({ address, change }) => [address, change]));
+  const unknown = open.filter(({ address, action }) =>
+    action === "create" ? planned.get(address)?.importing === undefined : action === "replace" || planned.has(address),
   );
   if (unknown.length === 0) return undefined;
   const list = listOf(unknown.map(({ address, action }) => `${address} (${action})`));

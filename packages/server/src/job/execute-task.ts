@@ -87,7 +87,7 @@ async function keepPlan(
     "html",
     await plan.html({ secrets, findings: plan.warnings.filter(({ extra }) => extra?.kind === "policy") }),
   );
-  await keep("json", plan.jsonText());
+  await keep("json", maskJson(plan.jsonText(), secrets));
   await keep("redacted-json", maskJson(plan.redactedJsonText(), secrets));
   if (task.keepsPlan) {
     await keep("plan", await plan.bytes());

@@ -12,7 +12,7 @@ import type { WorkerChannel } from "./worker-channel.js";
 
 // A job's directory has the same path on every worker, because plans can contain absolute paths:
 //
-//   home/, tmp/, policies/, cli.tfrc    new in each job
+//   home/, tmp/, policies/              new in each job
 //   work/                               passed from the plan to the apply, with the files that the plan has generated
 //     configuration/, variables/, inputs.json
 
@@ -29,7 +29,9 @@ export type PreparedProject = Pick<OpenOptions, "directory" | "dialect" | "varia
 /** Fill the empty directory `root`, and return the options that open the project in it. */
 export async function prepareDirectory(root: string, task: Task, channel: WorkerChannel): Promise<PreparedProject> {
   const work = path.join(root, "work");
-  for (const name of ["home", "tmp", "policies"]) await mkdir(path.join(root, name));
+  for (const name of ["home/.terraform.d", "tmp", "policies"]) await mkdir(path.join(root, name), { recursive: true });
+  await writeBelow(root, "home/.terraformrc", task.cliConfig);
+  await writeBelow(root, "home/.terraform.d/credentials.tfrc.json", JSON.stringify({ credentials: task.credentials }));
   if (task.action === "plan") await prepareWork(work, task, await channel.request({ kind: "readConfiguration" }));
   else await unpackArchive(await channel.request({ kind: "readArtifact", name: "directory" }), work);
   const inputs: Inputs = JSON.parse(await readFile(path.join(work, "inputs.json"), "utf8"));
@@ -39,7 +41,7 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
     dialect: inputs.dialect,
     variableFiles: inputs.variableFiles.map((file) => path.join(work, file)),
     policies: await Promise.all(policies),
-    env: { ...task.env, ...recoverySettings, TF_CLI_CONFIG_FILE: await writeBelow(root, "cli.tfrc", task.cliConfig) },
+    env: { ...task.env, ...recoverySettings },
   };
 }
 

@@ -14,8 +14,11 @@ export function secretMasker(secrets: readonly string[]): (text: string) => stri
   return (text) => spellings.reduce((rest, secret) => rest.replaceAll(secret, "(sensitive value)"), text);
 }
 
+/** Hide `secrets` in the string values of a JSON text. It is not parsed, because that would round large numbers. */
 export function maskJson(text: string, secrets: readonly string[]): string {
-  if (secrets.length === 0) return text;
   const mask = secretMasker(secrets);
-  return JSON.stringify(JSON.parse(text, (_, value: unknown) => (typeof value === "string" ? mask(value) : value)));
+  return text.replace(/"([^"\\]*(?:\\.[^"\\]*)*)"(:?)/g, (whole, content: string, colon: string) => {
+    if (colon !== "" || content.length < shortestSecret) return whole;
+    return JSON.stringify(mask(content.includes("\\") ? JSON.parse(whole) : content));
+  });
 }

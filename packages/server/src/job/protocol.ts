@@ -39,6 +39,8 @@ export interface Task {
   readonly secrets: readonly string[];
   readonly policies: readonly { readonly name: string; readonly source: string }[];
   readonly cliConfig: string;
+  /** The run's token, by the server's host. */
+  readonly credentials: Readonly<Record<string, { readonly token: string }>>;
 }
 
 export const artifactNames = ["plan", "directory", "html", "json", "redacted-json"] as const;

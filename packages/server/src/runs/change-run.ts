@@ -1,3 +1,4 @@
+import { escapeControls } from "@landform/diagnostics";
 import type { Transaction } from "../database/database.js";
 import { deleteApplyInputs } from "../store/run-artifacts.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
@@ -69,7 +70,7 @@ export class RunChange {
   }
 
   log(text: string): Promise<void> {
-    return appendLog(this.transaction, { runId: this.run.id, phase: currentPhase(this.run) }, text);
+    return appendLog(this.transaction, { runId: this.run.id, phase: currentPhase(this.run) }, escapeControls(text));
   }
 
   /** Record the present status in the history, and send its webhooks. */

@@ -50,17 +50,22 @@ export function decide(database: Database, runId: string, request: DecisionReque
     const { run, workspace } = change;
     if (!mayDecide(token, decision, workspace, run))
       throw new RequestError(403, `To ${decision} this run, a token needs the role "apply".`);
-    if (!isPossible(decision, run))
-      throw new RequestError(
-        409,
-        `The run is ${run.status.replaceAll("_", " ")}, so "${decision}" is not possible now.`,
-      );
+    if (!isPossible(decision, run)) throw impossible(decision, run);
     if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
       throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");
     await rules[decision].perform(change, { actor: token, comment });
     // A saved plan has no workflow while it waits.
     if (run.status !== "planned_and_saved") await transaction.wake(run.workflowId);
   });
+}
+
+function impossible(decision: Decision, run: Run): RequestError {
+  const possible = decisions.filter((each) => isPossible(each, run)).map((each) => `"${each}"`);
+  const advice = possible.length === 0 ? "" : ` Use ${possible.join(" or ")}.`;
+  return new RequestError(
+    409,
+    `The run is ${run.status.replaceAll("_", " ")}, so "${decision}" is not possible now.${advice}`,
+  );
 }
 
 async function confirm(change: RunChange, cause: Cause): Promise<void> {

@@ -25,7 +25,6 @@ export async function startDriftCheck(transaction: Transaction, workspace: Works
     refresh: true,
     targets: [],
     replace: [],
-    dialect: applied.options.dialect,
   } as const;
   const variables = await readRunVariables(transaction, applied.id);
   const request = { kind: "drift", autoApply: false, message: "Drift check" } as const;

@@ -19,7 +19,7 @@ export interface WorkspaceSettings {
   readonly workingDirectory: string;
   /** Clients compare their version with it before they edit the state. */
   readonly terraformVersion: string;
-  /** `auto`: that of the client that starts a run. */
+  /** `auto`: the product of the last apply, in the release of the client that starts a run. */
   readonly dialect: DialectName | "auto";
   /** Runs of other workspaces in the organization may read the state. */
   readonly sharesState: boolean;

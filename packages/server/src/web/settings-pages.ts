@@ -88,7 +88,7 @@ function settingsForm({ workspace, token }: WorkspaceCall): Html {
     ${field("Description", text("description", workspace.description), "")}
     ${field("Execution mode", select("execution-mode", ["remote", "local"], workspace.executionMode), "With local, the server only stores the state.")}
     ${field("Working directory", text("working-directory", workspace.workingDirectory), "The root module's path inside the repository. Clients then upload its parents too.")}
-    ${field("Dialect", select("dialect", dialectChoices, workspace.dialect), "With auto, a run behaves like the client that starts it.")}
+    ${field("Dialect", select("dialect", dialectChoices, workspace.dialect), "With auto, the first client that applies decides between Terraform and OpenTofu.")}
     ${field("Client version", text("terraform-version", workspace.terraformVersion), "Clients of another version refuse to edit the state. latest admits all.")}
     ${field("Minutes between drift checks", minutes, "0 turns them off.")}
     ${checkbox("global-remote-state", "Runs of other workspaces may read this state", workspace.sharesState)}

@@ -82,4 +82,12 @@ summary a { float: right; font-weight: 400; }
 iframe, .log { display: block; width: 100%; border: 0; border-top: 1px solid var(--line); }
 iframe { height: 68vh; min-height: 420px; }
 .log { min-height: 64px; max-height: 60vh; margin: 0; padding: 12px 14px; overflow: auto; }
+
+@media (max-width: 640px) {
+  header, main { padding-inline: 12px; }
+  thead { display: none; }
+  tr { display: flex; flex-wrap: wrap; gap: 4px 12px; padding: 9px 12px; }
+  tr + tr { border-top: 1px solid var(--line); }
+  td { padding: 0; border: 0; }
+}
 `;

@@ -19,7 +19,7 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     ...(await readRunVariables(store, run.id)).map((each): TaskVariable => ({ source: "run", ...each, isHcl: true })),
   ];
   const env = own.filter(({ category }) => category === "env").map(({ key, value }) => [key, value] as const);
-  const credentials = await runCredentials(store, claim, settings);
+  const token = await issueRunToken(store, claim, settings);
   return {
     action,
     isUnlocked: workspace.lockRunId !== run.id,
@@ -29,19 +29,23 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     options: run.options,
     variables,
     env: { TFC_RUN_ID: run.id, TFC_WORKSPACE_NAME: workspace.name, ...Object.fromEntries(env) },
-    secrets: [credentials.secret, ...own.filter(({ isSensitive }) => isSensitive).flatMap(secretsIn)],
+    secrets: [token, ...own.filter(({ isSensitive }) => isSensitive).flatMap(secretsIn)],
     policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
-    cliConfig: `${settings.cliConfig}\n${credentials.block}`,
+    cliConfig: settings.cliConfig,
+    credentials: { [new URL(await publishedUrl(store)).host]: { token } },
   };
 }
 
 /** A token with which `terraform_remote_state` reads shared states. It is deleted when the job ends. */
-async function runCredentials(store: Store, { run, workspace }: Claim, { jobTimeoutMs }: WorkerSettings) {
+async function issueRunToken(
+  store: Store,
+  { run, workspace }: Claim,
+  { jobTimeoutMs }: WorkerSettings,
+): Promise<string> {
   const grant = { role: "state", organization: workspace.organization, workspaceId: null } as const;
   const expiresAt = new Date(Date.now() + jobTimeoutMs);
   const { secret } = await issueToken(store, { ...grant, name: run.id, runId: run.id, expiresAt });
-  const { host } = new URL(await publishedUrl(store));
-  return { secret, block: `credentials "${host}" {\n  token = "${secret}"\n}\n` };
+  return secret;
 }
 
 /** A plan shows the strings of an expression one by one. */

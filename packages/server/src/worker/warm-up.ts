@@ -26,6 +26,7 @@ const task: Omit<Task, "action"> = {
   secrets: [],
   policies: [],
   cliConfig: "",
+  credentials: {},
 };
 
 /**
