@@ -289,6 +289,33 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     expect(history.map(({ attributes }) => attributes.serial)).toEqual([4, 3, 1]);
   });
 
+  it("lists workspaces by page, by a part of the name and by tag", async () => {
+    await server.api("POST", "/organizations", resource({ name: "many" }));
+    for (const name of ["app-dev", "App-prod", "db-dev", "db-prod", "x_y"]) {
+      const { id } = await server.workspace({ name }, "many");
+      const data = [{ attributes: { key: "stage", value: name.split("-")[1] } }];
+      await server.api("PATCH", `/workspaces/${id}/tag-bindings`, { data });
+    }
+    const list = async (query: string) => {
+      const { json } = await server.send("GET", `/api/v2/organizations/many/workspaces?${query}`, {
+        token: server.token,
+      });
+      return `${json.data.map(({ attributes }) => attributes.name)} of ${json.meta.pagination["total-count"]}`;
+    };
+    const queries = {
+      "page[size]=2": "App-prod,app-dev of 5",
+      "page[size]=2&page[number]=2": "db-dev,db-prod of 5",
+      "page[size]=2&page[number]=3": "x_y of 5",
+      "page[size]=2&page[number]=4": " of 5",
+      "search[name]=APP-": "App-prod,app-dev of 2",
+      "search[name]=_": "x_y of 1",
+      "search[name]=-dev&page[size]=1&page[number]=2": "db-dev of 2",
+      "filter[tagged][0][key]=stage&filter[tagged][0][value]=prod": "App-prod,db-prod of 2",
+      "search[tags]=stage,other": " of 0",
+    };
+    expect(await Promise.all(Object.keys(queries).map(list))).toEqual(Object.values(queries));
+  });
+
   it("refuses bad requests with a reason", async () => {
     const workspace = await server.workspace();
     const { attributes } = await server.newConfiguration(workspace);

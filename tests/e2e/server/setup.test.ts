@@ -87,6 +87,17 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
     expect(await serving).toMatchObject({ code: 0 });
   });
 
+  it("prints nothing but the token when it sets up a new database, also twice at once", async () => {
+    server.sql("CREATE DATABASE fresh");
+    const env = server.readEnvironment("server.env");
+    env.LANDFORM_DATABASE_URL = env.LANDFORM_DATABASE_URL.replace(/postgres$/, "fresh");
+    const printed = { code: 0, stdout: expect.stringMatching(/^landform_[\w-]{43}\n$/) };
+    expect(await Promise.all([run("server -create-token=a", env), run("server -create-token=b", env)])).toMatchObject([
+      printed,
+      printed,
+    ]);
+  });
+
   it("refuses a database from a newer release", async () => {
     server.sql("INSERT INTO schema_migrations SELECT max(version) + 1 FROM schema_migrations");
     expect((await run("worker -run-as=self", server.readEnvironment("server.env"))).stderr).toContain(
