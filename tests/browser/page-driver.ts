@@ -79,6 +79,8 @@ export async function startBrowser(program: string) {
     texts: (selector: string) =>
       evaluate(`[...document.querySelectorAll(${JSON.stringify(selector)})].map((node) => node.textContent)`),
     async close(): Promise<void> {
+      // The program may be a script, whose browser ends only with its pipe.
+      input.destroy();
       child.kill();
       await once(child, "exit");
       rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
