@@ -1,3 +1,4 @@
+import path from "node:path";
 import {
   createAdminToken,
   openDatabase,
@@ -6,6 +7,7 @@ import {
   serve,
   startDevServer,
 } from "@landform/server";
+import { homeDirectory } from "@landform/system";
 import { type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
 import { databaseSettings, readFlagFile, runService, type Service } from "../service/run-service.js";
@@ -15,7 +17,7 @@ import { tooManyArguments, usageError } from "../views/usage-error.js";
 const serverFlags = {
   ...workerFlags,
   "create-token": flag.string(),
-  data: flag.string("landform-server"),
+  data: flag.string(),
   dev: flag.bool(),
   listen: flag.string("127.0.0.1:8443"),
   organization: flag.optionalString(),
@@ -37,7 +39,7 @@ export const server: Command = {
     ],
     options: [
       { flag: "-dev", text: "Also start a private PostgreSQL and a worker, and create a certificate and a token." },
-      { flag: "-data=path", text: "The directory for the files of -dev. Defaults to landform-server." },
+      { flag: "-data=path", text: "The directory for the files of -dev. Defaults to ~/.landform-server." },
       { flag: "-listen=HOST:PORT", text: "Defaults to 127.0.0.1:8443." },
       { flag: "-url=URL", text: "Where clients reach the server, if that is not the address that it listens on." },
       {
@@ -97,7 +99,7 @@ async function serveForDevelopment(
   const { runAs, jobCommand } = await workerSettings(flags, service);
   const workerCommand = [...ownCommand("worker"), "-drain=0s", ...workerArguments] as const;
   const running = await startDevServer(
-    { ...addressOf(flags), dataDirectory: flags.data, runAs, jobCommand, workerCommand, env },
+    { ...addressOf(flags), dataDirectory: flags.data || defaultDataDirectory(), runAs, jobCommand, workerCommand, env },
     note,
   );
   terminal.out(`
@@ -113,6 +115,13 @@ Sign in with the token in ${running.tokenFile}
   await running.stop();
   if (lastOutput !== undefined) throw new SetupError("PostgreSQL has stopped", lastOutput.trim());
   return 0;
+}
+
+/** Not below the working directory, where a client could upload the keys with a configuration. */
+function defaultDataDirectory(): string {
+  const home = homeDirectory();
+  if (!home) throw new SetupError("Missing -data", "This user has no home directory. Name one for the server's files.");
+  return path.join(home, ".landform-server");
 }
 
 function addressOf({ listen, url, "rate-limit": requestsPerSecond }: Flags): Omit<ServerSettings, "tls"> {

@@ -53,7 +53,7 @@ export async function packConfiguration(
     }
   } catch (error) {
     if (error instanceof SyntaxError) return failed(`.terraformignore has an invalid pattern: ${error.message}.`);
-    if (codeOf(error) === undefined) throw error;
+    if (codeOf(error) === "") throw error;
     const file = error instanceof Error && "path" in error ? String(error.path) : directory;
     return failed(`${file} could not be read: ${fileProblem(error)}. Correct that, or list it in .terraformignore.`);
   } finally {
