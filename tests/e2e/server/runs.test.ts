@@ -1,6 +1,7 @@
 import { createHash, createHmac } from "node:crypto";
-import { existsSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
+import path from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -104,6 +105,22 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     const run = await server.startRun(workspace, 'variable "zones" {}');
     await server.settled(run);
     expect(await server.log(run, "plan")).toMatch(/Error: Missing expression.*workspace.zones.tfvars/s);
+  });
+
+  it("repeats a job whose directory another worker has taken", async () => {
+    const world = sharedDirectory();
+    const wait = `test -e ${world.path}/open || { pwd > ${world.path}/place; until test -e ${world.path}/open; do sleep 0.1; done; }`;
+    const late = item(
+      "b",
+      `depends_on = [terraform_data.a]\ninput = terraform_data.a.id == "" ? "" : file("note.txt")`,
+    );
+    const files = { "main.tf": item("a", exec(wait)) + late, "note.txt": "text" };
+    const run = await server.startRun(await server.workspace(), files, { "auto-apply": true });
+    const place = await until(() => world.has("place") && world.read("place").trim());
+    rmSync(path.resolve(place, "../.."), { recursive: true });
+    world.write("open");
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(await server.events(run)).toContain("interrupted");
   });
 
   it("stays with the product of the last apply, whatever the client", async () => {

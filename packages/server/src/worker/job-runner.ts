@@ -77,12 +77,14 @@ export class JobRunner {
     const place = { directory: path.join(settings.workDirectory, claim.run.id), user: users() };
     const started = performance.now();
     const overtimeMs = (): number => performance.now() - started - settings.jobTimeoutMs;
-    const { failure } = await withJobDirectory(place.directory, place.user, async () => {
+    const { failure, hasDirectory } = await withJobDirectory(place.directory, place.user, async (isIntact) => {
       const job = await JobProcess.start(settings, place, task, session);
       const watch = setInterval(() => this.#supervise(job, claim, overtimeMs()), watchIntervalMs);
-      return job.ended.finally(() => clearInterval(watch));
+      return { ...(await job.ended.finally(() => clearInterval(watch))), hasDirectory: await isIntact() };
     });
     const { outcome } = session.result;
+    // Without its files, a job's errors and plan mean nothing.
+    if (!hasDirectory && outcome?.kind !== "applied") return { ...session.result, outcome: undefined };
     if (overtimeMs() > 0 && (outcome === undefined || outcome.kind === "stopped")) {
       await session.log(
         `\nError: The run took too long\n\nThe worker's limit is ${settings.jobTimeoutMs / 1000} seconds.\n`,

@@ -1,10 +1,11 @@
-import { chmod, chown, lstat, mkdir, open, readdir, realpath, rm } from "node:fs/promises";
+import { chmod, lstat, mkdir, open, readdir, realpath, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
-import { messageOf } from "@landform/diagnostics";
+import { codeOf, messageOf } from "@landform/diagnostics";
 import type { ProcessUser } from "@landform/system";
 import type { Store } from "../database/database.js";
 import { SetupError } from "../errors.js";
+import { newId } from "../ids.js";
 import { findRuns } from "../store/runs.js";
 
 /** Create the parent of the jobs' directories, which jobs may pass through but not list. Returns its real path. */
@@ -19,32 +20,45 @@ export async function openWorkDirectory(directory: string): Promise<string> {
   }
 }
 
-/** Call `use` with an empty directory that only `user` can enter, and remove it afterwards. */
+/**
+ * Call `use` with an empty directory that only `user` can enter, and remove it afterwards. Two workers on one machine can
+ * have the same run for a moment, and the one that has lost it may come last. `isIntact` is false if it took the directory.
+ */
 export async function withJobDirectory<T>(
   directory: string,
   user: ProcessUser | undefined,
-  use: () => Promise<T>,
+  use: (isIntact: () => Promise<boolean>) => Promise<T>,
 ): Promise<T> {
   await remove(directory);
   await mkdir(directory, { mode: 0o700 });
-  if (user !== undefined) await chown(directory, user.uid, user.gid);
-  // A worker on this machine that takes the run over replaces the directory. While it is open, its inode is not reused.
+  // While the directory is open, its inode is not reused.
   const own = await open(directory);
+  const isIntact = async (): Promise<boolean> =>
+    (await lstat(directory).catch(() => undefined))?.ino === (await own.stat()).ino;
   try {
-    return await use();
+    if (user !== undefined) await own.chown(user.uid, user.gid);
+    return await use(isIntact);
   } finally {
-    const [current, created] = [await lstat(directory).catch(() => undefined), await own.stat()];
+    if (await isIntact()) await remove(directory).catch(() => undefined);
     await own.close();
-    if (current?.ino === created.ino) await remove(directory).catch(() => undefined);
   }
 }
 
+const removedPrefix = "removed";
+
 /** Remove what killed workers have left. Directories of other servers' runs stay. */
 export async function removeAbandonedDirectories(store: Store, parent: string): Promise<void> {
-  for (const run of await findRuns(store, await readdir(parent)))
-    if (run.endedAt !== null) await remove(path.join(parent, run.id));
+  const names = await readdir(parent);
+  const ended = (await findRuns(store, names)).filter(({ endedAt }) => endedAt !== null).map(({ id }) => id);
+  for (const name of [...ended, ...names.filter((each) => each.startsWith(`${removedPrefix}-`))])
+    await remove(path.join(parent, name));
 }
 
-function remove(directory: string): Promise<void> {
-  return rm(directory, { recursive: true, force: true, maxRetries: 3 });
+/** Renames first, so that a slow removal cannot reach into a new directory of the same name. */
+async function remove(directory: string): Promise<void> {
+  const removed = path.join(path.dirname(directory), newId(removedPrefix));
+  await rename(directory, removed).catch((error: unknown) => {
+    if (codeOf(error) !== "ENOENT") throw error;
+  });
+  await rm(removed, { recursive: true, force: true, maxRetries: 3 });
 }
