@@ -1,6 +1,8 @@
 import { hostname } from "node:os";
+import { messageOf } from "@landform/diagnostics";
+import { isTransient } from "../database/database.js";
 import { type DatabaseSettings, openDatabase } from "../database/open-database.js";
-import type { Log } from "../errors.js";
+import { type Log, SetupError } from "../errors.js";
 import { newId } from "../ids.js";
 import { declareDead, registerWorker } from "../store/workers.js";
 import { JobRunner } from "./job-runner.js";
@@ -36,16 +38,24 @@ export async function startWorker(
   if (settings.runAs !== "self") await warmUp(settings).catch(() => undefined);
   const worker = { id: newId(hostname()), database, settings, users, log };
   const jobs = new JobRunner(worker);
-  await registerWorker(database, worker.id);
+  await registerWorker(database, worker.id).catch(explainOutage);
   const expelled = keepLease(worker).then(() => jobs.drain("die"));
   const sweep = (): void => void removeAbandonedDirectories(database, settings.workDirectory).catch(() => undefined);
   sweep();
   setInterval(sweep, sweepIntervalMs).unref();
-  await launchWorkflows(connection, worker, jobs);
+  await launchWorkflows(connection, worker, jobs).catch(explainOutage);
   return {
     id: worker.id,
     expelled,
     drain: (demand) => jobs.drain(demand),
     retire: () => database.transaction((transaction) => declareDead(transaction, worker.id)).catch(() => undefined),
   };
+}
+
+function explainOutage(error: unknown): never {
+  if (!isTransient(error)) throw error;
+  throw new SetupError(
+    "Failed to open the database",
+    `The connection broke while the worker started: ${messageOf(error)}`,
+  );
 }
