@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { afterEach, beforeEach } from "vitest";
+import { removeDirectory } from "./support/remove-directory.js";
 
 /** Each test of the file runs in a new, empty working directory. */
 export function useOwnFolders(): void {
@@ -14,6 +15,6 @@ export function useOwnFolders(): void {
   });
   afterEach(() => {
     process.chdir(home);
-    rmSync(folder, { recursive: true, force: true });
+    removeDirectory(folder);
   });
 }

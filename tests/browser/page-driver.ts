@@ -1,10 +1,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { Readable, Writable } from "node:stream";
 import { pathToFileURL } from "node:url";
+import { removeDirectory } from "../support/remove-directory.js";
 
 export type Browser = Awaited<ReturnType<typeof startBrowser>>;
 
@@ -13,8 +14,13 @@ export async function startBrowser(program: string) {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-page-"));
   const flags = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking"];
   const child = spawn(program, [...flags, "--remote-debugging-pipe", `--user-data-dir=${directory}/profile`], {
-    stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"],
+    stdio: ["ignore", "ignore", "pipe", "pipe", "pipe"],
+    env: { ...process.env, TMPDIR: directory },
+    detached: true,
   });
+  // Every process of the browser inherits standard error, so it closes when the last one has ended.
+  const closed = once(child, "close");
+  child.stderr.resume();
   const [, , , input, output] = child.stdio;
   if (!(input instanceof Writable) || !(output instanceof Readable)) throw new Error("the browser has no pipes");
   const waiting = new Map<number | string, (message: string) => void>();
@@ -79,11 +85,10 @@ export async function startBrowser(program: string) {
     texts: (selector: string) =>
       evaluate(`[...document.querySelectorAll(${JSON.stringify(selector)})].map((node) => node.textContent)`),
     async close(): Promise<void> {
-      // The program may be a script, whose browser ends only with its pipe.
-      input.destroy();
-      child.kill();
-      await once(child, "exit");
-      rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+      // The program may be a script that starts the browser, so the signal goes to the whole group.
+      process.kill(-child.pid, "SIGKILL");
+      await closed;
+      removeDirectory(directory);
     },
   };
 }

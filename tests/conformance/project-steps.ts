@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
@@ -19,6 +19,7 @@ import {
   type VariableOption,
   validateProject,
 } from "landform";
+import { removeDirectory } from "../support/remove-directory.js";
 
 /** What a command found, with the texts that it is about. */
 export interface Found {
@@ -40,7 +41,7 @@ export async function inFolder<T>(files: Readonly<Record<string, string>>, work:
     return await work();
   } finally {
     process.chdir(before);
-    rmSync(directory, { recursive: true, force: true });
+    removeDirectory(directory);
   }
 }
 

@@ -1,12 +1,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { beforeAll, describe, expect, it } from "vitest";
 import { haveNewerTerraform, newerTerraform, withoutNewerTerraform } from "../newer-terraform.js";
+import { removeDirectory } from "../support/remove-directory.js";
 import { landform, normalized, sandbox } from "../support/sandbox.js";
 import { withoutExplanations } from "../support/without-explanations.js";
 
@@ -32,7 +33,7 @@ beforeAll(async () => {
   env.TF_REATTACH_PROVIDERS = /'(.*)'/.exec(String(await once(provider.stdout, "data")))?.[1] ?? "";
   return () => {
     provider.kill("SIGINT");
-    rmSync(folder, { recursive: true, force: true });
+    removeDirectory(folder);
   };
 });
 

@@ -1,10 +1,11 @@
-import { cpSync, createWriteStream, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, createWriteStream, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ZipFile } from "yazl";
+import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { haveAws, providerMirror, type Service, startMoto } from "./real-services.js";
 import { type Tool, toolIn } from "./tools.js";
@@ -34,7 +35,7 @@ describe.skipIf(!haveAws || !haveTerraform)(
     });
     afterAll(() => {
       moto?.stop();
-      rmSync(directory, { recursive: true, force: true });
+      removeDirectory(directory);
     });
 
     async function expectEqualPlans(...options: readonly string[]): Promise<Plan> {

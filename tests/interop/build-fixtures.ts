@@ -1,9 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { TestProject } from "vitest/node";
+import { removeDirectory } from "../support/remove-directory.js";
 
 declare module "vitest" {
   export interface ProvidedContext {
@@ -24,5 +25,5 @@ export default function setup(project: TestProject): () => void {
     console.warn(`The fixture providers are not built, their tests are skipped: ${go.error?.message ?? go.stderr}`);
   }
   project.provide("fixtures", go.status === 0 ? directory : "");
-  return () => rmSync(directory, { recursive: true, force: true });
+  return () => removeDirectory(directory);
 }

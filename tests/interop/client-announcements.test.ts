@@ -1,7 +1,8 @@
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { traceOf } from "./compare-runs.js";
 
 const fixtures = inject("fixtures");
@@ -12,7 +13,7 @@ describe.skipIf(fixtures === "")("what a provider is told about its client (skip
     providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
     cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw"));
   });
-  afterAll(() => rmSync(providers, { recursive: true, force: true }));
+  afterAll(() => removeDirectory(providers));
 
   it.each([
     { dialect: "terraform", version: "1.11.4" },

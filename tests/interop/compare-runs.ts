@@ -1,6 +1,7 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { removeDirectory } from "../support/remove-directory.js";
 import { type Tool, toolIn } from "./tools.js";
 
 /** A command, with the rules that the fixture provider breaks while it runs; before it, a new configuration may be written. */
@@ -47,7 +48,7 @@ export async function traceOf(
       state: stateIn(path.join(directory, "terraform.tfstate")),
     };
   } finally {
-    rmSync(directory, { recursive: true, force: true });
+    removeDirectory(directory);
   }
 }
 

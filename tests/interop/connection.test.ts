@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer as createHttpServer } from "node:http";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
@@ -16,6 +16,7 @@ import {
 } from "@landform/provider-protocol";
 import { build } from "esbuild";
 import { afterAll, describe, expect, inject, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { resourceOf } from "./provider-under-test.js";
 
 const fixtures = inject("fixtures");
@@ -32,7 +33,7 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
       env: { ...env, RAW_MISBEHAVE: rule },
       ...options,
     })();
-  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+  afterAll(() => removeDirectory(directory));
 
   it.each([
     { title: "encrypted", more: {} },

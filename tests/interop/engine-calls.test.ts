@@ -1,7 +1,8 @@
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { type Step, traceOf } from "./compare-runs.js";
 
 const fixtures = inject("fixtures");
@@ -18,7 +19,7 @@ describe.skipIf(fixtures === "")("what the engine asks of a provider (skipped wi
     providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
     cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw"));
   });
-  afterAll(() => rmSync(providers, { recursive: true, force: true }));
+  afterAll(() => removeDirectory(providers));
 
   const trace = (steps: readonly Step[], rpcs = /./) =>
     traceOf("landform", providers, steps, (calls) => calls.filter(({ rpc }) => rpcs.test(rpc)));

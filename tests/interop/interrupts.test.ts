@@ -1,8 +1,9 @@
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { type CommandResult, haveTerraform, type Sandbox, sandbox } from "../support/sandbox.js";
 import { prepareStage } from "./stacks/play.js";
 
@@ -78,7 +79,7 @@ interface Left {
 describe.skipIf(fixtures === "" || !haveTerraform)("interrupts (skipped without Go and terraform)", () => {
   const stage = mkdtempSync(path.join(tmpdir(), "landform-interrupts-"));
   beforeAll(() => prepareStage(stage, path.join(fixtures, "world")));
-  afterAll(() => rmSync(stage, { recursive: true, force: true }));
+  afterAll(() => removeDirectory(stage));
 
   for (const one of cases) {
     it.concurrent(`${one.interrupts} at ${one.at}`, { timeout: 60_000 }, async ({ onTestFinished }) => {

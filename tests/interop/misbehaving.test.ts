@@ -1,7 +1,8 @@
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { withoutExplanations } from "../support/without-explanations.js";
 import { type Step, type Trace, traceOf } from "./compare-runs.js";
@@ -157,7 +158,7 @@ describe.skipIf(fixtures === "" || !haveTerraform)(
   () => {
     const providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
     beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
-    afterAll(() => rmSync(providers, { recursive: true, force: true }));
+    afterAll(() => removeDirectory(providers));
 
     it("dying during a create names the object that may exist", async () => {
       const { text } = await traceOf("landform", providers, once(thing, "exit-ApplyResourceChange"));

@@ -1,7 +1,8 @@
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { withoutExplanations } from "../support/without-explanations.js";
 import { traceOf } from "./compare-runs.js";
@@ -66,7 +67,7 @@ function block(name: string): string {
 describe.skipIf(fixtures === "" || !haveTerraform)("plans as text (skipped without Go and terraform)", () => {
   const providers = mkdtempSync(path.join(tmpdir(), "landform-raw-"));
   beforeAll(() => cpSync(path.join(fixtures, "raw"), path.join(providers, "terraform-provider-raw")));
-  afterAll(() => rmSync(providers, { recursive: true, force: true }));
+  afterAll(() => removeDirectory(providers));
 
   it.each(Object.entries(configurations))("of %s read as the real terraform's", async (_, configuration) => {
     const steps = [

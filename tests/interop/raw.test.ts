@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { createPluginProvider, type Provider } from "@landform/provider-protocol";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { noBytes, objectOf, toJson } from "./provider-under-test.js";
 
 const fixtures = inject("fixtures");
@@ -17,7 +18,7 @@ describe.skipIf(fixtures === "").each([5, 6])("rare calls, protocol %i", (protoc
   });
   afterAll(async () => {
     await provider?.close();
-    rmSync(directory, { recursive: true, force: true });
+    removeDirectory(directory);
   });
 
   const lastCall = (): unknown => {
@@ -115,6 +116,6 @@ describe.skipIf(fixtures === "")("a call that takes long", () => {
     await provider.stop();
     expect(toJson((await reading).state)).toEqual({ text: "hi", result: "echo of hi" });
     await provider.close();
-    rmSync(directory, { recursive: true, force: true });
+    removeDirectory(directory);
   }, 30_000);
 });

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -8,6 +8,7 @@ import { stringValue } from "@landform/cty";
 import type { LogEntry } from "@landform/diagnostics";
 import { createPluginProvider, type Provider } from "@landform/provider-protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { removeDirectory } from "../support/remove-directory.js";
 import { cleanEnvironment, haveTerraform, normalized, sandbox } from "../support/sandbox.js";
 import { fromJson, objectOf, resourceOf, toJson, unknown } from "./provider-under-test.js";
 
@@ -21,7 +22,7 @@ beforeAll(() => {
   });
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => removeDirectory(folder));
 
 describe("a provider of the SDK that is served, for our own client", () => {
   let provider: Provider;
@@ -40,7 +41,7 @@ describe("a provider of the SDK that is served, for our own client", () => {
   });
   afterAll(async () => {
     await provider?.close();
-    rmSync(data, { recursive: true, force: true });
+    removeDirectory(data);
   });
 
   it("says what it has", async () => {
@@ -118,7 +119,7 @@ describe.skipIf(!haveTerraform)(
   "a provider of the SDK that is served, for the real terraform (skipped without it)",
   () => {
     const project = mkdtempSync(path.join(tmpdir(), "landform-served-"));
-    afterAll(() => rmSync(project, { recursive: true, force: true }));
+    afterAll(() => removeDirectory(project));
 
     function terraform(argv: readonly string[], extra: Readonly<Record<string, string>> = {}) {
       const rc = path.join(project, "rc");

@@ -1,9 +1,10 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { repository } from "../support/library-program.js";
 import { haveMoto, startMoto } from "../support/moto-server.js";
+import { removeDirectory } from "../support/remove-directory.js";
 import { haveTerraform } from "../support/sandbox.js";
 import { manualFiles, typeErrors } from "../support/typescript-manual.js";
 import { haveAws, providerMirror } from "./real-services.js";
@@ -16,7 +17,7 @@ it.skipIf(!haveAws || !haveMoto || !haveTerraform)(
     const moto = await startMoto();
     onTestFinished(() => {
       moto.close();
-      rmSync(directory, { recursive: true, force: true });
+      removeDirectory(directory);
     });
     cpSync(path.join(repository, "examples", "typescript-components"), directory, { recursive: true });
     writeFileSync(path.join(directory, "network.tf.ts"), manualFiles()["aws/main.tf.ts"] ?? "");

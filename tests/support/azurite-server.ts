@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -14,6 +14,7 @@ import {
   sendTls,
   startProgram,
 } from "./loopback-service.js";
+import { removeDirectory } from "./remove-directory.js";
 
 export const haveAzurite = isOnPath("azurite-blob");
 
@@ -69,7 +70,7 @@ export async function startAzurite() {
       stop();
       cloud.close();
       proxy.close();
-      rmSync(directory, { recursive: true, force: true });
+      removeDirectory(directory);
     },
   };
 }

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { backendBlock, freePorts, isOnPath, makeCertificate, sendTls, startProgram } from "./loopback-service.js";
+import { removeDirectory } from "./remove-directory.js";
 
 export const haveKubernetes = isOnPath("etcd") && isOnPath("kube-apiserver");
 
@@ -88,7 +89,7 @@ users:
     close() {
       stopApi();
       stopEtcd();
-      rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+      removeDirectory(directory);
     },
   };
 }

@@ -1,9 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
+import { removeDirectory } from "./remove-directory.js";
 
 export interface ModuleHost {
   readonly url: string;
@@ -18,7 +19,7 @@ export interface ModuleHost {
 /** A server with module registry and archives, on this machine. Goes away with the test. */
 export async function moduleHost(): Promise<ModuleHost> {
   const directory = mkdtempSync(path.join(tmpdir(), "module-host-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  onTestFinished(() => removeDirectory(directory));
   const repository = makeRepository(directory);
   const archive = path.join(directory, "package.tgz");
   execFileSync("tar", ["-czf", archive, "--exclude", ".git", "."], { cwd: repository });

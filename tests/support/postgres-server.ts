@@ -1,10 +1,11 @@
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { chownSync, existsSync, mkdtempSync, readdirSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { removeDirectory } from "./remove-directory.js";
 
 /** PostgreSQL with a database of its own, which everybody on this machine may use. */
 export interface PostgresServer {
@@ -50,7 +51,7 @@ export async function startPostgres(): Promise<PostgresServer> {
     query,
     close() {
       child.kill("SIGINT");
-      child.once("exit", () => rmSync(directory, { recursive: true, force: true }));
+      child.once("exit", () => removeDirectory(directory));
     },
   };
 }

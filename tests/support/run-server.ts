@@ -9,6 +9,7 @@ import { setTimeout } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import tar from "tar-stream";
 import { afterAll, beforeAll } from "vitest";
+import { removeDirectory } from "./remove-directory.js";
 import { cleanEnvironment, landform } from "./sandbox.js";
 
 export const withoutPostgres = "skipped without PostgreSQL";
@@ -99,7 +100,7 @@ export class RunServer {
 
   async remove() {
     await this.stop();
-    rmSync(this.directory, { recursive: true, force: true });
+    removeDirectory(this.directory);
   }
 
   /** Another worker on the same database. The caller stops it. */

@@ -1,9 +1,10 @@
 import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
+import { removeDirectory } from "./remove-directory.js";
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..");
 export const landform = path.join(root, "bin", "landform");
@@ -52,7 +53,7 @@ export function sandbox(
   onFinished: (clean: () => void) => void = onTestFinished,
 ): Sandbox {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-e2e-"));
-  onFinished(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }));
+  onFinished(() => removeDirectory(directory));
   const write = (contents: Readonly<Record<string, string>>): void => {
     for (const [name, text] of Object.entries(contents)) {
       const file = path.join(directory, name);

@@ -1,10 +1,11 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { CreateBucketCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { vi } from "vitest";
+import { removeDirectory } from "./remove-directory.js";
 import { freePort } from "./ssh-server.js";
 
 export const haveSeaweed = spawnSync("weed", ["version"]).status === 0;
@@ -30,7 +31,7 @@ export async function startSeaweed() {
   const close = async () => {
     child.kill("SIGKILL");
     await exited;
-    rmSync(directory, { recursive: true, force: true });
+    removeDirectory(directory);
   };
   const url = `http://127.0.0.1:${ports[services.indexOf("s3.port")]}`;
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = "true";

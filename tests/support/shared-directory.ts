@@ -2,12 +2,13 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { onTestFinished } from "vitest";
+import { removeDirectory } from "./remove-directory.js";
 
 /** A directory that runs can write to, whatever their user. It goes away with the test. */
 export function sharedDirectory() {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-shared-"));
   chmodSync(directory, 0o777);
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  onTestFinished(() => removeDirectory(directory));
   const at = (name: string) => path.join(directory, name);
   return {
     path: directory,

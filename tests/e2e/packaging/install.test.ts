@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -13,7 +13,7 @@ import { typeErrors } from "../../support/typescript-manual.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const scratch = mkdtempSync(path.join(tmpdir(), "landform-install-"));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+afterAll(() => removeDirectory(scratch));
 
 const configuration = `
 variable "names" { type = set(string) }
@@ -55,6 +55,7 @@ console.log(typeof serveProvider, (await tester.plan("notes_note", { text: "a" }
 
 const twoProjects = `
 import { open } from "landform";
+import { removeDirectory } from "../../support/remove-directory.js";
 
 await Promise.all(["a", "b"].map(async (name) => {
   const project = await open({ directory: \`two/\${name}\`, init: { pluginDirectories: ["../mirror"] } });

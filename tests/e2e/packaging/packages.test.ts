@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -37,6 +37,7 @@ describe("packages in a project elsewhere", () => {
       `import { serveProvider } from "@landform/provider-sdk/serve";
 import { createProviderTester } from "@landform/provider-sdk/testing";
 import { disk } from "./provider.js";
+import { removeDirectory } from "../../support/remove-directory.js";
 const tester = await createProviderTester(disk, {});
 const made = await tester.apply("disk_file", { filename: "made.txt", content: "hello" });
 console.log(typeof serveProvider, made);
@@ -50,7 +51,7 @@ console.log(typeof serveProvider, made);
     const compilerOptions = { ...options, module: "nodenext", types: ["node"], typeRoots, outDir: "out" };
     writeFileSync(path.join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, include: ["*.ts"] }));
   });
-  afterAll(() => rmSync(project, { recursive: true, force: true }));
+  afterAll(() => removeDirectory(project));
 
   it("run a program written against release 0.1.0", () => {
     const { status, stderr } = node("released/library.mjs");

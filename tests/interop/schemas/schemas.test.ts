@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
+import { removeDirectory } from "../../support/remove-directory.js";
 import { ourTerraform, realTerraform } from "../programs.js";
 import { compareSchemas } from "./compare-schemas.js";
 
@@ -15,7 +16,7 @@ const seeds = Array.from({ length: count }, (_, index) => firstSeed + index);
 describe.skipIf(!haveSameTerraform())("random schemas beside the real terraform (skipped without it)", () => {
   it.for(seeds)("seed %i", async (seed, { skip }) => {
     const playground = mkdtempSync(path.join(tmpdir(), "landform-schemas-"));
-    onTestFinished(() => rmSync(playground, { recursive: true, force: true }));
+    onTestFinished(() => removeDirectory(playground));
     const { differences, failedSteps, appliedSteps } = await compareSchemas(seed, playground, [
       realTerraform,
       ourTerraform,

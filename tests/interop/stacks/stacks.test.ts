@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { dialects } from "../../conformance/dialects.js";
 import { haveSameTerraform } from "../../conformance/differential/terraform.js";
+import { removeDirectory } from "../../support/remove-directory.js";
 import { compareStack } from "./compare-stack.js";
 import { prepareStage } from "./play.js";
 
@@ -26,7 +27,7 @@ describe.skipIf(fixtures === "" || !haveSameTerraform())(`random stacks like the
     prepareStage(stage(), path.join(fixtures, "world"));
     deadline = Date.now() + minutes * 60_000;
   });
-  afterAll(() => rmSync(playground, { recursive: true, force: true }));
+  afterAll(() => removeDirectory(playground));
 
   for (let seed = firstSeed; seed < firstSeed + stackCount; seed++) {
     it.concurrent(`stack ${seed}`, async (context) => {
