@@ -37,7 +37,14 @@ const directExports: Plugin = {
   },
 };
 
-const base = { plugins: [directExports], ssr: { resolve: { conditions } } };
+/** The limits only end a test that hangs, so they leave room for a busy machine. */
+const patience = { testTimeout: 300_000, hookTimeout: 600_000, expect: { poll: { timeout: 30_000 } } };
+
+const project = (name: string, options: object) => ({
+  plugins: [directExports],
+  ssr: { resolve: { conditions } },
+  test: { name, ...patience, ...options },
+});
 
 export default defineConfig({
   test: {
@@ -45,10 +52,10 @@ export default defineConfig({
     maxWorkers: availableParallelism(),
     experimental: { fsModuleCache: true },
     projects: [
-      { ...base, test: { name: "units", testTimeout: 300_000, ...units } },
-      { ...base, test: { name: "conformance", testTimeout: 300_000, ...conformance } },
-      { ...base, test: { name: "interop", testTimeout: 300_000, hookTimeout: 600_000, ...interop } },
-      { ...base, test: { name: "e2e", testTimeout: 300_000, hookTimeout: 600_000, ...endToEnd } },
+      project("units", units),
+      project("conformance", conformance),
+      project("interop", interop),
+      project("e2e", endToEnd),
     ],
   },
 });

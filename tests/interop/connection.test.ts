@@ -90,7 +90,7 @@ describe.skipIf(fixtures === "")("connections to a provider", () => {
     const provider = await startRaw("print-GetProviderSchema", { log });
     await provider.schemas();
     await expect
-      .poll(() => entries.flatMap(({ fields }) => fields), { timeout: 10_000 })
+      .poll(() => entries.flatMap(({ fields }) => fields))
       .toContainEqual([`${name}:stdout`, "printed where only the handshake belongs"]);
     await provider.close();
   });

@@ -16,7 +16,7 @@ describe.skipIf(!haveTerraform || !haveTofu)("the lock on a local state (skipped
     expect((await plan()).stderr).toMatch(/Error acquiring the state lock.*Operation: +OperationTypeApply/s);
     apply.kill("SIGKILL");
     await once(apply, "exit");
-    await expect.poll(async () => (await plan()).code, { timeout: 10_000 }).toBe(0);
+    await expect.poll(async () => (await plan()).code).toBe(0);
   });
 });
 

@@ -1,8 +1,7 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { createServer } from "node:net";
 import { setTimeout as wait } from "node:timers/promises";
+import { freePort } from "../support/free-ports.js";
 
 /** A mirror directory that has the AWS provider: `LANDFORM_TEST_MIRROR`, or where test machines keep one. */
 export const providerMirror = process.env.LANDFORM_TEST_MIRROR ?? "/opt/tf-plugins";
@@ -25,14 +24,6 @@ export async function startMoto(): Promise<Service> {
   const endpoint = `http://127.0.0.1:${port}`;
   await untilAnswers(endpoint);
   return { endpoint, stop: () => void moto.kill("SIGKILL") };
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = server.address();
-  server.close();
-  return typeof address === "object" && address !== null ? address.port : 0;
 }
 
 async function untilAnswers(url: string): Promise<void> {

@@ -5,15 +5,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { pipeline } from "node:stream";
 import { azureToken, startAzureCloud, storageAccountKey } from "./azure-cloud.js";
-import {
-  backendBlock,
-  freePorts,
-  isOnPath,
-  listen,
-  makeCertificate,
-  sendTls,
-  startProgram,
-} from "./loopback-service.js";
+import { freePort } from "./free-ports.js";
+import { backendBlock, isOnPath, listen, makeCertificate, sendTls, startProgram } from "./loopback-service.js";
 import { removeDirectory } from "./remove-directory.js";
 
 export const haveAzurite = isOnPath("azurite-blob");
@@ -27,7 +20,7 @@ export async function startAzurite() {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-azurite-"));
   const hosts = ["*.azure.test", "*.blob.azure.test", "*.z1.blob.azure.test"];
   const certificate = makeCertificate(directory, "azure", hosts);
-  const [port = 0] = await freePorts(1);
+  const port = await freePort();
   const api = (method: string, route: string) => {
     const headers = {
       authorization: `Bearer ${azureToken("https://storage.azure.com")}`,

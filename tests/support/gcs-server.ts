@@ -1,10 +1,11 @@
-import { type BackendServer, backendBlock, freePorts, isOnPath, startProgram } from "./loopback-service.js";
+import { freePort } from "./free-ports.js";
+import { type BackendServer, backendBlock, isOnPath, startProgram } from "./loopback-service.js";
 
 export const haveFakeGcs = isOnPath("fake-gcs-server");
 
 /** Google Cloud Storage, played by `fake-gcs-server`, with the bucket `states`. */
 export async function startGcs(): Promise<BackendServer & { readonly url: string }> {
-  const [port] = await freePorts(1);
+  const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const createBucket = async () => {
     const headers = { "content-type": "application/json" };

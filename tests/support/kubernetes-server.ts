@@ -1,7 +1,8 @@
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { backendBlock, freePorts, isOnPath, makeCertificate, sendTls, startProgram } from "./loopback-service.js";
+import { freePorts } from "./free-ports.js";
+import { backendBlock, isOnPath, makeCertificate, sendTls, startProgram } from "./loopback-service.js";
 import { removeDirectory } from "./remove-directory.js";
 
 export const haveKubernetes = isOnPath("etcd") && isOnPath("kube-apiserver");

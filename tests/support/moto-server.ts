@@ -1,7 +1,6 @@
 import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
-import { createServer } from "node:net";
 import { setTimeout } from "node:timers/promises";
+import { freePort } from "./free-ports.js";
 
 /** Amazon's services, played by `moto_server` (the Python package `moto[server]`). */
 export interface MotoServer {
@@ -32,12 +31,4 @@ export async function startMoto(): Promise<MotoServer> {
     },
     close: () => child.kill(),
   };
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = server.address();
-  server.close();
-  return typeof address === "object" && address !== null ? address.port : 0;
 }

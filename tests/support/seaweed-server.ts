@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { CreateBucketCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { vi } from "vitest";
+import { freePorts } from "./free-ports.js";
 import { removeDirectory } from "./remove-directory.js";
-import { freePort } from "./ssh-server.js";
 
 export const haveSeaweed = spawnSync("weed", ["version"]).status === 0;
 
@@ -14,7 +14,7 @@ export const haveSeaweed = spawnSync("weed", ["version"]).status === 0;
 export async function startSeaweed() {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-weed-"));
   const services = ["master", "volume", "filer", "s3"].flatMap((name) => [`${name}.port`, `${name}.port.grpc`]);
-  const ports = await Promise.all(services.map(() => freePort()));
+  const ports = await freePorts(services.length);
   const options = [
     ...services.map((name, index) => `-${name}=${ports[index]}`),
     ...["-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.volumeSizeLimitMB=16"],

@@ -1,9 +1,10 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
-import { connect, createServer } from "node:net";
+import { connect } from "node:net";
 import { tmpdir, userInfo } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { freePort } from "./free-ports.js";
 import { removeDirectory } from "./remove-directory.js";
 
 /** Where systems have OpenSSH's server; not on the PATH of everybody. */
@@ -80,15 +81,6 @@ MaxStartups 100
 function keygen(...argv: readonly string[]): void {
   const { status, stderr } = spawnSync("ssh-keygen", ["-q", ...argv], { encoding: "utf8" });
   if (status !== 0) throw new Error(`ssh-keygen: ${stderr}`);
-}
-
-export function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, "127.0.0.1", () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === "object" && address !== null ? address.port : 0));
-    });
-  });
 }
 
 async function listening(child: ChildProcess, port: number): Promise<void> {

@@ -4,13 +4,13 @@ import process from "node:process";
 import { newLockInfo } from "@landform/backends";
 import { dialects, initProject, openBackend } from "landform";
 import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { freePorts } from "../../support/free-ports.js";
 import { lossyProxy } from "../../support/lossy-proxy.js";
 import { haveTerraform, type Sandbox, sandbox } from "../../support/sandbox.js";
-import { freePort } from "../../support/ssh-server.js";
 import { describeStoreContract, openBackendIn } from "../../support/store-contract.js";
 
 const program = process.env.LANDFORM_CONSUL ?? "";
-const [port, serverPort, gossipPort] = await Promise.all([freePort(), freePort(), freePort()]);
+const [port, serverPort, gossipPort] = await freePorts(3);
 const env = { CONSUL_HTTP_ADDR: `127.0.0.1:${port}` };
 const api = (path: string, method = "GET") => fetch(`http://${env.CONSUL_HTTP_ADDR}/v1/${path}`, { method });
 const read = async (path: string) => (await api(path)).text();

@@ -163,7 +163,10 @@ describe("a state that is kept by a server", { timeout: 60_000 }, () => {
     );
     for (const argv of [["plan", "-lock=false"], ["output"], ["state", "list"], ["show"]])
       await mustRun(run, here, argv);
-    setTimeout(() => server.locks.clear(), 1500);
+    server.before.set("LOCK", async () => {
+      server.before.delete("LOCK");
+      setTimeout(() => server.locks.clear(), 1500);
+    });
     expect(await mustRun(run, here, ["plan", "-lock-timeout=20s"])).toContain("Acquiring state lock.");
     server.locks.set("/s", holder);
     expect(await mustRun(run, here, ["force-unlock", "-force", "abc"])).toContain("successfully unlocked!");

@@ -52,7 +52,7 @@ describe.skipIf(!havePostgres)("states in PostgreSQL, needs its server", { timeo
     const pid = server.query(`SELECT pid ${sessionOf(id)}`).trim();
     server.query(`SELECT pg_terminate_backend(${pid})`);
     const relocked = `SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND pid != ${pid}`;
-    await expect.poll(() => server.query(relocked), { timeout: 30_000, interval: 500 }).toBe("1\n");
+    await expect.poll(() => server.query(relocked), { interval: 500 }).toBe("1\n");
     expect(await store.write(Buffer.from("2"))).toEqual([]);
     expect(await locking.unlock(id)).toEqual({ kind: "unlocked" });
   });
@@ -63,7 +63,7 @@ describe.skipIf(!havePostgres)("states in PostgreSQL, needs its server", { timeo
     const thief = spawn("psql", [server.url]);
     thief.stdin.write(steal);
     const holder = { value: { id: expect.stringMatching(/^session-/) } };
-    await expect.poll(() => locking.holder?.(), { timeout: 30_000 }).toMatchObject(holder);
+    await expect.poll(() => locking.holder?.()).toMatchObject(holder);
     const lost = expect.stringContaining('the lock of workspace "default" was lost');
     expect(await store.write(Buffer.from("2"))).toMatchObject([{ detail: lost }]);
     expect(await locking.unlock(id)).toEqual({ kind: "failed", message: lost });

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { freePorts } from "../../support/loopback-service.js";
+import { freePort } from "../../support/free-ports.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { type RunOptions, sandbox } from "../../support/sandbox.js";
@@ -69,7 +69,7 @@ describe.skipIf(!havePostgres)(`setting up a server (${withoutPostgres})`, () =>
     const env = { ...old, LANDFORM_SERVER_KEYS: `${key},${old.LANDFORM_SERVER_KEYS}` };
     const token = (await run("server -create-token=eve -organization=default", env)).stdout.trim();
 
-    const [port] = await freePorts(1);
+    const port = await freePort();
     let child: ChildProcess;
     const serving = run(
       `server -listen=127.0.0.1:${port} -url=${server.url} -rate-limit=3`,

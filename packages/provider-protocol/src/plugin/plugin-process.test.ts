@@ -77,7 +77,7 @@ describe.skipIf(process.platform === "win32")("PluginProcess", () => {
     const pipes = () => process.getActiveResourcesInfo().filter((kind) => kind === "PipeWrap").length;
     const before = pipes();
     await startedBy(program("forks", "#!/bin/sh\nsleep 10 &\necho '1|6|unix|/tmp/x|grpc|'\n"));
-    await expect.poll(pipes, { timeout: 5_000 }).toBeLessThanOrEqual(before);
+    await expect.poll(pipes).toBeLessThanOrEqual(before);
   });
 
   it("kills a plugin behind wrapper scripts that do not exec", { timeout: 20_000 }, async () => {

@@ -1,12 +1,12 @@
-import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type IncomingMessage } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { setTimeout } from "node:timers/promises";
 import type { Dialect } from "@landform/dialect";
 import { awsCredentials, HttpClient } from "@landform/http";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { haveMoto, startMoto } from "../../../../../tests/support/moto-server.js";
 import { fetchPackage } from "../fetch-package.js";
 import { parsePackageAddress } from "../package-url.js";
 import type { Environment } from "../run-program.js";
@@ -91,14 +91,13 @@ describe("credentials for AWS", () => {
   });
 });
 
-const haveMoto = spawnSync("moto_server", ["--help"]).status === 0;
-
 describe.skipIf(!haveMoto)("S3 (moto)", () => {
   it("gives archives and directories", { timeout: 90_000 }, async () => {
     const directory = scratch();
     writeFileSync(path.join(directory, "main.tf"), "# main\n");
     execFileSync("tar", ["-czf", "a.tgz", "main.tf"], { cwd: directory });
-    const url = await startMoto();
+    const { url, close } = await startMoto();
+    onTestFinished(() => void close());
     const put = async (key: string, body: string | Buffer) =>
       expect((await globalThis.fetch(`${url}/bucket${key}`, { method: "PUT", body })).ok).toBe(true);
     await put("", "");
@@ -117,19 +116,6 @@ describe.skipIf(!haveMoto)("S3 (moto)", () => {
     );
   });
 });
-
-/** A server of its own on a port that was free a moment ago. */
-async function startMoto(): Promise<string> {
-  const url = await serve(() => ({}), true);
-  const child = spawn("moto_server", ["-H", "127.0.0.1", "-p", new URL(url).port], { stdio: "ignore" });
-  onTestFinished(() => void child.kill());
-  for (let tries = 0; tries < 300; tries++) {
-    const answer = await globalThis.fetch(url).catch(() => undefined);
-    if (answer !== undefined) return url;
-    await setTimeout(200);
-  }
-  throw new Error("moto_server did not start");
-}
 
 describe("Google Cloud Storage", () => {
   it("gives archives and directories", async () => {
@@ -182,7 +168,7 @@ interface Answer {
 }
 
 /** `isBrief`: only to find a port. */
-async function serve(answer: (request: IncomingMessage) => Answer, isBrief = false): Promise<string> {
+async function serve(answer: (request: IncomingMessage) => Answer): Promise<string> {
   const server = createServer((request, response) => {
     const { status = 200, body = "" } = answer(request);
     response.writeHead(status).end(body);
@@ -194,7 +180,6 @@ async function serve(answer: (request: IncomingMessage) => Answer, isBrief = fal
       server.closeAllConnections();
       server.close(() => resolve());
     });
-  if (isBrief) await stop();
-  else onTestFinished(stop);
+  onTestFinished(stop);
   return `http://127.0.0.1:${typeof address === "object" && address !== null ? address.port : 0}`;
 }
