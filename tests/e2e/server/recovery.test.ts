@@ -7,7 +7,8 @@ import { havePostgres } from "../../support/postgres-server.js";
 import { until, useRunServer, withoutPostgres } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
 
-const lease = "-lease=4s";
+const leaseSeconds = 4;
+const lease = `-lease=${leaseSeconds}s`;
 
 /** Each create adds a line to the file `created`. One with a gate then waits until the file `open` exists. */
 function object(world, name: string, { after = "", hasGate = false, input = "null" } = {}): string {
@@ -128,6 +129,18 @@ describe.skipIf(!havePostgres)(`runs survive (${withoutPostgres})`, () => {
     await until(
       () => server.output.match(/worker: \S+ is ready/g).length === server.output.split("Starting another").length,
     );
+  });
+
+  it("renews a worker's lease while its jobs and its takeovers wait for the database", async () => {
+    const { world, run } = await insideChange();
+    server.sql("INSERT INTO workers VALUES ('gone', true)");
+    // The queries that watch the job pile up, and have taken all connections after five seconds.
+    const answers = server.sql(`LOCK TABLE runs, dbos.workflow_status; SELECT pg_sleep(10);
+      SELECT extract(epoch FROM clock_timestamp() - max(seen_at)) FROM workers WHERE NOT is_dead`);
+    world.write("open");
+    expect(Number(answers.split("\n").at(-1))).toBeLessThan(leaseSeconds);
+    expect(await server.settled(run)).toMatchObject({ status: "applied" });
+    expect(await server.events(run)).not.toContain("interrupted");
   });
 
   it("cancels an apply, and keeps what it has created", async () => {

@@ -34,16 +34,21 @@ export class Database implements Store {
   readonly rows: Store["rows"];
   readonly row: Store["row"];
   readonly workflows: DBOSClient;
+  /** A connection for a worker's lease, which stays free when all others wait for locks. It opens on first use. */
+  readonly reserved: Store;
   readonly #pool: Pool;
+  readonly #reservedPool: Pool;
 
   /** Use `openDatabase`. */
-  constructor(pool: Pool, workflows: DBOSClient, keys: Keyring) {
+  constructor(pool: Pool, reservedPool: Pool, workflows: DBOSClient, keys: Keyring) {
     const store = storeOf(pool, keys);
     this.keys = keys;
     this.rows = store.rows;
     this.row = store.row;
     this.workflows = workflows;
+    this.reserved = storeOf(reservedPool, keys);
     this.#pool = pool;
+    this.#reservedPool = reservedPool;
   }
 
   async transaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
@@ -74,7 +79,7 @@ export class Database implements Store {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#pool.end(), this.workflows.destroy()]);
+    await Promise.all([this.#pool.end(), this.#reservedPool.end(), this.workflows.destroy()]);
   }
 
   #transactionOf(client: PoolClient): Transaction {

@@ -26,17 +26,18 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
       "Invalid database URL",
       "LANDFORM_DATABASE_URL must look like postgres://USER:PASSWORD@HOST/DATABASE.",
     );
-  const pool = createPool(url);
+  const pool = createPool(url, 10);
   try {
     await migrate(pool, url, log);
     await checkKeys(pool, keys);
     const workflows = await DBOSClient.create({
       systemDatabaseUrl: url,
       systemDatabasePoolSize: 2,
+      systemDatabaseIdleTransactionTimeoutMs: idleTransactionMs,
       applicationName: application.name,
       logger: dbosLogger(log),
     });
-    return new Database(pool, workflows, keys);
+    return new Database(pool, createPool(url, 1), workflows, keys);
   } catch (error) {
     await pool.end();
     if (error instanceof SetupError) throw error;
@@ -46,12 +47,12 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
   }
 }
 
-function createPool(url: string): pg.Pool {
+function createPool(url: string, max: number): pg.Pool {
   const types = new pg.TypeOverrides();
   types.setTypeParser(pg.types.builtins.INT8, Number);
   const pool = new pg.Pool({
     connectionString: url,
-    max: 10,
+    max,
     types,
     keepAlive: true,
     connectionTimeoutMillis: 10_000,

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { messageOf } from "@landform/diagnostics";
+import { isTransient } from "../database/database.js";
 import { sql } from "../database/sql.js";
 import { deadWorkers, declareDead, renewLease, silentWorkers } from "../store/workers.js";
 import type { WorkerParts } from "./job-runner.js";
@@ -10,20 +11,23 @@ const beatsPerLease = 8;
 const beatsBeforeTakeover = 3;
 const takeoverLock = 0x74616b65;
 
-/** Renew this worker's lease and take over from dead workers. Resolves when this worker has itself been declared dead. */
+/**
+ * Renew this worker's lease and take over from dead workers. Resolves when this worker has itself been declared dead.
+ * A renewal waits for nothing else that the worker does, or others would take a busy worker for a dead one.
+ */
 export async function keepLease(worker: WorkerParts): Promise<void> {
   const { id, database, settings, log } = worker;
   let [beats, lastBeatAt] = [0, performance.now()];
   let isReachable = true;
+  let takeover: Promise<void> | undefined;
   for (; ; await sleep(settings.leaseMs / beatsPerLease)) {
     try {
-      if (!(await renewLease(database, id))) return;
+      if (!(await renewLease(database.reserved, id))) return;
       // The machine may have been suspended, together with the other workers.
       beats = performance.now() - lastBeatAt > settings.leaseMs / 2 ? 0 : beats + 1;
       lastBeatAt = performance.now();
       isReachable = true;
-      if (beats > beatsBeforeTakeover) await expireLeases(worker);
-      await resumeOrphans(worker);
+      takeover ??= takeOver(worker, beats > beatsBeforeTakeover).finally(() => (takeover = undefined));
     } catch (error) {
       if (isReachable) log(`The database does not answer: ${messageOf(error)}`);
       [beats, isReachable] = [0, false];
@@ -31,8 +35,18 @@ export async function keepLease(worker: WorkerParts): Promise<void> {
   }
 }
 
+async function takeOver(worker: WorkerParts, mayExpire: boolean): Promise<void> {
+  try {
+    if (mayExpire) await expireLeases(worker);
+    await resumeOrphans(worker);
+  } catch (error) {
+    // The renewals report an outage.
+    if (!isTransient(error)) worker.log(`Failed to take over from dead workers: ${messageOf(error)}`);
+  }
+}
+
 async function expireLeases({ database, settings, log }: WorkerParts): Promise<void> {
-  for (const id of await silentWorkers(database, settings.leaseMs / 1000)) {
+  for (const id of await silentWorkers(database.reserved, settings.leaseMs / 1000)) {
     await database.transaction((transaction) => declareDead(transaction, id));
     log(`${id} has lost its lease`);
   }
