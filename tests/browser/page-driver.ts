@@ -21,7 +21,9 @@ export async function startBrowser(program: string) {
   // Every process of the browser inherits standard error, so it closes when the last one has ended.
   const closed = once(child, "close");
   child.stderr.resume();
-  const [, , , input, output] = child.stdio;
+  const { pid, stdio } = child;
+  if (pid === undefined) throw new Error(`${program} did not start`);
+  const [, , , input, output] = stdio;
   if (!(input instanceof Writable) || !(output instanceof Readable)) throw new Error("the browser has no pipes");
   const waiting = new Map<number | string, (message: string) => void>();
   const requests: string[] = [];
@@ -86,7 +88,7 @@ export async function startBrowser(program: string) {
       evaluate(`[...document.querySelectorAll(${JSON.stringify(selector)})].map((node) => node.textContent)`),
     async close(): Promise<void> {
       // The program may be a script that starts the browser, so the signal goes to the whole group.
-      process.kill(-child.pid, "SIGKILL");
+      process.kill(-pid, "SIGKILL");
       await closed;
       removeDirectory(directory);
     },

@@ -29,6 +29,6 @@ export async function startMoto(): Promise<MotoServer> {
       const answer = await fetch(`${url}${path}`, { ...request, headers: { authorization, ...request.headers } });
       return answer.text();
     },
-    close: () => child.kill(),
+    close: () => void child.kill(),
   };
 }

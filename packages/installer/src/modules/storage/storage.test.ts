@@ -97,7 +97,7 @@ describe.skipIf(!haveMoto)("S3 (moto)", () => {
     writeFileSync(path.join(directory, "main.tf"), "# main\n");
     execFileSync("tar", ["-czf", "a.tgz", "main.tf"], { cwd: directory });
     const { url, close } = await startMoto();
-    onTestFinished(() => void close());
+    onTestFinished(() => close());
     const put = async (key: string, body: string | Buffer) =>
       expect((await globalThis.fetch(`${url}/bucket${key}`, { method: "PUT", body })).ok).toBe(true);
     await put("", "");
