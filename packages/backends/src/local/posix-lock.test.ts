@@ -85,6 +85,17 @@ describe("tryPosixLock", () => {
     await file.close();
   });
 
+  it.skipIf(find("perl") === undefined)("answers each of many requests for its own file (needs Perl)", async () => {
+    const files = await Promise.all([..."abcabdef"].map((name) => open(join(directory, name), "a+")));
+    const kinds = async (from: number, to: number) =>
+      (await Promise.all(files.slice(from, to).map(({ fd }) => tryPosixLock(fd)))).map(({ kind }) => kind);
+    expect(await kinds(0, 2)).toEqual(["locked", "locked"]);
+    expect(await kinds(2, 8)).toEqual(["locked", "busy", "busy", "locked", "locked", "locked"]);
+    path = join(directory, "f");
+    expect(await tryOnce()).toBe("busy");
+    await Promise.all(files.map((file) => file.close()));
+  });
+
   async function writePerl(script: string): Promise<void> {
     await writeFile(join(directory, "perl"), `#!/bin/sh\n${script}\n`);
     await chmod(join(directory, "perl"), 0o755);
@@ -92,7 +103,7 @@ describe("tryPosixLock", () => {
 
   async function withoutOpenFileLocks(): Promise<void> {
     await haveOnly([]);
-    await writePerl(`case "$2" in *"fcntl(STDIN"*) exit 1;; esac\nexec ${find("perl")} "$@"`);
+    await writePerl(`case "$2" in *", 37, "*) exit 1;; esac\nexec ${find("perl")} "$@"`);
   }
 
   async function expectExclusion(): Promise<void> {

@@ -1,6 +1,8 @@
 import { once } from "node:events";
 import { constants } from "node:os";
-import { type DetachedProcess, runHelper, startDetached } from "@landform/system";
+import { type DetachedProcess, startDetached } from "@landform/system";
+import { type FlockLayout, flockLayout, helperEnvironment } from "./lock-helper.js";
+import { tryOpenFileLock } from "./open-file-lock.js";
 
 /**
  * The answer to one try. `busy`: another process holds the lock. `failed`: the system can't lock this file; `message`
@@ -25,38 +27,13 @@ export interface PosixLock {
  */
 export async function tryPosixLock(fd: number): Promise<PosixLockResult> {
   const own = await tryOpenFileLock(fd);
-  if (own.kind !== "unsupported") return own;
+  if (own === "locked") return { kind: "locked", lock: { isLost: false, async release() {} } };
+  if (own === "busy") return { kind: "busy", message: "resource temporarily unavailable" };
   for (const helper of helpers()) {
     const result = await tryHelper(helper, fd);
     if (result.kind !== "unsupported") return result;
   }
   return { kind: "unsupported" };
-}
-
-/** Exit codes that no failure of Perl itself has. */
-const exitCodes = { locked: 200, busy: 201 } as const;
-const setOpenFileLock = 37;
-
-/**
- * Linux has locks that belong to the open file instead of a process (`F_OFD_SETLK`). The helper exits at once, and the
- * lock lasts until we close the file. Every failure counts as `unsupported`: the other helpers can say what is wrong.
- */
-async function tryOpenFileLock(fd: number): Promise<PosixLockResult> {
-  const layout = flockLayout();
-  if (process.platform !== "linux" || layout === undefined) return { kind: "unsupported" };
-  const script = `
-my $request = ${layout.request};
-exit(fcntl(STDIN, ${setOpenFileLock}, $request) ? ${exitCodes.locked} : $! == ${constants.errno.EAGAIN} ? ${exitCodes.busy} : 1)`;
-  const code = await runHelper("perl", ["-e", script], { env: helperEnvironment(), input: fd });
-  if (code === exitCodes.locked) return { kind: "locked", lock: { isLost: false, async release() {} } };
-  return code === exitCodes.busy
-    ? { kind: "busy", message: "resource temporarily unavailable" }
-    : { kind: "unsupported" };
-}
-
-function helperEnvironment(): Readonly<Record<string, string>> {
-  const { PATH } = process.env;
-  return { LC_ALL: "C", ...(PATH !== undefined && { PATH }) };
 }
 
 /** A lock that belongs to a helper process, which ends when its standard input closes: at `release()`, or when we die. */
@@ -95,23 +72,6 @@ function helpers(): readonly Helper[] {
   const layout = flockLayout();
   return layout === undefined ? [python] : [perlHelper(layout), python];
 }
-
-function flockLayout(): FlockLayout | undefined {
-  return sixtyFourBit.has(process.arch) ? flockLayouts.get(process.platform) : undefined;
-}
-
-const sixtyFourBit: ReadonlySet<string> = new Set(["x64", "arm64", "riscv64", "ppc64", "s390x", "loong64"]);
-
-/** `F_SETLK`, and a Perl expression for a `struct flock` that asks for `F_WRLCK` on the whole file. */
-interface FlockLayout {
-  readonly setLock: number;
-  readonly request: string;
-}
-
-const flockLayouts: ReadonlyMap<string, FlockLayout> = new Map([
-  ["linux", { setLock: 6, request: "pack('s s x4 q q l x4', 1, 0, 0, 0, 0)" }],
-  ["darwin", { setLock: 8, request: "pack('q q l s s', 0, 0, 0, 3, 0)" }],
-]);
 
 /** Does without Perl's modules: loading them would double its start-up time. */
 function perlHelper({ setLock, request }: FlockLayout): Helper {

@@ -20,18 +20,14 @@ const coreNamespace = "core::";
  */
 export function functionTable(options: FunctionOptions): FunctionTable {
   const { dialect } = options;
-  const entries = new Map<string, FunctionEntry>([
-    ...listedEntries(options),
-    ...Object.entries(upcomingFunctions),
-    ...(dialect === "tofu" ? Object.entries(upcomingTofuFunctions) : []),
-  ]);
+  const lists = functionLists(options);
   const made = new Map<string, CtyFunction>();
   const table: FunctionTable = {
     get(name) {
       const baseName = name.startsWith(coreNamespace) ? name.slice(coreNamespace.length) : name;
       const known = made.get(baseName);
       if (known !== undefined) return known;
-      const entry = entries.get(baseName);
+      const entry = lists.findLast((list) => Object.hasOwn(list, baseName))?.[baseName];
       if (entry === undefined) return undefined;
       const plain = typeof entry === "function" ? entry(context) : entry;
       const advise = options.advice?.get(baseName);
@@ -40,8 +36,9 @@ export function functionTable(options: FunctionOptions): FunctionTable {
       return fn;
     },
     *names() {
-      yield* entries.keys();
-      for (const name of entries.keys()) yield coreNamespace + name;
+      const names = new Set(lists.flatMap((list) => Object.keys(list)));
+      yield* names;
+      for (const name of names) yield coreNamespace + name;
     },
     explainMissing: (name) => explainMissingFunction(name, dialect),
   };
@@ -49,9 +46,17 @@ export function functionTable(options: FunctionOptions): FunctionTable {
   return table;
 }
 
-function* listedEntries({ dialect, isConsole, planTimestamp }: FunctionOptions): Generator<[string, FunctionEntry]> {
-  yield* Object.entries(sharedFunctions);
-  if (dialect === "tofu") yield* Object.entries(tofuFunctions);
-  if (isConsole === true) yield ["type", typeFunction];
-  yield ["plantimestamp", planTimestampFunction(planTimestamp)];
+type FunctionList = Readonly<Record<string, FunctionEntry>>;
+
+/** A later list overrides an earlier one. */
+function functionLists({ dialect, isConsole, planTimestamp }: FunctionOptions): readonly FunctionList[] {
+  const isTofu = dialect === "tofu";
+  return [
+    sharedFunctions,
+    isTofu ? tofuFunctions : {},
+    isConsole === true ? { type: typeFunction } : {},
+    { plantimestamp: planTimestampFunction(planTimestamp) },
+    upcomingFunctions,
+    isTofu ? upcomingTofuFunctions : {},
+  ];
 }

@@ -8,7 +8,7 @@ describe.each([{ hasBinding: true }, { hasBinding: false }])("runHelper, binding
   it.each([
     { file: "sh", script: "exit 0", want: 0 },
     { file: "sh", script: 'exit "$ANSWER"', want: 200 },
-    { file: "sh", script: 'read -r first rest; [ "$first" = import ] && exit 7', want: 7 },
+    { file: "sh", script: 'read -r first rest <&4; [ "$first" = import ] && exit 7', want: 7 },
     { file: "sh", script: "kill -9 $$", want: undefined },
     { file: "no-such-program", script: "", want: undefined },
   ])("$file $script", async ({ file, script, want }) => {
@@ -17,8 +17,8 @@ describe.each([{ hasBinding: true }, { hasBinding: false }])("runHelper, binding
         throw new Error("denied");
       });
     }
-    const input = openSync(import.meta.filename, "r");
-    expect(await runHelper(file, ["-c", script], { env: { PATH: "/usr/bin:/bin", ANSWER: "200" }, input })).toBe(want);
-    closeSync(input);
+    const files = [openSync("/dev/null", "r"), openSync(import.meta.filename, "r")];
+    expect(await runHelper(file, ["-c", script], { env: { PATH: "/usr/bin:/bin", ANSWER: "200" }, files })).toBe(want);
+    for (const file of files) closeSync(file);
   });
 });

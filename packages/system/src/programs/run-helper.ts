@@ -3,8 +3,8 @@ import { startDetached } from "./start-detached.js";
 
 export interface HelperOptions {
   readonly env: Readonly<Record<string, string>>;
-  /** The descriptor of ours that becomes the helper's standard input. Its output is discarded. */
-  readonly input: number;
+  /** Descriptors of ours, which the helper has as 3, 4 and so on. It has no input, and its output is discarded. */
+  readonly files: readonly number[];
 }
 
 /**
@@ -15,7 +15,7 @@ export function runHelper(file: string, args: readonly string[], options: Helper
   const handle = createProcessHandle();
   if (handle !== undefined) return runWithHandle(handle, file, args, options);
   return new Promise((resolve) => {
-    startDetached(file, args, { env: options.env, stdio: [options.input, "ignore", "ignore"] })
+    startDetached(file, args, { env: options.env, stdio: ["ignore", "ignore", "ignore", ...options.files] })
       .once("error", () => resolve(undefined))
       .once("exit", (code) => resolve(code ?? undefined));
   });
@@ -48,7 +48,7 @@ function runWithHandle(
   handle: ProcessHandle,
   file: string,
   args: readonly string[],
-  { env, input }: HelperOptions,
+  { env, files }: HelperOptions,
 ): Promise<number | undefined> {
   return new Promise((resolve) => {
     const finish = (code: number | undefined): void => {
@@ -60,7 +60,7 @@ function runWithHandle(
       file,
       args: [file, ...args],
       envPairs: Object.entries(env).map(([name, value]) => `${name}=${value}`),
-      stdio: [{ type: "fd", fd: input }, { type: "ignore" }, { type: "ignore" }],
+      stdio: [{ type: "ignore" }, { type: "ignore" }, { type: "ignore" }, ...files.map((fd) => ({ type: "fd", fd }))],
       detached: true,
     });
     if (failure !== 0) finish(undefined);
