@@ -32,8 +32,12 @@ function run(cwd, program, ...args) {
 const all = (cwd, command, ...args) =>
   run(cwd, process.execPath, "--import", printPeak, landform, command, "-all", ...args);
 const terragrunt = (cwd, command) => run(cwd, "terragrunt", "run", "--all", command);
-const median = (measure) =>
-  Array.from({ length: runs }, measure).sort((a, b) => a.seconds - b.seconds)[Math.floor(runs / 2)];
+
+/** Runs the two in turn, because the machine's speed varies, and returns the pair with the median ratio. */
+function medianPair(first, second) {
+  const pairs = Array.from({ length: runs }, () => [first(), second()]);
+  return pairs.sort(([a, b], [c, d]) => a.seconds / b.seconds - c.seconds / d.seconds)[Math.floor(runs / 2)];
+}
 
 function writeRoots(name, length, filesOf) {
   for (let index = 0; index < length; index++) {
@@ -90,21 +94,26 @@ resource "aws_sqs_queue" "queue" {
 
 function compare(label, directory, target) {
   all(directory, "plan");
-  const ours = median(() => all(directory, "plan"));
   terragrunt(directory, "init");
-  const theirs = median(() => terragrunt(directory, "plan"));
+  const [ours, theirs] = medianPair(
+    () => all(directory, "plan"),
+    () => terragrunt(directory, "plan"),
+  );
   const ratio = (ours.seconds / theirs.seconds).toFixed(2);
   console.log(
     `${label}: ${ours.seconds.toFixed(2)} s, Terragrunt ${theirs.seconds.toFixed(2)} s, ratio ${ratio} (target ${target})`,
   );
-  return ours;
 }
 
 try {
   writeFileSync(env.TF_CLI_CONFIG_FILE, `provider_installation {\n  filesystem_mirror { path = "${mirror}" }\n}\n`);
-  const small = compare(`${count} roots`, appliedTree(count), 0.2);
-  const directory = appliedTree(count * 10);
-  const large = median(() => all(directory, "plan"));
+  const few = appliedTree(count);
+  compare(`${count} roots`, few, 0.2);
+  const many = appliedTree(count * 10);
+  const [large, small] = medianPair(
+    () => all(many, "plan"),
+    () => all(few, "plan"),
+  );
   const growth = (large.seconds / small.seconds).toFixed(1);
   console.log(
     `${count * 10} roots: ${large.seconds.toFixed(2)} s, ${growth} times as long (target 12), ${large.peakMiB.toFixed(0)} MiB (target 2048)`,
