@@ -8,6 +8,7 @@ import { installedLibraries } from "../../../scripts/bundle.mjs";
 import { workspacePackages } from "../../../scripts/workspace.mjs";
 import { isOnPath } from "../../support/loopback-service.js";
 import { npm } from "../../support/npm.js";
+import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
 import { typeErrors } from "../../support/typescript-manual.js";
 
@@ -55,7 +56,6 @@ console.log(typeof serveProvider, (await tester.plan("notes_note", { text: "a" }
 
 const twoProjects = `
 import { open } from "landform";
-import { removeDirectory } from "../../support/remove-directory.js";
 
 await Promise.all(["a", "b"].map(async (name) => {
   const project = await open({ directory: \`two/\${name}\`, init: { pluginDirectories: ["../mirror"] } });

@@ -5,6 +5,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { npm } from "../../support/npm.js";
+import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
 
 const root = path.join(path.dirname(fileURLToPath(import.meta.url)), "..", "..", "..");
@@ -37,7 +38,6 @@ describe("packages in a project elsewhere", () => {
       `import { serveProvider } from "@landform/provider-sdk/serve";
 import { createProviderTester } from "@landform/provider-sdk/testing";
 import { disk } from "./provider.js";
-import { removeDirectory } from "../../support/remove-directory.js";
 const tester = await createProviderTester(disk, {});
 const made = await tester.apply("disk_file", { filename: "made.txt", content: "hello" });
 console.log(typeof serveProvider, made);
