@@ -61,10 +61,13 @@ export function findRelease(tool: Tool, version: string): Dialect | undefined {
 
 /** Every published release of the known series, oldest first. */
 export function publishedReleases(tool: Tool): readonly Dialect[] {
-  return knownSeries[tool].flatMap(({ minor, lastPatch }) =>
+  published[tool] ??= knownSeries[tool].flatMap(({ minor, lastPatch }) =>
     Array.from({ length: lastPatch + 1 }, (_, patch) => releaseOf(tool, `1.${minor}.${patch}`)),
   );
+  return published[tool];
 }
+
+const published: Partial<Record<Tool, readonly Dialect[]>> = {};
 
 /** The usual release of each known series, oldest first. */
 export function usualReleases(tool: Tool): readonly Dialect[] {

@@ -1,7 +1,10 @@
+import { memoize } from "@landform/diagnostics";
 import { defineProvider, type ProviderDefinition } from "@landform/provider-sdk";
 import { defineFunctions } from "./functions.js";
 import { defineRemoteState, type RemoteStateOptions } from "./remote-state.js";
 import { defineTerraformData } from "./terraform-data.js";
+
+const functionsOf = memoize(defineFunctions);
 
 export function createTerraformProvider(options: RemoteStateOptions): ProviderDefinition {
   return defineProvider({
@@ -9,6 +12,6 @@ export function createTerraformProvider(options: RemoteStateOptions): ProviderDe
     version: options.dialect.version,
     resources: [defineTerraformData(options.dialect)],
     dataSources: [defineRemoteState(options)],
-    functions: defineFunctions(options.dialect),
+    functions: functionsOf(options.dialect),
   });
 }

@@ -19,30 +19,34 @@ export interface RemoteStateOptions extends BackendContext {
   readonly encryptionOf?: (address: string) => Promise<StateEncryption | undefined>;
 }
 
+const configDescription = "The arguments that the other configuration has in its `backend` block, as an object.";
+
+const schema = Object.freeze({
+  backend: attr.string({
+    required: true,
+    description: "The type of the backend that holds the state, such as `s3`.",
+  }),
+  config: attr.dynamic({ optional: true, description: configDescription }),
+  defaults: attr.dynamic({
+    optional: true,
+    description: "Values to use for outputs that the state does not have.",
+  }),
+  outputs: attr.dynamic({
+    computed: true,
+    description: "The outputs of the state's root module, by name.",
+  }),
+  workspace: attr.string({
+    optional: true,
+    description: "The workspace whose state is read. Defaults to `default`.",
+  }),
+});
+
 /** `terraform_remote_state`: the root outputs of another configuration's state. */
 export function defineRemoteState(options: RemoteStateOptions): DataSource {
   const { dialect, encryptionOf } = options;
   return defineDataSource({
     type: "terraform_remote_state",
-    schema: {
-      backend: attr.string({
-        required: true,
-        description: "The type of the backend that holds the state, such as `s3`.",
-      }),
-      config: attr.dynamic({ optional: true, description: configDescription }),
-      defaults: attr.dynamic({
-        optional: true,
-        description: "Values to use for outputs that the state does not have.",
-      }),
-      outputs: attr.dynamic({
-        computed: true,
-        description: "The outputs of the state's root module, by name.",
-      }),
-      workspace: attr.string({
-        optional: true,
-        description: "The workspace whose state is read. Defaults to `default`.",
-      }),
-    },
+    schema,
     validate({ config, error }) {
       if (!isUnknown(config.backend) && isWhollyKnown(config.config))
         prepare(options, config.backend, config.config, error);
@@ -83,8 +87,6 @@ export function defineRemoteState(options: RemoteStateOptions): DataSource {
     },
   });
 }
-
-const configDescription = "The arguments that the other configuration has in its `backend` block, as an object.";
 
 /** A backend type with the configuration for it. */
 interface Prepared {

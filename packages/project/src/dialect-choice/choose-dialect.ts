@@ -82,13 +82,23 @@ export async function chooseDialect(options: ChooseDialectOptions): Promise<Dial
       : await inferRelease(tool, reason, evidence, named !== undefined);
   const warning = pin && rival && contradictingPins(pin, rival);
   const isInferred = named === undefined && (onlyPin === undefined || warning !== undefined);
-  const dialect = {
+  const dialect = interned({
     ...release.dialect,
     followsSavedPlans: true,
     ...(isInferred && { isInferred }),
     ...((await evidence.isUnread()) && { unconfirmed: { program } }),
-  };
+  });
   return { dialect, reason: release.reason, isDefault: isDefault && pin === undefined, warning, diagnostics: [] };
+}
+
+const chosen = new Map<string, Dialect>();
+
+/** Tables and schemas are built once for each dialect object, so roots with equal dialects get the same one. */
+function interned(dialect: Dialect): Dialect {
+  const key = JSON.stringify(dialect);
+  const known = chosen.get(key) ?? dialect;
+  chosen.set(key, known);
+  return known;
 }
 
 function byName(name: string, reason: string): DialectChoice {
@@ -175,7 +185,8 @@ async function inferRelease(
     reason: `${toolReason}, and required_version selects the release`,
   });
   const againstUsual = await constraintsAgainst(usual, modules);
-  const allowed = candidateReleases(usual, againstUsual).filter((each) => isAllowed(each, againstUsual));
+  const candidates = againstUsual.length === 0 ? [] : candidateReleases(usual, againstUsual);
+  const allowed = candidates.filter((each) => isAllowed(each, againstUsual));
   const [first] = allowed;
   // An exact constraint saves reading the state.
   if (first !== undefined && allowed.every(({ version }) => version === first.version)) return required(first);

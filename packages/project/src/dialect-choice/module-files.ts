@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { selectFiles } from "@landform/config";
 import type { Tool } from "@landform/dialect";
@@ -21,7 +21,7 @@ export interface ModuleFile {
 export function locateModules(root: string, dataDirectory: string, memory?: MemoryContents): ModuleLocations {
   const manifest = path.resolve(root, dataDirectory, "modules", "modules.json");
   const installed = new Map<string, string>();
-  const records: unknown = attempt(() => JSON.parse(readFileSync(manifest, "utf8")).Modules);
+  const records: unknown = existsSync(manifest) && attempt(() => JSON.parse(readFileSync(manifest, "utf8")).Modules);
   for (const record of Array.isArray(records) ? records : []) {
     if (typeof record?.Key === "string" && typeof record.Dir === "string")
       installed.set(record.Key, path.resolve(root, record.Dir));

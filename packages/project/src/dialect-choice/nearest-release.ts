@@ -44,6 +44,7 @@ export function candidateReleases(
   constraints: readonly Pick<Constraint, "text">[],
 ): readonly Dialect[] {
   const named = constraints.flatMap(({ text }) => text.match(/\b1\.\d+\.\d+/g) ?? []);
+  if (named.length === 0) return publishedReleases(name);
   return [...publishedReleases(name), ...named.flatMap((version) => findRelease(name, version) ?? [])].sort((a, b) =>
     compareReleases(a.version, b.version),
   );

@@ -1,5 +1,5 @@
 import type { ObjectType, Value } from "@landform/cty";
-import { invariant } from "@landform/diagnostics";
+import { invariant, memoize } from "@landform/diagnostics";
 import { type BlockSchema, objectOfShape, type Shape, shapeOf, validateSchema } from "@landform/schema";
 import { type PlanShape, planShapeOf } from "../resource/plan-shape.js";
 import { blockSchema } from "./block.js";
@@ -32,22 +32,24 @@ export interface Likeness {
 }
 
 /** The schema of something that has nothing to configure. */
-export const noMembers: Readonly<Record<string, never>> = {};
+export const noMembers: Readonly<Record<string, never>> = Object.freeze({});
+
+interface ModelOptions {
+  readonly description?: string | undefined;
+  readonly deprecated?: string | undefined;
+}
 
 export function createModel<S extends SchemaDefinition>(
   definition: S | typeof noMembers,
-  options: { readonly description?: string | undefined; readonly deprecated?: string | undefined } = {},
+  options: ModelOptions = {},
 ): Model<S> {
-  const block = blockSchema(definition, options);
-  const problems = validateSchema(block);
-  invariant(problems.length === 0, `the schema is not valid: ${problems.join("; ")}`);
-  const shape = shapeOf(block);
-  const fields = namedFields(fieldsOf(definition));
+  const isShared = Object.isFrozen(definition) && options.description === undefined && options.deprecated === undefined;
+  const { block, shape, fields, planShape } = isShared ? sharedPartsOf(definition) : partsOf(definition, options);
   return {
     definition,
     block,
     type: shape.type,
-    planShape: planShapeOf(definition, block),
+    planShape,
     config: (value) => decodeRecord<ConfigOf<S>>(fields, value),
     draft: (value) => decodeRecord<DraftOf<S>>(fields, value),
     planned: (value) => decodeRecord<PlannedOf<S>>(fields, value),
@@ -55,6 +57,17 @@ export function createModel<S extends SchemaDefinition>(
     encode: (input, like) => encodeObject(shape, fields, input, like),
   };
 }
+
+function partsOf(definition: SchemaDefinition, options: ModelOptions) {
+  const block = blockSchema(definition, options);
+  const problems = validateSchema(block);
+  invariant(problems.length === 0, `the schema is not valid: ${problems.join("; ")}`);
+  const fields = namedFields(fieldsOf(definition));
+  return { block, shape: shapeOf(block), fields, planShape: planShapeOf(definition, block) };
+}
+
+/** An embedded provider is defined again for each root, with frozen definitions that need to be checked only once. */
+const sharedPartsOf = memoize((definition: SchemaDefinition) => partsOf(definition, {}));
 
 function encodeObject(shape: Shape, fields: NamedFields, input: unknown, like?: Likeness): Value | EncodeProblem {
   const encoded = encodeRecord(fields, input, (name, part) =>
