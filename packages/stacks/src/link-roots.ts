@@ -84,7 +84,7 @@ function link(
   purpose: Purpose,
 ): LinkedRoot {
   const { name, settings, project, inputs, unit } = root;
-  const found = unit?.unprepared ? [] : remoteStatesOf(project, inputs.value);
+  const found = unit?.unprepared && !root.isSketch ? [] : remoteStatesOf(project, inputs.value);
   const candidatesOf = ({ location }: RemoteState): readonly string[] =>
     location ? states.candidatesAt(location) : [];
   // A root may read its own previous outputs.

@@ -16,6 +16,8 @@ export interface LoadedRoot extends Root {
   readonly inputs: WithDiagnostics<InputValues>;
   /** Its backend is known, so its state can be opened. It can be planned only if `diagnostics` has no errors. */
   readonly isLoaded: boolean;
+  /** It is a unit that is not prepared, and `project` has been loaded from the files that its working copy would have. */
+  readonly isSketch?: boolean;
   /** Undefined if it is not known. */
   readonly location: StateLocation | undefined;
   readonly diagnostics: readonly Diagnostic[];
@@ -37,15 +39,21 @@ export type Purpose = "run" | "graph";
  * `shared` that it does not declare.
  */
 export async function loadRoot(root: Root, shared: ReadonlySet<string>, purpose: Purpose = "run"): Promise<LoadedRoot> {
-  const opened = purpose === "run" || root.unit ? await openInitialized(root) : undefined;
-  const loaded = opened && (opened.isLoaded || root.unit) ? opened : await sketched(root, opened?.diagnostics);
-  return { ...root, ...loaded, inputs: await readInputs(root, loaded.project, shared) };
+  const { unit } = root;
+  if (purpose === "graph" && unit?.unprepared && unit.sketch) {
+    const { gaps, ...sketch } = await unit.sketch(root);
+    return { ...root, ...sketch, isLoaded: false, isSketch: true, diagnostics: [...unit.unprepared, ...gaps] };
+  }
+  const opened = purpose === "run" || unit ? await openInitialized(root) : undefined;
+  const loaded = opened && (opened.isLoaded || unit) ? opened : await sketched(root, opened?.diagnostics);
+  return { ...root, ...loaded, opened: undefined, inputs: await readInputs(root, loaded.project, shared) };
 }
 
 type Loaded = Pick<LoadedRoot, "project" | "isLoaded" | "location" | "diagnostics">;
 
-async function openInitialized({ options, unit, problems = [], backendConfig = [] }: Root): Promise<Loaded> {
-  const opened = await openProject({ ...options, forOperation: true });
+async function openInitialized(root: Root): Promise<Loaded> {
+  const { options, unit, problems = [], backendConfig = [] } = root;
+  const opened = root.opened ?? (await openProject({ ...options, forOperation: true }));
   const { value: project, diagnostics: found } = unit ? asUnit(opened, unit) : opened;
   const diagnostics = hasErrors(problems) ? problems : found;
   const backend = hasErrors(diagnostics) || unit?.unprepared ? undefined : await backendOfRoot(project, backendConfig);

@@ -1,7 +1,7 @@
 import type { Value } from "@landform/cty";
-import type { Diagnostic, SourceLookup, SourceRange } from "@landform/diagnostics";
+import type { Diagnostic, SourceLookup, SourceRange, WithDiagnostics } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
-import type { ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
+import type { Project, ProjectOptions, RequestOptions, VariableOption } from "@landform/project";
 import type { RootUnit } from "./units/root-unit.js";
 
 /** A root module with its own state. */
@@ -18,6 +18,8 @@ export interface Root {
   readonly problems?: readonly Diagnostic[];
   /** Set if it is a Terragrunt unit. */
   readonly unit?: RootUnit;
+  /** Its project, if that has just been opened without errors. `loadRoot` takes it instead of reading the files again. */
+  readonly opened?: WithDiagnostics<Project> | undefined;
 }
 
 /** What the `root` blocks of the roots file say about one root. */

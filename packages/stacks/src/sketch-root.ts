@@ -39,7 +39,7 @@ export async function sketchRoot(root: Root): Promise<RootSketch> {
     hasBackend,
     gaps: [
       ...(error ? [incompleteWarning(error)] : []),
-      ...(missing.length > 0 ? [locationWarning(missing)] : []),
+      ...(missing.length > 0 && root.unit === undefined ? [locationWarning(missing)] : []),
       ...(uninstalled.length > 0 ? [modulesWarning(uninstalled)] : []),
     ],
   };

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { sandbox } from "../../support/sandbox.js";
@@ -137,6 +137,31 @@ describe("Terragrunt units", () => {
       "b/terragrunt.hcl": 'include { path = "../root.hcl" }\ndependency "a" { config_path = "../a" }',
     });
     expect(await run("graph -all")).toContain('"b" -> "a"');
+  });
+
+  it("draws the remote states in units' modules, and names what it cannot search", async () => {
+    const backend = (key) => `{ bucket = "b", region = "r", key = ${key} }`;
+    const unit = (source, rest) => `terraform { source = "${source}" }\n${rest}`;
+    const box = units({
+      "m/main.tf": `variable "from" { default = "plain" }
+        data "terraform_remote_state" "s" {\nbackend = "s3"\nconfig = ${backend("var.from")}\n}`,
+      "plain/main.tf": 'terraform {\nbackend "s3" {\nbucket = "b"\nregion = "r"\nkey = "plain"\n}\n}',
+      "base/terragrunt.hcl": unit(
+        "../m",
+        `remote_state {\nbackend = "s3"\nconfig = ${backend('"base"')}
+        generate = { path = "backend.tf", if_exists = "overwrite" }\n}`,
+      ),
+      "app/terragrunt.hcl": unit("../m", 'inputs = { from = "base" }'),
+      "unknown/terragrunt.hcl": unit("../m", 'inputs = { from = run_cmd("false") }'),
+      "remote/terragrunt.hcl": unit("git::file:///missing", ""),
+    });
+    const text = await box.run("graph -all");
+    expect(text.match(/"\w+" -> "\w+"/g).sort()).toEqual(['"app" -> "base"', '"base" -> "plain"']);
+    expect(text.match(/^.*Warning: .*/gm).sort()).toEqual([
+      "[remote] Warning: Modules are not searched",
+      "[unknown] Warning: Remote state is not known before planning",
+    ]);
+    expect(existsSync(path.join(box.directory, "app/.terragrunt-cache"))).toBe(false);
   });
 
   it.each([

@@ -74,8 +74,9 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
   const prepared =
     unit?.settings && !diags.hasErrors ? await runner.prepare(unit, unit.settings, command, diags) : undefined;
   if (prepared === undefined) return stop();
-  const project =
-    command === "init" ? (await openProject(prepared.options)).value : await runner.initialize(prepared, "all", diags);
+  const project = (
+    await (command === "init" ? openProject(prepared.options) : runner.initialize(prepared, "all", diags))
+  ).value;
   if (command === "init") diags.addAll(checkBackend(prepared, project, false));
   if (!diags.hasErrors) diags.addAll(await runBeforeHooks(prepared, command));
   if (diags.hasErrors) return stop(project.lookup);

@@ -35,6 +35,8 @@ export interface RootUnit {
   readonly links?: readonly RootLink[];
   /** The root with an initialized working directory, if that needs no outputs of other roots or `readsOutputs` is set. */
   readonly prepare: (root: Root, readsOutputs?: boolean) => Promise<Root>;
+  /** What its files show without a working directory. Not set if even its source is not known. */
+  readonly sketch?: (root: Root) => Promise<UnitSketch>;
   readonly initialize: (options: Partial<InitOptions>, diags: DiagnosticList) => Promise<SourceLookup>;
   /** Run `work` on the prepared root, between the hooks of the command. */
   readonly around: <T extends { readonly diagnostics: readonly Diagnostic[] }>(
@@ -56,6 +58,11 @@ export interface RootUnit {
     apply: (resolved: ReadonlyMap<string, Value>, run: RootsRun) => Promise<T>,
     diags: DiagnosticList,
   ) => Promise<T | undefined>;
+}
+
+export interface UnitSketch extends Pick<LoadedRoot, "project" | "inputs" | "location"> {
+  /** Warnings about what could not be resolved. */
+  readonly gaps: readonly Diagnostic[];
 }
 
 export interface UnitPlanStep {

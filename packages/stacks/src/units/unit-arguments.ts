@@ -8,8 +8,10 @@ import type { Environment } from "@landform/system";
 import { type ExtraArguments, inputText, type Unit, type UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 
+type Arguments = Pick<UnitSettings, "extraArguments">;
+
 /** The environment of a command in a unit. Inputs yield to variables that are already set, and `env_vars` to nothing. */
-export function unitEnvironment(unit: Unit, settings: UnitSettings, command: string, env: Environment): Environment {
+export function unitEnvironment(unit: Unit, settings: Arguments, command: string, env: Environment): Environment {
   const inputs = [...(unit.inputs ?? [])].filter(
     ([name, value]) => isWhollyKnown(value) && env[`TF_VAR_${name}`] === undefined,
   );
@@ -28,7 +30,7 @@ export function extraArguments(unit: Unit, settings: UnitSettings, command: stri
   return blocksFor(settings, command).flatMap((block) => argumentsOf(unit, block));
 }
 
-function blocksFor({ extraArguments: blocks }: UnitSettings, command: string): readonly ExtraArguments[] {
+function blocksFor({ extraArguments: blocks }: Arguments, command: string): readonly ExtraArguments[] {
   return blocks.filter(({ commands }) => commands.includes(command));
 }
 

@@ -16,6 +16,8 @@ export interface UnitFiles {
   readonly states: FoundStates;
 }
 
+type CopyRules = Pick<UnitSettings, "generated" | "includeInCopy" | "excludeFromCopy">;
+
 /** Terragrunt's name for the file, which gives it its place among the other variable files. */
 const nullInputsName = ".terragrunt-null-vars.auto.tfvars.json";
 
@@ -24,9 +26,9 @@ const nullInputsName = ".terragrunt-null-vars.auto.tfvars.json";
  * inputs to a plan that may be running there. Throws what `node:fs` throws.
  */
 export function unitFiles(
-  unit: Unit,
-  settings: UnitSettings,
-  { packageDirectory, keepsInputs }: { readonly packageDirectory: string; readonly keepsInputs: boolean },
+  unit: Pick<Unit, "source" | "directory"> & Partial<Pick<Unit, "inputs">>,
+  settings: CopyRules,
+  { packageDirectory, keepsInputs }: { readonly packageDirectory: string | undefined; readonly keepsInputs: boolean },
   diags: DiagnosticSink,
 ): UnitFiles {
   const { copyDirectory, workingDirectory, subdirectory, package: source } = unit.source;
@@ -42,7 +44,8 @@ export function unitFiles(
   };
   const isOwnCopied = copyFilter(settings, "");
   const isWhole = (name: string): boolean => path.basename(name) !== ".git";
-  add(packageDirectory, copyDirectory, source.kind === "local" ? copyFilter(settings, subdirectory) : isWhole);
+  if (packageDirectory !== undefined)
+    add(packageDirectory, copyDirectory, source.kind === "local" ? copyFilter(settings, subdirectory) : isWhole);
   const ofPackage = new Set(all.keys());
   add(unit.directory, workingDirectory, isOwnCopied);
   for (const file of settings.generated) generate(file, path.resolve(workingDirectory, file.path), all, diags);
@@ -54,7 +57,7 @@ export function unitFiles(
 }
 
 /** Hidden files are left out unless a pattern includes them. */
-function copyFilter({ includeInCopy, excludeFromCopy }: UnitSettings, module: string): (name: string) => boolean {
+function copyFilter({ includeInCopy, excludeFromCopy }: CopyRules, module: string): (name: string) => boolean {
   const patterns = (globs: readonly string[]) =>
     globs.flatMap((glob) => [globPattern(glob), globPattern(path.posix.join(module, glob))]);
   const [included, excluded] = [patterns(includeInCopy), patterns(excludeFromCopy)];
@@ -94,7 +97,7 @@ function filesBelow(
   isCopied: (name: string) => boolean,
   above: readonly string[],
 ): string[] {
-  const directory = realpathSync(path.join(top, name));
+  const directory = realpathSync.native(path.join(top, name));
   if (above.includes(directory)) return [];
   return readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
     const below = path.posix.join(name, entry.name);

@@ -123,7 +123,7 @@ export class UnitOutputs {
     const diags = new DiagnosticList();
     const unit = await this.resolveSettings(file, diags);
     const prepared = unit?.settings && (await this.#runner.prepare(unit, unit.settings, "output", diags));
-    const project = prepared && (await this.#runner.initialize(prepared, "backend", diags));
+    const project = prepared && (await this.#runner.initialize(prepared, "backend", diags)).value;
     if (project && !diags.hasErrors) diags.addAll(project.rootErrors);
     if (project === undefined || diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const { value, diagnostics } = await readOutputs(

@@ -22,9 +22,8 @@ export class UnitPackages {
     const { package: wanted, copyDirectory } = source;
     if (wanted.kind === "local") return { packageDirectory: wanted.directory };
     const address = digestOf(wanted);
-    const earlier = upgrade ? undefined : readCopyRecord(source);
-    if (earlier?.address === address && existsSync(earlier.packageDirectory))
-      return { address, packageDirectory: earlier.packageDirectory };
+    const earlier = upgrade ? undefined : fetchedPackage(source);
+    if (earlier !== undefined) return { address, packageDirectory: earlier };
     const target = path.join(copyDirectory, "..", ".landform-packages", address);
     const fetching =
       this.#fetched.get(address) ??
@@ -37,6 +36,14 @@ export class UnitPackages {
     if ("problem" in fetched) this.#fetched.delete(address);
     return fetched;
   }
+}
+
+/** The directory that an earlier command has fetched a unit's remote package into, if it is still there. */
+export function fetchedPackage(source: UnitSource): string | undefined {
+  if (source.package.kind === "local") return undefined;
+  const record = readCopyRecord(source);
+  const isCurrent = record?.address === digestOf(source.package) && existsSync(record.packageDirectory);
+  return isCurrent ? record.packageDirectory : undefined;
 }
 
 /** The address itself may contain a password. */

@@ -8,6 +8,7 @@ import type { ModuleScanner } from "../module-scanner.js";
 import { defaultRootParallelism, type Root, rootError } from "../root.js";
 import { downloadsBelow } from "../root-downloads.js";
 import type { RootUnit } from "./root-unit.js";
+import { sketchUnit } from "./sketch-unit.js";
 import { UnitOutputs } from "./unit-outputs.js";
 import { type RunnerOptions, UnitRunner } from "./unit-runner.js";
 import { type UnitTree, unitSteps } from "./unit-steps.js";
@@ -75,14 +76,15 @@ async function readUnit(file: string, { reader, options }: UnitRunner): Promise<
   return { file, unit, outline, diagnostics: isOffline ? [...gaps, ...missingDependencies(outline)] : diagnostics };
 }
 
-function rootUnit({ unit, outline, diagnostics }: FoundUnit, isExcluded: boolean, tree: UnitTree): RootUnit {
-  const paths = outline.filesRead;
+function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: boolean, tree: UnitTree): RootUnit {
+  const { source, filesRead: paths } = outline;
   const common = {
     described: unit,
     paths,
     isExcluded,
     unprepared: diagnostics,
     sources: tree.runner.sources.bind(tree.runner),
+    ...(source && { sketch: (root: Root) => sketchUnit(root, { directory: path.dirname(file), source, unit }, tree) }),
   };
   if (unit !== undefined && diagnostics.length === 0) return { ...common, ...unitSteps(unit, tree) };
   const fail = (diags: DiagnosticSink): Promise<undefined> => {

@@ -2,7 +2,14 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { parseConstraints, parseVersion, satisfies } from "@landform/addrs";
 import { Limiter } from "@landform/dag";
-import { type Diagnostic, type DiagnosticList, fileProblem, hasErrors, type SourceLookup } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  type DiagnosticList,
+  fileProblem,
+  hasErrors,
+  type SourceLookup,
+  type WithDiagnostics,
+} from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import type { CliConfig, SharedDownloads } from "@landform/installer";
@@ -148,23 +155,24 @@ export class UnitRunner {
     prepared: PreparedUnit,
     wanted: "backend" | "all" | Partial<InitOptions>,
     diags: DiagnosticList,
-  ): Promise<Project> {
-    const project = await this.#initialize(prepared, wanted, diags);
-    if (!diags.hasErrors) diags.addAll(await adoptStates(prepared.unit, prepared.states, project));
-    return project;
+  ): Promise<WithDiagnostics<Project>> {
+    const opened = await this.#initialize(prepared, wanted, diags);
+    if (!diags.hasErrors) diags.addAll(await adoptStates(prepared.unit, prepared.states, opened.value));
+    return opened;
   }
 
   async #initialize(
     prepared: PreparedUnit,
     wanted: "backend" | "all" | Partial<InitOptions>,
     diags: DiagnosticList,
-  ): Promise<Project> {
+  ): Promise<WithDiagnostics<Project>> {
     const { unit, settings, options } = prepared;
     const { env, signal, initializes = !isOptionSet(env.TG_NO_AUTO_INIT) } = this.options;
-    const { value: project } = await openProject(options);
+    const opened = await openProject(options);
+    const { value: project } = opened;
     diags.addAll(checkBackend(prepared, project, typeof wanted === "string"));
     const extra = unitOptions(unit, settings, "init", diags);
-    if (diags.hasErrors) return project;
+    if (diags.hasErrors) return opened;
     const asked = typeof wanted === "object" ? wanted : undefined;
     const backendConfig = [
       ...(settings.backend?.overrides ?? []),
@@ -177,10 +185,10 @@ export class UnitRunner {
     // Only `init` notices a change of the arguments that are not in the backend block.
     const isChecked =
       backendConfig.length === 0 || this.#initialized.get(options.directory) === JSON.stringify(backendConfig);
-    if ((!isNeeded && isChecked) || (!initializes && asked === undefined)) return project;
+    if ((!isNeeded && isChecked) || (!initializes && asked === undefined)) return opened;
     const context = (await this.hookContext(unit, settings, "init", diags)) ?? prepared;
     if (isNeeded) diags.addAll(await runBeforeHooks(context, "init"));
-    if (diags.hasErrors) return project;
+    if (diags.hasErrors) return opened;
     const variables = [...(options.variables ?? []), ...extra.variables];
     const all = { ...options, env: context.env, variables, ...extra.run, ...extra.init, ...asked, backendConfig };
     const { value, diagnostics } = await withRetries(
@@ -194,7 +202,7 @@ export class UnitRunner {
     if (!diags.hasErrors) this.#initialized.set(options.directory, JSON.stringify(backendConfig));
     if (!diags.hasErrors) this.saveLockFile(prepared, diags);
     if (isNeeded) diags.addAll(await runAfterHooks(context, "init", failureText(diagnostics)));
-    return diags.hasErrors ? value : (await openProject(options)).value;
+    return diags.hasErrors ? { value, diagnostics } : openProject(options);
   }
 
   saveLockFile({ unit, settings }: HookContext, diags: DiagnosticList): void {

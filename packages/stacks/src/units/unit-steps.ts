@@ -1,6 +1,6 @@
 import { parseInput, parseInputs } from "@landform/config";
 import { dynamicNull, dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
-import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
+import { DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { collectInputs, type Project, type ProjectPlan, type VariableOption } from "@landform/project";
 import { inputText, partlyKnownInput, type Unit } from "@landform/terragrunt";
@@ -45,9 +45,10 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
     if (prepared === undefined) return undefined;
     const extra = unitOptions(prepared.unit, prepared.settings, command, diags);
     const options = { ...prepared.options, variables: [...extra.variables, ...tree.variables] };
-    const project = await runner.initialize({ ...prepared, options }, command === "output" ? "backend" : "all", diags);
+    const loaded = await runner.initialize({ ...prepared, options }, command === "output" ? "backend" : "all", diags);
     const ready = { ...root, options, ...(root.unit && { unit: { ...root.unit, unprepared: undefined } }) };
-    return { prepared, project, root: ready };
+    const fresh = { ...ready, opened: hasErrors(loaded.diagnostics) ? undefined : loaded };
+    return { prepared, project: loaded.value, root: ready, fresh };
   };
 
   return {
@@ -59,14 +60,14 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
         described.settings ? described : await outputs.resolveSettings(file, diags),
         diags,
       );
-      if (opened && !diags.hasErrors) return opened.root;
+      if (opened && !diags.hasErrors) return readsOutputs ? opened.root : opened.fresh;
       const sources = (others = opened?.project.lookup) => runner.sources(opened?.project.lookup ?? others);
       return { ...root, ...(root.unit && { unit: { ...root.unit, unprepared: diags.items, sources } }) };
     },
 
     async initialize(options, diags) {
       const prepared = await prepare(await outputs.resolveSettings(file, diags), diags);
-      return runner.sources(prepared && (await runner.initialize(prepared, options, diags)).lookup);
+      return runner.sources(prepared && (await runner.initialize(prepared, options, diags)).value.lookup);
     },
 
     async around(root, work, diags) {
@@ -104,7 +105,9 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       if (context === undefined || diags.hasErrors) return undefined;
       hasRunBeforeHooks = true;
       const shared = await sharedVariableNames(tree);
-      const root = opened || hasBeforeHooks ? await loadRoot(opened?.root ?? linked, shared) : linked;
+      // Hooks may have changed the files.
+      const stale = hasBeforeHooks ? (opened?.root ?? linked) : opened?.fresh;
+      const root = stale ? await loadRoot(stale, shared) : linked;
       if (root !== linked) diags.addAll(root.diagnostics.filter(({ severity }) => severity === "error"));
       const isKnown = [...unit.inputs.values()].every(isWhollyKnown);
       const links = secretLinks(unit);
@@ -156,7 +159,7 @@ function withExtraArguments(run: RootsRun, { unit, settings }: HookContext, comm
 }
 
 /** The known inputs are in the project's environment. The others take the place that they will have there. */
-async function variablesOf(
+export async function variablesOf(
   inputs: ReadonlyMap<string, Value>,
   { directory, env, root }: Project,
   options: readonly VariableOption[],

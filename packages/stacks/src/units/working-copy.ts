@@ -22,9 +22,11 @@ export interface CopyRecord {
 
 /** Undefined if there is none that this release can read. The copy is then made anew. */
 export function readCopyRecord({ copyDirectory }: UnitSource): CopyRecord | undefined {
+  const file = path.join(copyDirectory, recordName);
+  if (!existsSync(file)) return undefined;
   try {
     const { version, address, packageDirectory, files }: Record<string, unknown> = JSON.parse(
-      readFileSync(path.join(copyDirectory, recordName), "utf8"),
+      readFileSync(file, "utf8"),
     );
     if (version !== 1 || typeof packageDirectory !== "string" || !Array.isArray(files)) return undefined;
     const names = files.filter((each): each is string => typeof each === "string");
@@ -44,30 +46,32 @@ export async function updateWorkingCopy(
   origin: Omit<CopyRecord, "files">,
 ): Promise<boolean> {
   const { copyDirectory, workingDirectory } = source;
+  const isNew = !existsSync(copyDirectory);
   const earlier = readCopyRecord(source);
   const isInside = (file: string): boolean => file.startsWith(copyDirectory + path.sep);
+  const isAbsent = (file: string): boolean => isNew && isInside(file);
   const files = [...all.keys()].filter(isInside);
   const directories = new Set([workingDirectory, ...[...all.keys()].map((file) => path.dirname(file))]);
   for (const directory of directories) mkdirSync(directory, { recursive: true });
   const versionFile = path.join(copyDirectory, versionName);
   const isForeign = earlier === undefined || existsSync(versionFile);
-  const leftovers = isForeign ? [...directories].flatMap(configurationIn) : [];
+  const leftovers = isForeign && !isNew ? [...directories].flatMap(configurationIn) : [];
   const stale = [...(earlier?.files ?? []), ...leftovers].filter(
     (file) => isInside(path.resolve(file)) && !all.has(file) && path.basename(file) !== lockFileName,
   );
   for (const file of stale) rmSync(file, { force: true });
-  const changed = [...all].filter(([file, content]) => !isCurrent(file, content));
+  const changed = [...all].filter(([file, content]) => isAbsent(file) || !isCurrent(file, content));
   if (isForeign || stale.length > 0 || changed.length > 0 || origin.packageDirectory !== earlier.packageDirectory) {
     // The lists come first, so that an interrupted copy leaves no file unlisted.
-    await writeInPlace(path.join(copyDirectory, recordName), JSON.stringify({ version: 1, ...origin, files }));
     const own = files.filter((file) => !ofPackage.has(file));
+    await writeInPlace(path.join(copyDirectory, recordName), JSON.stringify({ version: 1, ...origin, files }));
     await writeInPlace(path.join(workingDirectory, moduleManifestName), encodeCopyManifest(own));
     await writeInPlace(path.join(copyDirectory, sourceManifestName), encodeCopyManifest([...ofPackage]));
-    rmSync(versionFile, { force: true });
+    if (!isNew) rmSync(versionFile, { force: true });
   }
   for (const [file, content] of changed) {
     // Terragrunt may have made it a read-only link into its store.
-    rmSync(file, { force: true });
+    if (!isAbsent(file)) rmSync(file, { force: true });
     if ("text" in content) await writeInPlace(file, content.text);
     else copyFileSync(content.from, file, constants.COPYFILE_FICLONE);
   }

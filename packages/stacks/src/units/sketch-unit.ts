@@ -1,0 +1,80 @@
+import path from "node:path";
+import { type ConfigFiles, nodeConfigFiles } from "@landform/config";
+import { dynamicUnknown } from "@landform/cty";
+import { type Diagnostic, DiagnosticList, fileProblem } from "@landform/diagnostics";
+import { currentWorkspace } from "@landform/project";
+import type { Unit, UnitSettings, UnitSource } from "@landform/terragrunt";
+import { sharedVariableNames } from "../load-root.js";
+import type { Root } from "../root.js";
+import { sketchRoot } from "../sketch-root.js";
+import type { UnitSketch } from "./root-unit.js";
+import { unitEnvironment, unitOptions } from "./unit-arguments.js";
+import { type FileContent, unitFiles } from "./unit-files.js";
+import { fetchedPackage } from "./unit-packages.js";
+import { type UnitTree, variablesOf } from "./unit-steps.js";
+
+/** What is known of a unit without starting a program. */
+type KnownParts = Pick<Unit, "directory" | "source"> & { readonly unit: Unit | undefined };
+
+/** Load a unit's module as its working copy would have it, without making the copy or fetching anything. */
+export async function sketchUnit(root: Root, known: KnownParts, tree: UnitTree): Promise<UnitSketch> {
+  const { unit, source } = known;
+  const settings = unit?.settings;
+  const { files, gaps } = workingCopyOf(known, settings);
+  const extra = (command: string) => unit && settings && unitOptions(unit, settings, command, new DiagnosticList());
+  const given = tree.runner.options.env;
+  const env = unit ? unitEnvironment(unit, settings ?? { extraArguments: [] }, "plan", given) : given;
+  const variables = [...(extra("plan")?.variables ?? []), ...tree.variables];
+  const workspace = await currentWorkspace(env, source.workingDirectory);
+  const sketch = await sketchRoot({
+    ...root,
+    options: { ...root.options, directory: source.workingDirectory, env, workspace, variables, files },
+    backendConfig: [...(settings?.backend?.overrides ?? []), ...(extra("init")?.backendConfig ?? [])],
+  });
+  const { project } = sketch;
+  const inputs =
+    unit?.inputs ?? new Map([...project.root.module.variables.keys()].map((name) => [name, dynamicUnknown]));
+  // Null inputs reach a module through a file of the working copy. Without that, the default must not stand in for them.
+  const usable = new Map([...inputs].map(([name, value]) => [name, value.kind === "null" ? dynamicUnknown : value]));
+  return {
+    project: { ...project, lookup: tree.runner.sources(project.lookup) },
+    inputs: await variablesOf(usable, project, variables, await sharedVariableNames(tree)),
+    location: settings && sketch.location,
+    gaps: gaps.length > 0 ? gaps : sketch.gaps,
+  };
+}
+
+function workingCopyOf(known: KnownParts, settings: UnitSettings | undefined) {
+  const { source } = known;
+  const directory = source.package.kind === "local" ? source.package.directory : fetchedPackage(source);
+  const rules = settings ?? { generated: [], includeInCopy: [], excludeFromCopy: [] };
+  try {
+    const { all } = unitFiles(known, rules, { packageDirectory: directory, keepsInputs: false }, new DiagnosticList());
+    const gaps =
+      directory === undefined ? [notSearched(source, "has not been fetched", "Run init to include it.")] : [];
+    return { files: filesOf(all), gaps };
+  } catch (error) {
+    const gaps = [notSearched(source, `cannot be read (${fileProblem(error)})`, "Correct the source.")];
+    return { files: filesOf(new Map()), gaps };
+  }
+}
+
+function notSearched({ range }: UnitSource, reason: string, advice: string): Diagnostic {
+  const detail = `The unit's source ${reason}, so any terraform_remote_state in it is not known. ${advice}`;
+  return { severity: "warning", summary: "Modules are not searched", detail, ...(range && { subject: range }) };
+}
+
+/** Directories that the copy does not have, such as those of installed modules, are read from disk. */
+function filesOf(all: ReadonlyMap<string, FileContent>): ConfigFiles {
+  return {
+    async list(directory) {
+      const wanted = path.resolve(directory);
+      const names = [...all.keys()].filter((file) => path.dirname(file) === wanted).map((file) => path.basename(file));
+      return names.length > 0 ? names : nodeConfigFiles.list(directory);
+    },
+    async read(file) {
+      const content = all.get(path.resolve(file)) ?? { from: file };
+      return "text" in content ? Buffer.from(content.text) : nodeConfigFiles.read(content.from);
+    },
+  };
+}
