@@ -4,10 +4,14 @@ import { expect, it, onTestFinished } from "vitest";
 import { repository } from "./library-program.js";
 import { haveMoto, startMoto } from "./moto-server.js";
 import { sandbox } from "./sandbox.js";
+import { followTutorial } from "./tutorial.js";
 import { typeErrors } from "./typescript-manual.js";
 
 /** An installed command: the executable, or a Node with the package's launcher. */
 export type Command = () => readonly [program: string, ...script: string[]];
+
+/** Without a `PATH` there is no Perl or Python. Commands that print code or data warn of that on standard error. */
+const lockWarning = /^Warning: State lock does not exclude other tools\n\n(?:.+\n)+/m;
 
 /** A directory in which `run` starts the command with an empty `PATH` and a new home, and resolves to its output. */
 export function newUser(command: Command, files = {}, extraEnv = {}) {
@@ -18,7 +22,7 @@ export function newUser(command: Command, files = {}, extraEnv = {}) {
     const [program, ...script] = command();
     const result = await box.run([...script, ...line.split(" ")], { program, env });
     expect(result.code, `${line}\n${result.stdout}${result.stderr}`).toBe(code);
-    if (code === 0) expect(result.stderr).toBe("");
+    if (code === 0) expect(result.stderr.replace(lockWarning, "").trim()).toBe("");
     return result.stdout + result.stderr;
   };
   return { ...box, home, run };
@@ -86,6 +90,12 @@ export function itWorksWhenInstalled(command: Command): void {
     await run("fmt -check");
     await run("destroy -auto-approve");
     expect(await run("state list")).toBe("");
+  });
+
+  it("completes the tutorial", async () => {
+    const user = newUser(command);
+    await followTutorial(user, user.run);
+    expect(await user.run("state list")).toBe("");
   });
 
   it("applies and type-checks TypeScript: a configuration, a bundled function, a provider and a policy", async () => {

@@ -1,9 +1,13 @@
+import { spawnSync } from "node:child_process";
 import { mkdirSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { codeBlocks } from "../../manual/repository.js";
 import { startHttpStateServer } from "../../support/http-state-server.js";
+import { newUser } from "../../support/installed-command.js";
+import { isOnPath } from "../../support/loopback-service.js";
 import { haveTerraform, landform, type Sandbox, sandbox } from "../../support/sandbox.js";
+import { followTutorial } from "../../support/tutorial.js";
 
 /** A machine with `landform` on its PATH and an empty home directory. The function runs a script that must succeed. */
 function shellIn(box: Sandbox): (script: string | undefined) => Promise<string> {
@@ -25,11 +29,31 @@ async function stateServer() {
   return { server, backend: block.replaceAll("https://state.example.com", server.url) };
 }
 
-it("install.md, backends.md and recovery.md lead from nothing to a remote state, and through a killed apply", async () => {
-  const box = sandbox({ "main.tf": codeBlocks("docs/install.md", "hcl").join("") });
+it("the tutorial works as it is written", async () => {
+  const user = newUser(() => [process.execPath, landform]);
+  await followTutorial(user, user.run);
+  expect(user.read("moved.tf")).toContain("local_file.welcome");
+});
+
+it("encryption.md encrypts an existing state", async () => {
+  const box = sandbox({ "main.tf": 'resource "terraform_data" "a" { input = "plain" }' });
   const shell = shellIn(box);
-  const [firstRun, link] = codeBlocks("docs/install.md", "sh");
-  expect(await shell(firstRun)).toMatch(/^"\w+-\w+"\n$/m);
+  await shell("landform apply -auto-approve");
+  box.write({ "encryption.tf": codeBlocks("docs/encryption.md", "hcl").join("") });
+  await shell(codeBlocks("docs/encryption.md", "sh").join(""));
+  expect(Object.keys(JSON.parse(box.read("terraform.tfstate")))).toContain("encrypted_data");
+});
+
+it.skipIf(!isOnPath("actionlint"))("the workflow of ci.md is valid (needs actionlint)", () => {
+  const [input] = codeBlocks("docs/ci.md", "yaml");
+  expect(spawnSync("actionlint", ["-"], { input, encoding: "utf8" })).toMatchObject({ status: 0, stdout: "" });
+});
+
+it("install.md, backends.md and recovery.md lead from nothing to a remote state, and through a killed apply", async () => {
+  const box = sandbox({ "main.tf": codeBlocks("docs/tutorial.md", "hcl")[0] ?? "" });
+  const shell = shellIn(box);
+  const [link] = codeBlocks("docs/install.md", "sh");
+  await shell(codeBlocks("docs/tutorial.md", "sh")[0]);
   expect(await shell(link)).toContain("Terraform v1.11.4");
 
   const { server, backend } = await stateServer();
@@ -55,14 +79,14 @@ it("install.md, backends.md and recovery.md lead from nothing to a remote state,
 });
 
 it.skipIf(!haveTerraform)(
-  "migrating.md takes a state from Terraform and back (skipped without terraform)",
+  "migrating.md and ci.md take a state from Terraform and back (skipped without terraform)",
   async () => {
     const { server, backend } = await stateServer();
     const resource = (input: string) => ({ "main.tf": `resource "terraform_data" "a" { input = "${input}" }` });
     const box = sandbox({ "backend.tf": backend, ...resource("first") });
     const shell = shellIn(box);
     await shell("terraform init && terraform apply -auto-approve");
-    const [trial, change, pipeline, back, ...untested] = codeBlocks("docs/migrating.md", "sh");
+    const [trial, change, back, ...untested] = codeBlocks("docs/migrating.md", "sh");
     expect(untested).toEqual([]);
 
     const before = server.states.get("/network");
@@ -74,7 +98,7 @@ it.skipIf(!haveTerraform)(
     expect(box.read("before-landform.tfstate")).toContain("first");
 
     box.write(resource("third"));
-    expect(await shell(pipeline)).toContain("0 added, 1 changed");
+    expect(await shell(codeBlocks("docs/ci.md", "sh").join(""))).toContain("0 added, 1 changed");
     expect(box.read("comment.md")).toContain("terraform_data.a");
 
     expect(await shell(back)).toContain("No changes.");

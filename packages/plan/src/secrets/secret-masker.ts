@@ -1,7 +1,7 @@
 import { type Span, secretFinder } from "./find-secrets.js";
 import { minDigits } from "./sensitive-texts.js";
 
-/** Finds secrets by their text, in values that have no mark. The rule is described in `docs/input.md`. */
+/** Finds secrets by their text, in values that have no mark. The rule is described in `docs/secrets.md`. */
 export interface SecretMasker {
   readonly hasSecret: (text: string) => boolean;
   /** Mask a string value. The placeholders are numbered, so that a change from one secret to another is still a change. */
