@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, it, onTestFinished } from "vitest";
-import { dialects, memoryBackend, openProject } from "./index.js";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { dialects, memoryBackend, openBackend, openProject, StateSession } from "./index.js";
 
 it("gives a project the members that it had in earlier releases", async () => {
   const directory = mkdtempSync(path.join(tmpdir(), "landform-"));
@@ -16,4 +16,17 @@ it("gives a project the members that it had in earlier releases", async () => {
   expect(project.ownBackend).toBe(backend);
   const provider = { hostname: "registry.opentofu.org", namespace: "hashicorp", type: "random" };
   expect(project.answers(provider)).toMatchObject({ kind: "embedded" });
+});
+
+it("uses the members that are set on a copy of a project", async () => {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const { value: project } = await openProject({ dialect: dialects.tofu, directory });
+  const ownBackend = memoryBackend();
+  const opening = vi.spyOn(ownBackend, "open");
+  const { value: session } = await StateSession.open({ ...project, ownBackend }, {});
+  await session.close();
+  expect(session).toBeInstanceOf(StateSession);
+  expect(opening).toHaveBeenCalled();
+  expect(() => openBackend({ ...project, reattached: new Map() })).toThrow("TF_REATTACH_PROVIDERS");
 });

@@ -1,6 +1,7 @@
-// The functions of earlier releases that return a project. It keeps the members that it had then, for reading.
+// The functions of earlier releases that return a project. It keeps the members that it had then, and those that
+// a program sets on a copy take effect.
 
-import type { WithDiagnostics } from "@landform/diagnostics";
+import { memoize, type WithDiagnostics } from "@landform/diagnostics";
 import {
   type OpenedPlan as CurrentPlan,
   type Project as CurrentProject,
@@ -55,8 +56,7 @@ export async function openPlanFile(
   const { value } = opened;
   if (value === undefined) return { ...opened, value };
   const { backend } = value.plan;
-  const project = { ...withReleasedMembers(value.project), ...(backend && { plannedBackend: backend }) };
-  return { ...opened, value: { ...value, project } };
+  return { ...opened, value: { ...value, project: withReleasedMembers(value.project, backend) } };
 }
 
 async function released(opening: Promise<WithDiagnostics<CurrentProject>>): Promise<WithDiagnostics<Project>> {
@@ -64,10 +64,9 @@ async function released(opening: Promise<WithDiagnostics<CurrentProject>>): Prom
   return { value: withReleasedMembers(value), diagnostics };
 }
 
-function withReleasedMembers(project: CurrentProject): Project {
+function withReleasedMembers(project: CurrentProject, plannedBackend?: Project["plannedBackend"]): Project {
   const { resolve, own, embedded, packages, inputs, pluginLog } = project.providerSetup;
-  return {
-    ...project,
+  const members: ReleasedMembers = {
     answers: resolve,
     ownProviders: own,
     embeddedProviders: embedded,
@@ -77,5 +76,68 @@ function withReleasedMembers(project: CurrentProject): Project {
     reattached: parseReattachedProviders(project.env.TF_REATTACH_PROVIDERS, project.dialect.registryHost).value,
     ownBackend: ownBackend(project),
     findService: project.backendAccess.findService,
+    ...(plannedBackend && { plannedBackend }),
   };
+  const value: IssuedProject = { ...project, ...members, [issued]: members };
+  return value;
 }
+
+type ReleasedMembers = Omit<Project, keyof CurrentProject>;
+
+/** The members that a project was returned with. A copy has them too, which shows what was set on it. */
+const issued = Symbol("issued");
+type IssuedProject = Project & { readonly [issued]: ReleasedMembers };
+
+function isIssued(value: unknown): value is IssuedProject {
+  return typeof value === "object" && value !== null && issued in value;
+}
+
+/** `target`, a function or a class with static ones, for which each project among the arguments is brought up to date. */
+export function takingReleasedProject<Target extends object>(target: Target): Target {
+  return new Proxy(target, {
+    apply: (call, self, args) =>
+      typeof call === "function" ? Reflect.apply(call, self, args.map(currentArgument)) : undefined,
+    get(owner, key) {
+      const member: unknown = Reflect.get(owner, key);
+      return typeof member === "function" && Object.hasOwn(owner, key)
+        ? takingReleasedProject(member.bind(owner))
+        : member;
+    },
+  });
+}
+
+function currentArgument(argument: unknown): unknown {
+  if (isIssued(argument)) return currentProject(argument);
+  if (typeof argument !== "object" || argument === null || !("project" in argument) || !isIssued(argument.project))
+    return argument;
+  return { ...argument, project: currentProject(argument.project) };
+}
+
+const currentProject = memoize((project: IssuedProject): CurrentProject => {
+  const before = project[issued];
+  if (project.reattached !== before.reattached)
+    throw new TypeError('"reattached" cannot be set on a project. Open it with TF_REATTACH_PROVIDERS in "env".');
+  const { ownBackend, plannedBackend, allowsLocalRun, findService } = project;
+  const isSet = (name: string): boolean => Reflect.get(project, name) !== Reflect.get(before, name);
+  if (![...Object.keys(before), "plannedBackend", "allowsLocalRun"].some(isSet)) return project;
+  const override: CurrentProject["backendAccess"]["override"] = ownBackend
+    ? { kind: "own", backend: ownBackend }
+    : plannedBackend && { kind: "planned", backend: plannedBackend };
+  return {
+    ...project,
+    backendAccess: {
+      findService,
+      override: isSet("ownBackend") || isSet("plannedBackend") ? override : project.backendAccess.override,
+      ...(allowsLocalRun !== undefined && { allowsLocalRun }),
+    },
+    providerSetup: {
+      ...project.providerSetup,
+      resolve: project.answers,
+      own: project.ownProviders,
+      embedded: project.embeddedProviders,
+      packages: project.packages,
+      inputs: project.providerInputs,
+      pluginLog: project.pluginLog,
+    },
+  };
+});
