@@ -1,4 +1,5 @@
 import type { WithDiagnostics } from "@landform/diagnostics";
+import { stateSecrets } from "@landform/plan";
 import {
   findRemoteWorkspace,
   loadRemoteRuns,
@@ -28,8 +29,14 @@ export async function readStateOnly(context: CommandContext, statePath?: string)
   return project && foundState(context, project, await openToRead(context, project, statePath));
 }
 
+interface FoundOutputs {
+  readonly outputs: State["outputs"];
+  /** The sensitive texts of the state's objects, which outputs may repeat. */
+  readonly secrets: () => readonly string[];
+}
+
 /** Like `readStateOnly`, for the outputs. A server may give them to a token that cannot read the state. */
-export async function readOutputs(context: CommandContext, statePath?: string): Promise<State["outputs"] | undefined> {
+export async function readOutputs(context: CommandContext, statePath?: string): Promise<FoundOutputs | undefined> {
   const project = await openForState(context);
   if (project === undefined) return undefined;
   const opened = await openToRead(context, project, statePath);
@@ -37,11 +44,13 @@ export async function readOutputs(context: CommandContext, statePath?: string): 
   const workspace = isForbidden ? (await findRemoteWorkspace(project)).value : undefined;
   if (workspace === undefined) {
     const found = foundState(context, project, opened);
-    return found && withConcealedOutputs(found.state.outputs, project);
+    return (
+      found && { outputs: withConcealedOutputs(found.state.outputs, project), secrets: () => stateSecrets(found.state) }
+    );
   }
   const { value, diagnostics } = await (await loadRemoteRuns()).readRemoteOutputs(workspace);
   if (value === undefined) report(context, [...opened.diagnostics, ...diagnostics]);
-  return value;
+  return value && { outputs: value, secrets: () => [] };
 }
 
 function foundState(

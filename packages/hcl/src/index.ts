@@ -46,6 +46,7 @@ export { type ExpressionClosure, expressionClosureOf, expressionClosureType } fr
 export { type ExpressionProblem, expressionError } from "./evaluate/expression-error.js";
 export { expressionValues } from "./evaluate/expression-values.js";
 export { functionSignature } from "./evaluate/function-signature.js";
+export { confidentialTexts } from "./evaluate/hide-quoted-secrets.js";
 export type {
   Dialect,
   FunctionTable,

@@ -49,9 +49,10 @@ export { formatUnread, hasEffect, isApplyable, isComplete, isMove } from "./plan
 export type { FoundResource, ListResults, ListSearch } from "./query-results.js";
 export { copyConcealer } from "./secrets/conceal-copies.js";
 export { concealedPaths, hideConcealed } from "./secrets/hide-concealed.js";
+export { maskDiagnostic } from "./secrets/mask-diagnostic.js";
 export { maskPlanJson } from "./secrets/mask-plan-json.js";
 export { replacedSecrets } from "./secrets/replaced-secrets.js";
-export { createSecretMasker, type SecretMasker } from "./secrets/secret-masker.js";
+export { createSecretMasker, isPlainWord, type SecretMasker } from "./secrets/secret-masker.js";
 export {
   importSecrets,
   markedTexts,
@@ -61,3 +62,4 @@ export {
   textOf,
   textsIn,
 } from "./secrets/sensitive-texts.js";
+export { stateSecrets } from "./secrets/state-secrets.js";

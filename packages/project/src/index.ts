@@ -74,6 +74,7 @@ export {
 } from "./plan/plan-files.js";
 export { type ProjectPlan, projectMismatches, stateMismatches } from "./plan/plan-origin.js";
 export { planSchemas } from "./plan/plan-schemas.js";
+export { planSecrets } from "./plan/plan-secrets.js";
 export { checkPlanInputs, readSavedPlanInputs } from "./plan/saved-plan-inputs.js";
 export { synthProject, writeProjectTypes } from "./programs/lazy-programs.js";
 export { ownBackend, type Project, withBackend } from "./project.js";
@@ -107,6 +108,7 @@ export {
 } from "./request-options.js";
 export { applyApproved } from "./run/apply-approved.js";
 export type { AppliedCounts } from "./run/apply-counts.js";
+export { maskEvent } from "./run/mask-run.js";
 export type {
   AppliedRun,
   PausedRun,
@@ -160,7 +162,6 @@ export { causeSteps } from "./views/cause-steps.js";
 export { formatValue } from "./views/format-value.js";
 export { maskResource, maskState } from "./views/mask-state.js";
 export { outputLines } from "./views/output-lines.js";
-export { planSecrets } from "./views/plan-secrets.js";
 export { planText } from "./views/plan-text.js";
 export { actionInProgress, formatSeconds, progressText } from "./views/progress-text.js";
 export { redactedDocument } from "./views/redacted-document.js";

@@ -13,7 +13,7 @@ import { checkPolicies, hiddenTexts } from "./check-roots.js";
 import { type RootsRun, rootError } from "./root.js";
 import { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 import { rootHooks, rootSettings } from "./run-root.js";
-import { redactingRun, secretsOf } from "./secrets.js";
+import { copiedSecrets, redactingRun, secretsOf } from "./secrets.js";
 import { walkRoots } from "./walk-roots.js";
 
 export interface RootOutcome {
@@ -141,7 +141,11 @@ async function applyRound(plan: RootsPlan, track: Track, run: RootsRun) {
       track(name);
       const outcome = await applyRoot(root, root.paused, before, redactingRun(run, secrets));
       track(name, outcome);
-      return { ...outcome, secrets: [...secrets, ...secretsOf(outcome.state?.outputs ?? new Map())] };
+      const { state } = outcome;
+      return {
+        ...outcome,
+        secrets: [...secrets, ...(state ? [...secretsOf(state.outputs), ...copiedSecrets(state)] : [])],
+      };
     },
   );
 }

@@ -6,6 +6,7 @@ import { collectInputs, openProject, type Project, StateSession, withBackend } f
 import type { OutputState } from "@landform/state";
 import { backendOfRoot } from "./backend-arguments.js";
 import type { Root, RootSet, RootsRun } from "./root.js";
+import { copiedSecrets } from "./secrets.js";
 import { sketchRoot } from "./sketch-root.js";
 import { type StateLocation, stateLocation } from "./state-location.js";
 import { asUnit } from "./units/root-unit.js";
@@ -92,12 +93,18 @@ export type Outputs = ReadonlyMap<string, OutputState>;
 export async function readOutputs(
   { name, project }: NamedProject,
   run: Pick<RootsRun, "report">,
-): Promise<WithDiagnostics<Outputs | undefined>> {
+): Promise<StoredOutputs> {
   const { value: session, diagnostics } = await StateSession.open(project, {
     onNotice: (warning) => run.report(name, [warning]),
   });
   if (session === undefined) return { value: undefined, diagnostics };
   const found = [...diagnostics, ...session.journalWarnings];
-  const value = hasErrors(found) ? undefined : session.manager.state.outputs;
-  return { value, diagnostics: [...found, ...(await session.close())] };
+  const { state } = session.manager;
+  const value = hasErrors(found) ? undefined : state.outputs;
+  return { value, copiedSecrets: copiedSecrets(state), diagnostics: [...found, ...(await session.close())] };
+}
+
+export interface StoredOutputs extends WithDiagnostics<Outputs | undefined> {
+  /** The secrets of the state's objects, if an output that is not sensitive has a copy of one. */
+  readonly copiedSecrets?: readonly string[];
 }

@@ -125,14 +125,15 @@ async function planRoot(
   run.report(name, diags.items, project.lookup);
   if (plan === undefined || diags.hasErrors) return failure(diags.items, links);
   const { shown, secrets } = hideReceived(plan, links, received);
-  if (planning.mode !== "destroy") planning.upstreams.setPlanned(name, plannedUpstream(plan, secrets));
+  if (planning.mode !== "destroy") planning.upstreams.setPlanned(name, plannedUpstream({ project, plan }, secrets));
   if (planning.mode === "normal")
     planning.changing.set(name, changesObjects(plan, project.root) ? [...changing, name] : changing);
+  const warnings = redactDiagnostics(diags.items, received);
   const notes = leftOutNotes(root, plan, planning);
   if (awaited.length > 0) {
     const note = `This root waits for the next round, in which ${awaited.join(" and ")} will be completed.`;
     const preview = { project, plan: deferAll(shown) };
-    return { name, status: "waiting", links, findings: [], shown: preview, notes: [note, ...notes] };
+    return { name, status: "waiting", links, findings: [], warnings, shown: preview, notes: [note, ...notes] };
   }
   const lookups = `These could see changes in the roots above, so they are read during the apply: ${listed(postponed.toSorted())}.`;
   const planned = {
@@ -140,6 +141,7 @@ async function planRoot(
     status: plan.deferred.length === 0 ? "planned" : "partial",
     links,
     findings: [],
+    warnings,
     content: { project, plan },
     shown: { project, plan: shown },
     notes: [...(postponed.length > 0 ? [lookups] : []), ...deferralNotes(plan), ...notes],

@@ -33,6 +33,8 @@ export interface RootPlan {
   /** Set if the root is a Terragrunt unit. */
   readonly unit?: RootUnit;
   readonly notes: readonly string[];
+  /** The warnings of planning. A saved plan does not store them. */
+  readonly warnings?: readonly Diagnostic[];
   /** Errors and policy results. */
   readonly findings: readonly Diagnostic[];
 }

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { parseInputs, withoutRequired } from "@landform/config";
 import { Limiter } from "@landform/dag";
-import { DiagnosticList, fileProblem, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList, fileProblem, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import {
   checkPlanInputs,
   collectInputs,
@@ -97,7 +97,8 @@ async function openRoot(
     if (text === undefined) return undefined;
     const { value, diagnostics } = await openPlanFile(Buffer.from(text, "base64"), { ...root.options, toApply });
     const inputs = value && toApply ? await inputsToApply(value, root, explicit) : undefined;
-    const problems = [...diagnostics, ...(inputs?.diagnostics ?? [])];
+    const misplaced = value && toApply ? workspaceProblems(value.plan, root) : [];
+    const problems = [...diagnostics, ...misplaced, ...(inputs?.diagnostics ?? [])];
     run.report(root.name, problems, value?.project.lookup);
     hasFailed ||= value === undefined || hasErrors(problems);
     if (value === undefined || inputs === undefined) return value;
@@ -114,6 +115,12 @@ async function openRoot(
   return hasFailed
     ? undefined
     : { ...fields, findings: [], ...(unit && { unit }), ...(content && { content }), ...(shown && { shown }) };
+}
+
+function workspaceProblems({ backend }: PlanToReview["plan"], { options: { workspace } }: Root): readonly Diagnostic[] {
+  if (backend.workspace === workspace) return [];
+  const detail = `This plan was made for the workspace "${backend.workspace}", but "${workspace}" is selected. Select the plan's workspace, or create a new plan.`;
+  return [rootError("Plan file is for another workspace", detail)];
 }
 
 /** No plan stores ephemeral variables, so they are read again. The others that are in `explicit` must match the plan. */

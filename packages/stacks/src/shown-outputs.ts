@@ -2,6 +2,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { linkRoots } from "./link-roots.js";
 import type { Outputs } from "./load-root.js";
 import type { RootSet, RootsRun } from "./root.js";
+import type { Secrets } from "./secrets.js";
 import { hideCopiedOutputs } from "./shown-plan.js";
 import { withPreparedUnits } from "./units/unit-runs.js";
 import { storedUpstream } from "./upstream.js";
@@ -27,6 +28,7 @@ export async function shownOutputs(
     plain.size === 0 ? undefined : await linkRoots(await withPreparedUnits(set, names, quiet), quiet, "graph");
   const upstreams = linked && new UpstreamRoots(linked, quiet);
   const shown: RootOutputs[] = [];
+  const secrets: Secrets[] = [];
   for (const { name, outputs } of stored) {
     const root = plain.has(name) ? linked?.roots.get(name) : undefined;
     const diags = new DiagnosticList();
@@ -35,11 +37,16 @@ export async function shownOutputs(
       name,
       diags.items.filter(({ severity }) => severity === "warning"),
     );
-    const secret = root && above ? storedUpstream(root, outputs, above).secretOutputs : [];
+    const own = root && above && ((await upstreams?.stored(root)) ?? storedUpstream(root, outputs, above));
+    const secret = own?.secretOutputs ?? [];
+    secrets.push(own?.secrets ?? new Set());
     const marked = [...outputs].map(
       ([key, each]) => [key, secret.includes(key) ? { ...each, sensitive: true } : each] as const,
     );
     shown.push({ name, outputs: new Map(marked) });
   }
-  return hideCopiedOutputs(shown);
+  return hideCopiedOutputs(
+    shown,
+    secrets.flatMap((each) => [...each]),
+  );
 }

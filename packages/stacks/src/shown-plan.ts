@@ -81,8 +81,11 @@ function hideSecrets(
 }
 
 /** The outputs of several roots, in which those that contain the secret of any root are sensitive too. */
-export function hideCopiedOutputs<Root extends { readonly outputs: Outputs }>(roots: readonly Root[]): readonly Root[] {
-  const { hasSecret } = createSecretMasker(roots.flatMap(({ outputs }) => secretsOf(outputs)));
+export function hideCopiedOutputs<Root extends { readonly outputs: Outputs }>(
+  roots: readonly Root[],
+  secrets: readonly string[] = [],
+): readonly Root[] {
+  const { hasSecret } = createSecretMasker([...secrets, ...roots.flatMap(({ outputs }) => secretsOf(outputs))]);
   return roots.map((root) => {
     const outputs = new Map(root.outputs);
     for (const [name, output] of root.outputs)

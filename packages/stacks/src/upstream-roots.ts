@@ -1,6 +1,6 @@
 import type { Diagnostic, DiagnosticList, WithDiagnostics } from "@landform/diagnostics";
 import type { LinkedRoot, LinkedRoots } from "./link-roots.js";
-import { type Outputs, readOutputs } from "./load-root.js";
+import { readOutputs, type StoredOutputs } from "./load-root.js";
 import type { RootsRun } from "./root.js";
 import { storedUpstream, type Upstream } from "./upstream.js";
 
@@ -11,7 +11,7 @@ export class UpstreamRoots {
   readonly #set: LinkedRoots;
   readonly #run: RootsRun;
   readonly #planned = new Map<string, Upstream>();
-  readonly #stored = new Map<string, Promise<WithDiagnostics<Outputs | undefined>>>();
+  readonly #stored = new Map<string, Promise<StoredOutputs>>();
 
   constructor(set: LinkedRoots, run: RootsRun) {
     this.#set = set;
@@ -25,6 +25,11 @@ export class UpstreamRoots {
   /** The offers of the roots that `root` reads or waits for. */
   of(root: LinkedRoot, diags: DiagnosticList): Promise<ReadonlyMap<string, Upstream>> {
     return this.#above(root, new Map([[root.name, { value: undefined, diagnostics: [] }]]), diags);
+  }
+
+  /** What `root` itself offers from its state. Undefined if that cannot be read. */
+  async stored(root: LinkedRoot): Promise<Upstream | undefined> {
+    return (await this.#read(root, new Map())).value;
   }
 
   /** `offers` has an entry for each root that has been visited, so that a cycle ends. */
@@ -51,8 +56,11 @@ export class UpstreamRoots {
     offers.set(root.name, { value: undefined, diagnostics: [] });
     const reading = this.#stored.get(root.name) ?? readOutputs(root, this.#run);
     this.#stored.set(root.name, reading);
-    const { value, diagnostics } = await reading;
-    const offer = { value: value && storedUpstream(root, value, await this.#above(root, offers)), diagnostics };
+    const { value, copiedSecrets, diagnostics } = await reading;
+    const offer = {
+      value: value && storedUpstream(root, value, await this.#above(root, offers), copiedSecrets),
+      diagnostics,
+    };
     offers.set(root.name, offer);
     return offer;
   }

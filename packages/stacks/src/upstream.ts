@@ -11,14 +11,14 @@ import {
 } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
-import { isApplyable, type Plan, textsIn } from "@landform/plan";
-import type { ProjectPlan } from "@landform/project";
+import { isApplyable, type Plan, stateSecrets, textsIn } from "@landform/plan";
+import { type PlanToReview, planSecrets } from "@landform/project";
 import type { LinkedRoot } from "./link-roots.js";
 import type { Outputs } from "./load-root.js";
 import { nullOf, receivedSecrets } from "./other-states.js";
 import { rootError } from "./root.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
-import { type Secrets, secretsOf } from "./secrets.js";
+import { passedOn, type Secrets, secretsOf } from "./secrets.js";
 
 /** The outputs and secrets that a root supplies to its dependents. */
 export interface Upstream {
@@ -34,7 +34,7 @@ export interface Upstream {
   readonly secrets: Secrets;
 }
 
-export function plannedUpstream(plan: ProjectPlan, received: Secrets): Upstream {
+export function plannedUpstream({ project, plan }: PlanToReview, received: Secrets): Upstream {
   const { mode, outputChanges, priorState, origin } = plan;
   const secret = outputChanges.filter(({ sensitive, concealed }) => sensitive || concealed);
   // A targeted plan has changes for only some outputs.
@@ -43,6 +43,11 @@ export function plannedUpstream(plan: ProjectPlan, received: Secrets): Upstream 
     if (after.kind === "null") outputs.delete(name);
     else outputs.set(name, { value: after, sensitive });
   }
+  const ordinary = [
+    ...outputChanges.flatMap(({ before, after, sensitive }) => (sensitive ? [] : [before, after])),
+    ...[...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? [] : [value])),
+  ];
+  const own = ordinary.length === 0 ? [] : [...planSecrets(plan, project.root), ...stateSecrets(priorState)];
   const createsState = origin.lineage === "" && isApplyable(plan);
   return {
     outputs,
@@ -53,25 +58,40 @@ export function plannedUpstream(plan: ProjectPlan, received: Secrets): Upstream 
       .map(({ name, after }) => ({ name, type: typeToJson(after.type) })),
     secrets: new Set([
       ...received,
+      ...passedOn(own, ordinary),
       ...secret.flatMap(({ before, after, sensitive }) => (sensitive ? [before, after] : [])).flatMap(textsIn),
     ]),
   };
 }
 
 /** A state does not record which outputs are derived from the secrets of `above`, so the configuration's references tell. */
-export function storedUpstream(root: LinkedRoot, outputs: Outputs, above: ReadonlyMap<string, Upstream>): Upstream {
+export function storedUpstream(
+  root: LinkedRoot,
+  outputs: Outputs,
+  above: ReadonlyMap<string, Upstream>,
+  copied: readonly string[] = [],
+): Upstream {
   const reads = root.reads.map(
     (read): RootLink => ({ kind: "remoteState", ...read, ...secretsIn(above.get(read.root)) }),
   );
   const received = receivedSecrets([...reads, ...variableLinks(root, above)]);
   const parts = received && concealedParts(root.project.root, root.project.dialect, { received });
+  const variables = [...root.project.root.module.variables]
+    .flatMap(([name, each]) => (each.sensitive ? (root.inputs.value.get(name)?.value ?? each.default ?? []) : []))
+    .flatMap(textsIn);
+  const values = [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? [] : [value]));
   const derived = [...outputs.keys()].filter((name) => parts?.hasOutput(name));
   return {
     outputs,
     isChanging: false,
     secretOutputs: [...new Set([...sensitiveNames(outputs), ...derived])],
     nullOutputs: [],
-    secrets: new Set([...secretsFrom(above.values()), ...secretsOf(outputs)]),
+    secrets: new Set([
+      ...secretsFrom(above.values()),
+      ...secretsOf(outputs),
+      ...copied,
+      ...passedOn(variables, values),
+    ]),
   };
 }
 

@@ -20,7 +20,6 @@ import { ask } from "../views/prompt.js";
 import { reportError } from "../views/report.js";
 import { type RootsJob, rootList, rootsCommand, selectionFlags } from "./roots-command.js";
 import {
-  explanationsText,
   formatFlags,
   formatOf,
   formatOptions,
@@ -80,9 +79,10 @@ export const plan = rootsCommand({
     const policies = await loadPolicies(context, flags.policy);
     const planned = policies && (await planSelected(job, { policies }))?.first;
     if (planned === undefined) return 1;
-    await showRootsPlan(job, planned, formatOf(flags));
-    if (planned.roots.some(isUnplanned)) return 1;
-    if (flags.explain) say(`\n${explanationsText(await explainRoots(planned))}`);
+    const hasFailed = planned.roots.some(isUnplanned);
+    const explanations = flags.explain && !hasFailed ? await explainRoots(planned) : undefined;
+    await showRootsPlan(job, planned, formatOf(flags), explanations);
+    if (hasFailed) return 1;
     if (flags.out !== undefined) {
       const { value, diagnostics } = await encodeRootsPlan(planned);
       const problems = value === undefined ? diagnostics : await writePlanBytes(value, flags.out);

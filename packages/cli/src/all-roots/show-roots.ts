@@ -30,12 +30,17 @@ export function isDocument(flags: FlagValues<typeof formatFlags>): boolean {
 }
 
 /** Print a plan. The text has the full plan of each root that changes, and ends with the summary of all. */
-export async function showRootsPlan({ context, run }: Job, plan: RootsPlan, format: PlanFormat): Promise<void> {
+export async function showRootsPlan(
+  { context, run, say }: Job,
+  plan: RootsPlan,
+  format: PlanFormat,
+  explanations?: readonly RootExplanation[],
+): Promise<void> {
   const { terminal } = context;
   if (format === "json") {
     const { value, diagnostics } = await rootsDocument(plan);
     run.report(undefined, diagnostics);
-    return terminal.out(`${formatJson(value)}\n`);
+    return terminal.out(`${formatJson({ ...value, ...(explanations && { explanations }) })}\n`);
   }
   if (plan.roots.length === 0 && plan.removed === undefined && format !== "html")
     return terminal.out("No root is selected.\n");
@@ -50,6 +55,7 @@ export async function showRootsPlan({ context, run }: Job, plan: RootsPlan, form
   if (format === "html") terminal.out(views.renderHtml(reviewed));
   else if (format === "markdown") terminal.out(views.renderMarkdown(reviewed));
   else terminal.out(`\n${views.renderSummary(reviewed, terminal)}`);
+  if (explanations !== undefined) say(`\n${explanationsText(explanations)}`);
 }
 
 /** A paragraph for each change, with its causes. */

@@ -2,7 +2,7 @@ import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
 import { commandOf } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { changeSummaryLine, outputsLine } from "@landform/json-output";
-import type { Plan } from "@landform/plan";
+import { type Plan, stateSecrets } from "@landform/plan";
 import {
   type AppliedRun,
   currentWorkspace,
@@ -195,7 +195,7 @@ async function applySaved(job: RunJob, file: string): Promise<number> {
   }
   warnOfDevOverrides(context);
   if (report(context, await workspaceProblems(context, value.plan))) return 1;
-  report(context, ignoredWithSavedPlan(args.options, value.plan));
+  if (report(context, ignoredWithSavedPlan(args.options, value.plan))) return 1;
   const inputs = await readSavedPlanInputs(value.project, value.plan, args.variables);
   if (report(context, inputs.diagnostics, { sources: sourceLookup(inputs.sources) })) return 1;
   const policies = await loadPolicies(context, job.policyPaths);
@@ -216,11 +216,8 @@ async function workspaceProblems(
   return [{ severity: "error", summary: "Plan file is for another workspace", detail }];
 }
 
-function showResult(
-  context: CommandContext,
-  command: CommandName,
-  { project, plan, counts, state: { outputs } }: AppliedRun,
-): void {
+function showResult(context: CommandContext, command: CommandName, { project, plan, counts, state }: AppliedRun): void {
+  const { outputs } = state;
   const { jsonLog, terminal } = context;
   const heading = (text: string): string => `\n${terminal.style.bold(terminal.style.green(text))}\n`;
   const destroying = command === "destroy";
@@ -231,7 +228,9 @@ function showResult(
   if (destroying) return;
   jsonLog?.line(outputsLine(outputs));
   if (showsText(context) && outputs.size > 0)
-    terminal.out(`${heading("Outputs:")}\n${outputLines(outputs, context, planSecrets(plan, project.root))}`);
+    terminal.out(
+      `${heading("Outputs:")}\n${outputLines(outputs, context, [...planSecrets(plan, project.root), ...stateSecrets(state)])}`,
+    );
 }
 
 function noConfigurationFor({ dialect }: CommandContext): Diagnostic {

@@ -33,8 +33,9 @@ export const output: Command = {
     const name = given || undefined;
     const problem = argumentProblem(parsed.flags, name, extra);
     if (problem !== undefined) return usageDiagnostic(context, output.usage, problem);
-    const outputs = await readOutputs(context, parsed.flags.state);
-    if (outputs === undefined) return 1;
+    const found = await readOutputs(context, parsed.flags.state);
+    if (found === undefined) return 1;
+    const { outputs } = found;
     const writeJson = parsed.flags.json ? context.terminal.out : context.jsonInto;
     if (name === undefined) writeJson?.(formatOutputs(outputs));
     if (outputs.size === 0 && !parsed.flags.json) {
@@ -42,7 +43,7 @@ export const output: Command = {
       return 0;
     }
     if (name !== undefined) return showOne(context, outputs.get(name), name, parsed.flags);
-    if (!parsed.flags.json) context.terminal.out(outputLines(outputs, context));
+    if (!parsed.flags.json) context.terminal.out(outputLines(outputs, context, found.secrets()));
     return 0;
   },
 };

@@ -1,6 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import type { RemoteWorkspace } from "@landform/backends/remote-runs";
 import { findRemoteWorkspace, loadRemoteRuns } from "@landform/project";
+import { ignoredWithRemotePlan } from "../arguments/ignored-with-saved-plan.js";
 import type { CommandContext } from "../command.js";
 import { openForState } from "../read-state.js";
 import { report, reportError } from "../views/report.js";
@@ -20,6 +21,7 @@ export async function applyIfRemotePlan(job: RemoteJob, file: string): Promise<n
   const bookmark = content && runs.parseBookmark(content);
   if (bookmark === undefined) return undefined;
   if (report(context, remoteFlagProblems(args.used))) return 1;
+  report(context, ignoredWithRemotePlan(args.used));
   if (args.variables.length > 0) {
     const detail = "A remote plan is applied with the values that it was made with. Remove -var and -var-file.";
     return reportError(context, "Can't set variables when applying a saved plan", detail);

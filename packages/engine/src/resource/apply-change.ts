@@ -18,7 +18,7 @@ import { writeOnlyIsNull } from "./check-write-only.js";
 import { knownIdentity } from "./identity.js";
 import { withConfigMarks } from "./marks.js";
 import type { PlannedChange } from "./plan-change.js";
-import { type ProviderDiagnosticContext, reportFromProvider } from "./provider-diagnostics.js";
+import { type ProviderDiagnosticContext, reportFromProvider, withSent } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 import { withRetries } from "./with-retries.js";
@@ -32,7 +32,7 @@ export interface Outcome {
   readonly failed: boolean;
 }
 
-/** Have the provider carry out a planned change. `config` is wholly known and without marks; null to destroy. */
+/** Have the provider carry out a planned change. `config` is wholly known; null to destroy. */
 export async function applyResourceChange(
   instance: ResourceInstance,
   { change, private: plannedPrivate }: Pick<PlannedChange, "change" | "private">,
@@ -46,16 +46,17 @@ export async function applyResourceChange(
     typeName: block.typeName,
     priorState: withoutMarksDeep(change.before).value,
     plannedState,
-    config,
+    config: withoutMarksDeep(config).value,
     plannedPrivate,
     ...(change.afterIdentity === undefined ? {} : { plannedIdentity: change.afterIdentity }),
     ...providerMetaOf(instance, diags),
   };
+  const about = withSent(context, instance, change.before, change.after, config);
   const call = () => block.provider.provider.applyResourceChange(request);
-  const warn = (warning: Diagnostic) => reportFromProvider([warning], context, diags);
+  const warn = (warning: Diagnostic) => reportFromProvider([warning], about, diags);
   const response = await (block.retry === undefined ? call() : withRetries(instance, request.priorState, call, warn));
   const found = new DiagnosticList();
-  reportFromProvider(response.diagnostics, context, found);
+  reportFromProvider(response.diagnostics, about, found);
   const identity = knownIdentity(instance, response.newIdentity, found);
   const value = acceptedValue(instance, change.action, change.after, response, found);
   const mayExist = change.action === "create" && isResultLost(response, value);

@@ -102,7 +102,6 @@ async function priorObject(
 
 interface FinalPlan {
   readonly plan: PlannedChange;
-  /** Without marks. */
   readonly config: Value;
 }
 
@@ -123,7 +122,7 @@ async function finalPlan(
   const replanned = await planChange(instance, prior, config, { plannedPrivate: planned.private }, diags);
   if (replanned === undefined) return undefined;
   const plan = asReplacement(replanned, planned.change.action);
-  return isAsPlanned(instance, planned, plan, diags) ? { plan, config: withoutMarksDeep(config).value } : undefined;
+  return isAsPlanned(instance, planned, plan, diags) ? { plan, config } : undefined;
 }
 
 /** The object to be replaced is out of the way by now: making the new one is what is left of the replacement. */

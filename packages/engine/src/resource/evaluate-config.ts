@@ -3,7 +3,7 @@ import { type DiagnosticSink, hasErrors } from "@landform/diagnostics";
 import { evaluateBody } from "../evaluate/evaluate-value.js";
 import { settled } from "../evaluate/settled.js";
 import { checkEphemeral } from "./check-ephemeral.js";
-import { reportFromProvider } from "./provider-diagnostics.js";
+import { reportFromProvider, withSent } from "./provider-diagnostics.js";
 import type { ConfiguredInstance } from "./resource-block.js";
 
 /**
@@ -38,6 +38,10 @@ export async function validateConfig(
     config: withoutMarksDeep(config).value,
     capabilities: block.capabilities,
   });
-  reportFromProvider(response.diagnostics, { body: instance.config.body, address: name }, diags);
+  reportFromProvider(
+    response.diagnostics,
+    withSent({ body: instance.config.body, address: name }, instance, config),
+    diags,
+  );
   return !hasErrors(response.diagnostics);
 }

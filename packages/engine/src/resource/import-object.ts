@@ -1,7 +1,8 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import { conforms } from "@landform/cty";
+import { conforms, stringValue, withMark } from "@landform/cty";
 import { type DiagnosticSink, hasErrors, quoted } from "@landform/diagnostics";
 import { commandOf, hasFeature } from "@landform/dialect";
+import { importSecrets } from "@landform/plan";
 import type { ImportedObject } from "@landform/provider-protocol";
 import type { DecodedObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
@@ -63,7 +64,8 @@ async function askProvider(
     ...(identity === undefined ? {} : { identity }),
     ...offerDeferral(block.deferrals),
   });
-  reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
+  const sent = importSecrets(request).map((text) => withMark(stringValue(text), "concealed"));
+  reportFromProvider(response.diagnostics, { ...aboutInstance(instance), sent }, diags);
   if (hasErrors(response.diagnostics) || block.deferrals?.record(response)) return [];
   const problem = problemWith(request, response.imported);
   if (problem === undefined) return response.imported;

@@ -22,7 +22,7 @@ import { answeredIdentity } from "./identity.js";
 import { withoutIgnoredChanges } from "./ignore-by-rules.js";
 import { sameSensitivity, withConfigMarks } from "./marks.js";
 import { proposalRules } from "./proposal-rules.js";
-import { reportFromProvider } from "./provider-diagnostics.js";
+import { reportFromProvider, withSent } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { requiredReplacePaths } from "./required-replace.js";
 import {
@@ -124,7 +124,11 @@ async function askForPlan(
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
   });
-  reportFromProvider(response.diagnostics, { body: written.body, address: name }, diags);
+  reportFromProvider(
+    response.diagnostics,
+    withSent({ body: written.body, address: name }, instance, markedConfig, markedPrior),
+    diags,
+  );
   if (hasErrors(response.diagnostics)) return undefined;
   if (block.deferrals?.record(response))
     return deferredAnswer(block, config, { response, prior: priorValue, configMarks });
@@ -241,7 +245,11 @@ async function planReplacement(
     ...offerDeferral(block.deferrals),
   });
   if (hasErrors(response.diagnostics)) {
-    reportFromProvider(response.diagnostics, { body: written.body, address: name }, diags);
+    reportFromProvider(
+      response.diagnostics,
+      withSent({ body: written.body, address: name }, instance, markedConfig),
+      diags,
+    );
     return undefined;
   }
   if (block.deferrals?.record(response)) return deferredAnswer(block, config, { response, prior, configMarks });

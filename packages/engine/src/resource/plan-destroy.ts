@@ -6,7 +6,7 @@ import type { DecodedObject } from "@landform/state";
 import { errorAt } from "../diagnostics.js";
 import { offerDeferral } from "./deferral/deferral-sink.js";
 import type { PlannedChange } from "./plan-change.js";
-import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
+import { aboutInstance, reportFromProvider, withSent } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { providerAddress, providerBug, type ResourceInstance } from "./resource-block.js";
 
@@ -59,7 +59,7 @@ export async function planDestroy(
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
   });
-  reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
+  reportFromProvider(response.diagnostics, withSent(aboutInstance(instance), instance, object.value), diags);
   if (hasErrors(response.diagnostics)) return undefined;
   if (block.deferrals?.record(response)) return { change, requiredReplace: [], private: object.private };
   if (response.plannedState.kind !== "null") {

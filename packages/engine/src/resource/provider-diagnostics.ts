@@ -1,7 +1,9 @@
-import type { Path } from "@landform/cty";
+import type { Path, Value } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
-import type { Body } from "@landform/hcl";
+import { type Body, confidentialTexts } from "@landform/hcl";
+import { createSecretMasker } from "@landform/plan";
 import { isLostAnswer, type ProviderDiagnostic } from "@landform/provider-protocol";
+import { type BlockSchema, markSensitive } from "@landform/schema";
 import { rangeAtPath } from "../evaluate/range-at-path.js";
 import type { ResourceInstance } from "./resource-block.js";
 
@@ -12,6 +14,19 @@ export interface ProviderDiagnosticContext {
   readonly address?: string;
   /** Added to errors, which would otherwise name no object. */
   readonly note?: string;
+  /** What the provider was given, with marks. Its messages may quote the secrets in them. */
+  readonly sent?: readonly Value[];
+  /** The schema of `sent`, whose sensitive attributes are secrets too. */
+  readonly schema?: BlockSchema | undefined;
+}
+
+/** `context` for a request about an instance, with these objects or configurations in it. */
+export function withSent(
+  context: ProviderDiagnosticContext,
+  { block }: ResourceInstance,
+  ...sent: readonly Value[]
+): ProviderDiagnosticContext {
+  return { ...context, sent, schema: block.schema.block };
 }
 
 /** An instance as what an answer is about. The reference does not name one without a block, so only a note does. */
@@ -33,7 +48,19 @@ export function reportFromProvider(
   context: ProviderDiagnosticContext,
   diags: DiagnosticSink,
 ): void {
-  if (diagnostics.length > 0) for (const diagnostic of diagnostics) diags.add(located(diagnostic, context));
+  if (diagnostics.length === 0) return;
+  for (const diagnostic of withoutSecrets(diagnostics, context)) diags.add(located(diagnostic, context));
+}
+
+/** Mask the secrets that a provider quotes. It gets values without marks, so it cannot know them. */
+export function withoutSecrets(
+  diagnostics: readonly ProviderDiagnostic[],
+  { sent = [], schema, address }: ProviderDiagnosticContext,
+): readonly ProviderDiagnostic[] {
+  const secrets = sent.flatMap((value) => confidentialTexts(schema ? markSensitive(value, schema) : value));
+  if (secrets.length === 0) return diagnostics;
+  const { maskMessage } = createSecretMasker(secrets, address === undefined ? [] : [address]);
+  return diagnostics.map((each) => ({ ...each, summary: maskMessage(each.summary), detail: maskMessage(each.detail) }));
 }
 
 function located(

@@ -4,7 +4,7 @@ import { errorAt } from "../diagnostics.js";
 import { offerDeferral } from "./deferral/deferral-sink.js";
 import { withConfigMarks } from "./marks.js";
 import { objectId } from "./object-id.js";
-import { reportFromProvider } from "./provider-diagnostics.js";
+import { reportFromProvider, withSent } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { type ConfiguredInstance, providerBug, providerName } from "./resource-block.js";
 
@@ -17,7 +17,7 @@ export async function readData(
   const { block, address, name } = instance;
   const { provider } = block.provider;
   const { value: config, paths } = withoutMarksDeepWithPaths(markedConfig);
-  const context = { body: instance.config.body, address: name };
+  const context = withSent({ body: instance.config.body, address: name }, instance, markedConfig);
   const validated = await provider.validateDataSourceConfig({ typeName: block.typeName, config });
   reportFromProvider(validated.diagnostics, context, diags);
   if (hasErrors(validated.diagnostics)) return undefined;

@@ -8,7 +8,7 @@ import { offerDeferral } from "./deferral/deferral-sink.js";
 import { knownIdentity } from "./identity.js";
 import { withSchemaMarks } from "./marks.js";
 import { objectId } from "./object-id.js";
-import { aboutInstance, reportFromProvider } from "./provider-diagnostics.js";
+import { aboutInstance, reportFromProvider, withSent } from "./provider-diagnostics.js";
 import { providerMetaOf } from "./provider-meta.js";
 import { providerAddress, providerBug, providerName, type ResourceInstance } from "./resource-block.js";
 
@@ -41,7 +41,7 @@ export async function refreshObject(
     ...providerMetaOf(instance, diags),
     ...offerDeferral(block.deferrals),
   });
-  reportFromProvider(response.diagnostics, aboutInstance(instance), diags);
+  reportFromProvider(response.diagnostics, withSent(aboutInstance(instance), instance, prior.value), diags);
   if (hasErrors(response.diagnostics)) return undefined;
   if (block.deferrals?.record(response)) {
     block.emit({ kind: "refreshDone", ...about(value) });

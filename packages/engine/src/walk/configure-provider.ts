@@ -89,6 +89,8 @@ async function configureOne(
   const about = {
     body: vertex.config?.body ?? noBody,
     address: formatAbsProviderInstance({ config: vertex.address, key }),
+    sent: marked ? [marked] : [],
+    schema: schemas?.provider.block,
   };
   reportFromProvider(validated.diagnostics, about, found);
   if (!found.hasErrors) {
@@ -112,18 +114,8 @@ export async function startProvider({ address }: ProviderVertex, run: Run): Prom
   return { diagnostics: [], effects: [{ kind: "providerConfigured", provider: { address, provider, schemas } }] };
 }
 
-/** The arguments of the provider block, without marks. */
-export function providerConfigValue(
-  vertex: ProviderVertex,
-  run: Run,
-  diags: DiagnosticSink,
-  data = noInstanceData,
-): Value | undefined {
-  const value = markedConfigValue(vertex, run, diags, data);
-  return value && withoutMarksDeep(value).value;
-}
-
-function markedConfigValue(
+/** The arguments of the provider block, with marks. */
+export function markedConfigValue(
   vertex: ProviderVertex,
   run: Run,
   diags: DiagnosticSink,

@@ -56,7 +56,8 @@ export function sinkForElements(collection: Value, diags: EvaluationSink): Evalu
   };
 }
 
-function confidentialTexts(value: Value): readonly string[] {
+/** The strings and numbers in the sensitive, concealed and ephemeral parts of `value`. */
+export function confidentialTexts(value: Value): readonly string[] {
   if (!containsMarked(value)) return [];
   const texts: string[] = [];
   walkValue(value, (_, part) => {

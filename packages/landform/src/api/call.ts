@@ -15,11 +15,15 @@ import {
   type WithDiagnostics,
   withoutRepeats,
 } from "@landform/diagnostics";
+import { createSecretMasker, maskDiagnostic, type SecretMasker } from "@landform/plan";
 import { guardListener, operationCanceled, type SavedState, variablesFile } from "@landform/project";
 import { optionProblems } from "./check-options.js";
 import { errorDiagnostic, LandformError } from "./error.js";
 import type { ProjectEvent } from "./events.js";
 import type { CallOptions, OpenOptions } from "./options.js";
+
+/** The lines of a rendered diagnostic that quote a file. */
+const sourceLines = /^ *\d+: .*$/gm;
 
 /** Unwinds a call whose errors have been recorded. */
 class CallFailed extends Error {}
@@ -35,8 +39,9 @@ export class Call {
   sources: SourceLookup | undefined;
   /** Undefined if nobody reads the output, which then need not be formatted. */
   readonly print: ((text: string) => void) | undefined;
-  /** Masked in the plans that are printed. */
+  /** Masked in the values and messages that are printed, reported or thrown. */
   readonly secrets: readonly string[];
+  readonly masker: SecretMasker | undefined;
   readonly #directory: string;
   readonly #listeners: readonly ((event: ProjectEvent) => void)[];
   readonly #controller = new AbortController();
@@ -49,6 +54,7 @@ export class Call {
     const listeners = [onEvent, options.onEvent];
     this.print = onOutput && guardListener(onOutput, this.#listenerErrors);
     this.secrets = secrets;
+    this.masker = secrets.length === 0 ? undefined : createSecretMasker(secrets);
     this.#directory = directory;
     this.#listeners = listeners.flatMap((each) => (each ? [guardListener(each, this.#listenerErrors)] : []));
   }
@@ -94,7 +100,8 @@ export class Call {
 
   /** Record diagnostics and continue. After an error, the next `check` or the end of the call throws. */
   record(diagnostics: readonly Diagnostic[]): void {
-    for (const diagnostic of diagnostics.map((each) => publicDiagnostic(each, this.#directory, this.sources))) {
+    for (const found of diagnostics.map((each) => publicDiagnostic(each, this.#directory, this.sources))) {
+      const diagnostic = this.masker ? maskDiagnostic(found, this.masker) : found;
       this.#diagnostics.push(diagnostic);
       if (diagnostic.severity === "warning") this.emit({ kind: "warning", diagnostic });
     }
@@ -106,8 +113,10 @@ export class Call {
     const sources = fromDirectory(this.sources ?? { source: () => undefined }, this.#directory);
     const fresh = sortDiagnostics(this.#diagnostics.slice(this.#printedDiagnostics));
     this.#printedDiagnostics = this.#diagnostics.length;
-    for (const diagnostic of withoutRepeats(consolidate(fresh, ["warning"])))
-      this.print(renderDiagnostic(diagnostic, { sources, style: plain, width: 78 }));
+    for (const diagnostic of withoutRepeats(consolidate(fresh, ["warning"]))) {
+      const text = renderDiagnostic(diagnostic, { sources, style: plain, width: 78 });
+      this.print(this.masker ? text.replace(sourceLines, this.masker.maskMessage) : text);
+    }
   }
 
   /** Record diagnostics, and end the call if there has been an error. */

@@ -27,6 +27,30 @@ const wiring = (output) => `root "b" {\n input "v" {\n root = "a"\n output = "${
 const statuses = (plan) => plan.roots.map(({ name, status }) => `${name} ${status}`);
 
 describe("openAll", { timeout: 120_000 }, () => {
+  it("refuses the plan of another workspace, saved or not", async () => {
+    const { directory, roots } = await setUp({ "a/main.tf": item('"one"') });
+    const plan = await roots.plan();
+    const other = await openAll({ directory, env: { ...quietEnv, TF_WORKSPACE: "prod" } });
+    for (const each of [plan, await plan.bytes()]) await expect(other.apply(each)).rejects.toThrow("another workspace");
+  });
+
+  it("gives a plan its warnings", async () => {
+    const { roots } = await setUp({ "a/main.tf": item('"one"') });
+    const plan = await roots.plan({ targets: ["a:terraform_data.x"] });
+    const want = [{ summary: "Resource targeting is in effect" }];
+    expect([plan.warnings, plan.roots[0].plan.warnings]).toMatchObject([want, want]);
+  });
+
+  it("hides a secret that another root has copied to an ordinary output", async () => {
+    const { roots } = await setUp({ "a/main.tf": item('sensitive("hunter2")'), "b/main.tf": chain["b/main.tf"] });
+    await roots.apply({ roots: ["a"] });
+    for (const options of [{}, { roots: ["b"] }]) {
+      const text = (await roots.plan(options)).roots.at(-1).plan.text();
+      expect(text).toContain("(sensitive value)");
+      expect(text).not.toContain("hunter2");
+    }
+  });
+
   it("finds roots, but not modules, examples or fixtures", async () => {
     const { roots } = await setUp({
       "app/main.tf": 'module "m" { source = "../shared" }',

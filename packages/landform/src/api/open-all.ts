@@ -21,6 +21,7 @@ import {
 import {
   applyRoots,
   defaultRootParallelism,
+  encodeRootsPlan,
   initUsableRoots,
   type Outputs,
   openRoots,
@@ -100,6 +101,8 @@ export class LandformRoots {
   readonly names: readonly string[];
   readonly #set: RootSet;
   readonly #options: OpenAllOptions;
+  /** The plans that were made or loaded with these options. */
+  readonly #ownPlans = new WeakSet<RootsPlan>();
 
   private constructor(set: RootSet, options: OpenAllOptions) {
     this.#set = set;
@@ -154,12 +157,12 @@ export class LandformRoots {
     return this.#call(options, planKeys, async (call, run) => {
       const { first } = await this.#plan(call, "plan", options, run);
       call.checkSignal();
-      return publicPlan(first);
+      return this.#publish(first, call);
     });
   }
 
   loadPlan(source: string | Uint8Array): Promise<LandformRootsPlan> {
-    return this.#call({}, [], async (call, run) => publicPlan(await this.#load(call, source, run)));
+    return this.#call({}, [], async (call, run) => this.#publish(await this.#load(call, source, run), call));
   }
 
   /** Plan, review and apply, in as many rounds as it takes. */
@@ -182,7 +185,12 @@ export class LandformRoots {
       );
       if (!isOurs)
         call.fail("Plan is for another directory", "Apply the plan with the roots that created or loaded it.");
-      const roots = plan.roots.map((root) => {
+      // Loading checks a plan against the workspaces and variables of these roots.
+      const checked =
+        isSaved || this.#ownPlans.has(plan)
+          ? plan
+          : await this.#load(call, call.take(await encodeRootsPlan(plan)), run);
+      const roots = checked.roots.map((root) => {
         const { unit } = current.get(root.name) ?? {};
         return unit ? { ...root, unit } : root;
       });
@@ -224,6 +232,11 @@ export class LandformRoots {
     return { first: await replan(set.selected), replan, policies };
   }
 
+  #publish(plan: RootsPlan, call: Call): Promise<LandformRootsPlan> {
+    this.#ownPlans.add(plan);
+    return publicPlan(plan, call.warnings);
+  }
+
   async #load(call: Call, source: string | Uint8Array, run: RootsRun): Promise<RootsPlan> {
     return call.take({
       value: await openRootsPlan(source, await this.#setFor(call, "apply"), "apply", run),
@@ -251,7 +264,7 @@ export class LandformRoots {
   ) {
     const reviewers = [review]
       .flat()
-      .map((reviewer) => async (each: RootsPlan, round: number) => reviewer(await publicPlan(each), round));
+      .map((reviewer) => async (each: RootsPlan, round: number) => reviewer(await this.#publish(each, call), round));
     const { status, roots } = await applyRoots(plan, { ...rounds, reviewers }, run);
     const remaining = roots.filter((root) => root.status !== "applied").map(({ name }) => name);
     if (status !== "complete" && status !== "waiting" && remaining.length > 0)

@@ -52,7 +52,7 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
   readonly lockTimeoutMs?: number | undefined;
   /** Receives what the command line would print, without colours: progress, plans, diagnostics and results. */
   readonly onOutput?: ((text: string) => void) | undefined;
-  /** Texts to mask in the plans that `onOutput` receives, although the configuration does not mark them. */
+  /** Texts to mask in events, diagnostics and all that `onOutput` receives, although the configuration does not mark them. */
   readonly secrets?: readonly string[] | undefined;
   /** Receives the debug log. */
   readonly log?: Log | undefined;
@@ -95,7 +95,7 @@ export interface EvaluateOptions extends CallOptions, LimitOptions {
 /** The options of `project.plan`. */
 export interface PlanSettings extends EvaluateOptions, PolicyOptions, PlanningOptions {}
 
-/** The options of `project.apply`. With a plan, `variables` may only supply ephemeral values. */
+/** The options of `project.apply`. With a plan, `variables` must match it, except ephemeral ones. */
 export interface ApplySettings extends EvaluateOptions, PolicyOptions, ApplyingOptions {
   /** Reviewers of this plan, which run after those given to `open`. */
   readonly review?: Reviewer | readonly Reviewer[] | undefined;

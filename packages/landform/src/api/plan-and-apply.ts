@@ -1,12 +1,16 @@
+import { createHash } from "node:crypto";
 import path from "node:path";
 import { parsePattern } from "@landform/addrs";
+import { valueToJson, withoutMarksDeep } from "@landform/cty";
 import { type Diagnostic, plain } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
+import { stateSecrets } from "@landform/plan";
 import {
   type AppliedRun,
   addressProblems,
   declaredOptions,
   lacksProviders,
+  maskEvent,
   openPlanFile,
   openPolicies,
   operationCanceled,
@@ -99,7 +103,8 @@ export function runOptions(call: Call, project: Project, { parallelism, limits }
 }
 
 function progressListener(call: Call, { dialect }: Pick<Project, "dialect">): NonNullable<RunOptions["onEvent"]> {
-  return (event) => {
+  return (given) => {
+    const event = call.masker ? maskEvent(given, call.masker) : given;
     const line = call.print && progressText(event, dialect, plain);
     if (line) call.print?.(line);
     call.emit(fromEngineEvent(event));
@@ -109,6 +114,7 @@ function progressListener(call: Call, { dialect }: Pick<Project, "dialect">): No
 export async function createPlan(runner: Runner, call: Call, options: PlanSettings): Promise<LandformPlan> {
   const planned = await runFromStart(runner, call, "plan", options);
   call.checkSignal();
+  runner.plannedVariables.add(digestOfVariables(planned.plan));
   return new LandformPlan(await contentFor(planned), call.warnings);
 }
 
@@ -197,14 +203,31 @@ export async function applyEarlierPlan(
 }
 
 async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanContent, options: EvaluateOptions) {
+  const { options: defaults, project: own, memory } = runner.settings;
   const given = runner.givenVariables(call, options);
-  if (plan.origin.inputs !== undefined && given.length === 0) return plan.origin.inputs;
-  // The plan overrides the project's defaults and `TF_VAR_` variables, which therefore supply only ephemeral values.
   const isEphemeral = (name: string): boolean => project.root.module.variables.get(name)?.ephemeral === true;
-  const defaults = Object.entries(runner.settings.options.variables ?? {}).filter(([name]) => isEphemeral(name));
-  const env = Object.entries(project.env).filter(([name]) => isEphemeral(name.replace(/^TF_VAR_/, "")));
-  const all = [...runner.givenVariables(call, { variables: Object.fromEntries(defaults) }), ...given];
-  return call.take(await readSavedPlanInputs({ ...project, env: Object.fromEntries(env) }, plan, all));
+  const ephemeralEnv = Object.fromEntries(
+    Object.entries(own.env ?? {}).filter(([name]) => isEphemeral(name.replace(/^TF_VAR_/, ""))),
+  );
+  if (!runner.plannedVariables.has(digestOfVariables(plan))) {
+    // The automatic variables files of a project in memory, which override `TF_VAR_`, are not read here.
+    const env = memory ? ephemeralEnv : (own.env ?? {});
+    const all = [...runner.givenVariables(call, defaults), ...given];
+    return call.take(await readSavedPlanInputs({ ...project, env }, plan, all));
+  }
+  if (plan.origin.inputs !== undefined && given.length === 0) return plan.origin.inputs;
+  // This project has planned with these values, which override its own. Those then supply only ephemeral values.
+  const ephemeral = Object.entries(defaults.variables ?? {}).filter(([name]) => isEphemeral(name));
+  const all = [...runner.givenVariables(call, { variables: Object.fromEntries(ephemeral) }), ...given];
+  return call.take(await readSavedPlanInputs({ ...project, env: ephemeralEnv }, plan, all));
+}
+
+function digestOfVariables({ variables }: PlanToReview["plan"]): string {
+  const entries = [...variables].map(([name, marked]) => {
+    const { value } = withoutMarksDeep(marked);
+    return JSON.stringify([name, valueToJson(value, value.type)]);
+  });
+  return createHash("sha256").update(entries.sort().join()).digest("base64");
 }
 
 function outcomeOf(call: Call, result: RunResult): ApplyOutcome {
@@ -221,7 +244,11 @@ function resultText({ project, plan, counts, state }: AppliedRun, secrets: reado
   const isDestroy = plan.mode === "destroy";
   const lines = isDestroy
     ? ""
-    : outputLines(state.outputs, { showSensitive: false }, [...planSecrets(plan, project.root), ...secrets]);
+    : outputLines(state.outputs, { showSensitive: false }, [
+        ...planSecrets(plan, project.root),
+        ...stateSecrets(state),
+        ...secrets,
+      ]);
   return `\n${resultLine(counts, isDestroy)}\n${lines === "" ? "" : `\nOutputs:\n\n${lines}`}`;
 }
 

@@ -146,8 +146,8 @@ export class LandformPlan {
   /** The changes and their schemas with placeholders for sensitive values: what a server gives Terraform to render. */
   redactedJsonText({ secrets = [] }: Pick<ReviewOptions, "secrets"> = {}): string {
     const { plan, schemas, project } = this.#content;
-    const text = formatJson(redactedDocument(plan, schemas, project.dialect));
-    return maskPlanJson(text, [...planSecrets(plan, project.root, schemas), ...secrets]);
+    const all = [...planSecrets(plan, project.root, schemas), ...secrets];
+    return maskPlanJson(formatJson(redactedDocument(plan, schemas, project.dialect, all)), all);
   }
 
   #document(): PlanDocument {

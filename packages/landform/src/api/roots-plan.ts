@@ -1,4 +1,4 @@
-import { colored, hasErrors, plain } from "@landform/diagnostics";
+import { colored, type Diagnostic, hasErrors, plain } from "@landform/diagnostics";
 import type { MarkdownOptions } from "@landform/plan-view/review";
 import { loadReviewViews, planSchemas, writePlanBytes } from "@landform/project";
 import {
@@ -25,16 +25,19 @@ export function contentOfRoots(plan: object): RootsPlan | undefined {
   return contents.get(plan);
 }
 
-export async function publicPlan(content: RootsPlan): Promise<LandformRootsPlan> {
+export async function publicPlan(content: RootsPlan, all: readonly Diagnostic[]): Promise<LandformRootsPlan> {
   const roots: PlannedRoot[] = [];
-  for (const { name, status, dependsOn, notes, shown, findings } of content.roots) {
+  for (const { name, status, dependsOn, notes, shown, findings, warnings = [] } of content.roots) {
     if (shown === undefined) continue;
     const origin = { ...shown.plan.origin, problem: onlyAPart };
     const schemas = await planSchemas(shown.project, shown.plan);
-    const plan = new LandformPlan({ project: shown.project, plan: { ...shown.plan, origin }, schemas }, findings);
+    const plan = new LandformPlan({ project: shown.project, plan: { ...shown.plan, origin }, schemas }, [
+      ...warnings,
+      ...findings,
+    ]);
     roots.push({ name, status, dependsOn, notes, plan });
   }
-  return new LandformRootsPlan(content, roots);
+  return new LandformRootsPlan(content, roots, all);
 }
 
 const onlyAPart = errorDiagnostic("Plan is part of a larger one", "Apply the plan of all roots instead.");
@@ -47,10 +50,13 @@ export class LandformRootsPlan {
   /** Some changes can be planned only after this plan has been applied. */
   readonly needsAnotherRound: boolean;
   readonly summary: PlanSummary;
+  /** The warnings of all roots and their policies. Each names its root. */
+  readonly warnings: readonly Diagnostic[];
   readonly #content: RootsPlan;
 
   /** Plans come from `roots.plan` and `roots.loadPlan`. */
-  constructor(content: RootsPlan, roots: readonly PlannedRoot[]) {
+  constructor(content: RootsPlan, roots: readonly PlannedRoot[], warnings: readonly Diagnostic[] = []) {
+    this.warnings = warnings;
     this.#content = content;
     contents.set(this, content);
     this.roots = roots;

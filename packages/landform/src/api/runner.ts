@@ -42,6 +42,8 @@ export class Runner {
   workspace: string;
   /** A reviewer is running. An operation that it queued would wait for itself. */
   isReviewing = false;
+  /** A digest of the variables of each plan that this project has made. */
+  readonly plannedVariables = new Set<string>();
   #queue: Promise<unknown> = Promise.resolve();
   readonly #running = new Set<Promise<unknown>>();
   #isClosed = false;

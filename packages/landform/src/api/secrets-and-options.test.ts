@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
 import { open } from "../index.js";
@@ -56,4 +59,65 @@ it.each([
 ])("refuses %j, as the command line does", async (options, summary) => {
   const project = await inMemory('resource "terraform_data" "a" {}');
   await expect(project.plan(options)).rejects.toMatchObject({ diagnostics: [{ summary }] });
+});
+
+describe("copies of secrets in messages", () => {
+  const secret =
+    'variable "s" {\n sensitive = true\n default = "hunter2"\n}\nresource "terraform_data" "a" { input = var.s }\n';
+
+  it.each([
+    ["a provider's error", 'resource "time_static" "t" { rfc3339 = sensitive("hunter3") }'],
+    ["a data source's error", 'data "local_file" "f" { filename = sensitive("hunter3") }'],
+    ["a function's error", "locals { n = tonumber(terraform_data.a.output) }"],
+    [
+      "a condition",
+      'check "c" {\n assert {\n condition = terraform_data.a.output == ""\n error_message = terraform_data.a.output\n}\n}',
+    ],
+    [
+      "a provisioner",
+      `resource "terraform_data" "b" {\n provisioner "local-exec" { command = "echo \${terraform_data.a.output}; exit 1" }\n}`,
+    ],
+  ])("%s", async (_, text) => {
+    const seen = [];
+    const project = await inMemory(secret + text, { onEvent: (event) => seen.push(event) });
+    await project.apply().catch((error) => seen.push(error.diagnostics));
+    expect(JSON.stringify(seen)).toContain("(sensitive value)");
+    expect(JSON.stringify(seen)).not.toContain("hunter");
+  });
+
+  it("masks the secrets option in values, and not in the words around them", async () => {
+    let printed = "";
+    const text =
+      'resource "terraform_data" "a" {\n input = "destroy"\n provisioner "local-exec" { command = "echo complete" }\n}';
+    const project = await inMemory(text, { secrets: ["destroy", "complete"], onOutput: (each) => (printed += each) });
+    await project.apply();
+    expect(printed).toContain('= "(sensitive value 1)"');
+    expect(printed).toContain("(local-exec): (sensitive value)");
+    expect(printed).toMatch(/0 to destroy\..*Creation complete after.*Apply complete!/s);
+  });
+});
+
+it("refuses a saved plan that was made with other variables than those of open", async () => {
+  const text = 'variable "v" {}\noutput "v" { value = var.v }';
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const [first, second] = [
+    await inMemory(text, { directory, variables: { v: "1" } }),
+    await inMemory(text, { directory, variables: { v: "9" } }),
+  ];
+  const saved = await (await first.plan({ variables: { v: "2" } })).bytes();
+  await expect(second.apply(saved)).rejects.toThrow(/variable/);
+  expect((await first.apply(saved)).outputs).toEqual({ v: "2" });
+});
+
+it("hides the whole copy of a map that has a secret as a key", async () => {
+  let printed = "";
+  const text = `variable "s" { sensitive = true }
+    resource "terraform_data" "a" { input = { (var.s) = 1 } }
+    output "o" { value = terraform_data.a.output }`;
+  const project = await inMemory(text, { variables: { s: "hunter2" }, onOutput: (each) => (printed += each) });
+  await project.apply();
+  const plan = await project.plan({ mode: "destroy" });
+  expect(printed).toContain("o = <sensitive>");
+  expect([printed, await plan.markdown(), await plan.html(), plan.redactedJsonText()].join()).not.toContain("hunter2");
 });

@@ -1,5 +1,6 @@
 import { groupBy } from "@landform/diagnostics";
 import { base64Runs, decodeBase64, minEmbeddedLength, spellingsOf } from "./spellings.js";
+import { unescapedForms } from "./unescape.js";
 
 /** An occurrence of a secret, from `start` up to but not including `end`. */
 export interface Span {
@@ -9,6 +10,8 @@ export interface Span {
 
 /** Shorter secrets are found only in a text that equals them. */
 const minWordLength = 4;
+/** How many encodings inside one another are undone. */
+const maxEncodings = 6;
 const literals: ReadonlySet<string> = new Set(["", "true", "false", "null"]);
 
 /**
@@ -35,12 +38,25 @@ export function secretFinder(secrets: Iterable<string>): (text: string) => reado
     }
     return spans;
   };
-  return (text) => {
-    const encoded = [...text.matchAll(base64Runs)]
-      .filter(([run]) => findSpellings(decodeBase64(run)).length > 0)
+  const findEncoded = (text: string, depth: number, seen: Set<string>): readonly Span[] => {
+    const direct = findSpellings(text);
+    if (depth === 0) return direct;
+    const inBase64 = [...text.matchAll(base64Runs)]
+      .filter(([run]) => {
+        const decoded = decodeBase64(run);
+        // Most words look like base64, and decode to bytes that are no text.
+        return findEncoded(decoded, decoded.includes("\ufffd") ? 0 : depth - 1, new Set()).length > 0;
+      })
       .map(({ 0: run, index }) => ({ start: index, end: index + run.length }));
-    return [...findSpellings(text), ...encoded].sort((a, b) => a.start - b.start || b.end - a.end);
+    const escaped = unescapedForms(text).flatMap(({ text: plain, origins }) => {
+      if (seen.has(plain)) return [];
+      seen.add(plain);
+      const spans = findEncoded(plain, depth - 1, seen);
+      return spans.map(({ start, end }) => ({ start: origins[start] ?? 0, end: origins[end] ?? text.length }));
+    });
+    return [...direct, ...inBase64, ...escaped];
   };
+  return (text) => findEncoded(text, maxEncodings, new Set()).toSorted((a, b) => a.start - b.start || b.end - a.end);
 }
 
 /** A short secret counts only as a whole word. */

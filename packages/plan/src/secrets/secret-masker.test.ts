@@ -23,6 +23,12 @@ const cases = [
   ["jsondecode", ['{"user":"app","password":"hunter2"}'], "app password hunter2", "app password *"],
   ["trimspace", [" hunter2\n"], "[hunter2]", "[*]"],
   ["indent", ["first line\nsecond line\n"], "key: first line\n  second line", "key: *\n  *"],
+  ["jsonencode twice", ['a"b<cdef'], String.raw`"{\"k\":\"a\\\"b\\u003ccdef\"}"`, String.raw`"{\"k\":\"*\"}"`],
+  ["folded yamlencode", ["one two  three"], '"k": "one two\n  \\ three"\n', '"k": "*"\n'],
+  ["folded yamlencode in JSON", ['one "two'], String.raw`"\"one\n  \\\"two\""`, String.raw`"\"*\""`],
+  ["the escapes of YAML", ["pass\x1bword😀"], String.raw`"pass\eword\U0001F600"`, '"*"'],
+  ["urlencode of JSON", ['a"b c%25d'], `q=${encodeURIComponent(JSON.stringify('a"b c%25d'))}`, "q=%22*%22"],
+  ["base64encode twice", ["hunter2"], base64(JSON.stringify({ auth: base64("u:hunter2") })), "*"],
   ["no other function", ["hunter2"], "HUNTER2", "HUNTER2"],
 ];
 

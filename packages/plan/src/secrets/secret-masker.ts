@@ -1,9 +1,12 @@
 import { type Span, secretFinder } from "./find-secrets.js";
 import { minDigits } from "./sensitive-texts.js";
+import { minEmbeddedLength } from "./spellings.js";
 
 /** Finds secrets by their text, in values that have no mark. The rule is described in `docs/secrets.md`. */
 export interface SecretMasker {
   readonly hasSecret: (text: string) => boolean;
+  /** Whether a key gives a secret away, so that its map must be hidden as a whole. A plain word is there by chance. */
+  readonly isSecretKey: (key: string) => boolean;
   /** Mask a string value. The placeholders are numbered, so that a change from one secret to another is still a change. */
   readonly maskValue: (text: string) => string;
   /** Mask a number, given as text, where it must stay a number: it becomes the negated number of its placeholder. */
@@ -25,6 +28,8 @@ export function createSecretMasker(secrets: Iterable<string>, addresses: Iterabl
   const numbered = (secret: string): string => `(sensitive value ${numberOf(secret)})`;
   return {
     hasSecret: (text) => find(text).length > 0,
+    isSecretKey: (key) =>
+      key.length >= minEmbeddedLength && find(key).some(({ start, end }) => !isPlainWord(key.slice(start, end))),
     maskValue: (text) => replaceSpans(text, find(text), numbered),
     maskNumber: (digits) => (digits.length >= minDigits && find(digits).length > 0 ? `-${numberOf(digits)}` : digits),
     maskMessage(text) {
@@ -34,6 +39,11 @@ export function createSecretMasker(secrets: Iterable<string>, addresses: Iterabl
         : replaceSpans(text, outsideNames(text, spans, known), () => "(sensitive value)");
     },
   };
+}
+
+/** Whether a secret could also be a word of a sentence or an ordinary name. */
+export function isPlainWord(secret: string): boolean {
+  return /^[A-Za-z][a-z]{0,13}$/.test(secret);
 }
 
 function replaceSpans(text: string, spans: readonly Span[], placeholder: (secret: string) => string): string {

@@ -6,6 +6,7 @@ import type { ProjectPlan } from "../plan/plan-origin.js";
 import { planProject } from "../run-operation.js";
 import type { StateSession } from "../state/state-session.js";
 import { withStrayErrors } from "../stray-errors.js";
+import { maskingListener, maskRunDiagnostics } from "./mask-run.js";
 import type { PlanRequest, RunHooks } from "./plan-request.js";
 
 /** With errors, the plan is partial or undefined. */
@@ -17,13 +18,18 @@ export async function planStep(request: PlanRequest, hooks: RunHooks, session: S
     request;
   if (earlierPlan !== undefined) return { value: earlierPlan, diagnostics: [] };
   const settings = { ...options, variables, signal, originalDirectory, generateConfigPath, foreseeRead };
-  const planned = await hooks.watch({ kind: "plan", state: session.manager.state }, (onEvent) =>
+  const { state } = session.manager;
+  const planned = await hooks.watch({ kind: "plan", state }, (listener) =>
     unlessAborted(
-      withStrayErrors(project, () => planProject(project, session, { ...settings, onEvent })),
+      withStrayErrors(project, () =>
+        planProject(project, session, { ...settings, onEvent: maskingListener(listener, request, { state }) }),
+      ),
       request.abandon,
     ),
   );
-  return planned ?? { value: undefined, diagnostics: [operationCanceled] };
+  if (planned === undefined) return { value: undefined, diagnostics: [operationCanceled] };
+  const { value: plan, diagnostics } = planned;
+  return { value: plan, diagnostics: maskRunDiagnostics(diagnostics, request, { state, plan }) };
 }
 
 /** Write the files that the request names: the saved plan and the generated configuration. */

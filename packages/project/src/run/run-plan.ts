@@ -5,6 +5,7 @@ import { missingPolicies } from "../plan/policy-checks.js";
 import type { StateSession } from "../state/state-session.js";
 import { applyStep, refreshStep, withResolvedVariables } from "./apply-step.js";
 import { withLockedState } from "./lock-step.js";
+import { maskingListener, maskRunDiagnostics } from "./mask-run.js";
 import type { PausedRun, PlanRequest, RunHooks, RunResult, StoppedRun } from "./plan-request.js";
 import { type Planned, planStep, saveStep } from "./plan-step.js";
 import { reviewPlan } from "./review-plan.js";
@@ -73,11 +74,15 @@ async function reviewAndApply(
   const { value: approved, diagnostics } = await reviewPlan({ project: request.project, plan }, hooks.reviewers);
   hooks.report(diagnostics, "review");
   if (approved === undefined) return { kind: "declined", plan };
+  const watch: RunHooks["watch"] = (operation, work) =>
+    hooks.watch(operation, (listener) => work(maskingListener(listener, request, { plan })));
   const step =
-    request.goal === "refresh" ? refreshStep(approved, session) : applyStep(approved, session, request, hooks);
+    request.goal === "refresh"
+      ? refreshStep(approved, session)
+      : applyStep(approved, session, request, { ...hooks, watch });
   const { state, counts, stateJson, diagnostics: found } = await step;
   if (stateJson !== undefined) hooks.onUnsavedState(stateJson);
-  hooks.report(found, "apply");
+  hooks.report(maskRunDiagnostics(found, request, { state, plan }), "apply");
   return hasErrors(found)
     ? { kind: "failed", plan, counts }
     : { kind: "applied", project: request.project, plan, state, counts };

@@ -8,9 +8,11 @@ import {
   type ResourceChangeDocument,
 } from "@landform/json-output";
 import { minDigits, type SecretMasker } from "@landform/plan";
+import { withSecretKeysFlagged } from "./secret-keys.js";
 
 /** Mask the values of a document that `shownDocument` returned. Addresses, types and keys stay as they are. */
-export function maskDocument(document: PlanDocument, masker: SecretMasker): PlanDocument {
+export function maskDocument(shown: PlanDocument, masker: SecretMasker): PlanDocument {
+  const document = withSecretKeysFlagged(shown, masker);
   const { maskValue } = masker;
   const mask = (value: Json): Json => maskJson(value, masker);
   const maskChange = ({ before, after, importing, ...rest }: ChangeDocument): ChangeDocument => ({

@@ -8,6 +8,7 @@ import {
 } from "@landform/json-output";
 import { createSecretMasker, resourceMatcher, type SecretMasker } from "@landform/plan";
 import { maskJson, numberText } from "./mask-document.js";
+import { flagSecretKeys, hasSecretKey } from "./secret-keys.js";
 
 /** `document` for people, with the unmarked copies of its sensitive values masked. */
 export function maskState(document: StateDocument): StateDocument {
@@ -23,7 +24,13 @@ export function maskState(document: StateDocument): StateDocument {
   const masker = createSecretMasker(secrets);
   const masked = Object.entries(outputs ?? {}).map(([name, output]) => [
     name,
-    output.value === undefined ? output : { ...output, value: maskJson(output.value, masker) },
+    output.value === undefined
+      ? output
+      : {
+          ...output,
+          value: maskJson(output.value, masker),
+          sensitive: output.sensitive || hasSecretKey(output.value, masker),
+        },
   ]);
   const values = {
     ...(outputs && { outputs: Object.fromEntries(masked) }),
@@ -38,7 +45,8 @@ export function maskResource(
   masker: SecretMasker = createSecretMasker(secretsOf(resource)),
 ): ResourceValues {
   const values = resource.values && maskJson(resource.values, masker);
-  return isJsonObject(values) ? { ...resource, values } : resource;
+  const flags = flagSecretKeys(resource.sensitive_values, [values], masker);
+  return isJsonObject(values) ? { ...resource, values, ...(flags && { sensitive_values: flags }) } : resource;
 }
 
 function maskModule(module: ModuleValues, masker: SecretMasker): ModuleValues {

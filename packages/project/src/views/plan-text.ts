@@ -20,9 +20,9 @@ import {
   replacedSecrets,
 } from "@landform/plan";
 import { type PlanRenderOptions, renderPlan } from "@landform/plan-view";
+import { planSecrets } from "../plan/plan-secrets.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { maskDocument } from "./mask-document.js";
-import { planSecrets } from "./plan-secrets.js";
 
 /** The parts of the plan document that the human-readable views need. */
 export function shownDocument(planned: Plan, schemas: SchemaCatalog): PlanDocument {

@@ -17,11 +17,11 @@ import {
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { explainPlan } from "../plan/explain-plan.js";
 import { planSchemas } from "../plan/plan-schemas.js";
+import { planSecrets } from "../plan/plan-secrets.js";
 import type { Project } from "../project.js";
 import type { SchemaCatalog } from "../providers/schema-catalog.js";
 import { causeSteps } from "./cause-steps.js";
 import { maskDocument } from "./mask-document.js";
-import { planSecrets } from "./plan-secrets.js";
 import { diffSettings, shownDocument } from "./plan-text.js";
 import type { ReviewOptions } from "./review-views.js";
 

@@ -1,5 +1,6 @@
 import type { Readable, Writable } from "node:stream";
 import { messageOf } from "@landform/diagnostics";
+import { createSecretMasker } from "@landform/plan";
 import { LandformError } from "landform";
 import { executeTask } from "./execute-task.js";
 import type { Outcome } from "./protocol.js";
@@ -8,10 +9,12 @@ import { WorkerChannel } from "./worker-channel.js";
 /** The body of a job's process: execute in the empty `directory` the task that a worker sends, and report the outcome. */
 export async function runJob(directory: string, input: Readable, output: Writable): Promise<void> {
   const channel = new WorkerChannel(input, output);
-  const outcome = await executeTask(directory, await channel.task, channel).catch((error: unknown): Outcome => {
+  const task = await channel.task;
+  const outcome = await executeTask(directory, task, channel).catch((error: unknown): Outcome => {
     // The library prints its errors, except those that keep a project from being opened.
     const isPrinted = error instanceof LandformError && channel.hasLogged;
-    if (!isPrinted) channel.log(`\nError: The run failed\n\n${messageOf(error)}\n`);
+    if (!isPrinted)
+      channel.log(`\nError: The run failed\n\n${createSecretMasker(task.secrets).maskMessage(messageOf(error))}\n`);
     return { kind: channel.stopSignal.aborted ? "stopped" : "failed" };
   });
   await channel.request({ kind: "finish", outcome });

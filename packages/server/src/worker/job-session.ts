@@ -79,7 +79,8 @@ export class JobSession {
     const database = this.#database;
     switch (request.kind) {
       case "log":
-        return this.log(body.toString());
+        // The job masks its values where it prints them, which leaves the fixed words around them readable.
+        return this.#append(body.toString());
       case "readConfiguration":
         return database.retryTransaction((store) => readArchive(store, run.configurationId));
       case "readState":
@@ -111,11 +112,16 @@ export class JobSession {
     }
   }
 
-  /** Logs reach terminals, so control characters are escaped. */
+  /** Log a text that may have secrets anywhere, such as the standard error of a job. */
   log(text: string): Promise<void> {
+    return this.#append(this.#mask(text));
+  }
+
+  /** Logs reach terminals, so control characters are escaped. */
+  #append(text: string): Promise<void> {
     const { run } = this.#claim;
     const [address, id] = [{ runId: run.id, phase: currentPhase(run) }, newId("log")];
-    const shown = escapeMessage(this.#mask(text));
+    const shown = escapeMessage(text);
     return this.#fenced(async (transaction) => {
       const room = limits.logBytes - (await logLength(transaction, address));
       const notice = `\n[The log ends here, at its limit of ${formatSize(limits.logBytes)}. The run continues.]\n`;

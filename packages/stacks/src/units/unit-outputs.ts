@@ -126,13 +126,14 @@ export class UnitOutputs {
     const project = prepared && (await this.#runner.initialize(prepared, "backend", diags)).value;
     if (project && !diags.hasErrors) diags.addAll(project.rootErrors);
     if (project === undefined || diags.hasErrors) return { value: undefined, diagnostics: diags.items };
-    const { value, diagnostics } = await readOutputs(
-      { name: file, project },
-      { report: (_, found) => diags.addAll(found) },
-    );
+    const {
+      value,
+      copiedSecrets = [],
+      diagnostics,
+    } = await readOutputs({ name: file, project }, { report: (_, found) => diags.addAll(found) });
     diags.addAll(diagnostics);
     if (value === undefined || hasErrors(diagnostics)) return { value: undefined, diagnostics: diags.items };
-    for (const text of secretsOf(value)) this.secrets.add(text);
+    for (const text of [...secretsOf(value), ...copiedSecrets]) this.secrets.add(text);
     return { value: await this.#withDerivedSecrets(file, value, project), diagnostics: diags.items };
   }
 

@@ -19,7 +19,7 @@ import type { Effect } from "../findings.js";
 import { withConfigMarks } from "../marks.js";
 import type { InstanceFindings } from "../plan-managed.js";
 import { proposalRules } from "../proposal-rules.js";
-import { reportFromProvider } from "../provider-diagnostics.js";
+import { reportFromProvider, withSent } from "../provider-diagnostics.js";
 import { type ConfiguredInstance, providerBug, providerName } from "../resource-block.js";
 import { withEphemeralEvents } from "./ephemeral-events.js";
 
@@ -83,7 +83,7 @@ async function openNow(
   const { block, name } = instance;
   const { provider } = block.provider;
   const { value: config, paths } = withoutMarksDeepWithPaths(markedConfig);
-  const about = { body: instance.config.body, address: name };
+  const about = withSent({ body: instance.config.body, address: name }, instance, markedConfig);
   const request = { typeName: block.typeName, config };
   const validated = await provider.validateEphemeralConfig(request);
   reportFromProvider(validated.diagnostics, about, diags);

@@ -101,7 +101,7 @@ async function runOne(
     ...(block.signal && { signal: block.signal }),
   });
   block.emit({ kind: hasErrors(diagnostics) ? "provisionFailed" : "provisionDone", ...about });
-  reportFromProvider(diagnostics, { body, address: name }, diags);
+  reportFromProvider(diagnostics, { body, address: name, sent: [config, connection] }, diags);
 }
 
 /** Without space at their ends, and without those that are nothing else; an empty one where nothing is left. */

@@ -88,7 +88,7 @@ export async function validateAction(vertex: ActionBlockVertex, run: Run): Promi
     const config = await settled(run.providerFunctions, evaluate, diags);
     if (config === undefined || provider === undefined) continue;
     const response = await run.limiter.run(() => provider.validateActionConfig(requestFor(vertex, config)));
-    reportFromProvider(response.diagnostics, source, diags);
+    reportFromProvider(response.diagnostics, { ...source, sent: [config] }, diags);
   }
   return { diagnostics: diags.items, effects: [] };
 }

@@ -19,6 +19,7 @@ import { isAllowed } from "../../apply-guard.js";
 import { errorAt } from "../../diagnostics.js";
 import type { DirectInvocationVertex, TriggerVertex } from "../../graph/vertex.js";
 import type { Findings } from "../../resource/findings.js";
+import { withoutSecrets } from "../../resource/provider-diagnostics.js";
 import type { ApplyRun } from "../apply/apply-run.js";
 import { invocationConfig, withoutEphemeral } from "./action-config.js";
 import { actionProvider, reportAsOne, requestFor } from "./action-provider.js";
@@ -60,7 +61,7 @@ export async function invoke(
       onEvent?.({ kind: "invocationProgress", invocation, message: event.message });
       continue;
     }
-    const { diagnostics } = event;
+    const diagnostics = withoutSecrets(event.diagnostics, { sent: [config] });
     reportAsOne(diagnostics, summaries, rangeOf(cause), diags);
     if (hasErrors(diagnostics))
       onEvent?.({ kind: "invocationFailed", invocation, message: joinDiagnostics(diagnostics) });

@@ -68,7 +68,7 @@ async function planInstance(call: Call, action: ActionBlockVertex, run: PlanRun)
     return { diagnostics: [errorAt(action.config.range, "Partially applied configuration", detail)], effects: [] };
   }
   const response = await actionProvider(action, run).planAction(requestFor(action, config));
-  reportFromProvider(response.diagnostics, { body: action.config.body, address: name }, diags);
+  reportFromProvider(response.diagnostics, { body: action.config.body, address: name, sent: [config] }, diags);
   const invocation = { ...call, provider: action.provider, config: withoutEphemeral(config) };
   return { diagnostics: diags.items, effects: [{ kind: "invocation", invocation }] };
 }

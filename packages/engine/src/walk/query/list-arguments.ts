@@ -53,7 +53,7 @@ export async function evaluateList(
   if (options === undefined) return undefined;
   const request = { typeName: block.typeName, config: withoutMarksDeep(config).value };
   const { diagnostics } = await block.provider.provider.validateListConfig(request);
-  reportFromProvider(diagnostics, aboutList(instance), diags);
+  reportFromProvider(diagnostics, { ...aboutList(instance), sent: [config] }, diags);
   return hasErrors(diagnostics) ? undefined : { config, ...options };
 }
 

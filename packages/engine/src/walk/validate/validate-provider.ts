@@ -1,4 +1,5 @@
 import { formatAbsProviderConfig } from "@landform/addrs";
+import { withoutMarksDeep } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Body, contentOf } from "@landform/hcl";
 import { instanceData, noInstanceData } from "../../evaluate/repetition.js";
@@ -6,7 +7,7 @@ import { settled } from "../../evaluate/settled.js";
 import type { ProviderVertex } from "../../graph/vertex.js";
 import type { Findings } from "../../resource/findings.js";
 import { reportFromProvider } from "../../resource/provider-diagnostics.js";
-import { providerConfigValue, startProvider } from "../configure-provider.js";
+import { markedConfigValue, startProvider } from "../configure-provider.js";
 import type { Run } from "../run.js";
 
 /**
@@ -22,16 +23,23 @@ export async function validateProvider(vertex: ProviderVertex, run: Run): Promis
     vertex.config?.forEach === undefined ? noInstanceData : instanceData({ kind: "unknown", by: "forEach" }, undefined);
   const config =
     schemas !== undefined && vertex.config !== undefined && isWritten(vertex.config.body)
-      ? await settled(run.providerFunctions, (found) => providerConfigValue(vertex, run, found, eachData), diags)
+      ? await settled(run.providerFunctions, (found) => markedConfigValue(vertex, run, found, eachData), diags)
       : undefined;
   const started = run.providers.take(address.provider);
   if (schemas === undefined || started === undefined) return { diagnostics: diags.items, effects: [] };
   const provider = await started;
   if (config !== undefined) {
-    const response = await run.limiter.run(() => provider.validateProviderConfig({ config }));
+    const response = await run.limiter.run(() =>
+      provider.validateProviderConfig({ config: withoutMarksDeep(config).value }),
+    );
     reportFromProvider(
       response.diagnostics,
-      { body: vertex.config?.body, address: formatAbsProviderConfig(address) },
+      {
+        body: vertex.config?.body,
+        address: formatAbsProviderConfig(address),
+        sent: [config],
+        schema: schemas.provider.block,
+      },
       diags,
     );
   }

@@ -18,7 +18,7 @@ import { isEphemeral, type ResourceVertex } from "../../graph/vertex.js";
 import { importsByTarget } from "../../refactoring/import-targets.js";
 import { evaluateConfig } from "../../resource/evaluate-config.js";
 import { combineFindings, type Effect, type Findings } from "../../resource/findings.js";
-import { reportFromProvider } from "../../resource/provider-diagnostics.js";
+import { reportFromProvider, withSent } from "../../resource/provider-diagnostics.js";
 import type { ConfiguredInstance, ResourceBlock } from "../../resource/resource-block.js";
 import { validateImports } from "../imports/validate-imports.js";
 import { validateList } from "../query/list-arguments.js";
@@ -105,7 +105,7 @@ async function validateArguments(
   if (value === undefined) return;
   checkLifecycle(vertex, run, diags);
   const response = await run.limiter.run(() => askProvider(block, mode, withoutMarksDeep(value).value));
-  reportFromProvider(response.diagnostics, { body: config.body, address: name }, diags);
+  reportFromProvider(response.diagnostics, withSent({ body: config.body, address: name }, instance, value), diags);
 }
 
 /** What references to the resource see. Terraform 1.11 takes nothing for granted, not even the type. */

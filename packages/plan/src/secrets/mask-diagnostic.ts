@@ -1,0 +1,19 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import type { SecretMasker } from "./secret-masker.js";
+
+/** Mask the texts of a diagnostic. One without a secret is returned as it is. */
+export function maskDiagnostic(diagnostic: Diagnostic, { hasSecret, maskMessage }: SecretMasker): Diagnostic {
+  const { summary, detail, values, compared: _, ...rest } = diagnostic;
+  if (![summary, detail, ...(values ?? []).map(({ statement }) => statement)].some(hasSecret)) return diagnostic;
+  return {
+    ...rest,
+    summary: hasFixedSummary(diagnostic) ? summary : maskMessage(summary),
+    detail: maskMessage(detail),
+    ...(values && { values: values.map((each) => ({ ...each, statement: maskMessage(each.statement) })) }),
+  };
+}
+
+/** A provider's summary can quote a value. Those of conditions, policies and expressions cannot. */
+function hasFixedSummary({ extra, values, functionCall }: Diagnostic): boolean {
+  return extra?.kind === "check" || extra?.kind === "policy" || values !== undefined || functionCall !== undefined;
+}

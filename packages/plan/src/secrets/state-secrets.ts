@@ -1,0 +1,42 @@
+import { asNumber, asString, formatNumber, type Path, type PathStep } from "@landform/cty";
+import { isRecord } from "@landform/diagnostics";
+import type { State } from "@landform/state";
+import { minDigits } from "./sensitive-texts.js";
+
+/** The texts at the sensitive paths of a state's objects. Finding them needs no provider. */
+export function stateSecrets({ resources }: Pick<State, "resources">): readonly string[] {
+  return [...resources.values()]
+    .flatMap(({ instances }) => [...instances.values()])
+    .flatMap(({ current, deposed }) => [...(current ? [current] : []), ...deposed.values()])
+    .flatMap(({ attributesJson, sensitivePaths }) => {
+      if (attributesJson === undefined || sensitivePaths.length === 0) return [];
+      const attributes: unknown = JSON.parse(attributesJson);
+      return sensitivePaths.flatMap((path) => textsAt(attributes, path));
+    });
+}
+
+function textsAt(stored: unknown, path: Path): readonly string[] {
+  const json = isTypedValue(stored) ? stored.value : stored;
+  const [step, ...rest] = path;
+  if (typeof json !== "object" || json === null) {
+    const isText = typeof json === "string" || (typeof json === "number" && String(json).length >= minDigits);
+    return isText && step === undefined ? [String(json)] : [];
+  }
+  if (step === undefined) return Object.values(json).flatMap((member) => textsAt(member, []));
+  const key = keyOf(step);
+  return key !== undefined && Object.hasOwn(json, key) ? textsAt(Reflect.get(json, key), rest) : [];
+}
+
+/** An attribute that accepts any type is stored together with its type. */
+function isTypedValue(json: unknown): json is { readonly value: unknown } {
+  if (!isRecord(json) || Object.keys(json).length !== 2 || !("value" in json)) return false;
+  return Array.isArray(json.type) || ["string", "number", "bool", "dynamic"].some((name) => name === json.type);
+}
+
+function keyOf(step: PathStep): string | undefined {
+  if (step.kind === "attribute") return step.name;
+  const { key } = step;
+  if (key.kind !== "known") return undefined;
+  if (key.type.kind === "string") return asString(key);
+  return key.type.kind === "number" ? formatNumber(asNumber(key)) : undefined;
+}
