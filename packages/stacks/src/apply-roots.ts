@@ -1,5 +1,5 @@
 import { dynamicNull, isWhollyKnown, nullValue, type Value } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { type Diagnostic, DiagnosticList } from "@landform/diagnostics";
 import {
   type AppliedCounts,
   type PausedRun,
@@ -14,6 +14,7 @@ import { type RootsRun, rootError } from "./root.js";
 import { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 import { rootHooks, rootSettings } from "./run-root.js";
 import { copiedSecrets, redactingRun, secretsOf } from "./secrets.js";
+import { createTurns } from "./shared-programs.js";
 import { walkRoots } from "./walk-roots.js";
 
 export interface RootOutcome {
@@ -62,12 +63,14 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
   for (let plan = first, round = 1; ; round++) {
     const approved = await reviewRound(plan, round, review, run);
     if (approved === undefined) return result("refused");
-    for (const { secrets: _, ...outcome } of await applyRound(approved, trackProgress(approved, review), run)) {
+    const postponed = new Set<string>();
+    const ended = await applyRound(approved, trackProgress(approved, review), postponed, run);
+    for (const { secrets: _, ...outcome } of ended) {
       const earlier = outcomes.get(outcome.name)?.counts ?? [];
       outcomes.set(outcome.name, { ...outcome, counts: [...earlier, ...outcome.counts] });
     }
     if ([...outcomes.values()].some(hasStopped)) return result("failed");
-    const waiting = plan.roots.filter(isUnfinished);
+    const waiting = plan.roots.filter((root) => isUnfinished(root) || postponed.has(root.name));
     if (waiting.length === 0) return result("complete");
     if (review.replan === undefined) return result("waiting");
     const remainder = JSON.stringify(
@@ -79,7 +82,7 @@ export async function applyRoots(first: RootsPlan, review: RootsReview, run: Roo
       return result("failed");
     }
     seen.add(remainder);
-    applied.push(...waiting);
+    applied.push(...waiting.filter(({ name }) => !postponed.has(name)));
     plan = await review.replan(
       waiting.map(({ name }) => name),
       applied,
@@ -101,6 +104,13 @@ async function reviewRound(planned: RootsPlan, round: number, review: RootsRevie
   return value && plan;
 }
 
+const outdatedWarning: Diagnostic = {
+  severity: "warning",
+  summary: "Unit is planned again",
+  detail:
+    "Its files or run_cmd give other values now that its dependencies have been applied, so it waits for the next round.",
+};
+
 type Track = (name: string, outcome?: RootOutcome) => void;
 
 function trackProgress({ roots }: RootsPlan, { onProgress }: RootsReview): Track {
@@ -118,8 +128,13 @@ function trackProgress({ roots }: RootsPlan, { onProgress }: RootsReview): Track
   };
 }
 
-/** Resume the paused runs in dependency order. Each holds only its own lock, so two applies cannot deadlock. */
-async function applyRound(plan: RootsPlan, track: Track, run: RootsRun) {
+/**
+ * Resume the paused runs in dependency order. Each holds only its own lock, so two applies cannot deadlock. `postponed`
+ * receives the units whose plans this round has outdated, and their dependents.
+ */
+async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>, run: RootsRun) {
+  const acting = new Set<string>();
+  const inTurn = createTurns();
   const isDestroy = plan.mode === "destroy";
   const dependents = (name: string) =>
     plan.roots.filter((each) => each.dependsOn.includes(name)).map((each) => each.name);
@@ -136,10 +151,21 @@ async function applyRound(plan: RootsPlan, track: Track, run: RootsRun) {
         track(name, skipped);
         return skipped;
       }
-      if (root.paused === undefined) return { name, status: "waiting", counts: [] };
+      const followsAction = !isDestroy && before.some((each) => acting.has(each.name));
+      if (followsAction || hasChanges(root) || root.unit?.described?.settings?.hooks.length) acting.add(name);
+      const isOutdated = followsAction && (await root.unit?.isOutdated());
+      const { paused } = root;
+      const waiting: RootOutcome = { name, status: "waiting", counts: [] };
+      if (paused === undefined) return waiting;
+      if (isOutdated || before.some((each) => postponed.has(each.name))) {
+        if (isOutdated) run.report(name, [outdatedWarning]);
+        postponed.add(name);
+        track(name, waiting);
+        return waiting;
+      }
       const secrets = new Set([...hiddenTexts(root), ...before.flatMap(({ secrets = [] }) => secrets)]);
       track(name);
-      const outcome = await applyRoot(root, root.paused, before, redactingRun(run, secrets));
+      const outcome = await inTurn(root, () => applyRoot(root, paused, before, redactingRun(run, secrets)));
       track(name, outcome);
       const { state } = outcome;
       return {

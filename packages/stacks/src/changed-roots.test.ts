@@ -210,6 +210,22 @@ describe("changedRoots", { timeout: 900_000 }, () => {
     expect((await changed()).removed).toEqual(["old", "unit"]);
   });
 
+  it("selects a unit whose reads hide behind an output or a generated module call", async () => {
+    const generated = 'module \\"m\\" { source = \\"${get_repo_root()}/modules/outer\\" }';
+    const { write, changed } = repository({
+      ...Object.fromEntries(["a", "late", "generating"].map((name) => [`${name}/main.tf`, ""])),
+      "a/terragrunt.hcl": "",
+      "late/terragrunt.hcl":
+        'dependency "a" { config_path = "../a" }\ninputs = { v = file("../data/${dependency.a.outputs.name}") }',
+      "generating/terragrunt.hcl": `generate "g" {\npath = "g.tf"\nif_exists = "skip"\ncontents = "${generated}"\n}`,
+      "modules/outer/main.tf": call("../inner"),
+    });
+    write({ "modules/inner/main.tf": "" });
+    expect((await changed()).names).toEqual(["generating"]);
+    write({ "data/one": "" });
+    expect((await changed()).names).toEqual(["generating", "late"]);
+  });
+
   it("selects a Terramate stack that watches a changed file", async () => {
     const { write, changed } = repository({
       "a/main.tf": "",

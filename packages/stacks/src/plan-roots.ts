@@ -23,6 +23,7 @@ import { rootHooks, rootSettings } from "./run-root.js";
 import { redactDiagnostics, redactingRun } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
+import { warnOfSharedPrograms } from "./shared-programs.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
 import { planWithUnits } from "./units/unit-runs.js";
 import { plannedUpstream, secretsFrom, variableLinks, wiredInputs } from "./upstream.js";
@@ -89,6 +90,7 @@ export async function planRoots(set: SelectedRoots, options: PlanRootsOptions, r
       };
     },
   );
+  if (applied.length === 0) warnOfSharedPrograms(plans, run);
   const removed = applied.length === 0 ? (set.removed ?? []) : [];
   return { mode, roots: withoutSharedFiles(plans, run), ...(removed.length > 0 && { removed }) };
 }

@@ -24,7 +24,10 @@ import type { UnitScope } from "./unit-scope.js";
 import { unitSource } from "./unit-source.js";
 
 /** Describe the unit whose merged configuration is `config`. Undefined after errors. */
-export function decodeUnit(scope: UnitScope, config: Config): Omit<Unit, "filesRead" | "secrets"> | undefined {
+export function decodeUnit(
+  scope: UnitScope,
+  config: Config,
+): Omit<Unit, "filesRead" | "readsUnknownPaths" | "secrets"> | undefined {
   const { env, diags, command } = scope.evaluation;
   const single = (type: BlockType): Section | undefined => config.get(type)?.get("");
   const [top, terraform, order, exclude] = (["file", "terraform", "dependencies", "exclude"] as const).map(single);

@@ -14,6 +14,8 @@ export interface ReaderOptions {
   /** The command that runs, such as `plan`, and the arguments after it. */
   readonly command: string;
   readonly args: readonly string[];
+  /** Where a command on many units has been started. */
+  readonly startDirectory?: string;
   /** Receives what the programs of `run_cmd` print. */
   readonly onOutput?: (text: string) => void;
   readonly signal?: AbortSignal | undefined;
@@ -34,6 +36,8 @@ export interface Evaluation extends ReaderOptions {
   /** The arguments of a file of values, as an object. Undefined if there is no such file. */
   readonly loadValues: (file: string) => Value | undefined;
   readonly noteRead: (file: string) => void;
+  /** A function would read a file whose path is not known yet. */
+  readonly noteUnknownPath: () => void;
   /** The language's own functions, with relative paths starting at `directory`. */
   readonly builtIns: (directory: string) => FunctionTable;
   /** The result of `start`, which runs once for each key in the command. Undefined until it has arrived. */

@@ -20,6 +20,7 @@ import type { FunctionTable } from "@landform/hcl";
 import { callerIdentity } from "./aws-identity.js";
 import type { ConfigFile } from "./config-file.js";
 import type { Answer } from "./evaluation.js";
+import { abspathFunction, notingUnknownPaths } from "./path-functions.js";
 import { decryptFile, runCommand } from "./program-functions.js";
 import type { UnitScope } from "./unit-scope.js";
 
@@ -76,12 +77,14 @@ const definitions: Readonly<Record<string, Definition>> = {
 /** The functions of expressions in `file`: Terragrunt's own, and those of the language. */
 export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable {
   const builtIns = scope.evaluation.builtIns(path.dirname(file.path));
+  const find = (name: string): CtyFunction | undefined => {
+    if (name === "read_terragrunt_config") return readConfigFunction(scope);
+    if (name === "abspath") return abspathFunction(scope.evaluation, file);
+    const definition = Object.hasOwn(definitions, name) ? definitions[name] : undefined;
+    return definition ? defineFunction(definition, { scope, file }) : builtIns.get(name);
+  };
   return {
-    get(name) {
-      if (name === "read_terragrunt_config") return readConfigFunction(scope);
-      const definition = Object.hasOwn(definitions, name) ? definitions[name] : undefined;
-      return definition ? defineFunction(definition, { scope, file }) : builtIns.get(name);
-    },
+    get: (name) => notingUnknownPaths(name, find(name), scope.evaluation),
     names: () => ["read_terragrunt_config", ...Object.keys(definitions), ...builtIns.names()],
   };
 }

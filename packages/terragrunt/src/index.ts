@@ -4,6 +4,7 @@ export { type AssumedCredentials, assumeUnitRole } from "./aws-identity.js";
 export { isGeneratedText } from "./generated-files.js";
 export { inputText, partlyKnownInput } from "./input-text.js";
 export { isOptionSet } from "./option-variables.js";
+export { membersOf } from "./section.js";
 export type {
   ExtraArguments,
   GeneratedFile,

@@ -97,6 +97,15 @@ export class UnitReader {
     return { value: { dependencies: edges.value ?? [], source: rest.value, filesRead }, diagnostics: edges.errors };
   }
 
+  /** Make `run_cmd` start its programs again when the unit is next read, except those with a global cache. */
+  forgetCommands(file: string): void {
+    const prefix = JSON.stringify(["run_cmd", path.dirname(file)]).slice(1, -1);
+    for (const key of [...this.#answers.keys()].filter((each) => each.includes(prefix))) {
+      this.#answers.delete(key);
+      this.#requests.delete(key);
+    }
+  }
+
   #refusals(file: string): readonly Diagnostic[] {
     const files = ["terragrunt.stack.hcl", "terragrunt.autoinclude.hcl"]
       .map((name) => path.join(path.dirname(file), name))
@@ -116,10 +125,14 @@ export class UnitReader {
       const pending = new Map<string, () => Promise<unknown>>();
       const secrets = new Set([...outputs.values()].filter((each) => containsMark(each, "sensitive")));
       const common = this.#evaluation(file, diags, read, pending);
+      let readsUnknownPaths = false;
       const evaluation: Evaluation = {
         ...common,
         ...(secrets.size > 0 && { builtIns: (directory) => notingSecrets(common.builtIns(directory), secrets) }),
         role,
+        noteUnknownPath() {
+          readsUnknownPaths = true;
+        },
         outputsOf(dependency, mocks) {
           const key = JSON.stringify([dependency.file, dependency.range.filename, dependency.range.start.byte]);
           if (outputsOf && !outputs.has(key))
@@ -130,11 +143,13 @@ export class UnitReader {
       const loaded = evaluation.load(file);
       const value = loaded && use(new UnitScope(loaded, evaluation));
       const errors = [...new Set(diags.items)].filter(({ severity }) => severity === "error");
-      if (pending.size === 0 || isOffline) return { value, errors, filesRead: [...read].sort(), secrets: [...secrets] };
+      if (pending.size === 0 || isOffline)
+        return { value, errors, filesRead: [...read].sort(), readsUnknownPaths, secrets: [...secrets] };
       for (const start of pending.values()) await start();
     }
     const detail = `${file} still starts new programs after ${mostPasses} passes. Chain fewer calls of run_cmd.`;
-    return { value: undefined, errors: [unitError("Evaluation does not end", detail)], filesRead: [], secrets: [] };
+    const errors = [unitError("Evaluation does not end", detail)];
+    return { value: undefined, errors, filesRead: [], readsUnknownPaths: false, secrets: [] };
   }
 
   #evaluation(
@@ -142,7 +157,7 @@ export class UnitReader {
     diags: DiagnosticList,
     read: Set<string>,
     pending: Map<string, () => Promise<unknown>>,
-  ): Omit<Evaluation, "role" | "outputsOf"> {
+  ): Omit<Evaluation, "role" | "outputsOf" | "noteUnknownPath"> {
     const counts = new Map<string, number>();
     const numbered = (key: readonly unknown[]): readonly unknown[] => {
       const text = JSON.stringify(key);
@@ -162,7 +177,7 @@ export class UnitReader {
       noteRead,
       request,
       requestAnew: (key, start) => request(numbered(key), start),
-      builtIns: (directory) => this.#builtIns(directory, notingFiles(path.dirname(unitFile), noteRead), numbered),
+      builtIns: (directory) => this.#builtIns(directory, notingFiles(noteRead), numbered),
       load: (file, from) => {
         noteRead(file);
         const { value, diagnostics } = this.#load(file, from);
@@ -262,15 +277,13 @@ function readingFirst(template: CtyFunction, directory: string, files: FileAcces
   };
 }
 
-/** Relative paths of `abspath` start at the unit, as if Terragrunt had been started there. */
-function notingFiles(directory: string, noteRead: (file: string) => void): FileAccess {
+function notingFiles(noteRead: (file: string) => void): FileAccess {
   const noted = (file: string): string => {
     noteRead(file);
     return file;
   };
   return {
     ...nodeFiles,
-    workingDirectory: () => directory,
     read: (file, limit) => nodeFiles.read(noted(file), limit),
     kindOf: (file) => nodeFiles.kindOf(noted(file)),
     list: (file) => nodeFiles.list(noted(file)),

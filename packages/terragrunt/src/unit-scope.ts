@@ -337,6 +337,7 @@ function mocksOf(section: Section, command: string): Mocks | undefined {
     textIn(section, "mock_outputs_merge_strategy_with_state") ??
     (flagIn(section, "mock_outputs_merge_with_state") ? "shallow" : "no_merge");
   return {
+    reachApply: commands.length === 0 || commands.includes("apply"),
     fill(stored) {
       if (membersOf(stored)?.size === 0) return mocks;
       if (strategy === "no_merge") return stored;

@@ -20,6 +20,8 @@ export interface Unit {
   readonly secrets: readonly Value[];
   /** Every file that the evaluation read or looked for. */
   readonly filesRead: readonly string[];
+  /** It reads further files, whose paths depend on unknown values. */
+  readonly readsUnknownPaths: boolean;
 }
 
 /** A unit's place among the others. It is usually known even where the rest needs credentials or variables. */
@@ -156,6 +158,8 @@ export interface OutputsRequest {
 }
 
 export interface Mocks {
+  /** The block allows them in `apply`. */
+  readonly reachApply?: boolean;
   /** The stored outputs with the mocks that Terragrunt would put in their place. */
   readonly fill: (stored: Value) => Value;
 }

@@ -2,6 +2,7 @@ import path from "node:path";
 import { escapeLine } from "@landform/diagnostics";
 import type { RootSelection, RootSet, RootsRun } from "@landform/stacks";
 import { defaultRootParallelism, openRoots } from "@landform/stacks";
+import { countPreset } from "../arguments/environment-arguments.js";
 import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { OptionHelp, Usage } from "../arguments/help.js";
 import { parallelismFlag } from "../arguments/operation-flags.js";
@@ -113,6 +114,8 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         return reportError(context, "Invalid argument", "-root-parallelism must be at least 1.");
       if (parsed.given.has("changed-since") && common["changed-since"] === "")
         return reportError(context, "Invalid argument", "-changed-since needs a Git revision.");
+      const preset: OrderedFlag[] = [];
+      parseFlags(argv.slice(0, countPreset([name], context.env, argv)), specs, (one) => preset.push(one));
       const { providers = [], log = context.log, pluginLog, onNotice } = await projectOptions(context);
       const { value: set, diagnostics } = await openRoots({
         directory: ".",
@@ -126,6 +129,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         units: {
           command: name === "why" ? "plan" : name,
           args: argv,
+          presetVariables: variableOptions(preset).options.length,
           print: (directory, text) =>
             (directory ? inRoot(context, path.relative(".", directory) || ".") : context).terminal.err(text),
         },

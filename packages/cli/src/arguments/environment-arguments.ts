@@ -19,3 +19,9 @@ export function environmentArguments(
   }
   return { words };
 }
+
+/** How many of a command's `args` are those from the environment. Flags of the view may have been taken out of them. */
+export function countPreset(command: readonly string[], env: Environment, args: readonly string[]): number {
+  const added = environmentArguments(command, env);
+  return ("words" in added ? added.words : []).reduce((count, word) => (args[count] === word ? count + 1 : count), 0);
+}

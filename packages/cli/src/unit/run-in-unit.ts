@@ -4,6 +4,7 @@ import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
 import { createSecretMasker } from "@landform/plan";
 import { hideTexts, openUnit, type UnitNeeds } from "@landform/stacks";
+import { countPreset } from "../arguments/environment-arguments.js";
 import { takeFlags } from "../arguments/flags.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
 import type { Command, CommandContext } from "../command.js";
@@ -78,9 +79,11 @@ export async function runInUnit(
       },
     },
   };
+  // Terragrunt puts its arguments on the command line, where they override those of TF_CLI_ARGS.
+  const preset = countPreset([command, ...member], env, args);
   const attempt = async () => {
     printed = "";
-    const exitCode = await run(inner, [...extra.rest, ...args]);
+    const exitCode = await run(inner, args.toSpliced(preset, 0, ...extra.rest));
     const hasFailed = exitCode !== 0 && !(exitCode === 2 && command === "plan");
     return { exitCode, failure: hasFailed ? printed : undefined };
   };

@@ -36,6 +36,16 @@ describe("instances", { timeout: 120_000 }, () => {
       partial + reads("net", "../net/${var.env}.tfstate") + item("strrev(data.terraform_remote_state.net.outputs.out)"),
   };
 
+  it("take turns, with a warning, if they start programs in their directory", async () => {
+    const { roots } = await setUp({
+      [file]: 'root "a" {\nfor_each = ["dev", "prod"]\nworkspace = each.key\n}',
+      "a/main.tf":
+        'resource "terraform_data" "x" {\nprovisioner "local-exec" { command = "mkdir busy && sleep 0.3 && rmdir busy" }\n}',
+    });
+    const { warnings } = await roots.apply();
+    expect(warnings.map(({ summary }) => summary)).toEqual(["Instances may share files"]);
+  });
+
   it("build a new environment with one apply, keep its secrets, and notice changed backend settings", async () => {
     const { roots, write, reopen, directory } = await setUp(files);
     await roots.apply();

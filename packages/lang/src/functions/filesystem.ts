@@ -48,9 +48,11 @@ function pathFunction(description: string, call: (path: string) => string): CtyF
   });
 }
 
-export function abspathFunction({ files }: FileContext): CtyFunction {
+/** Terraform runs in the root module's directory. Here one process may run many roots, so paths start at the base. */
+export function abspathFunction({ files, baseDirectory }: FileContext): CtyFunction {
+  const absolute = (path: string, from: string): string => (isAbsolute(path) ? cleanPath(path) : joinPath(from, path));
   return pathFunction("The absolute form of a path.", (path) =>
-    isAbsolute(path) ? cleanPath(path) : joinPath(files.workingDirectory(), path),
+    absolute(path, absolute(baseDirectory, files.workingDirectory())),
   );
 }
 

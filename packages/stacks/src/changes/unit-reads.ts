@@ -17,6 +17,8 @@ export interface ModuleRun {
   readonly unknownInputs?: readonly string[];
 }
 
+const callsLocalModule = /\bsource"?\s*[=:]\s*"(?:\.{0,2}|[A-Za-z]:)[/\\]/;
+
 /** Add what a Terragrunt unit passes on. Returns its module as it is before it is copied, or else its own files. */
 export function addUnitReads({ unit: own, options }: Root, reads: Reads): ModuleRun | undefined {
   const unit = own?.described;
@@ -40,6 +42,14 @@ export function addUnitReads({ unit: own, options }: Root, reads: Reads): Module
     reads.doubt ??= "it calls run_cmd";
   if (settings?.generated.some(({ text }) => fileCall.test(text)))
     reads.doubt ??= "a file that it generates reads others";
+  if (unit.readsUnknownPaths) reads.doubt ??= "it reads a file whose path depends on the outputs of other units";
+  if (settings?.generated.some(({ text }) => callsLocalModule.test(text))) {
+    reads.doubt = "a file that it generates calls a local module";
+    reads.isIncomplete = true;
+  }
+  // Without a fixed revision, a repository on this machine may be the one that has changed.
+  const repository = source.kind === "remote" ? /^git::file:\/\/([^?]*)$/.exec(source.address)?.[1] : undefined;
+  if (repository !== undefined) reads.addMention(repository, directories);
   const env = settings ? unitEnvironment(unit, settings, "plan", options.env ?? {}) : (options.env ?? {});
   const variables = settings ? unitOptions(unit, settings, "plan", new DiagnosticList()).variables : [];
   return {

@@ -10,6 +10,8 @@ import type { RootLink } from "../roots-plan.js";
 export interface UnitCommand {
   readonly command: string;
   readonly args: readonly string[];
+  /** How many of the variables for all roots come from `TF_CLI_ARGS`. They are the first, and yield to extra arguments. */
+  readonly presetVariables?: number;
   /** Receives the output of hooks, with their unit's directory, and that of `run_cmd`. */
   readonly print: (directory: string | undefined, text: string) => void;
   /** `false` keeps units from being initialized when they need it. */
@@ -50,6 +52,8 @@ export interface RootUnit {
     step: UnitPlanStep,
     diags: DiagnosticList,
   ) => Promise<UnitPlan | "waiting" | undefined>;
+  /** After its dependencies have acted: whether its files or `run_cmd` now give other values than in `startPlan`. */
+  readonly isOutdated: () => Promise<boolean>;
   /** Evaluate it with the outputs that have been applied, and call `apply` between its hooks. Undefined if that was not called. */
   readonly apply: <T>(
     planned: PlanToReview,

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { isWhollyKnown } from "@landform/cty";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { parseDuration } from "@landform/lang";
 import type { InitOptions, VariableOption } from "@landform/project";
 import type { Environment } from "@landform/system";
@@ -34,10 +34,42 @@ function blocksFor({ extraArguments: blocks }: Arguments, command: string): read
   return blocks.filter(({ commands }) => commands.includes(command));
 }
 
-function argumentsOf({ source }: Unit, { args, requiredFiles, optionalFiles }: ExtraArguments): readonly string[] {
-  const present = optionalFiles.filter((file) => existsSync(path.resolve(source.workingDirectory, file)));
+/** An optional file is looked for from the unit, although the command then opens it from the working directory. */
+function argumentsOf({ directory }: Unit, { args, requiredFiles, optionalFiles }: ExtraArguments): readonly string[] {
+  const present = optionalFiles.filter((file) => existsSync(path.resolve(directory, file)));
   const lastOfEach = (files: readonly string[]) => files.filter((file, index) => files.lastIndexOf(file) === index);
   return [...args, ...[...lastOfEach(requiredFiles), ...lastOfEach(present)].map((file) => `-var-file=${file}`)];
+}
+
+/**
+ * Errors for the relative variable files that Terragrunt's two modes treat differently, or that it would open elsewhere
+ * than a command with `-all` in `start`. `shared` are the variables given for all roots.
+ */
+export function ambiguousFiles(
+  { unit, settings }: { readonly unit: Unit; readonly settings: UnitSettings },
+  command: string,
+  start: string,
+  shared: readonly VariableOption[],
+): readonly Diagnostic[] {
+  const existsFrom = (directory: string, file: string): boolean => existsSync(path.resolve(directory, file));
+  const optional = blocksFor(settings, command).flatMap(({ optionalFiles, range }) =>
+    optionalFiles
+      .filter((file) => existsFrom(unit.directory, file) !== existsFrom(start, file))
+      .map((file) => {
+        const detail = `Terragrunt looks for the optional file "${file}" from the unit, but with "run --all" from where it was launched, and only one of them has it. Put "\${get_terragrunt_dir()}/" before the path.`;
+        return rootError("Ambiguous relative path", detail, range);
+      }),
+  );
+  const { workingDirectory } = unit.source;
+  const given = shared
+    .flatMap((each) => (each.kind === "file" && !each.content && !path.isAbsolute(each.path) ? each.path : []))
+    .filter((file) => start !== unit.directory && existsFrom(workingDirectory, file))
+    .filter((file) => path.resolve(workingDirectory, file) !== path.resolve(start, file))
+    .map((file) => {
+      const detail = `-var-file=${file} names one file for all roots, but Terragrunt would read this unit's own. Give an absolute path, or name the unit's file in extra_arguments.`;
+      return rootError("Ambiguous relative path", detail);
+    });
+  return [...optional, ...given];
 }
 
 /** Extra arguments as options, for the runs that have no command line of their own. */

@@ -20,7 +20,7 @@ import {
   type WithDiagnostics,
 } from "@landform/diagnostics";
 import type { Project } from "@landform/project";
-import type { OutputsOf, Unit } from "@landform/terragrunt";
+import { membersOf, type OutputsOf, type Unit } from "@landform/terragrunt";
 import { type Outputs, readOutputs } from "../load-root.js";
 import { receivedSecrets } from "../other-states.js";
 import { rootError } from "../root.js";
@@ -69,11 +69,17 @@ export class UnitOutputs {
         missing.push(rootError("Dependency has only mock outputs", detail, range));
         return withUnknownMembers(constants);
       }
+      const name = path.relative(path.dirname(file), path.dirname(other));
+      const unmocked = (real: Value): Value => {
+        const value = mocks?.reachApply && !sources.allowsMocks ? withGaps(real, mocks.fill(real)) : real;
+        const detail = `Terragrunt would apply mock_outputs in place of values that ${name} lacks, and mocks are never applied. Add the outputs, or remove their mocks and write the values in inputs or locals.`;
+        if (containsMark(value, "missing")) missing.push(rootError("Dependency lacks mocked outputs", detail, range));
+        return value;
+      };
       const current = sources.current?.(other);
       awaitsApply ||= current !== undefined && !isWhollyKnown(outputsValue(current));
-      if (current !== undefined) return outputsValue(current);
+      if (current !== undefined) return unmocked(outputsValue(current));
       const { value, diagnostics } = await this.#storedOutputs(other, file);
-      const name = path.relative(path.dirname(file), path.dirname(other));
       found.addAll(diagnostics);
       if (value === undefined) {
         found.add(rootError("Failed to read a dependency", `The outputs of ${name} cannot be read.`, range));
@@ -86,7 +92,7 @@ export class UnitOutputs {
         found.add(mocksWarning(detail, range));
         return filled;
       }
-      if (value.size > 0) return stored;
+      if (value.size > 0) return unmocked(stored);
       const detail = `${name} has no outputs in its state${mocks ? ", and mock_outputs are never applied or saved in a plan" : ""}. Apply it first, or run both units with -all.`;
       missing.push(rootError("Dependency has no outputs", detail, range));
       return missingOutput;
@@ -177,6 +183,18 @@ function mocksWarning(detail: string, subject: SourceRange): Diagnostic {
 function withUnknownMembers(mocks: Value): Value {
   if (mocks.kind !== "known" || mocks.type.kind !== "object") return missingOutput;
   return objectValue(new Map([...asMap(withoutMarks(mocks).value).keys()].map((name) => [name, missingOutput])));
+}
+
+/** The `real` outputs, with a missing one at each place that only the mocks have `filled`. */
+function withGaps(real: Value, filled: Value): Value {
+  const [own, all] = [membersOf(real), membersOf(filled)];
+  if (own === undefined || all === undefined) return real;
+  const members = new Map(own);
+  for (const [name, value] of all) {
+    const member = own.get(name);
+    members.set(name, member ? withGaps(member, value) : missingOutput);
+  }
+  return [...members].every(([name, member]) => member === own.get(name)) ? real : objectValue(members);
 }
 
 function outputsValue(outputs: Outputs): Value {

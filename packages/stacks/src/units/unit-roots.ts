@@ -27,7 +27,7 @@ export async function unitRoots(
   scanner: ModuleScanner,
   diags: DiagnosticSink,
 ): Promise<UnitRoots> {
-  const runner = new UnitRunner({ ...options, downloads: downloadsBelow(base) });
+  const runner = new UnitRunner({ ...options, startDirectory: base, downloads: downloadsBelow(base) });
   const nameOf = (file: string): string => path.relative(base, path.dirname(file)).replaceAll(path.sep, "/") || ".";
   const tree: UnitTree = { runner, outputs: new UnitOutputs(runner), nameOf, variables: options.variables };
   const limiter = new Limiter(defaultRootParallelism);
@@ -97,6 +97,7 @@ function rootUnit({ file, unit, outline, diagnostics }: FoundUnit, isExcluded: b
     initialize: (_, diags) => fail(diags).then(() => common.sources()),
     around: (_root, _work, diags) => fail(diags),
     startPlan: (_root, _step, diags) => fail(diags),
+    isOutdated: () => Promise.resolve(false),
     apply: (_planned, _applied, _run, _apply, diags) => fail(diags),
   };
 }

@@ -52,6 +52,8 @@ export interface RunnerOptions extends UnitCommand {
   readonly askedDialect: string | undefined;
   readonly program: string;
   readonly cliConfig: CliConfig | undefined;
+  /** Where a command on many units has been started. */
+  readonly startDirectory?: string;
   readonly downloads?: SharedDownloads;
   readonly project: (dialect: Dialect) => Pick<ProjectOptions, "providers" | "log" | "pluginLog" | "onNotice">;
 }
@@ -72,6 +74,8 @@ export class UnitRunner {
   readonly #turns = new Map<string, Limiter>();
   readonly #dialects = new Map<string, DialectChoice>();
   readonly #copied = new Set<string>();
+  /** The units whose source has been copied anew, and not been initialized since. */
+  readonly #renewed = new Set<string>();
   readonly #announced = new Set<string>();
   /** Units may share a plugin cache. */
   readonly #installing = new Limiter(1);
@@ -181,6 +185,7 @@ export class UnitRunner {
     ];
     const isNeeded =
       asked !== undefined ||
+      this.#awaitsInitHooks(prepared, project) ||
       (wanted === "all" ? await needsInit(project) : hasErrors((await settingsInUse(project)).diagnostics));
     // Only `init` notices a change of the arguments that are not in the backend block.
     const isChecked =
@@ -200,9 +205,17 @@ export class UnitRunner {
     // The command that follows repeats the warnings.
     diags.addAll(asked ? diagnostics : diagnostics.filter(({ severity }) => severity === "error"));
     if (!diags.hasErrors) this.#initialized.set(options.directory, JSON.stringify(backendConfig));
+    if (!diags.hasErrors) this.#renewed.delete(unit.file);
     if (!diags.hasErrors) this.saveLockFile(prepared, diags);
     if (isNeeded) diags.addAll(await runAfterHooks(context, "init", failureText(diagnostics)));
-    return diags.hasErrors ? { value, diagnostics } : openProject(options);
+    return diags.hasErrors ? { value, diagnostics } : openProject(await withCurrentWorkspace(options));
+  }
+
+  /** Terragrunt runs `init` in a new copy, and always if no provider is installed. Its hooks may choose the state. */
+  #awaitsInitHooks({ unit, settings, options }: PreparedUnit, { dataDirectory }: Project): boolean {
+    if (!hasHooks(settings, "before", "init") && !hasHooks(settings, "after", "init")) return false;
+    if (this.#renewed.has(unit.file)) return true;
+    return !this.#initialized.has(options.directory) && !existsSync(dataDirectory.providers);
   }
 
   saveLockFile({ unit, settings }: HookContext, diags: DiagnosticList): void {
@@ -228,6 +241,7 @@ export class UnitRunner {
     if (runsHooks) diags.addAll(await runBeforeHooks(context, "init-from-module"));
     if (diags.hasErrors) return undefined;
     const copied = await this.#copyFiles(context, { upgrade, keepsInputs }, diags);
+    if (copied?.hasChanged) this.#renewed.add(context.unit.file);
     if (copied?.hasChanged !== false || runsHooks)
       diags.addAll(await runAfterHooks(context, "init-from-module", failureText(diags.items)));
     return copied?.states;
@@ -279,6 +293,11 @@ export class UnitRunner {
     diags.add(rootError("Unsupported version", detail));
     return undefined;
   }
+}
+
+/** The options after hooks have run, which may have selected another workspace. */
+export async function withCurrentWorkspace(options: Root["options"]): Promise<Root["options"]> {
+  return { ...options, workspace: await currentWorkspace(options.env ?? {}, options.directory) };
 }
 
 /** Before `init`, make sure that the unit would use the backend and the state that its files mean. */

@@ -28,7 +28,8 @@ export async function planWithUnits(
   plan: (root: LinkedRoot, run: RootsRun) => Promise<Planned>,
 ): Promise<Planned> {
   const { name, unit } = root;
-  if (before.some(({ shown }) => shown === undefined)) return waitingPlan(name, before);
+  const waiting = (): Planned => ({ ...waitingPlan(name, before), ...(unit && { unit }) });
+  if (before.some(({ shown }) => shown === undefined)) return waiting();
   if (unit === undefined) return plan(root, run);
   const diags = new DiagnosticList();
   const step = {
@@ -41,7 +42,7 @@ export async function planWithUnits(
     ? "waiting"
     : await unit.startPlan(root, step, diags);
   run.report(name, diags.items, unit.sources());
-  if (started === "waiting") return waitingPlan(name, before);
+  if (started === "waiting") return waiting();
   const failed = (findings: readonly Diagnostic[]): Planned => ({
     name,
     status: "failed",

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { parseInput, parseInputs } from "@landform/config";
 import { dynamicNull, dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
@@ -10,10 +11,10 @@ import { withOtherStates } from "../other-states.js";
 import { type Root, type RootsRun, rootError } from "../root.js";
 import { unappliedRules, withRetries } from "./error-rules.js";
 import type { RootUnit } from "./root-unit.js";
-import { unitOptions } from "./unit-arguments.js";
+import { ambiguousFiles, unitOptions } from "./unit-arguments.js";
 import { failureText, type HookContext, hasHooks, runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
-import { isWhollyResolved, type UnitOutputs } from "./unit-outputs.js";
-import type { UnitRunner } from "./unit-runner.js";
+import { isWhollyResolved, type OutputSources, type UnitOutputs } from "./unit-outputs.js";
+import { type UnitRunner, withCurrentWorkspace } from "./unit-runner.js";
 import { secretLinks, secretTexts } from "./unit-secrets.js";
 
 /** What the units of one command share. */
@@ -26,16 +27,17 @@ export interface UnitTree {
   readonly variables: readonly VariableOption[];
 }
 
-type Steps = Pick<RootUnit, "prepare" | "initialize" | "around" | "startPlan" | "apply">;
+type Steps = Pick<RootUnit, "prepare" | "initialize" | "around" | "startPlan" | "isOutdated" | "apply">;
 
 /** The steps of the unit `described`, which has been read without outputs. */
 export function unitSteps(described: Unit, tree: UnitTree): Steps {
   const { runner, outputs, nameOf } = tree;
-  const { command } = runner.options;
+  const { command, presetVariables = 0, startDirectory = described.directory } = runner.options;
   const { file } = described;
   const isApplying = command === "apply" || command === "destroy";
-  const isFixed = described.dependencies.length === 0 && isWhollyResolved(described);
+  let isFixed = described.dependencies.length === 0 && isWhollyResolved(described);
   let hasRunBeforeHooks = false;
+  let lastPlanned: { readonly unit: Unit; readonly sources: OutputSources } | undefined;
 
   const prepare = (unit: Unit | undefined, diags: DiagnosticList) =>
     unit?.settings && runner.prepare(unit, unit.settings, command, diags);
@@ -44,9 +46,15 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
     const prepared = await prepare(unit, diags);
     if (prepared === undefined) return undefined;
     const extra = unitOptions(prepared.unit, prepared.settings, command, diags);
-    const options = { ...prepared.options, variables: [...extra.variables, ...tree.variables] };
+    diags.addAll(ambiguousFiles(prepared, command, startDirectory, tree.variables));
+    const variables = tree.variables.toSpliced(presetVariables, 0, ...extra.variables);
+    const options = { ...prepared.options, variables };
     const loaded = await runner.initialize({ ...prepared, options }, command === "output" ? "backend" : "all", diags);
-    const ready = { ...root, options, ...(root.unit && { unit: { ...root.unit, unprepared: undefined } }) };
+    const ready = {
+      ...root,
+      options: { ...options, workspace: loaded.value.workspace },
+      ...(root.unit && { unit: { ...root.unit, unprepared: undefined } }),
+    };
     const fresh = { ...ready, opened: hasErrors(loaded.diagnostics) ? undefined : loaded };
     return { prepared, project: loaded.value, root: ready, fresh };
   };
@@ -76,7 +84,10 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       if (opened === undefined || diags.hasErrors) return undefined;
       const marked = command === "output" ? await outputs.withStoredSecrets(file) : undefined;
       const { otherStates } = withOtherStates(opened.project, marked ? secretLinks(marked) : []);
-      const options = { ...opened.root.options, ...(marked && otherStates && { otherStates }) };
+      const options = {
+        ...(await withCurrentWorkspace(opened.root.options)),
+        ...(marked && otherStates && { otherStates }),
+      };
       const result = await work({ ...opened.root, options });
       diags.addAll(await runAfterHooks(opened.prepared, command, failureText(result.diagnostics)));
       return result;
@@ -84,8 +95,10 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
 
     async startPlan(linked, { run, isDestroy, planned, followsChanges }, diags) {
       const current = (other: string): Outputs | undefined => planned(nameOf(other));
-      const unit = isFixed ? described : await outputs.resolve(file, { current, allowsMocks: isDestroy }, diags);
+      const sources = { current, allowsMocks: isDestroy };
+      const unit = isFixed ? described : await outputs.resolve(file, sources, diags);
       if (unit === undefined) return undefined;
+      lastPlanned = { unit, sources };
       if (unit.settings === undefined || unit.inputs === undefined) return "waiting";
       if (isDestroy && unit.settings.preventsDestroy) {
         diags.add(
@@ -105,8 +118,11 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       if (context === undefined || diags.hasErrors) return undefined;
       hasRunBeforeHooks = true;
       const shared = await sharedVariableNames(tree);
-      // Hooks may have changed the files.
-      const stale = hasBeforeHooks ? (opened?.root ?? linked) : opened?.fresh;
+      // Hooks may have changed the files, or selected a workspace.
+      const earlier = opened?.root ?? linked;
+      const stale = hasBeforeHooks
+        ? { ...earlier, options: await withCurrentWorkspace(earlier.options) }
+        : opened?.fresh;
       const root = stale ? await loadRoot(stale, shared) : linked;
       if (root !== linked) diags.addAll(root.diagnostics.filter(({ severity }) => severity === "error"));
       const isKnown = [...unit.inputs.values()].every(isWhollyKnown);
@@ -130,6 +146,16 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
           ];
         },
       };
+    },
+
+    async isOutdated() {
+      if (lastPlanned === undefined && isFixed) return false;
+      isFixed = false;
+      runner.reader.forgetCommands(file);
+      if (lastPlanned === undefined) return false;
+      const { unit, sources } = lastPlanned;
+      const now = await outputs.resolve(file, sources, new DiagnosticList());
+      return !isDeepStrictEqual([unit.inputs, unit.settings], [now?.inputs, now?.settings]);
     },
 
     async apply({ plan, project }, applied, run, apply, diags) {

@@ -1,0 +1,24 @@
+import { type CtyFunction, callFunction, dynamic, type Parameter, type Value } from "@landform/cty";
+
+/** The same function, which passes each call to `observe`, also one with unknown or marked arguments. */
+export function observed(
+  inner: CtyFunction,
+  observe: (args: readonly Value[], result: ReturnType<typeof callFunction>) => void,
+): CtyFunction {
+  return {
+    ...inner,
+    parameters: inner.parameters.map(takingAnything),
+    ...(inner.variadic && { variadic: takingAnything(inner.variadic) }),
+    returnType: () => dynamic,
+    call(args) {
+      const result = callFunction(inner, args);
+      observe(args, result);
+      return result;
+    },
+  };
+}
+
+/** The inner call deals with marks, nulls and unknown values. */
+function takingAnything(parameter: Parameter): Parameter {
+  return { ...parameter, allowMarked: true, allowNull: true, allowUnknown: true, allowDynamic: true };
+}

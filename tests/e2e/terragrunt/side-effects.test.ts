@@ -1,0 +1,92 @@
+import { realpathSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { openAll } from "../../../packages/landform/src/index.js";
+import { sandbox } from "../../support/sandbox.js";
+
+const passes = 'variable "v" { default = "none" }\noutput "v" { value = var.v }';
+const hook = (kind, command, script) =>
+  `terraform {\n${kind}_hook "h" {\ncommands = ["${command}"]\nexecute = ["sh", "-c", ${JSON.stringify(script)}]\n}\n}`;
+const extra = (setting) => `terraform {\nextra_arguments "x" {\ncommands = ["plan", "apply"]\n${setting}\n}\n}`;
+const unit = (name, config, module = passes) => ({ [`${name}/terragrunt.hcl`]: config, [`${name}/main.tf`]: module });
+const applied = async (files) => (await (await openAll({ directory: sandbox(files).directory })).apply()).outputs;
+
+describe("what hooks and dependencies change", () => {
+  it.each([
+    ["before", "apply"],
+    ["after", "init"],
+  ])("uses the workspace that a %s_hook of %s selects", async (kind, command) => {
+    const config = hook(kind, command, "mkdir -p .terraform && printf blue > .terraform/environment");
+    const outputs = await applied(unit("u", config, 'output "v" { value = terraform.workspace }'));
+    expect(outputs.u).toEqual({ v: "blue" });
+  });
+
+  it("plans a unit and its dependents again when a dependency has changed what it reads", async () => {
+    const after = 'dependencies { paths = ["../a"] }\n';
+    const outputs = await applied({
+      ...unit("a", hook("after", "apply", "printf new > ${get_terragrunt_dir()}/text")),
+      "a/text": "old",
+      ...unit("file", `${after}inputs = { v = file("../a/text") }`),
+      ...unit("program", `${after}inputs = { v = run_cmd("cat", "../a/text") }`),
+      ...unit("last", 'dependency "d" { config_path = "../file" }\ninputs = dependency.d.outputs'),
+    });
+    expect(outputs).toEqual({ a: { v: "none" }, file: { v: "new" }, program: { v: "new" }, last: { v: "new" } });
+  });
+});
+
+describe("mocks that are merged with real outputs", () => {
+  const tree = (value, commands = "[]") => ({
+    ...unit("a", "", 'output "map" { value = { real = 1 } }'),
+    ...unit(
+      "b",
+      `dependency "a" {
+        config_path = "../a"
+        mock_outputs = { map = { mocked = 2 }, other = 3 }
+        mock_outputs_merge_strategy_with_state = "deep_map_only"
+        mock_outputs_allowed_terraform_commands = ${commands}
+      }
+      inputs = { v = ${value} }`,
+    ),
+  });
+
+  it.each(["dependency.a.outputs.map", "try(dependency.a.outputs.other, 0)"])("stop an apply of %s", async (value) => {
+    await expect(applied(tree(value))).rejects.toThrow("Dependency lacks mocked outputs");
+  });
+
+  it.each([
+    ["dependency.a.outputs.map.real", "[]", "1"],
+    ["try(dependency.a.outputs.other, 0)", '["plan"]', "0"],
+  ])("do not matter to %s if allowed for %s", async (value, commands, v) => {
+    expect((await applied(tree(value, commands))).b).toEqual({ v });
+  });
+});
+
+describe("relative paths", () => {
+  it("start in each root for a module's abspath", async () => {
+    const directory = realpathSync(sandbox({ "a/main.tf": 'output "v" { value = abspath(path.module) }' }).directory);
+    expect((await (await openAll({ directory })).apply()).outputs.a).toEqual({ v: path.join(directory, "a") });
+  });
+
+  it.each(['inputs = { v = try(abspath("."), "") }', extra('optional_var_files = ["own.tfvars"]')])(
+    "are refused where Terragrunt's two modes disagree: %j",
+    async (config) => {
+      const files = { ...unit("u", config), "u/own.tfvars": "v = 1" };
+      await expect(applied(files)).rejects.toThrow("Ambiguous relative path");
+    },
+  );
+
+  it("do not find an optional file that only the source has", async () => {
+    const config = extra('optional_var_files = ["own.tfvars"]').replace("{", '{\nsource = "../m"');
+    const outputs = await applied({ "u/terragrunt.hcl": config, "m/main.tf": passes, "m/own.tfvars": "v = 1" });
+    expect(outputs.u).toEqual({ v: "none" });
+  });
+});
+
+it.each([
+  ["-chdir=u", "plan"],
+  ["plan", "-all"],
+])("extra arguments override TF_CLI_ARGS in %s %s", async (...args) => {
+  const box = sandbox(unit("u", extra('arguments = ["-var=v=extra"]')));
+  const { stdout } = await box.run(args, { env: { TF_CLI_ARGS_plan: "-no-color -var v=preset" } });
+  expect(stdout).toContain('v = "extra"');
+});
