@@ -210,10 +210,12 @@ async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanCont
     Object.entries(own.env ?? {}).filter(([name]) => isEphemeral(name.replace(/^TF_VAR_/, ""))),
   );
   if (!runner.plannedVariables.has(digestOfVariables(plan))) {
-    // The automatic variables files of a project in memory, which override `TF_VAR_`, are not read here.
-    const env = memory ? ephemeralEnv : (own.env ?? {});
     const all = [...runner.givenVariables(call, defaults), ...given];
-    return call.take(await readSavedPlanInputs({ ...project, env }, plan, all));
+    const inputs = await readSavedPlanInputs({ ...project, env: ephemeralEnv }, plan, all);
+    // The automatic variables files of a project in memory, which override `TF_VAR_`, are not read here.
+    const withEnv = memory ? inputs : await readSavedPlanInputs({ ...project, env: own.env ?? {} }, plan, all);
+    if (withEnv.diagnostics.length > inputs.diagnostics.length) call.record([ignoredEnvironment]);
+    return call.take(inputs);
   }
   if (plan.origin.inputs !== undefined && given.length === 0) return plan.origin.inputs;
   // This project has planned with these values, which override its own. Those then supply only ephemeral values.
@@ -221,6 +223,13 @@ async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanCont
   const all = [...runner.givenVariables(call, { variables: Object.fromEntries(ephemeral) }), ...given];
   return call.take(await readSavedPlanInputs({ ...project, env: ephemeralEnv }, plan, all));
 }
+
+/** A warning in every dialect, because a server applies an approved plan with the environment of its own time. */
+const ignoredEnvironment: Diagnostic = {
+  severity: "warning",
+  summary: "Ignoring variable when applying a saved plan",
+  detail: "A TF_VAR_ variable of the environment differs from the plan, which is applied with its own values.",
+};
 
 function digestOfVariables({ variables }: PlanToReview["plan"]): string {
   const entries = [...variables].map(([name, marked]) => {
