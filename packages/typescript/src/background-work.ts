@@ -6,8 +6,19 @@ const pollingMs = 5;
 
 /** Counts the async functions that are running and the promises that statements drop, as in `main();`. */
 export class BackgroundWork {
+  readonly #awaitsConnections: boolean;
+  readonly #busyTests: (() => boolean)[] = [];
   #pending = 0;
   #failure: { readonly error: unknown } | undefined;
+
+  constructor(awaitsConnections: boolean) {
+    this.#awaitsConnections = awaitsConnections;
+  }
+
+  /** Let `complete` wait whenever `isBusy` holds. */
+  waitWhile(isBusy: () => boolean): void {
+    this.#busyTests.push(isBusy);
+  }
 
   begin(): void {
     this.#pending++;
@@ -30,12 +41,16 @@ export class BackgroundWork {
 
   /** Run `action`, wait for all work and callbacks that it starts, and throw the first failure. */
   async complete(action: () => unknown): Promise<void> {
-    const callbacks = new PendingCallbacks();
+    const callbacks = new PendingCallbacks(this.#awaitsConnections);
     try {
       await callbacks.watch(action);
-      // The callbacks of the last promise may start more.
-      await setImmediate();
-      while (this.#failure === undefined && (this.#pending > 0 || !callbacks.isEmpty)) {
+      const isBusy = (): boolean => this.#pending > 0 || !callbacks.isEmpty || this.#busyTests.some((test) => test());
+      // The callbacks of the last promise may start more. So may those of a socket, which stops counting before its "close".
+      const isDone = async (): Promise<boolean> => {
+        await setImmediate();
+        return !isBusy() && setImmediate().then(() => !isBusy());
+      };
+      while (!(await isDone()) && this.#failure === undefined) {
         checkTimeLimit();
         await setTimeout(pollingMs);
       }

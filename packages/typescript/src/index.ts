@@ -2,7 +2,15 @@ export { createLoader, type Loader, type LoaderOptions, type LoadOptions, realPa
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { LocatedError } from "./modules/imported-names.js";
 export type { ModuleSystem } from "./modules/module-system.js";
-export { type Callable, type Operations, type Origin, originMark, type Place, type Shape } from "./operations.js";
+export {
+  type Callable,
+  type Operations,
+  type Origin,
+  originMark,
+  type Place,
+  type Readers,
+  type Shape,
+} from "./operations.js";
 export { type RunOptions, runUserCode } from "./run-user-code.js";
 export { UserFile } from "./user-file.js";
 export { type SourceLine, UserFiles } from "./user-files.js";

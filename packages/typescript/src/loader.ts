@@ -10,7 +10,7 @@ import { type Operations, operationRuntime } from "./operations.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
 import { checkTimeLimit } from "./time-limit.js";
 import { UserFiles } from "./user-files.js";
-import { type Environment, errorConsole, userProcess, withoutExitCode } from "./user-globals.js";
+import { type Environment, errorConsole, userGlobal, userProcess, withoutExitCode } from "./user-globals.js";
 
 export interface LoaderOptions {
   /**
@@ -27,11 +27,13 @@ export interface LoaderOptions {
    * an exit code is a failure, and installed packages are loaded afresh too.
    */
   readonly awaitsBackgroundWork?: boolean;
+  /** With `awaitsBackgroundWork`: also wait until the code's sockets and pipes are closed, as Node does. */
+  readonly awaitsConnections?: boolean;
   /** The entries of `landform` that `require` can also load. */
   readonly preload?: readonly string[];
   /** The files for which `import.meta.main` and `require.main === module` are true. */
   readonly mainFiles?: readonly string[];
-  /** What the code reads as `process.env`. */
+  /** What the code reads as `process.env`. Its changes reach the process only if this is `process.env` itself. */
   readonly env?: Environment;
   /** What the code gets as the global of this name, in place of Node's, which rejects proxies. */
   readonly structuredClone?: (value: unknown) => unknown;
@@ -54,13 +56,16 @@ export interface Loader {
   complete(action: () => unknown): Promise<void>;
   /** With `awaitsBackgroundWork`: fail the running `load` or `complete`, even if the code catches `error`. */
   fail(error: unknown): void;
+  /** With `awaitsBackgroundWork`: let the running `load` or `complete` wait for `promise`. */
+  waitFor(promise: Promise<void>): void;
   /** For an inline program, which diagnostics call `file`. */
   functionCopies(file: string): Promise<FunctionCopies>;
 }
 
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
   const files = new UserFiles();
-  const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
+  const work =
+    options.awaitsBackgroundWork === true ? new BackgroundWork(options.awaitsConnections === true) : undefined;
   const modules = await createModuleSystem(options, files, work);
   const complete = async (action: () => unknown): Promise<void> => {
     await (work === undefined ? action() : withoutExitCode(() => work.complete(action)));
@@ -71,6 +76,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
     modules,
     complete,
     fail: (error) => work?.fail(error),
+    waitFor: (promise) => work?.track(promise),
     functionCopies: async (file) => new (await import("./modules/function-copies.js")).FunctionCopies(loader, file),
     async load(file, { source, ...run }) {
       let bytes: Uint8Array;
@@ -106,10 +112,11 @@ async function createModuleSystem(
   work: BackgroundWork | undefined,
 ): Promise<ModuleSystem> {
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
+  const process = userProcess(env, work, (): string | undefined => modules.mainFile);
   const runtime = {
     checkTimeLimit,
     console: errorConsole,
-    process: userProcess(env, work),
+    process,
     structuredClone,
     work,
     drop: (result: unknown): void => work?.track(result),
@@ -119,10 +126,11 @@ async function createModuleSystem(
       return handler(error);
     },
   };
-  const modules = new ModuleSystem({
+  const modules: ModuleSystem = new ModuleSystem({
     compiler,
     files,
     runtime,
+    global: work === undefined ? globalThis : userGlobal(process),
     mainFiles: new Set(mainFiles.map(realPathOf)),
     treatment: operations === undefined ? "plain" : "checked",
     sharesPackages: work === undefined,

@@ -55,7 +55,14 @@ export interface Operations {
   constructorOf(callee: unknown, name: string): unknown;
   /** Returns `value`, which a function is about to return or yield to a caller that may not be checked. */
   returned(value: unknown): unknown;
+  /** Receives the value of a parameter that has a default. */
+  defaulted(value: unknown): void;
+  /** Returns `callback`, which may run after the program. */
+  capture(callback: unknown, readers: Readers): unknown;
 }
+
+/** For each path that a function uses of the variables around it, such as `a.b`: the present value of `a`, and then the keys. */
+export type Readers = Readonly<Record<string, () => readonly unknown[]>>;
 
 /** Where a function comes from: code that calls `Operations`, an installed package, or Node. */
 export type Origin = "checked" | "package" | "builtIn";

@@ -1,18 +1,36 @@
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
+import process from "node:process";
 
-/** The kinds of async resource that end by calling back. Sockets and pipes are left out, because they may stay open. */
-const awaitedTypes = new Set(["Timeout", "Immediate", "FSREQCALLBACK", "PROCESSWRAP", "HTTPCLIENTREQUEST", "WORKER"]);
+/** The kinds of async resource that can still call back, and whose end async hooks report. */
+const requestTypes = [
+  "Timeout",
+  "Immediate",
+  "FSREQCALLBACK",
+  "FSREQPROMISE",
+  "PROCESSWRAP",
+  "HTTPCLIENTREQUEST",
+  "GETADDRINFOREQWRAP",
+  "WORKER",
+];
+const connectionTypes = ["TCPWRAP", "PIPEWRAP", "UDPWRAP", "MESSAGEPORT"];
 
 /** Tracks the timers, file operations, processes, workers and HTTP requests that a function starts, directly or not. */
 export class PendingCallbacks {
+  readonly #types: ReadonlySet<string>;
   readonly #context = new AsyncLocalStorage<true>();
   readonly #resources = new Map<number, object>();
   readonly #hook = createHook({
     init: (id, type, _, resource) => {
-      if (awaitedTypes.has(type) && this.#context.getStore()) this.#resources.set(id, resource);
+      if (this.#types.has(type) && this.#context.getStore()) this.#resources.set(id, resource);
     },
     destroy: (id) => this.#resources.delete(id),
   });
+
+  constructor(awaitsConnections: boolean) {
+    this.#types = new Set([...requestTypes, ...(awaitsConnections ? connectionTypes : [])]);
+    // Node opens these on first use, and never closes them.
+    if (awaitsConnections) void [process.stdout, process.stderr];
+  }
 
   watch<T>(action: () => T): T {
     this.#hook.enable();

@@ -37,7 +37,7 @@ function describeFailure(thrown: unknown, { what, timeoutMs, files }: RunOptions
   const place = thrown instanceof LocatedError ? files?.lineOf(thrown.file, thrown.line) : frame;
   const subject = place?.file.rangeOfLine(place.line);
   if (thrown instanceof TimeLimitError) {
-    const detail = `${what} did not finish within ${timeoutMs / 1000} s and was stopped. Look for an endless loop, a promise that never settles, or a timer that is not cleared.`;
+    const detail = `${what} did not finish within ${timeoutMs / 1000} s and was stopped. Look for an endless loop, a promise that never settles, a timer that is not cleared, or a connection that is not closed.`;
     return problem("TypeScript code timed out", detail, subject);
   }
   const missing = /^Cannot find (?:module|package) '(.+?)'/.exec(message)?.[1];

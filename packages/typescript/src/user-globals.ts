@@ -1,5 +1,7 @@
-// What users' code gets in place of Node's `console` and `process`, which belong to landform or to its caller.
+// What users' code gets in place of Node's `console`, `process` and `globalThis`, which belong to landform or to its caller.
 import { Console } from "node:console";
+import { realpathSync } from "node:fs";
+import path from "node:path";
 import process from "node:process";
 import type { BackgroundWork } from "./background-work.js";
 
@@ -15,23 +17,84 @@ export const errorConsole: Console = new Proxy(console, {
   },
 });
 
-/** `process` with the variables of `env`. With `work`, exiting or setting a failing exit code fails that. */
-export function userProcess(env: Environment | undefined, work: BackgroundWork | undefined): NodeJS.Process {
+/**
+ * `process` with the variables of `env`, and with `mainFile` as the script that was started. With `work`, exiting,
+ * changing the directory or setting a failing exit code fails that.
+ */
+export function userProcess(
+  env: Environment | undefined,
+  work: BackgroundWork | undefined,
+  mainFile: () => string | undefined,
+): NodeJS.Process {
   if (work === undefined) return process;
+  const refuse = (message: string): never => {
+    const error = new Error(message);
+    work.fail(error);
+    throw error;
+  };
+  const argv = [...process.argv];
   const own: Record<PropertyKey, unknown> = {
-    env: withChanges(env ?? process.env),
-    exitCode: undefined,
-    exit(): never {
-      const error = new Error("process.exit would end landform itself. Return, or throw an error.");
-      work.fail(error);
-      throw error;
+    env: ownEnvironment(env ?? process.env),
+    get argv(): string[] {
+      const script = mainFile();
+      if (script !== undefined) argv[1] = path.normalize(script);
+      return argv;
     },
+    set argv(given: string[]) {
+      argv.splice(0, argv.length, ...given);
+    },
+    chdir(directory: string): void {
+      if (realpathSync(directory) !== realpathSync("."))
+        refuse("process.chdir would move landform itself. Build paths from import.meta.dirname.");
+    },
+    exitCode: undefined,
+    exit: () => refuse("process.exit would end landform itself. Return, or throw an error."),
   };
   return new Proxy(process, {
     get: (target, name) => Reflect.get(Object.hasOwn(own, name) ? own : target, name),
     set(target, name, value) {
       if (name === "exitCode" && isFailing(value)) work.fail(exitCodeError(value));
       return Reflect.set(Object.hasOwn(own, name) ? own : target, name, value);
+    },
+  });
+}
+
+interface ChangedGlobal {
+  readonly value: unknown;
+  readonly original: PropertyDescriptor | undefined;
+}
+
+/** The globals that users' code has set. Each is on the real object, where plain names and packages find it. */
+const changedGlobals = new Map<PropertyKey, ChangedGlobal>();
+
+/** `globalThis` for a new run, without what other runs have added or will add. */
+export function userGlobal(ownProcess: NodeJS.Process): object {
+  for (const [name, { value, original }] of changedGlobals) {
+    if (!Object.is(Reflect.get(globalThis, name), value)) continue;
+    if (original === undefined) Reflect.deleteProperty(globalThis, name);
+    else Reflect.defineProperty(globalThis, name, original);
+  }
+  changedGlobals.clear();
+  const own = new Map<PropertyKey, unknown>([["process", ownProcess]]);
+  const isForeign = (name: PropertyKey): boolean =>
+    changedGlobals.has(name) && changedGlobals.get(name)?.original === undefined;
+  const isReal = (name: PropertyKey): boolean => !own.has(name) && !isForeign(name) && name in globalThis;
+  const change = (name: PropertyKey, write: () => boolean): boolean => {
+    const { original } = changedGlobals.get(name) ?? { original: Object.getOwnPropertyDescriptor(globalThis, name) };
+    const isWritten = write();
+    const value: unknown = Reflect.get(globalThis, name);
+    own.set(name, value);
+    changedGlobals.set(name, { value, original });
+    return isWritten;
+  };
+  return new Proxy(globalThis, {
+    get: (target, name) => (isReal(name) ? Reflect.get(target, name) : own.get(name)),
+    has: (_, name) => isReal(name) || own.has(name),
+    set: (target, name, value) => change(name, () => Reflect.set(target, name, value)),
+    defineProperty: (target, name, member) => change(name, () => Reflect.defineProperty(target, name, member)),
+    deleteProperty(target, name) {
+      own.delete(name);
+      return Reflect.deleteProperty(target, name);
     },
   });
 }
@@ -54,20 +117,39 @@ function exitCodeError(code: unknown): Error {
   return new Error(`It set process.exitCode to ${String(code)}, so its result is not used.`);
 }
 
-/** The process's variables with the differences that `env` has. What a package such as dotenv adds later shows too. */
-function withChanges(env: Environment): object {
-  const names = new Set([...Object.keys(env), ...Object.keys(process.env)]);
+/** The values that variables of the process had before users' code changed them. A later run starts from these. */
+const originalValues = new Map<string, string | undefined>();
+
+/** A view of `env` that keeps the changes of one run from the next. */
+function ownEnvironment(env: Environment): object {
+  const ownsProcess = env === process.env;
   const changes = new Map<PropertyKey, string | undefined>();
-  for (const name of names) if (env[name] !== process.env[name]) changes.set(name, env[name]);
-  if (changes.size === 0) return process.env;
-  const read = (name: PropertyKey): unknown => (changes.has(name) ? changes.get(name) : Reflect.get(process.env, name));
+  for (const name of new Set([...Object.keys(env), ...Object.keys(process.env)]))
+    if (env[name] !== process.env[name]) changes.set(name, env[name]);
+  const read = (name: PropertyKey): unknown => {
+    if (changes.has(name)) return changes.get(name);
+    return ownsProcess && originalValues.has(String(name))
+      ? originalValues.get(String(name))
+      : Reflect.get(process.env, name);
+  };
+  const write = (name: string, value: string | undefined): true => {
+    if (name === "TZ" && !ownsProcess && value !== process.env.TZ)
+      throw new Error("TZ applies to the whole process. Set it before the process starts.");
+    changes.set(name, value);
+    if (!ownsProcess) return true;
+    // Providers inherit what a program sets in the command line, such as credentials from a .env file.
+    if (!originalValues.has(name)) originalValues.set(name, process.env[name]);
+    if (value === undefined) delete process.env[name];
+    else process.env[name] = value;
+    return true;
+  };
   return new Proxy(
     {},
     {
       get: (_, name) => read(name),
       has: (_, name) => read(name) !== undefined,
-      set: (_, name, value) => Boolean(changes.set(name, String(value))),
-      deleteProperty: (_, name) => Boolean(changes.set(name, undefined)),
+      set: (_, name, value) => write(String(name), String(value)),
+      deleteProperty: (_, name) => write(String(name), undefined),
       ownKeys: () =>
         [...new Set([...Object.keys(process.env), ...changes.keys()])]
           .map(String)

@@ -21,7 +21,7 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
   checkArity("compute", extra, form);
   const { inputs, withValues } = snapshotOf(input);
   const run = (values: readonly unknown[]): unknown => transform(withValues(values));
-  return reference(collector().defer({ what: "The function of compute", inputs, run }));
+  return reference(collector().defer({ what: "The function of compute", inputs, run, callback: transform }));
 }
 
 /** The real value of a variable of the root module, or of `ref("terraform.workspace")`, now. */

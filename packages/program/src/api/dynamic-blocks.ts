@@ -12,7 +12,8 @@ export function dynamic<Collection extends object, Content>(
 ): DynamicBlocks<Content> {
   const iterator = `item${collector().nextId()}`;
   checkArity("dynamic", extra);
-  const body = encodeBody(collector().call(content, [reference(`${iterator}.value`), reference(`${iterator}.key`)]));
+  const args = [reference(`${iterator}.value`), reference(`${iterator}.key`)];
+  const body = collector().template("dynamic", content, () => encodeBody(collector().call(content, args)));
   collector().bind([iterator], (code) => forEachPair(iterator, encodeExpression(collection), code));
   return dynamicBlocks([{ for_each: encodeValue(collection), iterator, content: body }]);
 }

@@ -1,6 +1,7 @@
 import { originMark } from "@landform/typescript";
+import { factsOf } from "./facts.js";
 import { hasPlaceholder, templateParts } from "./placeholder.js";
-import { bareTemplate, expressionOf, quotedTemplate } from "./reference.js";
+import { bareTemplate, expressionOf, quotedTemplate, reference } from "./reference.js";
 import type { Json } from "./shared.js";
 
 export type JsonObject = { readonly [name: string]: Json };
@@ -47,8 +48,28 @@ export function encodeExpression(value: unknown): string {
   if (typeof value === "bigint" || isScalar(value)) return String(value ?? null);
   if (value instanceof Set) return `toset(${encodeExpression([...value])})`;
   if (Array.isArray(value)) return `[${Array.from(value, encodeExpression).join(", ")}]`;
-  const items = entriesOf(value).map(([name, item]) => `${quotedTemplate(name)} = ${encodeExpression(item)}`);
-  return `{ ${items.join(", ")} }`;
+  const entries = entriesOf(value);
+  const items = entries.map(([name, item]) => `${quotedTemplate(name)} = ${encodeExpression(item)}`);
+  const optional = entries.filter(([, item]) => isOptional(item)).map(([name]) => quotedTemplate(name));
+  if (optional.length === 0) return `{ ${items.join(", ")} }`;
+  const isKept = `contains([${optional.join(", ")}], name) ? member != null : true`;
+  return `{ for name, member in { ${items.join(", ")} } : name => member if ${isKept} }`;
+}
+
+/** `value` without the members that turn out `undefined`. Only for a place where an object cannot be a nested block. */
+export function withoutUndefined(value: unknown): unknown {
+  return hasOptionalMember(value) ? reference(encodeExpression(value)) : value;
+}
+
+function isOptional(value: unknown): boolean {
+  return factsOf(expressionOf(value) ?? "").isOptional === true;
+}
+
+function hasOptionalMember(value: unknown): boolean {
+  if (expressionOf(value) !== undefined) return false;
+  if (Array.isArray(value)) return value.some(hasOptionalMember);
+  const members = value instanceof Map || isPlain(value) ? entriesOf(value) : [];
+  return members.some(([, member]) => isOptional(member) || hasOptionalMember(member));
 }
 
 /** A value where JSON syntax has no templates, such as a variable's default. `what` names that place. */

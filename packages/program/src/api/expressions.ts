@@ -57,7 +57,9 @@ export function map<Collection extends object, Result>(
   const id = collector().nextId();
   checkArity("map", extra);
   const names = [`value${id}`, `key${id}`];
-  const result = encodeExpression(collector().call(transform, names.map(reference)));
+  const result = collector().template("map", transform, () =>
+    encodeExpression(collector().call(transform, names.map(reference))),
+  );
   const forEach = (code: string): string => `[for key${id}, value${id} in ${encodeExpression(collection)} : ${code}]`;
   collector().bind(names, forEach);
   return reference(forEach(result));

@@ -39,3 +39,10 @@ export function valueName(code: string): string {
 export function assume(condition: string, problem: string, remedy = useRealValue): void {
   collector().verify(`${condition} ? true : ${failFunction}("${quoteText(`${problem} ${remedy}`)}")`);
 }
+
+/** For a use in which `undefined` and null differ: that `value ?? undefined` has a value. */
+export function assumePresent(code: string): void {
+  if (factsOf(code).isOptional !== true) return;
+  const problem = 'The result of "??" is undefined, but the program went on as if it had a value.';
+  assume(`${code} != null`, problem, 'Give "??" another fallback, or use compute or known.');
+}

@@ -1,4 +1,12 @@
-import { encodeAddress, encodeBody, encodeConstant, encodeExpression, entriesOf, type JsonObject } from "./encode.js";
+import {
+  encodeAddress,
+  encodeBody,
+  encodeConstant,
+  encodeExpression,
+  entriesOf,
+  type JsonObject,
+  withoutUndefined,
+} from "./encode.js";
 import { collector, type Json } from "./shared.js";
 import type { Expr, Input, Ref } from "./value-types.js";
 
@@ -51,7 +59,8 @@ export function encodeBlock(block: unknown, encoders: Encoders): JsonObject {
   for (const [name, value] of entriesOf(block)) {
     const encode = Object.hasOwn(encoders, name) ? encoders[name] : undefined;
     if (encode !== undefined) special.push([name, encode(value, name)]);
-    else plain.set(name, name === "for_each" && Array.isArray(value) ? new Set(value) : value);
+    else if (name === "for_each") plain.set(name, Array.isArray(value) ? new Set(value) : withoutUndefined(value));
+    else plain.set(name, value);
   }
   bindRepetition(plain.get("count"), plain.get("for_each"));
   return { ...Object.fromEntries(special), ...encodeBody(plain) };

@@ -1,5 +1,5 @@
 import { scopedName } from "./components.js";
-import { encodeValue, entriesOf } from "./encode.js";
+import { encodeValue, entriesOf, withoutUndefined } from "./encode.js";
 import { type Address, addresses, type Conditions, constant, encodeBlock } from "./meta-arguments.js";
 import { reference } from "./reference.js";
 import { checkArity, collector } from "./shared.js";
@@ -45,7 +45,7 @@ export function variable<T = unknown>(name: string, options: VariableOptions<T> 
 export function local<T>(name: string, value: T, ...extra: never[]): Ref<ValueOf<T>> {
   checkArity("local", extra);
   const label = scopedName(name);
-  collector().declare(["locals", label], encodeValue(value));
+  collector().declare(["locals", label], encodeValue(withoutUndefined(value)));
   return reference(`local.${label}`);
 }
 
@@ -55,6 +55,9 @@ export function output(name: string, value: unknown, options: OutputOptions = {}
   if (entriesOf(options).some(([option]) => option === "value"))
     throw new Error("The value of an output is its second argument, and not an option.");
   if (value === undefined) throw new Error(`The value of the output "${name}" is undefined. Use null for no value.`);
-  const body = encodeBlock({ value, ...options }, { description: constant, depends_on: addresses });
+  const body = encodeBlock(
+    { value: withoutUndefined(value), ...options },
+    { description: constant, depends_on: addresses },
+  );
   collector().declare(["output", scopedName(name)], body);
 }

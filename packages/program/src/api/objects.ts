@@ -1,6 +1,7 @@
 import { isRecord } from "@landform/diagnostics";
 import { scopedName } from "./components.js";
-import { entriesOf, type JsonObject } from "./encode.js";
+import { entriesOf, type JsonObject, withoutUndefined } from "./encode.js";
+import { assumePresent } from "./facts.js";
 import {
   type Count,
   checkName,
@@ -14,7 +15,7 @@ import {
   type Repetition,
   resourceEncoders,
 } from "./meta-arguments.js";
-import { reference } from "./reference.js";
+import { expressionOf, reference } from "./reference.js";
 import { checkArity, collector } from "./shared.js";
 import type { ArgumentsIn, AttributesIn, NameIn } from "./value-types.js";
 
@@ -92,7 +93,10 @@ export function module<Source extends string, C extends Count = undefined, F ext
   ...extra: never[]
 ): Instances<AttributesIn<LandformModules, Source>, C, F> {
   checkArity("module", extra, whereOptionsGo);
-  return reference(declareRepeatable(["module", scopedName(name)], encodeBlock(args, moduleEncoders)));
+  // Unlike an argument that is left out, null replaces the default of the module's variable.
+  for (const [, value] of entriesOf(args)) assumePresent(expressionOf(value) ?? "");
+  const inputs = new Map(entriesOf(args).map(([input, value]) => [input, withoutUndefined(value)]));
+  return reference(declareRepeatable(["module", scopedName(name)], encodeBlock(inputs, moduleEncoders)));
 }
 
 /** Configure a provider. With an `alias`, pass the result as the `provider` of resources. */

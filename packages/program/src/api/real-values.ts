@@ -1,4 +1,5 @@
 // Data that holds references, and the same data with their real values.
+import { factsOf } from "./facts.js";
 import { hasPlaceholder, templateParts } from "./placeholder.js";
 import { expressionOf } from "./reference.js";
 
@@ -79,10 +80,13 @@ export function snapshotOf(value: unknown): Snapshot {
     substitute(leaf, note);
     return leaf;
   });
-  return {
-    inputs: [...positions.keys()],
-    withValues: (values) => mapLeaves(data, (leaf) => substitute(leaf, (code) => values[positions.get(code) ?? -1])),
+  const inputs = [...positions.keys()];
+  const isOptional = inputs.map((code) => factsOf(code).isOptional === true);
+  const withValues = (given: readonly unknown[]): unknown => {
+    const values = given.map((value, index) => (isOptional[index] ? (value ?? undefined) : value));
+    return mapLeaves(data, (leaf) => substitute(leaf, (code) => values[positions.get(code) ?? -1]));
   };
+  return { inputs, withValues };
 }
 
 function substitute(leaf: unknown, valueFor: (code: string) => unknown): unknown {

@@ -8,6 +8,8 @@ export type Kind = "string" | "number" | "boolean" | "array" | "object";
 export interface Facts {
   readonly kind?: Kind | undefined;
   readonly isNonNull: boolean;
+  /** Where the engine has null, JavaScript would have `undefined`, as in `value ?? undefined`. */
+  readonly isOptional?: boolean;
 }
 
 /** A function that the engine calls when its inputs are known. */
@@ -17,6 +19,8 @@ export interface Computation {
   /** The expressions whose values `run` takes. */
   readonly inputs: readonly string[];
   run(values: readonly unknown[]): unknown;
+  /** The program's function that `run` calls. It runs even if nothing uses its result, because it may throw. */
+  readonly callback?: object;
   /** An expression with which Terraform gets the same result for ordinary values. */
   readonly approximation?: string | undefined;
 }
@@ -38,12 +42,18 @@ export interface Collector {
   bind(names: readonly string[], wrap: (code: string) => string): void;
   /** The code of an expression that gives the computation's result. */
   defer(computation: Computation): string;
+  /** The result of `build`, which the engine evaluates for each element. It calls `callback`, which may have no effects. */
+  template<Result extends Json>(name: string, callback: object, build: () => Result): Result;
+  /** Fail at the calling line if `findProblem` gives a message when the program has ended. */
+  checkAtEnd(findProblem: () => string | undefined): void;
   /** The present value of an expression over the root module's variables and the workspace. */
   known(code: string): unknown;
   /** Call a function that the program passed in, with the checks that a call in the program has. */
   call<Result>(callee: (...args: never[]) => Result, args: readonly unknown[]): Result;
   /** The directory of the file that is calling. */
   callerDirectory(): string;
+  /** Do not end the program before `promise` has resolved. */
+  waitFor(promise: Promise<void>): void;
   /** End the program with `error`, even if it catches that. */
   fail(error: Error): void;
 }
@@ -52,6 +62,8 @@ export interface Scope {
   readonly collector: Collector;
   /** Starts the names that are declared inside of components. */
   readonly prefix: string;
+  /** Set in the asynchronous work of a package's function. Receives what the program returns to that. */
+  readonly onReturn?: ((value: unknown) => void) | undefined;
 }
 
 interface Shared {

@@ -1,6 +1,6 @@
 // The questions that a program may ask about a reference. Each gets the usual answer, which the engine then verifies.
 import { encodeExpression } from "../api/encode.js";
-import { assume, factsOf, isBlock, valueName } from "../api/facts.js";
+import { assume, assumePresent, factsOf, isBlock, valueName } from "../api/facts.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
 import type { Kind } from "../api/shared.js";
@@ -13,6 +13,7 @@ export function assumeNonNull(code: string, remedy = 'Use "??" with a plain fall
 
 /** A reference is never `undefined`, but an attribute of an input that is not set is the nearest thing to it. */
 export function assumeDefined(code: string): void {
+  assumePresent(code);
   if (/^(?:var\.[\w-]+|local\.[\w-]+|each\.value|value\d+|item\d+\.value)[.[]/.test(code)) assumeNonNull(code);
   else if (/\]$|^(?:[^.]+\.){3}|\)\./.test(code) && !isBlock(code))
     assume(`can(${code})`, `${valueName(code)} does not exist, but the program went on as if it did.`);

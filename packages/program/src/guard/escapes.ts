@@ -1,24 +1,36 @@
 // The ways in which a reference can reach a package without being among the arguments of a call: a function of the
 // program returns it, a promise resolves to it, or the program stores it in an object that the package has.
 import type { Callable } from "@landform/typescript";
-import { findSymbolic, isSymbolic } from "../api/real-values.js";
+import { isBlock } from "../api/facts.js";
+import { findSymbolic, isSymbolic, mapLeaves } from "../api/real-values.js";
+import { expressionOf } from "../api/reference.js";
+import { shared } from "../api/shared.js";
+import { assumeTruthy } from "./assumptions.js";
 import { type Call, isCallable } from "./call.js";
-import { isObject, refuseValue } from "./symbolic.js";
+import { refuseValue } from "./symbolic.js";
 
 /** Set while the innermost running call is one of a package. It collects what the program returns to that. */
 let results: unknown[] | undefined;
 
 export function returned(value: unknown): unknown {
-  results?.push(value);
+  if (results === undefined) returnedLater(value);
+  else results.push(value);
   return value;
+}
+
+/** Report `value` to the call of a package whose asynchronous work is running, if there is one. */
+export function returnedLater(value: unknown): void {
+  shared.scopes.getStore()?.onReturn?.(value);
 }
 
 /** Call a function whose result the guard sees anyway. */
 export function callChecked(callee: Callable, receiver: unknown, args: readonly unknown[]): unknown {
   const outer = results;
+  const scope = shared.scopes.getStore();
   results = undefined;
   try {
-    return Reflect.apply(callee, receiver, args);
+    if (scope?.onReturn === undefined) return Reflect.apply(callee, receiver, args);
+    return shared.scopes.run({ ...scope, onReturn: undefined }, () => Reflect.apply(callee, receiver, args));
   } finally {
     results = outer;
   }
@@ -45,20 +57,74 @@ export function watched(call: Call): Call {
   return { ...call, callee };
 }
 
-/** A package may pass on what a promise among its arguments resolves to. Any other use of a reference is refused. */
-export function checkPromises({ args, name }: Call, result: unknown): unknown {
-  const promises = args.flat().filter((value) => value instanceof Promise);
-  if (promises.length === 0 || !(result instanceof Promise)) return result;
-  const resolved: unknown[] = [];
-  const ignore = (): void => {};
-  for (const promise of promises) promise.then((value) => resolved.push(value), ignore);
-  return result.then((value) => {
-    const symbolic = findSymbolic(resolved);
-    const isPassedOn =
-      value === undefined || [value].flat().some((item) => isSymbolic(item) && resolved.includes(item));
-    if (symbolic === undefined || isPassedOn || (isObject(value) && findSymbolic(value) !== undefined)) return value;
-    return refuseValue(symbolic, `pass a promise of it to ${name}`);
+/** What reaches a package after its function has returned: the values of promises, and later results of the program. */
+export class LateValues {
+  readonly #call: Call;
+  readonly #values: unknown[] = [];
+  #onValue = (value: unknown): void => void this.#values.push(value);
+
+  constructor(call: Call) {
+    this.#call = call;
+    for (const value of call.args.flat()) if (value instanceof Promise) this.#add(value);
+  }
+
+  /** Run the call, and follow the asynchronous work that it starts. */
+  during<Result>(action: () => Result): Result {
+    const scope = shared.scopes.getStore();
+    return scope === undefined
+      ? action()
+      : shared.scopes.run({ ...scope, onReturn: (value) => this.#add(value) }, action);
+  }
+
+  /**
+   * The call's `result`. The package may pass all references on through a promise. Any other use of them is refused,
+   * except that it may drop a whole block, which a callback returns by the way: `async (name) => resource(...)`.
+   */
+  check(result: unknown): unknown {
+    const refuseAny = (values: readonly unknown[]): void => {
+      const use = `give it to ${this.#call.name || "a package"} through a promise or a later callback`;
+      for (const value of values) refuseValue(value, use);
+    };
+    const refuseLater = (value: unknown): void => refuseAny([...symbolicLeaves(value).values()].filter(isPart));
+    if (!(result instanceof Promise)) {
+      this.#onValue = refuseLater;
+      return result;
+    }
+    const onResolved = (value: unknown): void => {
+      const given = symbolicLeaves(this.#values.splice(0));
+      this.#onValue = refuseLater;
+      if (given.size === 0) return;
+      const passed = symbolicLeaves(value);
+      const isPassedOn = passed.size === given.size && [...passed.keys()].every((leaf) => given.has(leaf));
+      const leaves = [...given.values()];
+      // It may have chosen the value for being true.
+      if (isPassedOn) for (const leaf of leaves.filter(isPart)) assumeTruthy(leaf);
+      else refuseAny(value === undefined ? leaves.filter(isPart) : leaves);
+    };
+    // The promise may have members of the package's own, so it is observed and not replaced.
+    result.then(onResolved).catch(() => {});
+    return result;
+  }
+
+  #add(value: unknown): void {
+    if (!(value instanceof Promise)) this.#onValue(value);
+    // A refusal is recorded outside the program, and a rejection is the package's to handle.
+    else value.then((resolved) => this.#onValue(resolved)).catch(() => {});
+  }
+}
+
+function isPart(leaf: unknown): boolean {
+  return !isBlock(expressionOf(leaf) ?? "");
+}
+
+/** The references and the strings with references in `value`, by their code or text. */
+function symbolicLeaves(value: unknown): ReadonlyMap<unknown, unknown> {
+  const leaves = new Map<unknown, unknown>();
+  mapLeaves(value, (leaf) => {
+    if (isSymbolic(leaf)) leaves.set(expressionOf(leaf) ?? leaf, leaf);
+    return leaf;
   });
+  return leaves;
 }
 
 const kept = new WeakSet<object>();

@@ -1,12 +1,14 @@
 // The invariant of programs (docs/decisions/2026-12-26-references-in-javascript.md): an operation on a reference gives
 // what it would give for the real value, or stops the program.
 import type { Callable, Operations, Origin } from "@landform/typescript";
+import { assumePresent } from "../api/facts.js";
 import * as api from "../api/index.js";
 import { findSymbolic, isSymbolic } from "../api/real-values.js";
 import { expressionOf, notKnown } from "../api/reference.js";
 import { refuse, trusted } from "../api/shared.js";
 import { assumeWhetherArray } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
+import { capture, mayDeclare } from "./captures.js";
 import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { callChecked, returned, watched } from "./escapes.js";
@@ -83,6 +85,8 @@ export function createGuard(options: GuardOptions): Operations {
     coalesce,
     text: (value) => text(printed(value)),
     returned,
+    capture,
+    defaulted: (value) => assumePresent(expressionOf(value) ?? ""),
     number,
     typeOf,
     hasType,
@@ -134,9 +138,11 @@ export function trustApi(entry: { readonly t: object }): void {
 }
 
 function listenToProcess(call: Call): unknown {
-  if (call.args[0] !== "beforeExit") return unlisted(call);
+  const [event, listener] = call.args;
+  if (event !== "beforeExit" && !(event === "exit" && isCallable(listener) && mayDeclare(listener)))
+    return unlisted(call);
   return refuse(
-    '"beforeExit" comes after landform has used the configuration. Call the function at the end of the file.',
+    `"${event}" comes after landform has used the configuration. Call the function at the end of the file.`,
   );
 }
 

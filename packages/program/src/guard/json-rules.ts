@@ -1,4 +1,4 @@
-import { factsOf, valueName } from "../api/facts.js";
+import { assumePresent, factsOf, valueName } from "../api/facts.js";
 import { fromJsonText, jsonText } from "../api/json-text.js";
 import { hasPlaceholder, jsonPlaceholderFor, placeholderFor, replacePlaceholders } from "../api/placeholder.js";
 import { isSymbolic, mapLeaves } from "../api/real-values.js";
@@ -26,6 +26,7 @@ function stringify(call: Call, { operations }: Checks): unknown {
     const result = isCallable(replacer) ? operations.callee(replacer, this, "the replacer")(key, member) : member;
     const code = expressionOf(result);
     if (code === undefined) return typeof result === "object" ? operations.enumerate(result) : result;
+    if (!Array.isArray(this)) assumePresent(code);
     if (!isCompact) assumePrimitive(code, "indent it or apply a replacer to it");
     return jsonPlaceholderFor(code);
   }

@@ -5,11 +5,12 @@ import { findSymbolic, isSymbolic, mapLeaves } from "../api/real-values.js";
 import { shared, trusted } from "../api/shared.js";
 import { assumeTruthy } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
+import { mayDeclare } from "./captures.js";
 import { checkedEntries, iterating } from "./collection-rules.js";
 import { strictlyEqual } from "./comparison.js";
 import { isChecked } from "./origins.js";
 import { always, functionName, membersOf, moving, type RuleTable, unlisted } from "./rule-table.js";
-import { refuseSymbolic } from "./symbolic.js";
+import { isObject, refuseSymbolic } from "./symbolic.js";
 
 const functions = Function.prototype;
 const generators: unknown = Object.getPrototypeOf(function* () {}).prototype;
@@ -58,9 +59,10 @@ export const languageRules: RuleTable = [
     moving({ isValue: always }),
   ],
   [membersOf(Promise, "all allSettled any race"), iterating(moving())],
-  [membersOf(Promise.prototype, "catch finally then"), moving({ callbacks: [0, 1] })],
+  [membersOf(Promise.prototype, "catch finally then"), continuePromise],
   [[timers.setTimeout, timers.setInterval], scheduling((index) => index >= 2)],
   [[timers.setImmediate, queueMicrotask, process.nextTick], scheduling(always)],
+  [[timers.clearTimeout, timers.clearInterval, timers.clearImmediate], clearTimer],
   [[Error, RangeError, TypeError, SyntaxError], moving({ isValue: (index) => index === 0 })],
 ];
 
@@ -113,13 +115,27 @@ function constructPromise(call: Call): unknown {
   return invoke(call, [(resolve: object, reject: object): unknown => start(trusted(resolve), trusted(reject))]);
 }
 
+/** The program may never await the result, and not all work that settles a promise is visible, such as Web Crypto's. */
+function continuePromise(call: Call, checks: Checks): unknown {
+  const {
+    receiver,
+    args: [callback],
+  } = call;
+  const ignore = (): void => {};
+  if (receiver instanceof Promise && isCallable(callback) && mayDeclare(callback))
+    shared.scopes.getStore()?.collector.waitFor(receiver.then(ignore, ignore));
+  return moving({ callbacks: [0, 1] })(call, checks);
+}
+
 /** An exception in a timer's callback fails the program, where it would end the process. */
 function scheduling(isValue: (index: number) => boolean): Rule {
   return (call, checks) => {
     const [callback, ...rest] = call.args;
     const scope = shared.scopes.getStore();
     if (scope === undefined || !isCallable(callback)) return unlisted(call);
+    let isPending = true;
     const guarded = (...args: unknown[]): void => {
+      isPending = call.callee === timers.setInterval;
       const fail = (error: unknown): void =>
         scope.collector.fail(error instanceof Error ? error : new Error(String(error)));
       try {
@@ -129,6 +145,22 @@ function scheduling(isValue: (index: number) => boolean): Rule {
         fail(error);
       }
     };
-    return moving({ isValue })({ ...call, args: [guarded, ...rest] }, checks);
+    const timer = moving({ isValue })({ ...call, args: [guarded, ...rest] }, checks);
+    // The program ends with a pending timer only if that is unreferenced.
+    if (isObject(timer) && mayDeclare(callback))
+      scope.collector.checkAtEnd(() =>
+        isPending && !cleared.has(timer) && Object(timer).hasRef() === false ? lostTimer : undefined,
+      );
+    return timer;
   };
+}
+
+const lostTimer =
+  "The program ended before this timer ran, so what its function declares would be lost. Remove unref, or clear the timer.";
+
+const cleared = new WeakSet<object>();
+
+function clearTimer(call: Call): unknown {
+  cleared.add(Object(call.args[0]));
+  return unlisted(call);
 }

@@ -2,6 +2,7 @@ import { encodeExpression } from "../api/encode.js";
 import { factsOf, isBlock } from "../api/facts.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf, reference } from "../api/reference.js";
+import { shared } from "../api/shared.js";
 import {
   assumeDefined,
   assumeKind,
@@ -37,16 +38,25 @@ export function testNullish(value: unknown): unknown {
 export function coalesce(value: unknown, otherwise: () => unknown): unknown {
   const code = expressionOf(value);
   if (code === undefined) return value ?? otherwise();
-  const fallback = factsOf(code).isNonNull || isBlock(code) ? undefined : encodeFallback(otherwise);
-  if (fallback === undefined) return testNullish(value);
+  const found = factsOf(code).isNonNull || isBlock(code) ? undefined : encodeFallback(otherwise);
+  if (found === undefined) return testNullish(value);
+  const { fallback, isOptional } = found;
   // Unlike a conditional between the two, an index leaves their types alone. A fallback that is not needed may fail.
-  return reference(`[${code}, try(${fallback}, null)][${code} != null ? 0 : length([${fallback}])]`);
+  const chosen = `[${code}, try(${fallback}, null)][${code} != null ? 0 : length([${fallback}])]`;
+  if (!isOptional) return reference(chosen);
+  // Facts go by the code, which must therefore differ from that of `?? null`.
+  shared.scopes.getStore()?.collector.facts.set(`(${chosen})`, { isNonNull: false, isOptional });
+  return reference(`(${chosen})`);
 }
 
 /** `undefined` if the fallback is nothing that the engine can take. */
-function encodeFallback(otherwise: () => unknown): string | undefined {
+function encodeFallback(
+  otherwise: () => unknown,
+): { readonly fallback: string; readonly isOptional: boolean } | undefined {
   try {
-    return encodeExpression(otherwise());
+    const value = otherwise();
+    const fallback = encodeExpression(value);
+    return { fallback, isOptional: value === undefined || factsOf(fallback).isOptional === true };
   } catch {
     return undefined;
   }

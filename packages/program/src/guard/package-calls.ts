@@ -7,7 +7,7 @@ import { findSymbolic, isPlainObject, isSymbolic, mapLeaves, snapshotOf } from "
 import { collector, trusted } from "../api/shared.js";
 import { type Call, invoke, isCallable } from "./call.js";
 import { deferText } from "./deferred-text.js";
-import { callChecked, checkPromises, noteKept, watched } from "./escapes.js";
+import { callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
 import { isChecked } from "./origins.js";
 import { isObject, refuseValue } from "./symbolic.js";
 
@@ -30,10 +30,11 @@ export function callPackage(given: Call): unknown {
   const passed = findSymbolic(data, isChecked);
   const before = passed !== undefined || call.args.some(isOwnFunction) ? copy(data) : data;
   // A getter may return a reference that was passed. The repeated call shows whether it came from there.
-  const { result, callbacks } = record(passed === undefined ? call : plain, passed);
+  const late = new LateValues(call);
+  const { result, callbacks } = late.during(() => record(passed === undefined ? call : plain, passed));
   noteKept(call, result);
   const symbolic = passed ?? findSymbolic(callbacks.map((callback) => callback.result));
-  if (symbolic === undefined) return checkPromises(call, result);
+  if (symbolic === undefined) return late.check(result);
   // The call is refused below, so nothing else would handle a rejection.
   if (result instanceof Promise) result.catch(() => {});
   const isPure = callbacks.length === 0 && isDeepStrictEqual(before, copy(data));
@@ -78,6 +79,7 @@ function recorded(callback: Callable): Callable {
     try {
       const result = callChecked(callback, receiver, args);
       callbacks?.push({ args: firstTwo, result: copy(result) });
+      if (callbacks === undefined || result instanceof Promise) returnedLater(result);
       return result;
     } catch (error) {
       thrownByProgram.add(Object(error));

@@ -1,4 +1,5 @@
 import type { Operations, Shape } from "@landform/typescript";
+import { assumePresent } from "../api/facts.js";
 import { isSymbolic } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
 import { assumeNonNull } from "./assumptions.js";
@@ -18,8 +19,10 @@ export function destructure(value: unknown, shape: Shape | null | undefined, ope
   const read = (key: string | symbol): unknown => {
     const member = operations.get(value, key);
     const uses = shape.members.filter((use) => use.key === key || use.key === null);
-    const code = isSymbolic(value) && uses.some(({ hasDefault }) => hasDefault) ? expressionOf(member) : undefined;
-    if (code !== undefined) assumeNonNull(code, 'A default in a pattern does not replace null. Use "??" instead.');
+    const code = uses.some(({ hasDefault }) => hasDefault) ? expressionOf(member) : undefined;
+    if (code !== undefined) assumePresent(code);
+    if (code !== undefined && isSymbolic(value))
+      assumeNonNull(code, 'A default in a pattern does not replace null. Use "??" instead.');
     const nested = uses.filter((use) => use.shape !== null);
     if (nested.length > 1) refuseSymbolic(member, "take it apart in this pattern");
     return nested.length === 1 ? destructure(member, nested[0]?.shape, operations) : member;

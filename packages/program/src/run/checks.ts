@@ -4,6 +4,15 @@ import { refuse } from "../api/shared.js";
 const scopedName = /(?<![\w.-])(?:(?:each|count|item\d+)(?=\.)|(?:self|value\d+|key\d+)(?![\w-]))/g;
 const plainString = /"(?:[^"\\$%]|\\.)*"/g;
 
+/** The names in `code` that need a block or a loop around it. */
+export function scopedNames(code: string): ReadonlySet<string> {
+  const names = new Set(code.replaceAll(plainString, "").match(scopedName));
+  // A loop inside the expression gives its own names their values.
+  for (const [, ...declared] of code.matchAll(/\[for (\w+)(?:, (\w+))? in /g))
+    for (const name of declared) names.delete(name ?? "");
+  return names;
+}
+
 interface Pending<Place> {
   readonly code: string;
   readonly names: ReadonlySet<string>;
@@ -18,11 +27,8 @@ export class Checks<Place> {
 
   add(code: string, place: () => Place): void {
     if (this.complete.has(code)) return;
-    const names = new Set(code.replaceAll(plainString, "").match(scopedName));
+    const names = scopedNames(code);
     if (names.has("self")) refuse("JavaScript cannot ask this about self. Use compute(self.NAME, (real) => ...).");
-    // A loop inside the expression gives its own names their values.
-    for (const [, ...declared] of code.matchAll(/\[for (\w+)(?:, (\w+))? in /g))
-      for (const name of declared) names.delete(name ?? "");
     this.#keep({ code, names, place: place() });
   }
 

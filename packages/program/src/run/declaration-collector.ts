@@ -1,10 +1,12 @@
 import path from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { checkLocalPrefix } from "@landform/config";
 import type { Loader, Operations, SourceLine, UserFiles } from "@landform/typescript";
 import { computeFunction } from "../api/function-names.js";
-import type { Collector, Computation, Facts, Json } from "../api/shared.js";
+import { type Collector, type Computation, type Facts, type Json, refuse } from "../api/shared.js";
+import { watchCaptures } from "../guard/captures.js";
 import { functionName } from "../guard/rule-table.js";
-import { Checks } from "./checks.js";
+import { Checks, scopedNames } from "./checks.js";
 import type { Declaration, DeferredCall, Place, Program } from "./program.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
@@ -15,6 +17,10 @@ interface Surroundings {
   readonly loader: Loader;
   readonly operations: Operations;
   readonly findKnown: FindKnown;
+}
+
+export interface Problem extends Place {
+  readonly detail: string;
 }
 
 /** Gathers what one run of a module's program declares. */
@@ -30,6 +36,10 @@ export class DeclarationCollector implements Collector {
   readonly #checks = new Checks<Place>();
   readonly #unique = new Map<string, Declaration>();
   readonly #relativeNames = new Map<string, string>();
+  readonly #endChecks: { readonly place: Place; readonly findProblem: () => string | undefined }[] = [];
+  /** The name of the template whose function is running for the second time, which must leave no trace. */
+  #repeating: string | undefined;
+  #isFinished = false;
   #knownAt: Place | undefined;
   #lastId = 0;
 
@@ -39,6 +49,14 @@ export class DeclarationCollector implements Collector {
   }
 
   declare(blockPath: readonly string[], body: Json, isRepeatable = false): void {
+    if (this.#isFinished)
+      throw new Error(`${blockPath.join(".")} is declared after the program has ended. Await whatever declares it.`);
+    if (this.#repeating !== undefined) {
+      if (blockPath[0] !== "resource" && blockPath[0] !== "module") return;
+      refuse(
+        `The function of ${this.#repeating} cannot declare a ${blockPath[0]} for each element. Use for_each, or known(...) and a loop.`,
+      );
+    }
     const declaration = { path: blockPath, body, isRepeatable, ...this.#place() };
     if (!isRepeatable) this.#checkUnique(declaration);
     this.#declarations.push(declaration);
@@ -53,17 +71,43 @@ export class DeclarationCollector implements Collector {
   }
 
   verify(code: string): void {
-    this.#checks.add(code, () => this.#place());
+    if (this.#repeating === undefined) this.#checks.add(code, () => this.#place());
   }
 
   bind(names: readonly string[], wrap: (code: string) => string): void {
-    this.#checks.bind(names, wrap);
+    if (this.#repeating === undefined) this.#checks.bind(names, wrap);
   }
 
   defer(computation: Computation): string {
+    if (computation.callback !== undefined) this.#holdCaptures(computation.callback);
     const code = `${computeFunction}(${this.#computations.length}, [${computation.inputs.join(", ")}])`;
     this.#computations.push({ ...computation, code, ...this.#place() });
     return code;
+  }
+
+  template<Result extends Json>(name: string, callback: object, build: () => Result): Result {
+    const [firstId, firstComputation] = [this.#lastId, this.#computations.length];
+    const result = build();
+    if (this.#repeating !== undefined) return result;
+    const [lastId, computations] = [this.#lastId, this.#computations.splice(firstComputation)];
+    this.#lastId = firstId;
+    this.#repeating = name;
+    // The first call may have filled a cache. What the second changes, each element would change.
+    const findChange = watchCaptures(callback);
+    try {
+      if (isDeepStrictEqual(build(), result) && findChange() === undefined) return result;
+    } finally {
+      this.#repeating = undefined;
+      this.#lastId = lastId;
+      this.#computations.splice(firstComputation, Number.POSITIVE_INFINITY, ...computations);
+    }
+    return refuse(
+      `The function of ${name} changes a variable or gives another result each time, but one call serves for all elements. In place of a counter, use its second parameter, or use known(...) and a loop.`,
+    );
+  }
+
+  checkAtEnd(findProblem: () => string | undefined): void {
+    if (this.#repeating === undefined) this.#endChecks.push({ place: this.#place(), findProblem });
   }
 
   known(code: string): unknown {
@@ -85,12 +129,25 @@ export class DeclarationCollector implements Collector {
     return path.dirname(callerIn(this.#surroundings.loader.files)?.realPath ?? this.entry);
   }
 
+  waitFor(promise: Promise<void>): void {
+    this.#surroundings.loader.waitFor(promise);
+  }
+
   fail(error: unknown): void {
     this.#surroundings.loader.fail(error);
   }
 
-  get unboundCheck(): Place | undefined {
-    return this.#checks.unbound;
+  /** The first mistake that shows only when the whole program has run. */
+  finish(): Problem | undefined {
+    this.#isFinished = true;
+    this.#keepUnusedComputations();
+    for (const { place, findProblem } of this.#endChecks) {
+      const detail = findProblem();
+      if (detail !== undefined) return { ...place, detail };
+    }
+    const detail =
+      "This line asks about each or count, but no block with for_each or count follows. Use compute inside of that block.";
+    return this.#checks.unbound && { ...this.#checks.unbound, detail };
   }
 
   /** The checks become local values, which the engine evaluates like any other. */
@@ -105,6 +162,35 @@ export class DeclarationCollector implements Collector {
     });
     const declarations = [...this.#declarations, ...checks];
     return { declarations, allowed: this.#allowed, computations: this.#computations, knownAt: this.#knownAt };
+  }
+
+  #holdCaptures(callback: object): void {
+    const findChange = watchCaptures(callback);
+    this.checkAtEnd(() => {
+      const changed = findChange();
+      return (
+        changed &&
+        `The function of compute reads ${changed}, which changes before the engine calls it. Pass that as an input, or copy it to a const.`
+      );
+    });
+  }
+
+  #keepUnusedComputations(): void {
+    if (this.#computations.every(({ callback }) => callback === undefined)) return;
+    const text = JSON.stringify([this.#declarations.map(({ body }) => body), [...this.#checks.complete.keys()]]);
+    const used = new Set(
+      Array.from(text.matchAll(new RegExp(`${computeFunction}\\((\\d+), `, "g")), ([, id]) => Number(id)),
+    );
+    for (const [id, computation] of this.#computations.entries()) {
+      if (computation.callback === undefined || used.has(id)) continue;
+      const { code, file, line } = computation;
+      const detail =
+        "The result of this compute is not used, so it has no instance or element to run for. Use the result, or remove the call.";
+      if (scopedNames(code).size > 0) this.#endChecks.push({ place: { file, line }, findProblem: () => detail });
+      else this.#checks.add(code, () => ({ file, line }));
+      // A function that only validates returns nothing.
+      this.#computations[id] = { ...computation, run: async (values) => (await computation.run(values)) ?? null };
+    }
   }
 
   #checkUnique(declaration: Declaration): void {

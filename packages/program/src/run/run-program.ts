@@ -67,6 +67,7 @@ class Run {
     const loader = await openLoader({
       env,
       awaitsBackgroundWork: true,
+      awaitsConnections: true,
       mainFiles: [...this.#request.entries.keys()],
       preload: ["landform/config"],
       operations: (modules) =>
@@ -97,12 +98,10 @@ class Run {
       if (value === undefined) return diagnostics;
       exported.set(file, value);
     }
-    const unbound = collector.unboundCheck;
-    if (unbound === undefined) return [...exported].flatMap(([file, exports]) => this.#uncalled(file, exports, loader));
-    const detail =
-      "This line asks about each or count, but no block with for_each or count follows. Use compute inside of that block.";
-    const subject = loader.files.add(realPathOf(path.join(directory, unbound.file))).rangeOfLine(unbound.line);
-    return [{ severity: "error", summary: "TypeScript code failed", detail, subject }];
+    const problem = collector.finish();
+    if (problem === undefined) return [...exported].flatMap(([file, exports]) => this.#uncalled(file, exports, loader));
+    const subject = loader.files.add(realPathOf(path.join(directory, problem.file))).rangeOfLine(problem.line);
+    return [{ severity: "error", summary: "TypeScript code failed", detail: problem.detail, subject }];
   }
 
   async #runInline(

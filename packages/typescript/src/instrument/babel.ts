@@ -11,8 +11,23 @@ export interface Babel {
 
 export interface NodePath<Node> {
   readonly node: Node;
-  readonly scope: { hasOwnBinding(name: string): boolean };
+  readonly parent: t.Node;
+  readonly parentPath: NodePath<t.Node>;
+  readonly scope: Scope;
   ensureBlock(): void;
+}
+
+export interface Scope {
+  hasOwnBinding(name: string): boolean;
+  getBinding(name: string): Binding | undefined;
+}
+
+export interface Binding {
+  /** The declaration. */
+  readonly path: NodePath<t.Node>;
+  readonly referencePaths: readonly NodePath<t.Node>[];
+  /** The assignments. */
+  readonly constantViolations: readonly NodePath<t.Node>[];
 }
 
 export interface BabelFile {
@@ -29,4 +44,4 @@ export const runtimeSpecifier = "landform:runtime";
 export const importPrefix = "landform:import:";
 
 /** Part of the cache's path, because jiti does not know when the plugins change. */
-export const instrumentationVersion = "7";
+export const instrumentationVersion = "10";

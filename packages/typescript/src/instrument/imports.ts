@@ -1,5 +1,13 @@
 import type * as t from "@babel/types";
-import { type Babel, type BabelFile, importPrefix, type NodePath, runtimeName, runtimeSpecifier } from "./babel.js";
+import {
+  type Babel,
+  type BabelFile,
+  importPrefix,
+  type NodePath,
+  runtimeName,
+  runtimeSpecifier,
+  type Scope,
+} from "./babel.js";
 
 /** One name that a file takes from another module. */
 export interface ImportedName {
@@ -11,7 +19,7 @@ export interface ImportedName {
 }
 
 /** The globals that a file gets from the loader, unless it declares them itself. */
-const providedGlobals = ["console", "process", "structuredClone"];
+const providedGlobals = ["console", "global", "globalThis", "process", "structuredClone"];
 
 /** A Babel plugin that routes every import through the loader, and lists the imported names for it to verify. */
 export function instrumentImports({ template, types }: Babel): object {
@@ -28,8 +36,8 @@ export function instrumentImports({ template, types }: Babel): object {
     visitor: {
       Program: {
         // By now the TypeScript plugin has removed the imports that are only used as types.
-        enter({ node }: NodePath<t.Program>): void {
-          names = node.body.flatMap(importedNames);
+        enter({ node, scope }: NodePath<t.Program>): void {
+          names = node.body.flatMap((statement) => importedNames(statement, scope));
         },
         exit({ node, scope }: NodePath<t.Program>): void {
           const prelude = [
@@ -60,16 +68,51 @@ function isDeclarationWithSource(node: t.Node): node is WithSource {
   return /^(?:Import|ExportNamed|ExportAll)Declaration$/.test(node.type) && "source" in node && Boolean(node.source);
 }
 
-function importedNames(statement: t.Statement): readonly ImportedName[] {
+function importedNames(statement: t.Statement, scope: Scope): readonly ImportedName[] {
   if (!isDeclarationWithSource(statement) || statement.type === "ExportAllDeclaration") return [];
   const specifier = statement.source.value.slice(importPrefix.length);
   return statement.specifiers.flatMap((item): readonly ImportedName[] => {
     const line = item.loc?.start.line ?? 1;
     if (item.type === "ImportDefaultSpecifier") return [{ specifier, name: "default", line }];
     if (item.type === "ImportSpecifier") return [{ specifier, name: nameOf(item.imported), line }];
+    if (item.type === "ImportNamespaceSpecifier") return namespaceMembers(item.local.name, specifier, scope);
     if (item.type !== "ExportSpecifier") return [];
     return [{ specifier, name: nameOf(item.local), line, exportedAs: nameOf(item.exported) }];
   });
+}
+
+/** Without those that the file tests for, as in `plugin.hook?.()`. None if it asks what the namespace has. */
+function namespaceMembers(namespace: string, specifier: string, scope: Scope): readonly ImportedName[] {
+  const uses = scope.getBinding(namespace)?.referencePaths.map(({ parentPath }) => parentPath) ?? [];
+  if (uses.some(({ node }) => node.type === "BinaryExpression" && node.operator === "in")) return [];
+  const tested = new Set(uses.filter(isTested).flatMap(({ node }) => keysRead(node).map(nameOf)));
+  const keys = uses.flatMap(({ node }) => keysRead(node)).filter((key) => !tested.has(nameOf(key)));
+  return keys.map((key) => ({ specifier, name: nameOf(key), line: key.loc?.start.line ?? 1 }));
+}
+
+function isTested({ node, parent }: NodePath<t.Node>): boolean {
+  if (parent.type === "BinaryExpression") return [parent.left, parent.right].some(isNothing);
+  if (parent.type === "LogicalExpression" || parent.type === "AssignmentExpression") return parent.left === node;
+  if (parent.type === "OptionalCallExpression") return parent.callee === node;
+  return (
+    parent.type === "UnaryExpression" ||
+    parent.type === "OptionalMemberExpression" ||
+    ("test" in parent && parent.test === node)
+  );
+}
+
+function isNothing(node: t.Node): boolean {
+  return node.type === "NullLiteral" || (node.type === "Identifier" && node.name === "undefined");
+}
+
+function keysRead(use: t.Node): readonly (t.Identifier | t.StringLiteral)[] {
+  const named = (key: t.Node, isComputed: boolean): readonly (t.Identifier | t.StringLiteral)[] =>
+    key.type === "StringLiteral" || (key.type === "Identifier" && !isComputed) ? [key] : [];
+  if (use.type === "MemberExpression") return named(use.property, use.computed);
+  if (use.type !== "VariableDeclarator" || use.id.type !== "ObjectPattern") return [];
+  return use.id.properties.flatMap((item) =>
+    item.type === "ObjectProperty" && item.value.type !== "AssignmentPattern" ? named(item.key, item.computed) : [],
+  );
 }
 
 function nameOf(node: t.Identifier | t.StringLiteral): string {

@@ -19,6 +19,7 @@ export function destructured(pattern: Pattern, value: t.Expression, build: NodeB
  */
 export function moveParameters(node: t.Function, build: NodeBuilder): void {
   const { types } = build;
+  reportDefaults(node, build);
   const first = node.params.findIndex((parameter) => isPattern(targetOf(parameter)));
   if (first === -1) return;
   const declarators: t.VariableDeclarator[] = [];
@@ -37,6 +38,18 @@ export function moveParameters(node: t.Function, build: NodeBuilder): void {
   const body = node.body.type === "BlockStatement" ? node.body : types.returnStatement(node.body);
   const directives = body.type === "BlockStatement" ? body.directives.splice(0) : [];
   node.body = types.blockStatement([types.variableDeclaration("var", declarators), body], directives);
+}
+
+function reportDefaults(node: t.Function, build: NodeBuilder): void {
+  const { types } = build;
+  const reports = node.params.flatMap((parameter) =>
+    parameter.type === "AssignmentPattern" && parameter.left.type === "Identifier"
+      ? [build.call("defaulted", parameter, types.identifier(parameter.left.name))]
+      : [],
+  );
+  if (node.body.type === "BlockStatement")
+    node.body.body.unshift(...reports.map((call) => types.expressionStatement(call)));
+  else if (reports.length > 0) node.body = types.sequenceExpression([...reports, node.body]);
 }
 
 /** Move a pattern from the head of a loop into its body. */

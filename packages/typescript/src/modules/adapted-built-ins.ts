@@ -1,5 +1,5 @@
 // Node's modules as a program gets them, where the originals would escape its environment or its end.
-import process from "node:process";
+import { Duplex } from "node:stream";
 import { promisify } from "node:util";
 import { isRecord } from "@landform/diagnostics";
 import type { BackgroundWork } from "../background-work.js";
@@ -8,12 +8,14 @@ type Adapt = (args: readonly unknown[]) => readonly unknown[];
 
 /** `env` is the program's `process.env`. */
 export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, env: object): object {
-  if (id === "node:child_process" && env !== process.env)
+  if (id === "node:child_process")
     return adapted(exports, /^(?:exec|fork|spawn)/, (original) => withArguments(original, withEnvironment(env)));
   // Their requests run in the thread pool, and async hooks do not report when those end.
-  if (id === "node:crypto" || id === "node:dns" || id === "node:zlib")
-    return adapted(exports, /^(?!create)[a-z]/, (original) => awaitingCallback(original, work));
-  return exports;
+  if (id !== "node:crypto" && id !== "node:dns" && id !== "node:zlib") return exports;
+  const awaited = adapted(exports, /^(?!create)[a-z]/, (original) => awaitingCallback(original, work));
+  return id === "node:zlib"
+    ? adapted(awaited, /^(?:create)?[A-Z]/, (original) => awaitingStream(original, work))
+    : awaited;
 }
 
 type Original = (...args: unknown[]) => unknown;
@@ -44,6 +46,25 @@ function withEnvironment(env: object): Adapt {
       ...callbacks,
     ];
   };
+}
+
+function awaitingStream(original: Original, work: BackgroundWork): object {
+  const awaited = (stream: unknown): object => {
+    if (stream instanceof Duplex) work.waitWhile(() => isTransforming(stream));
+    return Object(stream);
+  };
+  return new Proxy(original, {
+    apply: (_, receiver, args) => awaited(Reflect.apply(original, receiver, args) ?? receiver),
+    construct: (_, args, type) => awaited(Reflect.construct(original, args, type)),
+  });
+}
+
+/** A stream that nothing reads stops when its buffer is full, and never ends. */
+function isTransforming(stream: Duplex): boolean {
+  if (stream.destroyed) return false;
+  if (stream.readableFlowing === null)
+    return stream.writableLength > 0 && stream.readableLength < stream.readableHighWaterMark;
+  return stream.writableLength > 0 || (stream.writableEnded && !stream.readableEnded);
 }
 
 function awaitingCallback(original: Original, work: BackgroundWork): object {

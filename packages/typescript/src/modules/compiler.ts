@@ -3,6 +3,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import type { createJiti, Jiti, ModuleCache } from "jiti";
 import { assignFields } from "../instrument/assigned-fields.js";
 import { instrumentationVersion } from "../instrument/babel.js";
+import { instrumentCaptures } from "../instrument/captures.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
 import { instrumentImports } from "../instrument/imports.js";
 import { markOrigin } from "../instrument/origin-marks.js";
@@ -12,7 +13,14 @@ import { packageDirectory } from "./packages.js";
 import { assignsClassFields, tsconfigCandidates } from "./tsconfig.js";
 
 const plugins = {
-  checked: [instrumentImports, instrumentControlFlow, instrumentOperations, instrumentReturns, markOrigin("checked")],
+  checked: [
+    instrumentImports,
+    instrumentCaptures,
+    instrumentControlFlow,
+    instrumentOperations,
+    instrumentReturns,
+    markOrigin("checked"),
+  ],
   plain: [instrumentImports, instrumentControlFlow],
   package: [instrumentImports, markOrigin("package")],
 };

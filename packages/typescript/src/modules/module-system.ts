@@ -27,6 +27,8 @@ export interface ModuleSystemOptions {
   readonly sharesPackages: boolean;
   /** What compiled code finds on its runtime, besides `require` and `import`. */
   readonly runtime: { readonly process: NodeJS.Process; readonly work: BackgroundWork | undefined };
+  /** What the user's files get as `globalThis`. */
+  readonly global: object;
   /** The real paths of the files that count as the main module. */
   readonly mainFiles: ReadonlySet<string>;
 }
@@ -42,6 +44,7 @@ export class ModuleSystem {
   readonly #forLandform = new Map<string, boolean>();
   readonly #packageSources: string[] = [];
   readonly #packageState = new WeakSet<object>();
+  #entry: string | undefined;
 
   constructor(options: ModuleSystemOptions) {
     this.#options = options;
@@ -49,10 +52,16 @@ export class ModuleSystem {
 
   /** The exports of a file whose text is given. */
   async importSource(filename: string, source: string): Promise<Record<string, unknown>> {
+    if (this.#options.mainFiles.has(filename)) this.#entry = filename;
     if (!(filename in this.#compiled)) await this.#compile(filename, source, this.#options.treatment, true);
     this.names.verify(() => false);
     const exports: unknown = this.#compiled[filename]?.exports;
     return typeof exports === "function" ? { default: exports } : { ...Object(exports) };
+  }
+
+  /** The main file that is running. One of them may import another. */
+  get mainFile(): string | undefined {
+    return [...this.#loading].findLast((file) => this.#options.mainFiles.has(file)) ?? this.#entry;
   }
 
   /** Compile and run text that needs no `await`. */
@@ -112,11 +121,11 @@ export class ModuleSystem {
       throw new Error(`${id} is not a TypeScript, JavaScript or JSON file. Read it with readFileSync.`);
     const source = readFileSync(id, "utf8");
     const isTypeScript = /\.[cm]?tsx?$/.test(id);
-    const { sharesPackages, compiler, treatment } = this.#options;
+    const { sharesPackages, compiler, treatment, runtime } = this.#options;
     if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source))
       return async ? compiler.importShared(id, import.meta.url).then(asCompiled) : nativeRequire(id);
     if (this.#isUsersCode(id, source)) return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id));
-    const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source);
+    const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, runtime.process);
     return script === undefined ? this.#compile(id, source, "package", async) : this.#runScript(id, source, script);
   }
 
@@ -158,8 +167,11 @@ export class ModuleSystem {
       if (treatment !== "package") imported = names;
       const require = this.#requireFor(filename, importStatically);
       const main = this.#options.mainFiles.has(filename);
+      const global = treatment === "package" ? globalThis : this.#options.global;
       return {
         ...this.#options.runtime,
+        global,
+        globalThis: global,
         main,
         require: Object.assign(require, main && { main: this.#compiled[filename] }),
         import: (specifier: string) => this.import(String(specifier), filename),
@@ -237,11 +249,13 @@ function isEntry(specifier: string): boolean {
 type Script = ReturnType<typeof vm.compileFunction>;
 
 /** `undefined` if the text is not CommonJS, or uses `import()`. */
-function compileScript(filename: string, source: string): Script | undefined {
+function compileScript(filename: string, source: string, process: NodeJS.Process): Script | undefined {
   if (/\bawait import\(|\bimport\([^)]*\)\.then/.test(source)) return undefined;
   try {
     const parameters = ["exports", "require", "module", "__filename", "__dirname"];
-    return vm.compileFunction(source.replace(/^#!/, "//"), parameters, { filename });
+    // Unlike a parameter, this lets the file declare its own `process`.
+    const contextExtensions = /\bprocess\b/.test(source) ? [Object.assign(Object.create(null), { process })] : [];
+    return vm.compileFunction(source.replace(/^#!/, "//"), parameters, { filename, contextExtensions });
   } catch {
     return undefined;
   }
