@@ -10,14 +10,18 @@ const known: readonly unknown[] = ["create", "update", "delete", "read", "forget
 export function actionList(action: Action, reader: () => Reader): readonly PolicyAction[] {
   const words = actionWords(action);
   const checked = (sought: PolicyAction): PolicyAction =>
-    known.includes(sought)
-      ? sought
-      : reader().fail(
-          `There is no action ${quoted(String(sought))}, only ${known.join(", ")}. A replacement has both delete and create.`,
-        );
+    isAction(sought) ? sought : reader().fail(noSuchAction(String(sought)));
   const searches = {
     includes: { value: (sought: PolicyAction, from?: number) => words.includes(checked(sought), from) },
     indexOf: { value: (sought: PolicyAction, from?: number) => words.indexOf(checked(sought), from) },
   };
   return Object.freeze(Object.defineProperties([...words], searches));
+}
+
+export function isAction(word: unknown): boolean {
+  return known.includes(word);
+}
+
+export function noSuchAction(word: string): string {
+  return `There is no action ${quoted(word)}, only ${known.join(", ")}. A replacement has both delete and create.`;
 }

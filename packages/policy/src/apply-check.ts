@@ -18,7 +18,8 @@ interface CheckedPlan {
   readonly reported: readonly Diagnostic[];
   /** The policies that have read an unknown value in any of these slots. */
   readonly waitingFor: (keys: readonly string[]) => readonly Policy[];
-  readonly run: (policies: readonly Policy[], items: Items) => Promise<readonly Diagnostic[]>;
+  /** `keys` are those of the slots whose values are new. */
+  readonly run: (policies: readonly Policy[], items: Items, keys: readonly string[]) => Promise<readonly Diagnostic[]>;
   readonly masked: (findings: readonly Diagnostic[]) => readonly Diagnostic[];
 }
 
@@ -82,7 +83,8 @@ export class Rechecks implements ApplyCheck {
 
   async finish(): Promise<readonly Diagnostic[]> {
     const { waitingFor, run, input } = this.#plan;
-    const found = await run(waitingFor([...this.#learned]), input.whole);
+    const keys = [...this.#learned];
+    const found = await run(waitingFor(keys), input.whole, keys);
     const note = "This was found only after the changes had been made. They are recorded in the state.";
     return this.#unreported(found).map((each) => (each.severity === "error" ? noted(each, note) : each));
   }
@@ -142,9 +144,9 @@ export class Rechecks implements ApplyCheck {
     if (this.#credit >= input.ranges.size) this.#credit -= input.ranges.size;
     else if (!keys.includes(variablesKey)) {
       // The next run on the whole plan reports the warnings that hold.
-      if (!hasErrors(await run(policies, input.only(slots.map(({ address }) => address))))) return [];
+      if (!hasErrors(await run(policies, input.only(slots.map(({ address }) => address)), keys))) return [];
     }
-    return run(policies, input.whole);
+    return run(policies, input.whole, keys);
   }
 
   #unreported(findings: readonly Diagnostic[]): readonly Diagnostic[] {

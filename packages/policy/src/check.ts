@@ -1,6 +1,6 @@
 export type { ApplyCheck } from "./apply-check.js";
 export { cloneValue } from "./clone-value.js";
 export { Definitions } from "./definitions.js";
-export { loadPolicies } from "./load-policies.js";
+export { type LoadedPolicies, loadPolicies } from "./load-policies.js";
 export { PlanCheck } from "./plan-check.js";
 export type { PlanToCheck } from "./plan-to-check.js";

@@ -14,6 +14,15 @@ export interface PolicyRuntime {
   readonly timeoutMs: number;
   /** Lets one check run at a time, as a policy's time limit and its module's variables assume. */
   readonly limiter: Limiter;
+  /** The policies that were passed as objects, and are in none of the loader's files. */
+  readonly objects: ReadonlySet<unknown>;
+  /** Loads the same policies in another runtime, where the variables of their files start afresh. */
+  readonly reload: () => Promise<WithDiagnostics<LoadedPolicies>>;
+}
+
+export interface LoadedPolicies {
+  readonly policies: readonly Policy[];
+  readonly runtime: PolicyRuntime;
 }
 
 /** The policies in files and directories, each once. A path that gives none is an error, because it would approve everything. */

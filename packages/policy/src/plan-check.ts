@@ -1,15 +1,16 @@
 import { objectValue } from "@landform/cty";
-import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import { createSecretMasker, type Plan, sensitiveTexts } from "@landform/plan";
 import { schemaOf } from "./add-changes.js";
 import { type ApplyCheck, Rechecks } from "./apply-check.js";
 import { buildInput } from "./build-input.js";
+import { impossibleComparisons } from "./impossible-comparisons.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
 import { rootVariables } from "./root-variables.js";
-import { runPolicy } from "./run-policy.js";
+import { type PolicyResult, runPolicy } from "./run-policy.js";
 
 /** The check of one plan by some policies. It remembers which unknown values they have read, for the apply. */
 export class PlanCheck {
@@ -19,6 +20,10 @@ export class PlanCheck {
   readonly #input: PolicyInput;
   /** For each policy, the keys of the slots in which it has read an unknown value. */
   readonly #unknowns = new Map<Policy, Set<string>>();
+  /** The policies that a fresh copy has shown to skip values for reasons of their own. */
+  readonly #stateless = new Set<Policy>();
+  /** The policies that have read the real value of something that they found unknown. */
+  readonly #informed = new Set<Policy>();
   readonly #late: Diagnostic[] = [];
   #findings: readonly Diagnostic[] = [];
 
@@ -40,7 +45,10 @@ export class PlanCheck {
 
   /** Run every policy on the plan, and return their findings. */
   async run(): Promise<readonly Diagnostic[]> {
-    this.#findings = await this.#run(this.#policies, this.#input.whole);
+    const files = Array.from(this.#runtime.loader.files.sources.values(), (bytes) => Buffer.from(bytes).toString());
+    const objects = this.#policies.filter((policy) => this.#runtime.objects.has(policy));
+    const mistakes = impossibleComparisons([...files, ...objects.map(({ check }) => String(check))], this.#subject);
+    this.#findings = [...mistakes, ...(await this.#run(this.#policies, this.#input.whole))];
     return this.#masked(this.#findings);
   }
 
@@ -53,7 +61,7 @@ export class PlanCheck {
       input: this.#input,
       reported: this.#findings,
       waitingFor: (keys) => this.#policies.filter((policy) => keys.some((key) => this.#unknowns.get(policy)?.has(key))),
-      run: (policies, items) => this.#run(policies, items),
+      run: (policies, items, keys) => this.#run(policies, items, keys),
       masked: (findings) => this.#masked(findings, plan),
     });
     const variables = objectValue(rootVariables(plan, this.#subject.root));
@@ -61,23 +69,47 @@ export class PlanCheck {
   }
 
   /** The first policy that fails ends the run: what it left running would count against the next. */
-  #run(policies: readonly Policy[], items: Items): Promise<readonly Diagnostic[]> {
+  #run(policies: readonly Policy[], items: Items, learned: readonly string[] = []): Promise<readonly Diagnostic[]> {
     return this.#runtime.limiter.run(async () => {
       const all: (readonly Diagnostic[])[] = [];
       for (const policy of policies) {
-        const { findings, hasFailed } = await runPolicy(policy, {
-          subject: this.#subject,
-          input: this.#input,
-          runtime: this.#runtime,
-          items,
-          readUnknown: (key) => this.#unknowns.set(policy, (this.#unknowns.get(policy) ?? new Set()).add(key)),
-          onLate: (finding) => this.#late.push(finding),
-        });
+        const { findings, hasFailed } = await this.#runOne(policy, items, learned);
         all.push(findings);
         if (hasFailed) break;
       }
       return [...all.flat(), ...this.#late];
     });
+  }
+
+  /** A policy that passes without reading the values that it waited for may have cached them, so a fresh copy decides. */
+  async #runOne(policy: Policy, items: Items, learned: readonly string[]): Promise<PolicyResult> {
+    const awaited = learned.filter((key) => this.#unknowns.get(policy)?.has(key));
+    const unread = new Set(awaited);
+    const run = (copy: Policy, runtime: PolicyRuntime): Promise<PolicyResult> =>
+      runPolicy(copy, {
+        subject: this.#subject,
+        input: this.#input,
+        runtime,
+        items,
+        read: (key) => {
+          unread.delete(key);
+          if (this.#unknowns.get(policy)?.has(key) && this.#input.slots.get(key)?.isLearned) this.#informed.add(policy);
+        },
+        readUnknown: (key) => this.#unknowns.set(policy, (this.#unknowns.get(policy) ?? new Set()).add(key)),
+        onLate: (finding) => this.#late.push(finding),
+      });
+    const result = await run(policy, this.#runtime);
+    const skipped = unread.size;
+    const isWhole = items === this.#input.whole;
+    if (skipped === 0 || hasErrors(result.findings) || (!isWhole && this.#stateless.has(policy))) return result;
+    // An object cannot be loaded again. Unless it has read something new, only its own state can have changed its course.
+    if (this.#runtime.objects.has(policy)) return isWhole && !this.#informed.has(policy) ? keepsState(policy) : result;
+    const { value: fresh, diagnostics } = await this.#runtime.reload();
+    if (hasErrors(diagnostics)) return { findings: diagnostics, hasFailed: true };
+    const second = await run(fresh.policies[this.#policies.indexOf(policy)] ?? policy, fresh.runtime);
+    // Where it sees only some items, a rule about several changes skips values at each step. Loading is slow.
+    if (unread.size === skipped && !isWhole) this.#stateless.add(policy);
+    return second;
   }
 
   #masked(findings: readonly Diagnostic[], plan = this.#subject.plan): readonly Diagnostic[] {
@@ -100,3 +132,9 @@ export class PlanCheck {
 /** A password in a module's URL, a token in the place of its user, or a secret query parameter. */
 const sourceCredential =
   /(?<=:\/\/[^/@:]*:)[^/@]+(?=@)|(?<=https?:\/\/)[^/@:]+(?=@)|(?<=[?&][\w-]*(?:sshkey|secret|token|signature|sig)=)[^&]+/gi;
+
+function keepsState({ name }: Policy): PolicyResult {
+  const detail = `The policy ${quoted(name)} read an unknown value in the plan, but does not read it again now that it is known. Declare its caches and other variables inside of check.`;
+  const extra = { kind: "policy", policy: name } as const;
+  return { findings: [{ severity: "error", summary: "Invalid policy", detail, extra }], hasFailed: true };
+}

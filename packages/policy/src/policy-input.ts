@@ -12,6 +12,7 @@ type ItemLists = { readonly [List in keyof Items]: Items[List][number][] };
 
 /** Between runs, such as in a callback that a policy has left behind. */
 const idleReader = (): Reader => ({
+  read() {},
   readUnknown() {},
   typed: new Set(),
   fail(message) {

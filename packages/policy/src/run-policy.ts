@@ -1,6 +1,7 @@
 import { type Diagnostic, isRecord, quoted, type Severity } from "@landform/diagnostics";
 import { runUserCode } from "@landform/typescript";
 import { objectOrNull } from "./add-changes.js";
+import { withCloneableProxies } from "./clone-value.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy, PolicyContext, ReportFinding } from "./policy.js";
@@ -13,6 +14,7 @@ export interface PolicyRun {
   readonly input: PolicyInput;
   readonly items: Items;
   readonly runtime: PolicyRuntime;
+  readonly read: Reader["read"];
   readonly readUnknown: Reader["readUnknown"];
   /** Receives a finding that is reported after the run has ended. */
   readonly onLate: (finding: Diagnostic) => void;
@@ -27,7 +29,7 @@ export interface PolicyResult {
 
 /** Call a policy's `check` once, and wait for all that it starts. */
 export async function runPolicy(policy: Policy, run: PolicyRun): Promise<PolicyResult> {
-  const { input, items, subject, readUnknown } = run;
+  const { input, items, subject, read, readUnknown } = run;
   const { loader, timeoutMs, definitions } = run.runtime;
   const name = quoted(policy.name);
   const extra = { kind: "policy", policy: policy.name } as const;
@@ -57,8 +59,10 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<PolicyR
     if (mistake !== undefined) throw mistake;
     definitions.checkLateOnes();
   };
-  input.setReader({ readUnknown, fail, typed: new Set() });
-  const { diagnostics } = await runUserCode(check, { what: `The policy ${name}`, timeoutMs, files: loader.files });
+  input.setReader({ read, readUnknown, fail, typed: new Set() });
+  const { diagnostics } = await withCloneableProxies(() =>
+    runUserCode(check, { what: `The policy ${name}`, timeoutMs, files: loader.files }),
+  );
   input.setReader(undefined);
   report = run.onLate;
   const failures = diagnostics.map((failure) => ({

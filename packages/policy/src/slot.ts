@@ -40,6 +40,11 @@ export class Slot {
     return this.#planned;
   }
 
+  /** Whether the apply has replaced the planned value. */
+  get isLearned(): boolean {
+    return this.#current !== undefined;
+  }
+
   /** `undefined` restores the planned value. */
   set(value: Value | undefined): void {
     this.#current = value;
@@ -47,6 +52,7 @@ export class Slot {
   }
 
   read(): PolicyValue {
+    this.#reader().read(this.key);
     const onUnknown = (): void => this.#reader().readUnknown(this.key);
     if (this.#view === undefined) {
       const { schema, owner = this.address, isExpected = () => false } = this.#options;

@@ -4,6 +4,8 @@ import { callerOf } from "./caller-of.js";
 
 /** Receives what the running policy reads. */
 export interface Reader {
+  /** It has asked for the value with this key. */
+  read(key: string): void;
   /** It has read an unknown part of the value with this key. */
   readUnknown(key: string): void;
   /** Throws, and fails the policy even if it catches that. */

@@ -8,9 +8,11 @@ import type { ApplyCheck, PlanCheck } from "@landform/policy/check";
  */
 const passedChecks = new WeakMap<Plan["changes"], readonly PlanCheck[]>();
 
-/** A new check takes the place of an earlier one by the same policies. */
+/** A new check takes the place of an earlier one by the same policies, unless only that is waiting for a value. */
 export function recordPassedCheck(plan: Plan, check: PlanCheck): void {
-  const others = checksOf(plan).filter(({ names }) => !names.every((name) => check.names.includes(name)));
+  const isReplaced = ({ names, pending }: PlanCheck): boolean =>
+    names.every((name) => check.names.includes(name)) && pending.every((name) => check.pending.includes(name));
+  const others = checksOf(plan).filter((earlier) => !isReplaced(earlier));
   passedChecks.set(plan.changes, [...others, check]);
 }
 

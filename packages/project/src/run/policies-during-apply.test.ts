@@ -175,3 +175,25 @@ it("shows a policy a bounded number of items for each change, and still finds th
   expect(await project.state.list()).toHaveLength(count);
   expect(visits).toBeLessThan(count * 260);
 });
+
+it("loads a policy afresh that has cached an unknown value", async () => {
+  const check =
+    'check({ changes, deny }) { acl ??= changes.find(({ name }) => name === "a").after.input.acl; if (acl === "public") deny("No."); }';
+  writeFileSync("p.ts", `let acl; export default { name: "p", ${check} };`);
+  expect(await applied(bucket("a", late), undefined, { policies: ["p.ts"] })).toEqual({
+    findings: ["error No."],
+    state: ["setting"],
+  });
+});
+
+it("refuses an object that skips the changes that it has seen", async () => {
+  const seen = new Set();
+  const check = ({ changes }) =>
+    !changes.some((each) => !seen.has(each.address) && seen.add(each.address) && isPublic(each));
+  writeFileSync("main.tf", setting + bucket("a", late));
+  const project = await open({ directory: ".", policies: [{ name: "p", check }] });
+  expect(await findingsOf(project.apply(await project.plan()))).toEqual([
+    expect.stringContaining("does not read it again"),
+  ]);
+  expect(await project.state.list()).toEqual(["terraform_data.setting"]);
+});

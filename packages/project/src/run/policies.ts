@@ -4,7 +4,7 @@ import { languageOf } from "@landform/dialect";
 import { sourceLookup } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { Policy } from "@landform/policy";
-import type { PlanToCheck } from "@landform/policy/check";
+import type { LoadedPolicies, PlanToCheck } from "@landform/policy/check";
 import type { Environment } from "@landform/system";
 import { planSchemas } from "../plan/plan-schemas.js";
 import { recordPassedCheck } from "../plan/policy-checks.js";
@@ -30,17 +30,11 @@ export async function openPolicies(
   env: Environment,
 ): Promise<WithDiagnostics<Policies>> {
   if (sources.length === 0) return { value: noPolicies, diagnostics: [] };
-  const { openLoader, timeLimitMs } = await import("../typescript-loader.js");
-  const { cloneValue, Definitions, loadPolicies, PlanCheck } = await import("@landform/policy/check");
-  const definitions = new Definitions();
-  const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
-  const loader = await openLoader(env, {
-    awaitsBackgroundWork: true,
-    modules: { "landform/policy": async () => entry },
-    structuredClone: cloneValue,
-  });
-  const runtime = { loader, definitions, timeoutMs: timeLimitMs(env), limiter: new Limiter(1) };
-  const { value: policies, diagnostics } = await loadPolicies(sources, runtime);
+  const { PlanCheck } = await import("@landform/policy/check");
+  const {
+    value: { policies, runtime },
+    diagnostics,
+  } = await load(sources, env);
   const reviewer: PlanReviewer = async (subject) => {
     if (hasErrors(diagnostics)) return diagnostics;
     const check = new PlanCheck(policies, await planToCheck(subject), runtime);
@@ -49,10 +43,33 @@ export async function openPolicies(
     return findings;
   };
   const withSources = (lookup = noSources): SourceLookup => {
-    const own = sourceLookup(loader.files.sources);
+    const own = sourceLookup(runtime.loader.files.sources);
     return { ...lookup, source: (file) => lookup.source(file) ?? own.source(file) };
   };
   return { value: { reviewers: [reviewer], withSources }, diagnostics };
+}
+
+async function load(sources: readonly PolicySource[], env: Environment): Promise<WithDiagnostics<LoadedPolicies>> {
+  const { openLoader, timeLimitMs } = await import("../typescript-loader.js");
+  const { cloneValue, Definitions, loadPolicies } = await import("@landform/policy/check");
+  const definitions = new Definitions();
+  const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
+  const loader = await openLoader(env, {
+    awaitsBackgroundWork: true,
+    modules: { "landform/policy": async () => entry },
+    structuredClone: cloneValue,
+  });
+  const reload = (): Promise<WithDiagnostics<LoadedPolicies>> => load(sources, env);
+  const runtime = {
+    loader,
+    definitions,
+    timeoutMs: timeLimitMs(env),
+    limiter: new Limiter(1),
+    objects: new Set(sources),
+    reload,
+  };
+  const { value: policies, diagnostics } = await loadPolicies(sources, runtime);
+  return { value: { policies, runtime }, diagnostics };
 }
 
 async function planToCheck({ project, plan }: PlanToReview): Promise<PlanToCheck> {

@@ -82,6 +82,7 @@ it.each([
   [(_, a) => [{ ...a }.name, isDeepStrictEqual(a.after.versioning, [{ enabled: true }])], ["a", true]],
   [({ providers }) => providers.map(({ name, config }) => [name, config]), [["demo", { region: "PROD-1" }]]],
   [(_, a) => [a.actions.includes("create"), isDeepStrictEqual(a.actions, ["create"])], [true, true]],
+  [(_, a) => structuredClone(a).after.tags, { a: "b" }],
   [({ modules }) => modules, [{ address: "module.m", name: "m", source: "./m" }]],
   [
     (_, __, { provisioners: [{ type, when, config }] }) => [type, when, config.command],
@@ -161,6 +162,31 @@ it.each([
 ])("runs a policy with %s", async (text, want) => {
   write({ "a.ts": `export default definePolicy({ name: "p", ${text} });` });
   expect(await outcome([path.resolve("policies")])).toMatch(want);
+});
+
+it.each([
+  ['valueAt(a.after, "tags.a")', 'valueAt(value, "tags", "a")'],
+  ['valueAt(a.after, ["tags", "a"])', "each step as an argument"],
+  ['a.type === "demo_buket"', 'Did you mean "demo_bucket"?'],
+  ["['demo_buckets'].includes(a.type)", 'Did you mean "demo_bucket"?'],
+  ['a.actions === "create"', "as a whole"],
+  ['"create" in a.actions', "as a whole"],
+  ['a.actions[0] === "created"', 'no action "created"'],
+  ['a.actions.some((each) => each === "destroy")', 'no action "destroy"'],
+  ['a.actions.some((each) => ["delete", "replace"].includes(each))', 'no action "replace"'],
+  ['a.provider === "demo"', 'such as "example.com/a/demo"'],
+  ['variables.stage.value === "prod"', "is the value itself"],
+  ['a.actions.length > 1 && (mode === "destroy" || a.type === "demo_disk" || a.type === "other_bucket")', undefined],
+  [
+    '((kind) => kind === "replace")(a.actions.length > 1 ? "replace" : "other") /* a.type === "demo_buket" */',
+    undefined,
+  ],
+  ['a.actions.length > 1 && ["created", "owner"].some((tag) => a.after.tags[tag] === "deleted")', undefined],
+])("finds out whether %s can hold", async (test, want) => {
+  const check = `check({ changes: [a], variables, mode, deny }) { if (${test}) deny("No."); }`;
+  write({ "a.ts": `import { valueAt } from "landform/policy"; export default definePolicy({ name: "p", ${check} });` });
+  const text = await outcome([path.resolve("policies")]);
+  expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
 });
 
 function write(contents) {

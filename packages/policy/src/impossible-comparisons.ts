@@ -1,0 +1,94 @@
+// A comparison of two strings cannot be observed while a policy runs, so these mistakes are looked for in its text.
+import { formatProvider } from "@landform/addrs";
+import { type Diagnostic, quoted } from "@landform/diagnostics";
+import { isAction, noSuchAction } from "./action-list.js";
+import type { PlanToCheck } from "./plan-to-check.js";
+import { rootVariables } from "./root-variables.js";
+import { misspelledName } from "./strict-members.js";
+
+type Rule = (code: string, subject: PlanToCheck) => readonly string[];
+
+const rules: readonly Rule[] = [misspelledTypes, wrongActions, comparedActionLists, shortProviders, wrappedVariables];
+
+/** Errors for the tests in the policies' source texts that can never hold, and so would let every plan pass. */
+export function impossibleComparisons(texts: readonly string[], subject: PlanToCheck): readonly Diagnostic[] {
+  const details = texts.map(withoutComments).flatMap((code) => rules.flatMap((rule) => rule(code, subject)));
+  return Array.from(new Set(details), (detail) => ({ severity: "error", summary: "Invalid policy", detail }));
+}
+
+/** Also writes each simple string with double quotes, so that the rules need only one form. */
+function withoutComments(text: string): string {
+  return text.replaceAll(/(["'`])(?:\\.|(?!\1)[^\\\n])*\1|\/\/.*|\/\*[\s\S]*?\*\//g, (found) =>
+    found.startsWith("/") ? " " : `"${found.slice(1, -1).replaceAll('"', "'")}"`,
+  );
+}
+
+/** The first group of each match. */
+function matches(code: string, pattern: RegExp): readonly string[] {
+  return Array.from(code.matchAll(pattern), ([, group = ""]) => group);
+}
+
+/** One policy serves many providers, so only a name that none of the plan's has, one letter away from a type in the plan, counts. */
+function misspelledTypes(code: string, { plan, providers }: PlanToCheck): readonly string[] {
+  const planned = new Set(plan.changes.map(({ address }) => address.resource.type));
+  const exists = (name: string): boolean =>
+    providers.some(({ resourceTypes, dataSources, actions }) =>
+      [resourceTypes, dataSources, actions].some((schemas) => schemas.get(name) !== undefined),
+    );
+  const names = /\btype\b/.test(code) ? matches(code, /(?<!(?:With|match|name)[(:] ?)"([a-z\d]+(?:_[a-z\d]+)+)"/g) : [];
+  return [...new Set(names)].flatMap((name) => {
+    const meant = planned.has(name) ? undefined : misspelledName(name, planned);
+    // `_v2` beside `_v1` is usually a type of another version of the provider.
+    if (meant === undefined || /\d$/.test(name) || exists(name)) return [];
+    return [
+      `A policy names the type ${quoted(name)}, which no provider of the plan has. Did you mean ${quoted(meant)}?`,
+    ];
+  });
+}
+
+const actionLike = /^(?:add|noop|no_op|(?:creat|updat|delet|replac|remov)ed?|destroy(?:ed)?)$/;
+
+/** A word counts if it is compared with an action or listed among actions, and the policy has no other use for it. */
+function wrongActions(code: string): readonly string[] {
+  if (!/\bactions\b/.test(code)) return [];
+  const compared = matches(
+    code,
+    /(?:\bactions(?:\[\w+\]|\.at\(-?\d\))|(?<![\w.])(?!mode|when)\w+)\s*[!=]==?\s*"(\w+)"/g,
+  );
+  const cases = matches(code, /\bswitch\s*\([^)]*\baction[^)]*\)\s*\{([^}]*)/g).flatMap((body) =>
+    matches(body, /\bcase "(\w+)"/g),
+  );
+  const listed = matches(code, /(?<![\w)\].])\[((?:\s*"[\w-]+",?)+)\s*\](?!\.includes\([\w.]*(?:mode|when)\))/g)
+    .map((list) => matches(list, /"([\w-]+)"/g))
+    .filter((words) => words.every((word) => isAction(word) || actionLike.test(word)));
+  const sought = [...compared, ...cases, ...listed.flat()].filter((word) => !isAction(word) && actionLike.test(word));
+  const isProduced = (word: string): boolean => new RegExp(`(?:[?:]|=>|\\breturn|[^=!]=)\\s*"${word}"`).test(code);
+  return sought.filter((word) => !isProduced(word)).map(noSuchAction);
+}
+
+function comparedActionLists(code: string): readonly string[] {
+  const compared = /\bactions\s*[!=]==\s*(?:\[|"(?:create|update|delete|read|forget|no-op|replace|destroy)")/;
+  const isMistaken = compared.test(code) || /"(?:create|update|delete)" in [\w.]*\bactions\b(?![.[])/.test(code);
+  return isMistaken ? ['A policy tests the list "actions" as a whole. Write actions.includes("create").'] : [];
+}
+
+function shortProviders(code: string, { plan }: PlanToCheck): readonly string[] {
+  return matches(code, /(?<![\w.\]])\w+\.provider\s*[!=]==?\s*"([\w/-]+)"/g).flatMap((name) => {
+    const address = plan.changes
+      .map(({ provider }) => formatProvider(provider.provider))
+      .find((each) => each.endsWith(`/${name}`));
+    if (address === undefined) return [];
+    return [
+      `A policy compares a provider with ${quoted(name)}, but that is an address, such as ${quoted(address)}. Write provider.endsWith(${quoted(`/${name}`)}).`,
+    ];
+  });
+}
+
+/** In the JSON form of a plan, each variable is an object with a `value`. */
+function wrappedVariables(code: string, { plan, root }: PlanToCheck): readonly string[] {
+  return matches(code, /\bvariables(?:\??\.|\[")([\w-]+)(?:"\])?\??\.value\b/g).flatMap((name) => {
+    const kind = rootVariables(plan, root).get(name)?.type.kind;
+    if (kind === undefined || kind === "object" || kind === "map" || kind === "dynamic") return [];
+    return [`A policy reads variables.${name}.value, but variables.${name} is the value itself. Remove ".value".`];
+  });
+}
