@@ -56,6 +56,13 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm ci
       - run: npm run quickstart
+      - if: runner.os == 'Windows'
+        uses: actions/setup-go@v6
+        with:
+          go-version-file: tests/interop/fixtures/go.mod
+          cache-dependency-path: tests/interop/fixtures/go.sum
+      - if: runner.os == 'Windows'
+        run: npx vitest run --project e2e tests/e2e/windows
 
   image:
     name: Container images

@@ -114,7 +114,9 @@ async function readLine(prompt: string, { signal, secret = false }: LineOptions 
       if (signal?.aborted === true) return cancel();
       signal?.addEventListener("abort", cancel, { once: true });
       reader.on("SIGINT", () => {
-        process.kill(process.pid, "SIGINT");
+        // On Windows, sending a signal ends the process without running its listeners.
+        const isHandled = process.platform === "win32" && process.emit("SIGINT", "SIGINT");
+        if (!isHandled) process.kill(process.pid, "SIGINT");
       });
       reader.on("close", cancel);
       reader.question(secret ? "" : prompt, resolve);

@@ -22,6 +22,7 @@ import {
 } from "@landform/engine";
 import type { ListResults, PlanMode } from "@landform/plan";
 import type { State } from "@landform/state";
+import { withSlashes } from "@landform/system";
 import { checkBackendType } from "./backend/check-backend-type.js";
 import { backendInPlan } from "./backend/open-backend.js";
 import { misplacedRules } from "./dialect-choice/misplaced-rules.js";
@@ -295,7 +296,7 @@ export function operationContext(project: Project, options: RunOptions): Operati
     dialect: project.dialect,
     workspace: project.workspace,
     directories: {
-      cwd: options.originalDirectory ?? path.resolve(workingDirectory(), project.directory),
+      cwd: withSlashes(options.originalDirectory ?? path.resolve(workingDirectory(), project.directory)),
       root: project.directory,
     },
     functionAccess: project.functionAccess,

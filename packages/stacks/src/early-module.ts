@@ -26,6 +26,7 @@ import { languageOf } from "@landform/dialect";
 import { type Body, type Expression, evaluate, partialContentOf, traversalsIn } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import type { Project } from "@landform/project";
+import { withSlashes } from "@landform/system";
 
 /** `each` or `count` of one instance. */
 export type InstanceNames = ReadonlyMap<string, Value>;
@@ -97,9 +98,9 @@ export class EarlyModule {
       case "path.root":
         return stringValue(".");
       case "path.cwd":
-        return stringValue(path.resolve(directory));
+        return stringValue(withSlashes(path.resolve(directory)));
       case "path.module":
-        return stringValue(path.relative(directory, this.node.module.directory) || ".");
+        return stringValue(withSlashes(path.relative(directory, this.node.module.directory)) || ".");
       default:
         return dynamicUnknown;
     }

@@ -5,7 +5,7 @@ import type { Dialect } from "@landform/dialect";
 import { formatValue, sourceLookup } from "@landform/hcl";
 import { type CliConfig, loadCliConfig } from "@landform/installer";
 import { currentWorkspace, type ProjectOptions, type VariableOption } from "@landform/project";
-import type { Environment } from "@landform/system";
+import { type Environment, mergeEnvironments } from "@landform/system";
 import { chooseDialects } from "./choose-dialects.js";
 import { findRoots } from "./find-roots.js";
 import { ModuleScanner } from "./module-scanner.js";
@@ -125,14 +125,13 @@ async function openInstances(
 async function placeOf(root: RootInstance, options: RootsOptions) {
   const { instance, workspace, variableFiles, variables, backendFiles = [], backendArguments = [] } = root.settings;
   const directory = path.join(options.directory, pathOf(root));
-  const env: Environment = {
-    ...options.env,
+  const env: Environment = mergeEnvironments(options.env, {
     // Backends compare the workspace with this variable, and provisioners inherit it.
     ...(workspace !== undefined && { TF_WORKSPACE: undefined }),
     ...(instance !== undefined && {
       TF_DATA_DIR: path.join(options.env.TF_DATA_DIR || ".terraform", "instances", instance),
     }),
-  };
+  });
   const own = variableFiles.map(
     (each): VariableOption => ({ kind: "file", path: path.isAbsolute(each) ? each : path.join(directory, each) }),
   );

@@ -5,6 +5,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { type Body, justAttributes, partialContentOf } from "@landform/hcl";
 import type { Project } from "@landform/project";
+import { mergeEnvironments } from "@landform/system";
 import { EarlyModule, type InstanceNames } from "./early-module.js";
 import type { StateLocation } from "./state-location.js";
 import { stateReaders } from "./state-readers.js";
@@ -48,7 +49,7 @@ export function readerPlace(project: Project, inputs: InputValues): Pick<Project
     return value.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
   });
   const agreed = new Set(organizations).size === 1 ? organizations[0] : undefined;
-  return { directory: project.directory, env: { ...project.env, TFE_ORGANIZATION: agreed } };
+  return { directory: project.directory, env: mergeEnvironments(project.env, { TFE_ORGANIZATION: agreed }) };
 }
 
 /** Terraform 0.11 wrote `config` as a block. Such a root cannot be planned, but it still has its place in the graph. */

@@ -6,7 +6,7 @@ import { dialects, languageOf } from "@landform/dialect";
 import { type Attribute, type Block, contentOf, justAttributes, type Scope, traversalsIn } from "@landform/hcl";
 import { functionTable } from "@landform/lang";
 import { functionAccess } from "@landform/project";
-import { readBounded } from "@landform/system";
+import { readBounded, withSlashes } from "@landform/system";
 import { knownValue, textsOf } from "./literal-values.js";
 import { rootError } from "./root.js";
 
@@ -104,7 +104,7 @@ export function scopesIn(directory: string, filesRead: Set<string>): ScopeWith {
 
 /** `./a/b/` and `a/b` name the same root. */
 export function rootName(text: string): string {
-  return path.posix.normalize(text).replace(/(?<=.)\/$/, "");
+  return path.posix.normalize(withSlashes(text)).replace(/(?<=.)\/$/, "");
 }
 
 function readIfPresent(file: string, diags: DiagnosticSink): Uint8Array | undefined {

@@ -9,7 +9,7 @@ import {
   valueToJson,
   withoutMarksDeep,
 } from "@landform/cty";
-import type { Environment } from "@landform/system";
+import { comparablePath, type Environment } from "@landform/system";
 
 /** Where a state is stored, whatever the credentials. It may contain secrets, so it is never shown. */
 export interface StateLocation {
@@ -105,7 +105,7 @@ const locators: ReadonlyMap<string, Locator> = new Map(
         workspace === "default"
           ? path.resolve(directory, text("path") || "terraform.tfstate")
           : path.resolve(directory, text("workspace_dir") || "terraform.tfstate.d", workspace, "terraform.tfstate"),
-      ],
+      ].map(comparablePath),
     }),
     inmem: (_, { directory, workspace }) => ({ names: [path.resolve(directory), workspace] }),
     s3: (text, { workspace }) => ({

@@ -10,10 +10,18 @@ export function environmentVariable(env: Environment, name: string, platform = p
   return env[name] ?? Object.entries(env).find(([other]) => other.toUpperCase() === name.toUpperCase())?.[1];
 }
 
-/** `base` with the variables of `added`, which replace those of the same name. */
+/**
+ * `base` with the variables of `added`, which replace those of the same name. On Windows the result ignores the case of
+ * names, as `process.env` does; a copy made by spreading would not.
+ */
 export function mergeEnvironments(base: Environment, added: Environment, platform = process.platform): Environment {
-  const kept = Object.entries(base).filter(([name]) => environmentVariable(added, name, platform) === undefined);
-  return { ...(platform === "win32" ? Object.fromEntries(kept) : base), ...added };
+  if (platform !== "win32") return { ...base, ...added };
+  const replaced = new Set(Object.keys(added).map((name) => name.toUpperCase()));
+  const kept = Object.entries(base).filter(([name]) => !replaced.has(name.toUpperCase()));
+  return new Proxy<Environment>(
+    { ...Object.fromEntries(kept), ...added },
+    { get: (env, name) => (typeof name === "string" ? environmentVariable(env, name, platform) : undefined) },
+  );
 }
 
 /**

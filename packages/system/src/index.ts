@@ -1,11 +1,14 @@
 export { type Environment, mergeEnvironments, programEnvironment } from "./environment.js";
 export { checkWritable, isRefusedByDirectory, isStream } from "./files/check-writable.js";
+export { closeExclusive, isOpenAnywhere, openExclusively } from "./files/exclusive-file.js";
+export { linkDirectory } from "./files/link-directory.js";
 export { type OutputFile, openOutput, writeToDescriptor } from "./files/open-output.js";
 export { readWhole } from "./files/read-whole.js";
 export { type ReplaceOptions, replaceFile } from "./files/replace-file.js";
 export { writeInPlace } from "./files/write-in-place.js";
 export { homeDirectory } from "./home-directory.js";
 export { installationProblems, installationUrl, isSingleExecutable } from "./installation.js";
+export { comparablePath, resolveAsStored, storedName } from "./letter-case.js";
 export { located } from "./located.js";
 export { findProgram, lookUpProgram } from "./programs/find-program.js";
 export { ignoreHangup } from "./programs/hangup.js";
@@ -15,6 +18,7 @@ export { type FinishedProgram, type RunOptions, runProgram } from "./programs/ru
 export { type DetachedProcess, startDetached } from "./programs/start-detached.js";
 export type { NotStarted } from "./programs/start-failure.js";
 export { type ProcessUser, type RunningProgram, startProgram } from "./programs/start-program.js";
+export { joinablePath, withSlashes } from "./slashes.js";
 export { decodeText, firstInvalidByte, fromUtf16, plainUtf8 } from "./text/decode-text.js";
 export { readBounded } from "./text/read-bounded.js";
 export { storedPath } from "./text/stored-path.js";

@@ -12,6 +12,7 @@ import {
 } from "@landform/cty";
 import type { SourceRange } from "@landform/diagnostics";
 import { evaluate, type ResolvedReference, type Scope, type ScopeReference } from "@landform/hcl";
+import { resolveAsStored } from "@landform/system";
 import { type BlockSyntax, type Config, type ConfigFile, evaluateConfig, evaluateSection } from "./config-file.js";
 import { configValue, sectionValue } from "./config-value.js";
 import type { Evaluation } from "./evaluation.js";
@@ -93,7 +94,7 @@ export class UnitScope {
 
   /** The configuration file that a path to a file or to a unit's directory means. */
   configFileAt(given: string): string {
-    const target = path.resolve(this.directory, given);
+    const target = resolveAsStored(this.directory, given);
     if (existsSync(target) ? !statSync(target).isDirectory() : target.endsWith(".hcl")) return target;
     const json = path.join(target, "terragrunt.hcl.json");
     return existsSync(json) ? json : path.join(target, "terragrunt.hcl");

@@ -36,7 +36,7 @@ interface ParsedSource {
 
 function parseSource(text: string, directory: string, env: Environment): ParsedSource | string {
   const { address, subdirectory } = splitSubdirectory(text);
-  if (/^\.\.(?:\/|$)/.test(subdirectory)) return `the subdirectory "${subdirectory}" is outside the package`;
+  if (/^\.\.(?:[/\\]|$)/.test(subdirectory)) return `the subdirectory "${subdirectory}" is outside the package`;
   const identity = address.replace(/\?.*/, "");
   if (address.startsWith("tfr://")) {
     const version = new URLSearchParams(address.slice(identity.length)).get("version");

@@ -1,7 +1,7 @@
 import { closeSync, openSync, type Stats } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { type Diagnostic, fileProblem, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
+import { codeOf, type Diagnostic, fileProblem, type Log, silentLog, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { LockAttempt, LockInfo, StateLocking, StateStore, UnlockResult } from "@landform/state";
 import { checkWritable, isStream } from "@landform/system";
@@ -10,6 +10,7 @@ import { readLockInfo, removeLockInfo, writeLockInfo } from "./lock-info-file.js
 import { type PosixLock, tryPosixLock } from "./posix-lock.js";
 import { removeFile } from "./remove-file.js";
 import { readSnapshot, recoverSnapshot, writeSnapshot } from "./snapshot-file.js";
+import { releaseWindowsLock, tryWindowsLock } from "./windows-lock.js";
 
 export interface LocalStatePaths {
   /** Where the first snapshot is read; after a write, `writePath` is. */
@@ -54,7 +55,12 @@ export class LocalStateStore implements StateStore, StateLocking {
       if (this.#readPath === this.#paths.writePath) this.#base = content;
       return { value: content, diagnostics: [] };
     } catch (error) {
-      return { value: undefined, diagnostics: [problem("Error loading state", fileProblem(error, this.#readPath))] };
+      const advice =
+        codeOf(error) === "EBUSY" ? ". Another run probably holds its lock. Try again when that has ended." : "";
+      return {
+        value: undefined,
+        diagnostics: [problem("Error loading state", fileProblem(error, this.#readPath) + advice)],
+      };
     }
   }
 
@@ -91,7 +97,9 @@ export class LocalStateStore implements StateStore, StateLocking {
   async tryLock(info: LockInfo): Promise<LockAttempt> {
     const path = this.#paths.writePath;
     if (this.#held !== undefined) return { kind: "failed", message: `state "${path}" already locked` };
-    this.#log.trace?.(`statemgr.Filesystem: locking ${path} using fcntl flock`);
+    this.#log.trace?.(
+      `statemgr.Filesystem: locking ${path} using ${process.platform === "win32" ? "its sharing mode" : "fcntl flock"}`,
+    );
     try {
       return await this.#lock(path, { ...info, path: this.#paths.readPath });
     } catch (error) {
@@ -114,10 +122,11 @@ export class LocalStateStore implements StateStore, StateLocking {
     if (held.file === undefined) return { kind: "unlocked" };
     try {
       await removeLockInfo(this.#paths.writePath);
-      if (held.created) await removeIfEmpty(this.#paths.writePath);
+      if (held.created && !held.isUnshared) await removeIfEmpty(this.#paths.writePath);
     } finally {
       await held.posixLock?.release();
-      closeSync(held.file);
+      if (held.isUnshared) releaseWindowsLock(held.file, held.created ? this.#paths.writePath : undefined);
+      else closeSync(held.file);
     }
     return { kind: "unlocked" };
   }
@@ -129,6 +138,12 @@ export class LocalStateStore implements StateStore, StateLocking {
     }
     const created = (await statusOf(path)) === undefined;
     if (created) await makeDirectory(dirname(path));
+    const unshared = await tryWindowsLock(path, info);
+    if (unshared === "busy") return heldBySomeone(path, "another process has the state file open");
+    if (unshared !== "unsupported") {
+      this.#held = { id: info.id, file: unshared, posixLock: undefined, created, isUnshared: true };
+      return { kind: "locked", id: info.id, diagnostics: await recover(path) };
+    }
     // The lock needs only a descriptor, and the code of a `FileHandle` takes a millisecond or two to load.
     const file = openSync(path, "a+", 0o666);
     let locked = false;
@@ -166,7 +181,9 @@ interface HeldLock {
   readonly id: string;
   /** A descriptor. None for a pipe or a device, which needs no lock. */
   readonly file: number | undefined;
-  /** None where the info file alone is the lock. */
+  /** The open file itself is the lock, as on Windows. */
+  readonly isUnshared?: boolean;
+  /** None where the open file or the info file alone is the lock. */
   readonly posixLock: PosixLock | undefined;
   /** Was there no state file before? Then none must stay if nothing is written. */
   readonly created: boolean;

@@ -69,7 +69,8 @@ export function connectionSettings(text: string, env: Environment): readonly Con
   const database = given.get("dbname") || word("database") || word("dbname") || user;
   const options = [word("options"), ...serverOptions(given)].filter((option) => option !== "").join(" ");
   const application = word("application_name") || word("fallback_application_name");
-  const passfile = word("passfile") || (env.HOME && path.join(env.HOME, ".pgpass"));
+  const home = env.HOME || env.USERPROFILE;
+  const passfile = word("passfile") || (home && path.join(home, ".pgpass"));
   const storedPassword = (): string => {
     const wanted = [host.startsWith("/") ? "localhost" : host, String(port), database, user];
     const stored = passfile && passwordInFile(passfile, wanted);

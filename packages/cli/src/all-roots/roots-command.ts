@@ -2,6 +2,7 @@ import path from "node:path";
 import { escapeLine } from "@landform/diagnostics";
 import type { RootSelection, RootSet, RootsRun } from "@landform/stacks";
 import { defaultRootParallelism, openRoots } from "@landform/stacks";
+import { mergeEnvironments } from "@landform/system";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { OptionHelp, Usage } from "../arguments/help.js";
@@ -120,7 +121,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
       const { value: set, diagnostics } = await openRoots({
         directory: ".",
         // Each root searches it for variables, which is slow in the environment of the process.
-        env: { ...context.env },
+        env: mergeEnvironments(context.env, {}),
         dialect: context.dialectChooser.asked,
         program: context.program,
         launchDirectory: context.originalDirectory,

@@ -4,6 +4,7 @@ import { type Diagnostic, fileProblem, hasErrors, quoted } from "@landform/diagn
 import { hasFeature } from "@landform/dialect";
 import { replaceFile } from "@landform/installer";
 import { defaultTestDirectory, loadTests, type Project, SchemaCatalog, testProject } from "@landform/project";
+import { withSlashes } from "@landform/system";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import { variableOptions } from "../arguments/variable-options.js";
 import type { Command, CommandContext } from "../command.js";
@@ -77,7 +78,9 @@ async function runTests(
   if (project === undefined || tests === undefined) return 1;
   const { lookup, ...loaded } = tests.value;
   if (report(context, tests.diagnostics, { sources: lookup })) return 1;
-  const chosen = [...loaded.files].filter(([name]) => values.filter.length === 0 || values.filter.includes(name));
+  const chosen = [...loaded.files].filter(
+    ([name]) => values.filter.length === 0 || values.filter.map(withSlashes).includes(name),
+  );
   const files = new Map(chosen);
   if (hasFeature(context.dialect, "emptyFilterWarning") && values.filter.length > 0 && files.size === 0)
     report(context, [nothingFiltered]);

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { withSlashes } from "@landform/system";
 
 /**
  * `path.module` of a module in `directory`, where the root module is in `rootDirectory`: configurations see the paths that
@@ -6,5 +7,5 @@ import path from "node:path";
  */
 export function directoryFromRoot(rootDirectory: string, directory: string): string {
   const isAsWritten = rootDirectory === "." || (path.isAbsolute(directory) && !path.isAbsolute(rootDirectory));
-  return isAsWritten ? directory : path.posix.relative(rootDirectory, directory) || ".";
+  return withSlashes(isAsWritten ? directory : path.relative(rootDirectory, directory) || ".");
 }

@@ -4,6 +4,7 @@ import type { Value } from "@landform/cty";
 import { type Diagnostic, DiagnosticList, type DiagnosticSink, type WithDiagnostics } from "@landform/diagnostics";
 import { featureNote, hasFeature } from "@landform/dialect";
 import type { FunctionTable } from "@landform/hcl";
+import { joinablePath, withSlashes } from "@landform/system";
 import { type DecodeContext, isTofu } from "../decode/decode-context.js";
 import type { CallEvaluator, StaticEvaluator, StaticModule, StaticSurroundings } from "../evaluate/static-evaluator.js";
 import { type AskForInputs, retryWithInputs } from "../inputs/ask-for-inputs.js";
@@ -82,10 +83,11 @@ export interface LoadedConfig {
 }
 
 /**
- * Load the configuration in `directory` with all modules that it calls. The tree is there even when there are errors,
+ * Load the configuration in a directory with all modules that it calls. The tree is there even when there are errors,
  * as far as it could be read. Called modules are not looked at when the files of the root have errors, unless asked for.
  */
-export async function loadConfig(directory: string, options: LoadOptions): Promise<WithDiagnostics<LoadedConfig>> {
+export async function loadConfig(given: string, options: LoadOptions): Promise<WithDiagnostics<LoadedConfig>> {
+  const directory = joinablePath(given);
   const diags = new DiagnosticList();
   const loader = new TreeLoader(directory, options);
   const draft = await loader.loadRoot(diags);
@@ -170,7 +172,7 @@ class TreeLoader {
       dialect: options.dialect,
       workspace: options.workspace ?? "default",
       rootDirectory,
-      workingDirectory: options.workingDirectory ?? rootDirectory,
+      workingDirectory: withSlashes(options.workingDirectory ?? rootDirectory),
       ...(options.functions && { functions: options.functions }),
     };
   }
@@ -243,8 +245,9 @@ class TreeLoader {
   ): Promise<ModuleNode | undefined> {
     const path = childModule(parent.path, call.name);
     const request = { path, call, parentDirectory: parent.directory };
-    const resolved = await this.#options.resolveModule(request, diags);
-    if (resolved === undefined) return undefined;
+    const found = await this.#options.resolveModule(request, diags);
+    if (found === undefined) return undefined;
+    const resolved = { ...found, directory: joinablePath(found.directory) };
     const enclosing = await this.#withDirectory(resolved.directory, parent, call, diags);
     if (enclosing === undefined) return undefined;
     const isLocal = call.sourceAddress?.kind === "local";

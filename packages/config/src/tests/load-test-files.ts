@@ -1,6 +1,7 @@
 import { cleanPath } from "@landform/addrs";
 import { DiagnosticList, type WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
+import { joinablePath } from "@landform/system";
 import type { DecodeContext } from "../decode/decode-context.js";
 import type { ConfigFiles } from "../load/config-files.js";
 import { isIgnored } from "../load/file-selection.js";
@@ -28,12 +29,13 @@ const extensions = {
   tofu: [".tofutest.hcl", ".tofutest.json", ".tftest.hcl", ".tftest.json"],
 } as const;
 
-/** Load the test files of the module in `directory`. */
+/** Load the test files of a module. */
 export async function loadTestFiles(
-  directory: string,
+  moduleDirectory: string,
   options: LoadTestOptions,
 ): Promise<WithDiagnostics<LoadedTests>> {
-  const { testDirectory = defaultTestDirectory } = options;
+  const directory = joinablePath(moduleDirectory);
+  const testDirectory = joinablePath(options.testDirectory ?? defaultTestDirectory);
   const diags = new DiagnosticList();
   const [own, inTests] = await Promise.all([
     options.files.list(directory),

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { messageOf } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import { type Environment, located } from "@landform/system";
+import { type Environment, located, mergeEnvironments } from "@landform/system";
 import { HttpClient } from "../http-client.js";
 import { isAwsProblem } from "./aws-problem.js";
 import { loadSharedConfig } from "./aws-profile.js";
@@ -75,7 +75,7 @@ async function createContext(
   settings: AwsSettings,
   { dialect, directory, signal, ...options }: AwsSessionOptions,
 ): Promise<AwsContext | AwsSessionProblem> {
-  const env = { ...options.env, ...settings.env };
+  const env = mergeEnvironments(options.env, { ...settings.env });
   const shared = await loadSharedConfig(env, settings.files, directory);
   const bundle = settings.caBundle || env.AWS_CA_BUNDLE || selectedProfile({ settings, env, shared }).get("ca_bundle");
   const ca = bundle ? await readFile(located(directory, bundle), "utf8").catch(() => "") : undefined;

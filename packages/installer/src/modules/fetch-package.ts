@@ -70,7 +70,7 @@ async function follow(
     return fetchProblem(`no getter available for X-Terraform-Get source protocol: ${JSON.stringify(parsed.kind)}`);
   }
   if (subdirectory === "") return fetchPackage(address, target, getters, redirects + 1);
-  if (subdirectory.split("/").includes("..")) {
+  if (subdirectory.split(/[/\\]/).includes("..")) {
     return fetchProblem(`the subdirectory "${subdirectory}" is not inside the package: remove ".." from it`);
   }
   const whole = `${target}.whole`;

@@ -1,16 +1,19 @@
-import { copyFile, stat, symlink } from "node:fs/promises";
+import { copyFile, stat } from "node:fs/promises";
 import { fileProblem } from "@landform/diagnostics";
+import { linkDirectory } from "@landform/system";
 import { type FetchProblem, fetchProblem } from "./fetch-problem.js";
 import type { PackageGetter } from "./package-getter.js";
-import { pathOf } from "./package-url.js";
+import { localPathOf } from "./package-url.js";
 
 /** Packages on this machine: used where they are, through a link. */
 export const fileGetter: PackageGetter = {
   async directory(url, target) {
-    return (await sourceProblem(pathOf(url), "directory")) ?? perform(() => symlink(pathOf(url), target, "dir"));
+    return (
+      (await sourceProblem(localPathOf(url), "directory")) ?? perform(() => linkDirectory(localPathOf(url), target))
+    );
   },
   async file(url, target) {
-    return (await sourceProblem(pathOf(url), "file")) ?? perform(() => copyFile(pathOf(url), target));
+    return (await sourceProblem(localPathOf(url), "file")) ?? perform(() => copyFile(localPathOf(url), target));
   },
 };
 

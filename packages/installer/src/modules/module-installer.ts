@@ -4,6 +4,7 @@ import type { ResolvedModule } from "@landform/config";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { isValidIdentifier } from "@landform/hcl";
+import { joinablePath } from "@landform/system";
 import { installLocalModule } from "./install-local-module.js";
 import { installRegistryModule } from "./install-registry-module.js";
 import { installRemoteModule, isDirectory } from "./install-remote-module.js";
@@ -118,7 +119,7 @@ export class ModuleInstaller {
       path: callPath,
       call,
       parentDirectory,
-      packageDirectory: path.posix.join(directory, callPath.join(".")),
+      packageDirectory: path.posix.join(joinablePath(directory), callPath.join(".")),
       dialect,
       diags,
       tell: (event) => this.#events.add(event),

@@ -1,6 +1,6 @@
 import { directoryFromRoot } from "@landform/config";
 import { codeOf, type Diagnostic, fileProblem, type WithDiagnostics } from "@landform/diagnostics";
-import { located, readWhole } from "@landform/system";
+import { joinablePath, located, readWhole } from "@landform/system";
 import { writeFileAtomically } from "../write-file.js";
 
 /** Which directory each module call was installed to: `.terraform/modules/modules.json`. */
@@ -23,7 +23,10 @@ const rootRecord: ModuleRecord = { key: "", source: "", directory: "." };
 export async function readModuleManifest(file: string, rootDirectory = "."): Promise<WithDiagnostics<ModuleManifest>> {
   try {
     const records = decodeManifest(JSON.parse((await readWhole(file)).toString()));
-    const placed = records.map((record) => ({ ...record, directory: located(rootDirectory, record.directory) }));
+    const placed = records.map((record) => ({
+      ...record,
+      directory: joinablePath(located(rootDirectory, record.directory)),
+    }));
     return { value: new Map(placed.map((record) => [record.key, record])), diagnostics: [] };
   } catch (error) {
     if (codeOf(error) === "ENOENT") return { value: new Map(), diagnostics: [] };

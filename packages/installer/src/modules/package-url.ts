@@ -1,3 +1,4 @@
+import process from "node:process";
 import { compareStrings } from "@landform/cty";
 
 /** Where a package is fetched from. Parameters are apart: some of them are for us, not for the server. */
@@ -21,7 +22,8 @@ export interface PackageAddress {
 
 /** Of an address as `parseModuleSource` writes it; undefined when it is none. */
 export function parsePackageAddress(text: string): PackageAddress | undefined {
-  const [, kind, rest = ""] = /^(?:([A-Za-z0-9]+)::(?=.))?(.*)$/s.exec(text) ?? [];
+  const [, kind, written = ""] = /^(?:([A-Za-z0-9]+)::(?=.))?(.*)$/s.exec(text) ?? [];
+  const rest = process.platform === "win32" ? driveAsUrl(written) : written;
   const [, scheme, location = "", query, fragment = ""] =
     /^([A-Za-z][A-Za-z0-9+.-]*):([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s.exec(rest) ?? [];
   if (scheme === undefined) return undefined;
@@ -32,6 +34,12 @@ export function parsePackageAddress(text: string): PackageAddress | undefined {
     fragment,
   };
   return { kind: kind ?? url.scheme, url };
+}
+
+/** `C:\a` and `file://C:/a` mean `file:///C:/a`. */
+function driveAsUrl(text: string): string {
+  const [, file] = /^(?:file:\/{2,3})?([a-z]:[/\\].*)$/is.exec(text) ?? [];
+  return file === undefined ? text : `file:///${file.replaceAll("\\", "/")}`;
 }
 
 function parseParameter(written: string): PackageUrl["parameters"] {
@@ -83,6 +91,12 @@ export function pathOf({ location }: PackageUrl): string {
   } catch {
     return path;
   }
+}
+
+/** The path on this machine that a `file` URL names. */
+export function localPathOf(url: PackageUrl): string {
+  if (process.platform !== "win32") return pathOf(url);
+  return hostOf(url) === "" ? pathOf(url).replace(/^\/(?=[a-z]:)/i, "") : `//${hostOf(url)}${pathOf(url)}`;
 }
 
 /** The URL of the directory that a file is in, and the file's name. */

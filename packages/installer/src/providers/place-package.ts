@@ -89,7 +89,8 @@ async function isSamePlace(a: string, b: string): Promise<boolean> {
 async function linkOrCopy(source: string, target: string, isRelative: boolean): Promise<void> {
   try {
     const named = isRelative ? path.relative(await realpath(path.dirname(target)), await realpath(source)) : source;
-    await symlink(named, target, "dir");
+    // Symbolic links need a privilege on Windows, and other systems ignore the type.
+    await symlink(named, target, "junction");
   } catch {
     await cp(source, target, { recursive: true, dereference: true });
   }

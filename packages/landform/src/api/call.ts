@@ -17,6 +17,7 @@ import {
 } from "@landform/diagnostics";
 import { createSecretMasker, maskDiagnostic, type SecretMasker } from "@landform/plan";
 import { guardListener, operationCanceled, type SavedState, variablesFile } from "@landform/project";
+import { joinablePath } from "@landform/system";
 import { optionProblems } from "./check-options.js";
 import { errorDiagnostic, LandformError } from "./error.js";
 import type { ProjectEvent } from "./events.js";
@@ -187,9 +188,13 @@ function withoutCallee({ callee: _, ...call }: FunctionCallContext): FunctionCal
 }
 
 function fromDirectory(sources: SourceLookup, directory: string): SourceLookup {
+  const stored = (file: string): string => {
+    const whole = path.resolve(directory, file);
+    return sources.source(whole) === undefined ? joinablePath(whole) : whole;
+  };
   return {
-    source: (file) => sources.source(path.resolve(directory, file)),
-    hasSecret: (file, first, last) => sources.hasSecret?.(path.resolve(directory, file), first, last) === true,
-    blockContext: (file, byte) => sources.blockContext?.(path.resolve(directory, file), byte),
+    source: (file) => sources.source(stored(file)),
+    hasSecret: (file, first, last) => sources.hasSecret?.(stored(file), first, last) === true,
+    blockContext: (file, byte) => sources.blockContext?.(stored(file), byte),
   };
 }

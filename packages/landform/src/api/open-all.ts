@@ -38,6 +38,7 @@ import {
   selectRoots,
   validateRoots,
 } from "@landform/stacks";
+import { mergeEnvironments } from "@landform/system";
 import { Call } from "./call.js";
 import { fromEngineEvent, type ProjectEvent } from "./events.js";
 import { providersOf } from "./open.js";
@@ -252,7 +253,7 @@ export class LandformRoots {
   async #policies(call: Call): Promise<Policies> {
     const { policies = [], env } = this.#options;
     const sources = policies.map((each) => (typeof each === "string" ? path.resolve(this.#set.directory, each) : each));
-    return call.take(await openPolicies(sources, { ...process.env, ...env }));
+    return call.take(await openPolicies(sources, mergeEnvironments(process.env, env ?? {})));
   }
 
   async #apply(
@@ -320,7 +321,7 @@ async function openSet(call: Call, directory: string, options: OpenAllOptions, c
   const opened = await openRoots({
     directory,
     dialect: typeof dialect === "object" ? nameOf(dialect) : dialect,
-    env: { ...process.env, ...options.env },
+    env: mergeEnvironments(process.env, options.env ?? {}),
     variables: [...files, variablesOption(variables, diags)],
     units: { command, args: [], print, initializes: options.init !== false, signal: call.signal },
     project: (chosen) => ({

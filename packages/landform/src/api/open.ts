@@ -9,6 +9,7 @@ import { type Backend, defaultWorkspace } from "@landform/backends";
 import { type Dialect, nameOf } from "@landform/dialect";
 import { type EmbeddedProvider, loadCliConfig } from "@landform/installer";
 import { currentWorkspace, unitFileIn } from "@landform/project";
+import { mergeEnvironments } from "@landform/system";
 import { Call } from "./call.js";
 import { dialectOf } from "./dialect-of.js";
 import { LandformError } from "./error.js";
@@ -88,7 +89,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     ? path.join(await realpath(tmpdir()), `landform-${randomUUID()}`)
     : await realpath(given).catch(() => given);
   const base = isTemporary ? given : directory;
-  const env = { ...process.env, ...(isTemporary && { TF_DATA_DIR: undefined }), ...options.env };
+  const env = mergeEnvironments(process.env, { ...(isTemporary && { TF_DATA_DIR: undefined }), ...options.env });
   const unitFile = files ? undefined : unitFileIn(directory, env);
   if (unitFile !== undefined) {
     const detail = `This run would ignore the inputs, source and backend in ${path.basename(unitFile)}. Run the unit with the command line or openAll. To use the directory as a plain root, set LANDFORM_TERRAGRUNT=off in the environment.`;

@@ -1,6 +1,7 @@
 import { hasErrors } from "@landform/diagnostics";
 import type { TestEvent, TestStatus } from "@landform/engine";
 import { lacksProviders, loadTests, testProject } from "@landform/project";
+import { withSlashes } from "@landform/system";
 import type { Call } from "./call.js";
 import type { EvaluateOptions } from "./options.js";
 import type { Runner } from "./runner.js";
@@ -31,7 +32,8 @@ export async function runTests(runner: Runner, call: Call, options: TestSettings
   }
   call.sources = loaded.value.lookup;
   const tests = call.take(loaded);
-  const { filter = [...tests.files.keys()], parallelism = 0, limits = [] } = options;
+  const { parallelism = 0, limits = [] } = options;
+  const filter = options.filter?.map(withSlashes) ?? [...tests.files.keys()];
   const unknown = filter.find((name) => !tests.files.has(name));
   if (unknown !== undefined) call.fail("Unknown test file", `The project has no test file "${unknown}".`);
   const files = new Map([...tests.files].filter(([name]) => filter.includes(name)));

@@ -1,5 +1,9 @@
-/** What functions ask of a file system. Paths are relative to the working directory, or absolute; "/" parts them. */
+import type { PathRules } from "./paths.js";
+
+/** What functions ask of a file system. Paths are relative to the working directory, or absolute. */
 export interface FileAccess {
+  /** Those of Unix by default. */
+  readonly pathRules?: PathRules;
   /** With `limit`, reading may stop as soon as there are more bytes than that. */
   readonly read: (path: string, limit?: number) => Uint8Array | FileProblem;
   /** What is there, links followed. */

@@ -22,7 +22,7 @@ import { argument, defineFunction } from "./define.js";
 import { encodeBase64 } from "./encoding/base64.js";
 import { type FileAccess, type FileKind, type FileProblem, isFileProblem } from "./file-access.js";
 import { findMatches } from "./glob.js";
-import { baseName, cleanPath, directoryName, expandHome, isAbsolute, joinPath, relativePath } from "./paths.js";
+import { cleanPath, expandHome, type PathRules, relativePath, unixPaths } from "./paths.js";
 import { redacted } from "./redact.js";
 import { utf8Text } from "./utf8.js";
 
@@ -36,8 +36,17 @@ export interface FileContext {
 
 const pathParameter: Parameter = { name: "path", type: string, description: "The path of a file." };
 
-export const basename = pathFunction("The last step of a path.", baseName);
-export const dirname = pathFunction("A path without its last step.", directoryName);
+function rulesOf(files: FileAccess | undefined): PathRules {
+  return files?.pathRules ?? unixPaths;
+}
+
+export function basenameFunction(files: FileAccess | undefined): CtyFunction {
+  return pathFunction("The last step of a path.", rulesOf(files).baseName);
+}
+
+export function dirnameFunction(files: FileAccess | undefined): CtyFunction {
+  return pathFunction("A path without its last step.", rulesOf(files).directoryName);
+}
 
 function pathFunction(description: string, call: (path: string) => string): CtyFunction {
   return defineFunction({
@@ -50,7 +59,7 @@ function pathFunction(description: string, call: (path: string) => string): CtyF
 
 /** Terraform runs in the root module's directory. Here one process may run many roots, so paths start at the base. */
 export function abspathFunction({ files, baseDirectory }: FileContext): CtyFunction {
-  const absolute = (path: string, from: string): string => (isAbsolute(path) ? cleanPath(path) : joinPath(from, path));
+  const { absolute } = rulesOf(files);
   return pathFunction("The absolute form of a path.", (path) =>
     absolute(path, absolute(baseDirectory, files.workingDirectory())),
   );
@@ -62,7 +71,7 @@ export function pathexpandFunction({ files }: FileContext): CtyFunction {
     parameters: [{ ...pathParameter, description: "A path; nothing needs to be there." }],
     returns: string,
     call(args) {
-      const expanded = expandHome(asString(argument(args, 0)), files.homeDirectory());
+      const expanded = expandHome(asString(argument(args, 0)), files.homeDirectory(), rulesOf(files));
       return expanded === undefined ? functionError(noHome) : stringValue(expanded);
     },
   });
@@ -131,9 +140,10 @@ function readFileAt(context: FileContext, path: string, limit?: number): Uint8Ar
 }
 
 function resolvePath({ files, baseDirectory }: FileContext, path: string): string | undefined {
-  const expanded = expandHome(path, path.startsWith("~") ? files.homeDirectory() : undefined);
+  const rules = rulesOf(files);
+  const expanded = expandHome(path, path.startsWith("~") ? files.homeDirectory() : undefined, rules);
   if (expanded === undefined) return undefined;
-  return isAbsolute(expanded) ? cleanPath(expanded) : joinPath(baseDirectory, expanded) || ".";
+  return rules.isAbsolute(expanded) ? rules.clean(expanded) : rules.join(baseDirectory, expanded) || ".";
 }
 
 /** A function that hashes the content of a file; `hash` gives the text of the result. */
@@ -193,8 +203,9 @@ export function filesetFunction(context: FileContext): CtyFunction {
     call(args) {
       const marks = unionMarks(argument(args, 0).marks, argument(args, 1).marks);
       const path = asString(argument(args, 0));
-      const directory = isAbsolute(path) ? path : joinPath(baseDirectory, path) || ".";
-      const pattern = joinPath(directory, asString(argument(args, 1)));
+      const { isAbsolute, join, withSlashes } = rulesOf(files);
+      const directory = withSlashes(isAbsolute(path) ? path : join(baseDirectory, path) || ".");
+      const pattern = withSlashes(join(directory, asString(argument(args, 1))));
       const matches = findMatches(pattern, files, dialect);
       if (matches === undefined) {
         return functionError(

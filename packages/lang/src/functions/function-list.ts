@@ -140,8 +140,8 @@ export const sharedFunctions: Readonly<Record<string, FunctionEntry>> = {
   uuidv5: withCrypto(crypto.uuidv5Function),
   // files and paths
   abspath: withFiles(filesystem.abspathFunction),
-  basename: filesystem.basename,
-  dirname: filesystem.dirname,
+  basename: ({ files }) => filesystem.basenameFunction(files),
+  dirname: ({ files }) => filesystem.dirnameFunction(files),
   file: keepingMarks(withFiles(filesystem.fileFunction)),
   filebase64: keepingMarks(withFiles(filesystem.filebase64Function)),
   fileexists: keepingMarks(withFiles(filesystem.fileexistsFunction)),

@@ -26,7 +26,9 @@ export function findMatches(pattern: string, files: FileAccess, dialect: Dialect
   for (const alternative of alternatives) {
     const segments = parseSegments(alternative.replace(/^\//, ""), dialect);
     if (segments === undefined) return undefined;
-    walk({ files, dialect, matches, mistakes, segments }, alternative.startsWith("/") ? "/" : "", 0);
+    // Two slashes start the name of a share on Windows.
+    const [root = ""] = /^\/*/.exec(alternative) ?? [];
+    walk({ files, dialect, matches, mistakes, segments }, root, 0);
   }
   return mistakes.size > 0 ? undefined : matches;
 }

@@ -1,6 +1,27 @@
-/** File paths as text, with the rules of Go's path/filepath on Unix; nothing is looked up. */
+/** How a system reads file paths as text, with the results of Go's path/filepath there. Nothing is looked up. */
+export interface PathRules {
+  readonly isAbsolute: (path: string) => boolean;
+  readonly withSlashes: (path: string) => string;
+  readonly clean: (path: string) => string;
+  /** Clean. An empty part is left out. */
+  readonly join: (base: string, path: string) => string;
+  readonly baseName: (path: string) => string;
+  readonly directoryName: (path: string) => string;
+  /** Clean, and with forward slashes. */
+  readonly absolute: (path: string, workingDirectory: string) => string;
+}
 
-export function isAbsolute(path: string): boolean {
+export const unixPaths: PathRules = {
+  isAbsolute,
+  withSlashes: (path) => path,
+  clean: cleanPath,
+  join: joinPath,
+  baseName,
+  directoryName,
+  absolute: (path, workingDirectory) => (isAbsolute(path) ? cleanPath(path) : joinPath(workingDirectory, path)),
+};
+
+function isAbsolute(path: string): boolean {
   return path.startsWith("/");
 }
 
@@ -18,8 +39,7 @@ export function cleanPath(path: string): string {
   return joined === "" ? "." : joined;
 }
 
-/** `path` from `base` on, clean. Empty parts are left out. */
-export function joinPath(...parts: readonly string[]): string {
+function joinPath(...parts: readonly string[]): string {
   const joined = parts.filter((part) => part !== "").join("/");
   return joined === "" ? "" : cleanPath(joined);
 }
@@ -30,7 +50,7 @@ export function baseName(path: string): string {
   return trimmed === "" ? "/" : trimmed.slice(trimmed.lastIndexOf("/") + 1);
 }
 
-export function directoryName(path: string): string {
+function directoryName(path: string): string {
   return cleanPath(path.slice(0, path.lastIndexOf("/") + 1));
 }
 
@@ -48,8 +68,8 @@ export function relativePath(base: string, target: string): string {
  * `path` with a leading "~" replaced by the home directory; a user's name behind it is not known. `undefined` where
  * that can't be done.
  */
-export function expandHome(path: string, homeDirectory: string | undefined): string | undefined {
+export function expandHome(path: string, homeDirectory: string | undefined, rules: PathRules): string | undefined {
   if (!path.startsWith("~")) return path;
   if (path.length > 1 && path[1] !== "/" && path[1] !== "\\") return undefined;
-  return homeDirectory === undefined ? undefined : joinPath(homeDirectory, path.slice(1));
+  return homeDirectory === undefined ? undefined : rules.join(homeDirectory, path.slice(1));
 }

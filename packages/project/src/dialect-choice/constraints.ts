@@ -56,14 +56,15 @@ function possibleConstraints(
     for (const { bytes } of moduleFiles(directory, tool, memory)) {
       for (const [, constraint, source] of decodeText(bytes).matchAll(constraintOrSource)) {
         if (constraint !== undefined) texts.add(unescapeComparisons(constraint));
-        if (source !== undefined) directories.add(path.resolve(directory, source));
+        if (source !== undefined) directories.add(path.resolve(directory, source.replaceAll("\\", "/")));
       }
     }
   }
   return Array.from(texts, (text) => ({ text }));
 }
 
-const constraintOrSource = /(?:required_version|opentofu)"?\s*[=:][\s(]*"([^"]*)"|source"?\s*[=:]\s*"(\.\.?\/[^"]*)"/g;
+const constraintOrSource =
+  /(?:required_version|opentofu)"?\s*[=:][\s(]*"([^"]*)"|source"?\s*[=:]\s*"(\.\.?[/\\][^"]*)"/g;
 
 /** Go's JSON encoder escapes `<` and `>`, so generated files have them in this form. */
 function unescapeComparisons(text: string): string {

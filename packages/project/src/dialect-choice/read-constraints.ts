@@ -28,7 +28,7 @@ export function readConstraints({ root, installed, memory }: ModuleLocations, to
     constraints.push(...own);
     for (const [label, source = ""] of sources) {
       const key = [...calls, label];
-      if (/^\.\.?\//.test(source)) visit(path.resolve(directory, source), key, isDownloaded);
+      if (/^\.\.?[/\\]/.test(source)) visit(path.resolve(directory, source.replaceAll("\\", "/")), key, isDownloaded);
       else visit(installed.get(key.join(".")), key, true);
     }
   };

@@ -112,7 +112,7 @@ async function loadModule(
 ): Promise<WithDiagnostics<LoadedConfig | undefined>> {
   const { source, directory, dialect } = request;
   const diags = new DiagnosticList();
-  const absolute = /^\.{1,2}(?:\/|$)/.test(source) ? path.resolve(directory, source) : source;
+  const absolute = /^\.{1,2}(?:[/\\]|$)/.test(source) ? path.resolve(directory, source) : source;
   const address = parseModuleSource(absolute, dialect.registryHost);
   if (address.kind === "moduleSourceError") {
     const why =
@@ -160,7 +160,7 @@ async function pathAbove(module: string, packageDirectory: string, called: strin
 
 function isWithin(directory: string, other: string): boolean {
   const steps = path.relative(directory, other);
-  return steps !== ".." && !steps.startsWith("../") && !path.isAbsolute(steps);
+  return steps !== ".." && !steps.startsWith(`..${path.sep}`) && !path.isAbsolute(steps);
 }
 
 /** Copy the module, and the packages of the modules that it calls, to their destinations. */

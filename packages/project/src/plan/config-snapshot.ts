@@ -9,6 +9,7 @@ import {
   programRecordName,
 } from "@landform/config";
 import type { ConfigSnapshot, ModuleSnapshot } from "@landform/plan";
+import { joinablePath, located } from "@landform/system";
 import type { Project } from "../project.js";
 
 /** The files of every module as they were read. */
@@ -50,14 +51,17 @@ export function installedIn(config: ConfigSnapshot) {
   );
 }
 
-/** Move the root module to `root`, and the other modules with it. */
-export function relocateSnapshot(config: ConfigSnapshot, root: string): ConfigSnapshot {
+/** Move the root module to `rootDirectory`, and the other modules with it. */
+export function relocateSnapshot(config: ConfigSnapshot, rootDirectory: string): ConfigSnapshot {
+  const root = joinablePath(rootDirectory);
   const from = rootOf(config);
   if (from === root) return config;
   const moved = (directory: string): string =>
-    path.isAbsolute(directory) && !path.isAbsolute(from)
-      ? directory
-      : path.posix.join(root, path.posix.relative(from, directory));
+    joinablePath(
+      path.isAbsolute(directory) && !path.isAbsolute(from)
+        ? directory
+        : located(root, path.relative(from, directory) || "."),
+    );
   return new Map(
     [...config].map(([key, module]) => [key, { ...module, directory: key === "" ? root : moved(module.directory) }]),
   );

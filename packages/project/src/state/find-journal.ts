@@ -1,10 +1,11 @@
 import { accessSync, constants, existsSync, readdirSync, renameSync, statSync } from "node:fs";
 import path from "node:path";
+import process from "node:process";
 import { type Backend, LocalBackend } from "@landform/backends";
 import { codeOf } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { readJournal } from "@landform/state";
-import { isStream } from "@landform/system";
+import { isOpenAnywhere, isStream } from "@landform/system";
 import type { Project } from "../project.js";
 import { readJournalFile, removeJournal } from "./journal-file.js";
 
@@ -113,7 +114,7 @@ export function retireJournals(target: JournalTarget, dialect: Dialect): void {
 }
 
 /**
- * `active`: its run is still under way. Only Linux can tell; elsewhere such a journal counts as `abandoned`.
+ * `active`: its run is still under way. Only Linux and Windows can tell; elsewhere such a journal counts as `abandoned`.
  * `reminder`: it has been recovered, and only lists objects that may have been created.
  */
 export type JournalStatus = "none" | "active" | "abandoned" | "reminder";
@@ -145,6 +146,7 @@ function startOf(text: string, dialect: Dialect) {
 /** That the process exists is not enough: process IDs are reused, in containers on every run. */
 function hasOpen(pid: number, file: string): boolean {
   try {
+    if (process.platform === "win32") return isOpenAnywhere(file);
     const { dev, ino } = statSync(file);
     return readdirSync(`/proc/${pid}/fd`).some((descriptor) => {
       const open = statSync(`/proc/${pid}/fd/${descriptor}`, { throwIfNoEntry: false });

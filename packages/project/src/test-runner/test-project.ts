@@ -5,6 +5,7 @@ import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostic
 import { hasFeature } from "@landform/dialect";
 import { type TestEvent, type TestSuiteResult, test } from "@landform/engine";
 import { sourceLookup } from "@landform/hcl";
+import { joinablePath } from "@landform/system";
 import { collectInputs } from "../inputs/collect-inputs.js";
 import type { Project } from "../project.js";
 import { validationProblems } from "../providers/check-providers.js";
@@ -56,7 +57,7 @@ export async function loadTests(
 
 /** Whether `directory` is inside the project's directory. */
 function isLocal(directory: string): boolean {
-  return directory !== "" && !path.isAbsolute(directory) && !/^\.\.(\/|$)/.test(cleanPath(directory));
+  return directory !== "" && !path.isAbsolute(directory) && !/^\.\.(\/|$)/.test(cleanPath(joinablePath(directory)));
 }
 
 const foreignTestDirectory: Diagnostic = {
@@ -97,7 +98,7 @@ export async function testProject(
   // In Terraform, variable files in the test directory apply only to the tests in that directory.
   const isEverywhere = hasFeature(project.dialect, "sharedTestVariableFiles");
   const givenTo = (name: string) =>
-    isEverywhere || name.startsWith(`${cleanPath(testDirectory)}/`) ? inBoth : own.value;
+    isEverywhere || name.startsWith(`${cleanPath(joinablePath(testDirectory))}/`) ? inBoth : own.value;
   let saving = Promise.resolve<readonly Diagnostic[]>([]);
   const result = await test(operationContext(project, options), {
     files,

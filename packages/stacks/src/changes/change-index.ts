@@ -1,4 +1,5 @@
 import path from "node:path";
+import { withSlashes } from "@landform/system";
 import { ancestorsOf, type FileTree, isWithin } from "./file-tree.js";
 import type { GitChanges } from "./git-changes.js";
 import { hole, type Reads } from "./reads.js";
@@ -67,7 +68,7 @@ export class ChangeIndex {
     const pattern = patternOf(text.slice(known.length));
     // A link or a submodule may have matches in it.
     const fits = (file: string): boolean =>
-      pattern.test(path.relative(target, file).replaceAll(path.sep, "/")) || this.#mayBeDirectory(file);
+      pattern.test(withSlashes(path.relative(target, file))) || this.#mayBeDirectory(file);
     return [
       ...way,
       ...(this.#below.get(target) ?? []).filter(fits),
@@ -94,13 +95,12 @@ export class ChangeIndex {
 /** The path up to the directory in which the first hole is. */
 function knownPart(text: string): string {
   const first = text.indexOf(hole);
-  return first < 0 ? text : text.slice(0, text.lastIndexOf(path.sep, first) + 1);
+  return first < 0 ? text : text.slice(0, withSlashes(text).lastIndexOf("/", first) + 1);
 }
 
 /** Matches a relative path with holes, and everything below it. Only its ends are compared, which takes linear time. */
 function patternOf(rest: string): RegExp {
-  const parts = rest
-    .replaceAll(path.sep, "/")
+  const parts = withSlashes(rest)
     .replace(/[.*+?^${}()|[\]\\]/g, "\\$&")
     .split(hole);
   return parts.length === 1 ? /^/ : new RegExp(`^${parts[0]}.*${parts.at(-1)}(?:/|$)`, "s");

@@ -1,5 +1,6 @@
 import { type Dirent, readdirSync, readlinkSync } from "node:fs";
 import path from "node:path";
+import { storedName } from "@landform/system";
 
 /** Where a path leads. */
 export interface FollowedPath {
@@ -20,16 +21,18 @@ export class FileTree {
   /** Follow an absolute path as the system would, which resolves `..` after the link before it. */
   follow(file: string): FollowedPath {
     const links: string[] = [];
-    let target = path.parse(file).root;
+    let target = rootOf(file);
     const steps = stepsOf(file);
     for (let step = steps.pop(); step !== undefined; step = steps.pop()) {
-      const next = path.join(target, step);
-      const named = this.entriesOf(target).get(step)?.isSymbolicLink() && links.length < mostLinks && linkText(next);
+      // Git reports a name as it is stored, in whatever letter case a configuration has it.
+      const name = this.entriesOf(target).has(step) ? step : storedName(target, step);
+      const next = path.join(target, name);
+      const named = this.entriesOf(target).get(name)?.isSymbolicLink() && links.length < mostLinks && linkText(next);
       if (named) {
         links.push(next);
         steps.push(...stepsOf(named));
       }
-      target = named ? path.parse(named).root || target : next;
+      target = named ? rootOf(named) || target : next;
     }
     return { target, links };
   }
@@ -69,6 +72,12 @@ export function ancestorsOf(file: string): readonly string[] {
 
 export function isWithin(file: string, directory: string): boolean {
   return file === directory || file.startsWith(path.join(directory, path.sep));
+}
+
+/** Spelled as in a real path. Empty for a relative path. */
+function rootOf(file: string): string {
+  const { root } = path.parse(file);
+  return root && path.normalize(root).replace(/^[a-z]:/, (drive) => drive.toUpperCase());
 }
 
 /** Last step first. */

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { withSlashes } from "@landform/system";
 
 /** Stands for a part of a text that is not known before planning. */
 export const hole = "\0";
@@ -25,7 +26,9 @@ export class Reads {
 
   /** Add a text that a provider or a program receives. It may be a path, or a command with paths in it. */
   addMention(text: string, directories: readonly string[]): void {
-    const words = /[\s"'=;,]/.test(text) ? text.split(/[\s"'=;,()]+/).filter((word) => /^\.{0,2}\/./.test(word)) : [];
+    const words = /[\s"'=;,]/.test(text)
+      ? text.split(/[\s"'=;,()]+/).filter((word) => /^\.{0,2}\/./.test(withSlashes(word)))
+      : [];
     for (const word of text.length < longestPath && !text.includes("\n") ? [text, ...words] : words) {
       const named = withHoles(word.replace(/^(?:\w+::)?fileb?:\/\//, ""));
       if (named !== "" && !named.startsWith(hole))

@@ -4,7 +4,7 @@ import { isWhollyKnown } from "@landform/cty";
 import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import { parseDuration } from "@landform/lang";
 import type { InitOptions, VariableOption } from "@landform/project";
-import type { Environment } from "@landform/system";
+import { type Environment, mergeEnvironments } from "@landform/system";
 import { type ExtraArguments, inputText, type Unit, type UnitSettings } from "@landform/terragrunt";
 import { rootError } from "../root.js";
 
@@ -18,11 +18,8 @@ export function unitEnvironment(unit: Unit, settings: Arguments, command: string
   const texts = inputs
     .map(([name, value]) => [`TF_VAR_${name}`, inputText(value)])
     .filter(([, text]) => text !== undefined);
-  return Object.fromEntries([
-    ...Object.entries(env),
-    ...texts,
-    ...blocksFor(settings, command).flatMap((block) => Object.entries(block.env)),
-  ]);
+  const given = blocksFor(settings, command).flatMap((block) => Object.entries(block.env));
+  return mergeEnvironments(env, Object.fromEntries([...texts, ...given]));
 }
 
 /** The arguments that `extra_arguments` blocks add to a command. */

@@ -25,7 +25,7 @@ import {
   type ProjectOptions,
   settingsInUse,
 } from "@landform/project";
-import type { Environment } from "@landform/system";
+import { type Environment, mergeEnvironments } from "@landform/system";
 import {
   type AssumedCredentials,
   assumeUnitRole,
@@ -147,7 +147,7 @@ export class UnitRunner {
       diags.add(rootError("Failed to assume iam_role", `${role?.arn} cannot be assumed. ${credentials.problem}`));
       return undefined;
     }
-    const env = unitEnvironment(unit, settings, command, { ...this.options.env, ...credentials.env });
+    const env = unitEnvironment(unit, settings, command, mergeEnvironments(this.options.env, { ...credentials.env }));
     return { unit, settings, env, program, print: (text) => print(unit.directory, text) };
   }
 

@@ -2,11 +2,12 @@ import { constants } from "node:fs";
 import { access, open, stat } from "node:fs/promises";
 import path from "node:path";
 import { codeOf } from "@landform/diagnostics";
-import { writeTargetOf } from "./write-target.js";
+import { exclusiveDescriptor } from "./exclusive-file.js";
+import { isWindowsNull, writeTargetOf } from "./write-target.js";
 
 /** Throw what writing `file` would throw for lack of permission, counting missing directories as creatable. Changes nothing. */
 export async function checkWritable(file: string): Promise<void> {
-  if (await isStream(file)) return;
+  if (exclusiveDescriptor(file) !== undefined || (await isStream(file))) return;
   try {
     await (await open(file, constants.O_WRONLY)).close();
   } catch (error) {
@@ -17,7 +18,7 @@ export async function checkWritable(file: string): Promise<void> {
 
 /** Whether `file` is a pipe, a device or one of our open descriptors: it takes output, but cannot be read back or replaced. */
 export async function isStream(file: string): Promise<boolean> {
-  if (writeTargetOf(file).descriptor !== undefined) return true;
+  if (isWindowsNull(file) || writeTargetOf(file).descriptor !== undefined) return true;
   const status = await stat(file).catch(() => undefined);
   return status !== undefined && !status.isFile() && !status.isDirectory();
 }

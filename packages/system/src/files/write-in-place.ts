@@ -1,6 +1,8 @@
+import { fsyncSync, ftruncateSync, writeSync } from "node:fs";
 import { open, writeFile } from "node:fs/promises";
+import { exclusiveDescriptor } from "./exclusive-file.js";
 import { writeToDescriptor } from "./open-output.js";
-import { sharedDescriptor, writeTargetOf } from "./write-target.js";
+import { isWindowsNull, sharedDescriptor, writeTargetOf } from "./write-target.js";
 
 export interface InPlaceOptions {
   /** The permissions of a new file, before the umask. */
@@ -20,8 +22,11 @@ export async function writeInPlace(
   content: string | Uint8Array,
   { mode = 0o666, mustBeNew = false, isDurable = false }: InPlaceOptions = {},
 ): Promise<void> {
+  if (isWindowsNull(file)) return;
   const shared = mustBeNew ? undefined : sharedDescriptor(writeTargetOf(file));
   if (shared !== undefined) return writeToDescriptor(shared, content);
+  const held = mustBeNew ? undefined : exclusiveDescriptor(file);
+  if (held !== undefined) return rewrite(held, Buffer.from(content));
   const flag = mustBeNew ? "wx" : "w";
   if (!isDurable) return writeFile(file, content, { flag, mode });
   const handle = await open(file, flag, mode);
@@ -31,4 +36,12 @@ export async function writeInPlace(
   } finally {
     await handle.close();
   }
+}
+
+function rewrite(descriptor: number, bytes: Buffer): void {
+  ftruncateSync(descriptor);
+  for (let length = 0; length < bytes.length; ) {
+    length += writeSync(descriptor, bytes, length, bytes.length - length, length);
+  }
+  fsyncSync(descriptor);
 }

@@ -10,6 +10,11 @@ export interface WriteTarget {
 const maxLinks = 40;
 const standardNames = ["/dev/stdin", "/dev/stdout", "/dev/stderr"];
 
+/** Node would take Windows' name of the null device for a file, and create one that is hard to remove. */
+export function isWindowsNull(file: string): boolean {
+  return path.sep === "\\" && path.basename(file).toUpperCase() === "NUL";
+}
+
 /** Follow symbolic links, also to a file that does not exist yet. A loop is left for `open` to report. */
 export function writeTargetOf(start: string): WriteTarget {
   let file = start;

@@ -2,6 +2,7 @@
 // from and which variables it has captured, which is enough to compile a checked copy from its source text.
 import { randomUUID } from "node:crypto";
 import { type Runtime, Session } from "node:inspector";
+import path from "node:path";
 import { fileURLToPath } from "node:url";
 
 export interface Closure {
@@ -20,7 +21,7 @@ export function closureOf(callee: object): Closure {
     const slots = inspector.properties(inspector.remote(callee)).internalProperties ?? [];
     const slot = (name: string): Runtime.RemoteObject | undefined => slots.find((each) => each.name === name)?.value;
     const url = inspector.urlOf(slot("[[FunctionLocation]]")?.value?.scriptId);
-    const file = url.startsWith("file:") ? fileURLToPath(url) : /^(?:\/|\w:\\)/.test(url) ? url : undefined;
+    const file = url.startsWith("file:") ? fileURLToPath(url) : path.isAbsolute(url) ? url : undefined;
     const words = new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
     const variables = new Map<string, unknown>();
     for (const { value: scope } of inspector.properties(slot("[[Scopes]]")).result) {

@@ -1,8 +1,10 @@
 import { type Dirent, readdirSync, readFileSync, type Stats, statSync } from "node:fs";
+import process from "node:process";
 import { codeOf } from "@landform/diagnostics";
 import { workingDirectory } from "@landform/diagnostics/node";
 import { homeDirectory, readBounded, storedPath } from "@landform/system";
 import type { DirectoryEntry, FileAccess, FileKind, FileProblem } from "../file-access.js";
+import { windowsPaths } from "../windows-paths.js";
 
 /** How Go's syscall package says it. */
 const reasons: Readonly<Record<string, string>> = {
@@ -20,6 +22,7 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 export const nodeFiles: FileAccess = {
+  ...(process.platform === "win32" && { pathRules: windowsPaths }),
   read(path, limit) {
     try {
       return limit === undefined ? readFileSync(storedPath(path)) : readBounded(path, limit);
