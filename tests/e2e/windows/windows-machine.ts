@@ -41,7 +41,6 @@ export function openWindows() {
     // Nothing here needs the network, so a request fails at once.
     HTTPS_PROXY: "http://127.0.0.1:9",
     TF_CLI_CONFIG_FILE: windowsPath(path.join(top, "empty.tfrc")),
-    TF_CLI_ARGS: undefined,
     WINEPREFIX: path.join(top, "prefix"),
     WINEDEBUG: "-all",
     // Without these, wine offers to download Mono and Gecko, and adds to the desktop's menu.

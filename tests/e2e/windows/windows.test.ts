@@ -180,8 +180,9 @@ require(process.argv[1]);`,
     const first = 'resource "terraform_data" "first" {}\n';
     const killing = runningBatch(box, `"${windows.command[0]}" kill.cjs`);
     box.write("main.tf", first + killing.replace("{\n", "{\n  input = terraform_data.first.id\n"));
-    const { code, output } = box.node("start.cjs", ...apply);
-    expect(code).not.toBe(0);
+    // Wine does not always pass on the exit code of a killed process.
+    const { output } = box.node("start.cjs", ...apply);
+    expect(output).not.toContain("batch: Creation complete");
     expect(box.has("terraform.tfstate.journal")).toBe(true);
     box.write("main.tf", first);
     box.landform(apply);
