@@ -32,7 +32,7 @@ export function buildApplyGraph(
   schemas: Schemas,
   diags: DiagnosticSink,
 ): BuiltApplyGraph | undefined {
-  const selection = parseSelection(plan, { config, state: plan.priorState }, diags);
+  const selection = parseSelection(plan, { config, states: [plan.previousRunState, plan.priorState] }, diags);
   const input: ConfigGraphInput = {
     config,
     state: indexState(plan.priorState),

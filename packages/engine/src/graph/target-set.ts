@@ -16,18 +16,20 @@ import {
 } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
 import type { State } from "@landform/state";
-import { declaredBlocks } from "../declared-blocks.js";
+import { type DeclaredBlock, declaredBlocks } from "../declared-blocks.js";
 import { storedInstances } from "../state-index.js";
 
-/** Patterns, with the configuration and the state in which they find their blocks. */
+/** Patterns, with the configuration and the states in which they find their blocks. */
 export interface TargetPatterns {
   readonly patterns: readonly AddressPattern[];
   readonly config: ModuleNode;
-  readonly state: State;
+  readonly states: readonly State[];
 }
 
 /** The addresses and patterns of `-target` or `-exclude`. The cost of a lookup does not depend on the number of addresses. */
 export class TargetSet {
+  /** The blocks that only a key could make a pattern match, and that have no such key in the state. They count as not concerned. */
+  readonly undecided: readonly DeclaredBlock[];
   readonly #patterns: readonly AddressPattern[];
   readonly #addresses: ReadonlySet<string>;
   readonly #withoutKeys: Set<string>;
@@ -38,18 +40,25 @@ export class TargetSet {
     this.#addresses = new Set(members.map(formatTarget));
     this.#withoutKeys = new Set(members.map(formatWithoutKeys));
     this.#whole = new Set(members.filter(isWhole).map(formatWithoutKeys));
-    if (given !== undefined && given.patterns.length > 0) this.#addBlocks(given);
+    const keyed = given !== undefined && given.patterns.length > 0 ? this.#addBlocks(given) : [];
+    this.undecided = keyed.filter(({ address }) => !this.concerns(address));
   }
 
-  #addBlocks({ patterns, config, state }: TargetPatterns): void {
-    for (const { address, keyTypes } of declaredBlocks(config)) {
+  /** Returns the blocks in which a match depends on the keys. */
+  #addBlocks({ patterns, config, states }: TargetPatterns): readonly DeclaredBlock[] {
+    const keyed: DeclaredBlock[] = [];
+    for (const block of declaredBlocks(config)) {
+      const { address, keyTypes } = block;
       const coverages = patterns.map((pattern) => patternCoverage(pattern, address, keyTypes));
-      if (coverages.some((coverage) => coverage !== "none")) this.#withoutKeys.add(formatConfigResource(address));
-      if (coverages.includes("all")) this.#whole.add(formatConfigResource(address));
+      if (coverages.includes("all")) {
+        this.#withoutKeys.add(formatConfigResource(address));
+        this.#whole.add(formatConfigResource(address));
+      } else if (coverages.includes("some")) keyed.push(block);
     }
-    for (const instance of storedInstances(state)) {
+    for (const instance of states.flatMap((state) => storedInstances(state))) {
       if (this.#matches(instance)) this.#withoutKeys.add(formatConfigResource(configResourceOf(instance)));
     }
+    return keyed;
   }
 
   #matches(instance: AbsResourceInstance): boolean {

@@ -38,6 +38,7 @@ import { assemblePlan } from "../walk/plan/assemble-plan.js";
 import { createPlanRun, type PlanRunInput } from "../walk/plan/create-plan-run.js";
 import { deferDeletions } from "../walk/plan/defer-deletions.js";
 import { EarlyReads } from "../walk/plan/early-reads.js";
+import { withNewMatches } from "../walk/plan/find-new-matches.js";
 import { planDestroyVertex } from "../walk/plan/plan-destroy-vertex.js";
 import type { PlanResults } from "../walk/plan/plan-results.js";
 import type { MoveTrial, PlanRun } from "../walk/plan/plan-run.js";
@@ -70,19 +71,15 @@ export function plan(
     const rules = evaluateRules(context, request.variables, diags);
     diags.addAll(checkRuleAttributes(rules, planned.context.config, schemas));
     const moves = moveObjects(context.config, request.priorState, context.dialect);
-    const selection = parseSelection(request, { config: context.config, state: moves.state }, diags);
+    const selection = parseSelection(request, { config: context.config, states: [moves.state] }, diags);
     if (selection !== undefined) diags.addAll([selectionWarning(context.dialect), ...excludedMoves(moves, selection)]);
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const removed = removedBlocks(context.config, context.dialect);
     diags.addAll(planProblems(context, request, removed));
     diags.addAll(deprecatedInputs(context, request));
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
-    // Terraform still plans the rest, so that a partial plan can be shown.
-    const lost = hasFeature(context.dialect, "missingImportTargetsStopPlan")
-      ? []
-      : lostImports(context, request, selection);
     const functionResults = new Map<string, string>();
-    const planning: Planning = {
+    const requested: Planning = {
       ...planned,
       request,
       providers,
@@ -97,14 +94,18 @@ export function plan(
       functionResults,
       moveTrial,
     };
+    const planning = await withNewMatches(requested, diags);
+    if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };
+    // Terraform still plans the rest, so that a partial plan can be shown.
+    const lost = hasFeature(context.dialect, "missingImportTargetsStopPlan")
+      ? []
+      : lostImports(context, request, planning.selection);
     const results = request.mode === "destroy" ? await planDestroy(planning, diags) : await planConfig(planning, diags);
     if (results !== undefined) diags.addAll(lost);
     if (results !== undefined && moveTrial === undefined)
       diags.addAll(protectedObjects(rules, results.changes, context.dialect));
     if (context.signal?.aborted === true) diags.add(executionHalted);
-    const value =
-      results &&
-      assemblePlan({ context, request, results, schemas, startedAt, functionResults, rules, errored: diags.hasErrors });
+    const value = results && assemblePlan({ ...planning, context, results, functionResults, errored: diags.hasErrors });
     if (value !== undefined && moveTrial === undefined) checkApplyOrder(planned.context, value, schemas, diags);
     return { value, diagnostics: diags.items };
   });
@@ -232,9 +233,9 @@ async function planConfig(planning: Planning, diags: DiagnosticList): Promise<Pl
 }
 
 /** Warnings for the patterns that match nothing, before or after the moves. */
-function unmatched({ context, request, moves }: Planning, { modules }: PlanRun): readonly Diagnostic[] {
+function unmatched({ context, request, moves, selection }: Planning, { modules }: PlanRun): readonly Diagnostic[] {
   const search = { config: context.config, states: [moves.state, request.priorState], modules };
-  return [...unmatchedPatterns(request, search), ...unmatchedRules(search)];
+  return [...unmatchedPatterns(request, selection, search), ...unmatchedRules(search)];
 }
 
 /** Report checks even when errors prevented their evaluation, or a target selected only their data source. */

@@ -197,7 +197,7 @@ async function changed({ step, before, files, state, targets = [], excludes = []
     const diags = new DiagnosticList();
     const schemas = await loadSchemas(context, prior, providers, diags);
     const { config, dialect } = context;
-    const selection = parseSelection({ targets, excludes }, { config, state: prior }, diags);
+    const selection = parseSelection({ targets, excludes }, { config, states: [prior] }, diags);
     const input: ConfigGraphInput = { config, state: indexState(prior), schemas, dialect, selection };
     const draft = new GraphDraft<ConfigVertex>();
     for (const earlier of before) earlier(draft, input, diags);

@@ -14,6 +14,7 @@ import { type DeclaredBlock, declaredBlocks } from "../../declared-blocks.js";
 import { warningAt } from "../../diagnostics.js";
 import type { LiveModules } from "../../evaluate/live-modules.js";
 import { instanceKeys } from "../../evaluate/repetition.js";
+import type { Selection } from "../../graph/selection.js";
 import type { PlanRequest } from "../../operation.js";
 import { storedInstances } from "../../state-index.js";
 
@@ -23,15 +24,25 @@ export interface PatternSearch {
   readonly states: readonly State[];
   /** Those of a finished walk, which knows the keys of the blocks that it reached. */
   readonly modules?: LiveModules | undefined;
+  /** Blocks that an earlier walk has found to have no match. */
+  readonly ruledOut?: readonly DeclaredBlock[] | undefined;
 }
 
 /** Warn of each pattern in `-target`, `-exclude` and `-replace` that has no effect. */
-export function unmatchedPatterns(request: PlanRequest, search: PatternSearch): readonly Diagnostic[] {
-  const options = { target: request.targets, exclude: request.excludes, replace: request.forceReplace };
-  return Object.entries(options).flatMap(([option, texts]) =>
+export function unmatchedPatterns(
+  request: PlanRequest,
+  selection: Selection | undefined,
+  search: PatternSearch,
+): readonly Diagnostic[] {
+  const options = [
+    { option: "target", texts: request.targets, ruledOut: selection?.targets.undecided },
+    { option: "exclude", texts: request.excludes, ruledOut: selection?.excludes.undecided },
+    { option: "replace", texts: request.forceReplace },
+  ];
+  return options.flatMap(({ option, texts, ruledOut }) =>
     texts.filter(isPattern).flatMap((text) => {
       const pattern = parsePattern(text);
-      if (pattern !== undefined && matchesAnything(pattern, search, option === "replace")) return [];
+      if (pattern !== undefined && matchesAnything(pattern, { ...search, ruledOut }, option === "replace")) return [];
       const detail = `-${option}=${text} has no effect, because it matches no resource in the configuration or the state. ${patternAdvice}`;
       return [warningAt(undefined, "Pattern matches nothing", detail)];
     }),
@@ -56,16 +67,22 @@ const patternAdvice =
 function matchesAnything(pattern: AddressPattern, search: PatternSearch, onlyManaged: boolean): boolean {
   const counts = ({ resource }: Pick<AbsResourceInstance, "resource">) => !onlyManaged || resource.mode === "managed";
   const matches = (address: AbsResourceInstance) => counts(address) && matchesPattern(pattern, address);
+  const ruledOut = new Set(search.ruledOut);
   const isDeclared = declaredBlocks(search.config).some((block) => {
     const coverage = counts(block.address) ? patternCoverage(pattern, block.address, block.keyTypes) : "none";
     if (coverage !== "some") return coverage === "all";
-    const instances = instancesOf(block, search.modules);
+    if (ruledOut.has(block)) return false;
+    const instances = expandedInstances(block, search.modules);
     return instances.length === 0 || instances.some(matches);
   });
   return isDeclared || search.states.some((state) => storedInstances(state).some(matches));
 }
 
-function instancesOf({ node, address: { resource } }: DeclaredBlock, modules: LiveModules | undefined) {
+/** The instances of a block, as far as a walk has found its keys. */
+export function expandedInstances(
+  { node, address: { resource } }: DeclaredBlock,
+  modules: LiveModules | undefined,
+): readonly AbsResourceInstance[] {
   return (modules?.instancesOf(node) ?? []).flatMap((module): readonly AbsResourceInstance[] => {
     const repetition = module.resource(formatResource(resource))?.repetition;
     if (repetition === undefined || repetition.kind === "unknown") return [];
