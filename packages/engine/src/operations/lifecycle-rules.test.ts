@@ -140,3 +140,55 @@ it.each([
   );
   expect(problems).toContain(want);
 });
+
+describe("a pattern with a key acts like the addresses that it matches", () => {
+  const block = (name: string, keys: string, value = "1") =>
+    `resource "test_object" "${name}" {\nfor_each = toset(${keys})\nname = "${name}-\${each.key}"\nvalue = ${value}\n}\n`;
+  const config = (value: string) =>
+    block("base", '["x"]', value) +
+    block("app", '["prod", "dev"]', 'test_object.base["x"].value') +
+    `resource "test_object" "lone" {\nname = "lone"\nvalue = ${value}\n}\n` +
+    block("other", '["y"]', "test_object.lone.value") +
+    block("last", '["z"]', 'test_object.other["y"].value');
+  const changesOf = ({ log }) => log.filter((line) => /^(create|update)/.test(line)).sort();
+
+  it.each([
+    [{ targets: ['*["prod"]'] }, ["app-prod", "base-x"]],
+    [{ targets: ['*["none"]'] }, []],
+    [{ excludes: ['*["prod"]'] }, ["app-dev", "base-x", "last-z", "lone", "other-y"]],
+    [{ excludes: ['*["y"]'] }, ["app-dev", "app-prod", "base-x", "lone"]],
+  ])("%j", async (request, want) => {
+    const creation = await applied(config("1"), request);
+    expect(changesOf(creation)).toEqual(want.map((name) => `create ${name}`));
+    const cloud = new TestCloud();
+    const { state: priorState } = await applied(config("1"), { cloud });
+    const update = await applied(config("2"), { cloud, priorState, ...request });
+    expect(changesOf(update)).toEqual(want.map((name) => `update ${name}`));
+    expect(creation.diagnostics + update.diagnostics).not.toContain("error");
+  });
+
+  it("is refused if the keys of a block are unknown, unless that block is left out anyway", async () => {
+    const late = config("1") + block("late", '[test_object.app["prod"].id]');
+    await expect(applied(late, { targets: ['*["prod"]'] })).rejects.toThrow("Cannot tell what a pattern matches");
+    expect(changesOf(await applied(late, { excludes: ['*["prod"]'] }))).toContain("create app-dev");
+  });
+});
+
+it.each([
+  ["an old element", "2", [10, 20]],
+  ["a new element", "3", [10, 21]],
+])("a splat ignores changes in a set whose unknown element turns out to be %s", async (_, port, want) => {
+  const files = (first: number, second: string) => ({
+    "main.tf": `resource "test_object" "port" { value = ${second} }
+      resource "test_object" "x" {
+        value = toset([{ a = ${first}, port = 1 }, { a = ${first + 10}, port = tonumber(test_object.port.result) }])
+      }
+      output "a" { value = join(",", sort([for each in test_object.x.value : each.a])) }`,
+    "landform.hcl": 'lifecycle "*.x" { ignore_changes = [value[*].a] }',
+  });
+  const cloud = new TestCloud();
+  const { state: priorState } = await applied(files(10, '"2"'), { cloud });
+  const { state, diagnostics } = await applied(files(11, port), { cloud, priorState });
+  expect(diagnostics).toBe("");
+  expect(state.outputs.get("a")?.value).toEqual(stringValue(want.join(",")));
+});

@@ -3,10 +3,12 @@ import {
   asMap,
   attributeStep,
   indexStep,
+  isWhollyKnown,
   type Path,
   type PathStep,
   rawEquals,
   setValue,
+  unknownValue,
   type Value,
   withMarks,
   withoutMarks,
@@ -30,11 +32,19 @@ export function withoutIgnoredChanges(
   if (lifecycle.ignoreChanges === "all" || added.includes("all")) return ignoreChanges("all", prior, config, schema);
   const own = ignoreChanges(lifecycle.ignoreChanges, prior, config, schema);
   if (added.length === 0 || prior.kind === "null" || config.kind === "null") return own;
-  return keepPaths(added.filter((paths) => paths !== "all").flat(), prior, own);
+  return keepPaths(
+    added.filter((paths) => paths !== "all").flat(),
+    prior,
+    own,
+    schema === undefined ? "planned" : "configured",
+  );
 }
 
+/** Where an object is from. An unknown in a configured one is an argument; in a planned one, the provider may compute it. */
+type Stage = "configured" | "planned";
+
 /** `config` with the values of `prior` at `paths`. A path that either lacks is passed over. */
-export function keepPaths(paths: readonly IgnoredPath[], prior: Value, config: Value): Value {
+function keepPaths(paths: readonly IgnoredPath[], prior: Value, config: Value, stage: Stage): Value {
   const splatAt = (path: IgnoredPath) => path.findIndex(({ kind }) => kind === "splat");
   const trimmed = paths.map((path) => path.slice(0, path.findLastIndex(({ kind }) => kind !== "splat") + 1));
   let result = config;
@@ -45,7 +55,7 @@ export function keepPaths(paths: readonly IgnoredPath[], prior: Value, config: V
     const place = resolve(first.slice(0, splatAt(first)), result);
     const before = valueAt(prior, place);
     const rests = group.map((path) => path.slice(splatAt(path) + 1));
-    if (before !== undefined) result = updateAt(result, place, (now) => keepInElements(rests, before, now));
+    if (before !== undefined) result = updateAt(result, place, (now) => keepInElements(rests, before, now, stage));
   }
   for (const path of trimmed) if (splatAt(path) < 0) result = keepPrior(resolve(path, result), prior, result, result);
   return result;
@@ -62,13 +72,13 @@ function resolve(steps: IgnoredPath, value: Value): Path {
   return path;
 }
 
-function keepInElements(paths: readonly IgnoredPath[], prior: Value, config: Value): Value {
+function keepInElements(paths: readonly IgnoredPath[], prior: Value, config: Value, stage: Stage): Value {
   if (prior.kind !== "known" || config.kind !== "known") return config;
   const { type } = config;
   const { value, marks } = withoutMarks(config);
   if (type.kind === "set") {
     if (prior.type.kind !== "set") return config;
-    const elements = keepInSet(paths, asList(withoutMarks(prior).value), asList(value));
+    const elements = keepInSet(paths, asList(withoutMarks(prior).value), asList(value), stage);
     return withMarks(withMarks(setValue(type.element, elements), marks), prior.marks);
   }
   const isSequence = type.kind === "list" || type.kind === "tuple";
@@ -82,17 +92,23 @@ function keepInElements(paths: readonly IgnoredPath[], prior: Value, config: Val
       ],
     ),
   );
-  return keepPaths(each, prior, config);
+  return keepPaths(each, prior, config, stage);
 }
 
 /**
  * The elements of a set have no identity, so each configured one is paired with a prior one that has its other arguments.
- * One that finds none is new, and stays as configured, unless it is the only element before and after.
+ * One that finds none is new, and stays as configured, unless it is the only element before and after. One with an
+ * unknown argument may find its partner during the apply, so its ignored values are unknown too.
  */
-function keepInSet(paths: readonly IgnoredPath[], prior: readonly Value[], config: readonly Value[]): readonly Value[] {
+function keepInSet(
+  paths: readonly IgnoredPath[],
+  prior: readonly Value[],
+  config: readonly Value[],
+  stage: Stage,
+): readonly Value[] {
   const [only] = prior;
   if (only !== undefined && prior.length === 1 && config.length === 1)
-    return config.map((element) => keepPaths(paths, only, element));
+    return config.map((element) => keepPaths(paths, only, element, stage));
   const free = new Set(prior);
   const paired = new Map<Value, Value>();
   // An element that sets few arguments could take the only partner of one that sets many.
@@ -102,25 +118,56 @@ function keepInSet(paths: readonly IgnoredPath[], prior: readonly Value[], confi
       const partner = paired.has(element) ? undefined : [...free].find((before) => fits(element, before));
       if (partner === undefined) continue;
       free.delete(partner);
-      paired.set(element, keepPaths(paths, partner, element));
+      paired.set(element, keepPaths(paths, partner, element, stage));
     }
   };
-  pair(isSatisfiedBy);
-  pair((element, before) => isSatisfiedBy(keepPaths(paths, before, element), before));
-  return config.map((element) => paired.get(element) ?? element);
+  pair((element, before) => isSatisfiedBy(element, before));
+  pair((element, before) => isSatisfiedBy(keepPaths(paths, before, element, stage), before));
+  const unpaired = (element: Value): Value => {
+    if (stage === "planned" || isWhollyKnown(element)) return element;
+    return [...free].reduce((result, before) => {
+      const kept = keepPaths(paths, before, element, stage);
+      return isSatisfiedBy(kept, before, true) ? eitherOf(result, kept) : result;
+    }, element);
+  };
+  return config.map((element) => paired.get(element) ?? unpaired(element));
+}
+
+/** `a`, with unknown values where `b` differs. */
+function eitherOf(a: Value, b: Value): Value {
+  if (a.kind === "unknown" || rawEquals(a, b)) return a;
+  const steps = stepsInto(a);
+  const others = stepsInto(b);
+  if (steps.length === 0 || steps.length !== others.length || steps.some((step) => valueAt(b, [step]) === undefined))
+    return unknownValue(a.type);
+  return steps.reduce<Value>(
+    (result, step) => updateAt(result, [step], (part) => eitherOf(part, valueAt(b, [step]) ?? part)),
+    a,
+  );
+}
+
+function stepsInto(value: Value): readonly PathStep[] {
+  if (value.kind !== "known") return [];
+  const { kind } = value.type;
+  if (kind === "object") return Array.from(asMap(value).keys(), (name) => attributeStep(name));
+  const keys = kind === "map" ? asMap(value).keys() : kind === "list" || kind === "tuple" ? asList(value).keys() : [];
+  return [...keys].map((key) => indexStep(key));
 }
 
 /** A null argument fits any value, because the provider may have filled it in. */
-function isSatisfiedBy(config: Value, prior: Value): boolean {
+function isSatisfiedBy(config: Value, prior: Value, unknownFits = false): boolean {
   const [wanted, found] = [withoutMarksDeep(config).value, withoutMarksDeep(prior).value];
   if (wanted.kind === "null" || rawEquals(wanted, found)) return true;
-  if (wanted.kind !== "known" || found.kind === "unknown") return false;
+  if (wanted.kind === "unknown") return unknownFits;
+  if (found.kind === "unknown") return false;
   const { kind } = wanted.type;
+  // The elements of these may still turn out to be equal.
+  if (unknownFits && kind !== "object" && !isWhollyKnown(wanted)) return true;
   if (kind === "object") {
     const others = found.kind === "known" && found.type.kind === "object" ? asMap(found) : undefined;
     return [...asMap(wanted)].every(([name, value]) => {
       const other = others?.get(name);
-      return other !== undefined && isSatisfiedBy(value, other);
+      return other !== undefined && isSatisfiedBy(value, other, unknownFits);
     });
   }
   if (kind !== "list" && kind !== "set") return false;
