@@ -42,6 +42,7 @@ export interface Explainer {
 /** Find out why a plan has the changes that it has: from the plan and the configuration, nobody else is asked. */
 export function createExplainer(input: ExplainInput): Explainer {
   const { plan, config, schemas, dialect } = input;
+  const { lifecycleRules: rules = [] } = plan;
   const sources = new ReferenceSources(config, schemas);
   const values = new PlannedValues(input, sources);
   const origins: OriginInput = { sources, schemas, values, changes: new PlannedChanges(plan) };
@@ -50,7 +51,7 @@ export function createExplainer(input: ExplainInput): Explainer {
     resource(change) {
       const place = placeOf(change, config);
       const schema = place && resourceSchema(schemas, place.block.provider, place.block)?.block;
-      const explaining: Explaining = { ...origins, config, change, schema, ...(place && { place }) };
+      const explaining: Explaining = { ...origins, config, change, rules, schema, ...(place && { place }) };
       return {
         change,
         causes: [

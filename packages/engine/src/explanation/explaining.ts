@@ -1,5 +1,5 @@
 import type { ModuleNode, ResourceConfig } from "@landform/config";
-import type { ResourceInstanceChange } from "@landform/plan";
+import type { LifecycleRule, ResourceInstanceChange } from "@landform/plan";
 import type { BlockSchema } from "@landform/schema";
 import type { Place } from "../walk/relevance/reference-sources.js";
 import type { OriginInput } from "./find-origins.js";
@@ -8,6 +8,7 @@ import type { OriginInput } from "./find-origins.js";
 export interface Explaining extends OriginInput {
   readonly config: ModuleNode;
   readonly change: ResourceInstanceChange;
+  readonly rules: readonly LifecycleRule[];
   readonly schema: BlockSchema | undefined;
   /** None where the configuration does not have the block. */
   readonly place?: Place & { readonly block: ResourceConfig };

@@ -1,6 +1,6 @@
 import { attributeStep, type Path } from "@landform/cty";
 import type { Body } from "@landform/hcl";
-import type { Written } from "@landform/plan";
+import { type IgnoredPath, ruleMatches, type Written } from "@landform/plan";
 import { moduleAt } from "../config-tree.js";
 import { writtenAt } from "../evaluate/written-argument.js";
 import type { Place } from "../walk/relevance/reference-sources.js";
@@ -19,10 +19,26 @@ export interface TracedArgument {
 /** What the resource block says about the attribute at `path`. */
 export function traceArgument(path: Path, explaining: Explaining): TracedArgument | undefined {
   const { place, change } = explaining;
-  const paths = leavesAt(changedLeaves(change.change), path).map(stepsOf);
+  const paths = withoutIgnored(leavesAt(changedLeaves(change.change), path).map(stepsOf), explaining);
   const [first] = path;
   const names = namesIn(paths.length > 0 || first?.kind !== "attribute" ? paths : [[first.name]]);
   return place && traceInBody(place.block.body, path, names, place, explaining);
+}
+
+/** A new element of a collection has values that a rule ignores, but they are not why the object is updated. */
+function withoutIgnored(paths: readonly (readonly string[])[], { change, rules }: Explaining): typeof paths {
+  if (change.change.action !== "update") return paths;
+  const ignored = rules.flatMap((rule) =>
+    rule.ignoreChanges !== "all" && ruleMatches(rule, change.address) ? rule.ignoreChanges : [],
+  );
+  const others = paths.filter((steps) => !ignored.some((start) => startsWith(steps, start)));
+  return others.length > 0 ? others : paths;
+}
+
+function startsWith(steps: readonly string[], start: IgnoredPath): boolean {
+  return start.every(
+    (step, at) => step.kind === "splat" || steps[at] === (step.kind === "attribute" ? step.name : String(step.key)),
+  );
 }
 
 /**

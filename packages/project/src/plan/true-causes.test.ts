@@ -179,3 +179,18 @@ it.each([
     );
   expect(lines).toEqual(want);
 });
+
+it("does not blame an input that only sets what a rule ignores", async () => {
+  const main = tagged
+    .replace("[1]", "range(1, var.port + 1)")
+    .replace("rule.value > 0 ? var.port : var.other", "rule.value")
+    .replace("note = var.note", 'note = "${var.note}${rule.value}"');
+  const project = await open({
+    files: { "main.tf": main, "landform.hcl": 'lifecycle "*" { ignore_changes = [rule[*].note] }' },
+    providers: { "example.com/a/demo": taggingProvider({}) },
+  });
+  const variables = { owner: "red", team: "red", name: "a", zone: null, port: 2, note: "n", other: "3" };
+  await project.apply({ variables });
+  const [{ causes }] = (await project.plan({ variables: { ...variables, port: 3, note: "m" } })).explain();
+  expect(causes.flatMap(({ origins = [] }) => origins.map(({ name }) => name))).toEqual(["var.port"]);
+});
