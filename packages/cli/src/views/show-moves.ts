@@ -4,7 +4,12 @@ import { movedBlocksText } from "@landform/project";
 
 /** The blocks, and everything else as comments, so that the whole output is valid in a `.tf` file. */
 export function movesText(found: FoundMoves, writtenTo: string | undefined): string {
-  const notes = [updateNote(found), ...found.ambiguous.map(ambiguityNote), conclusion(found, writtenTo)];
+  const notes = [
+    updateNote(found),
+    ignoredNote(found),
+    ...found.ambiguous.map(ambiguityNote),
+    conclusion(found, writtenTo),
+  ];
   const comments = notes.filter(({ length }) => length > 0).map((lines) => lines.map((line) => `# ${line}\n`).join(""));
   return [movedBlocksText(found.blocks), ...comments].filter(Boolean).join("\n");
 }
@@ -13,11 +18,12 @@ export function movesDocument({ blocks, pairs, ambiguous }: FoundMoves, writtenT
   return {
     format_version: "1.0",
     blocks: blocks.map(({ from, to }) => ({ from: formatMoveEndpoint(from), to: formatMoveEndpoint(to) })),
-    pairs: pairs.map(({ from, to, updates }) => ({
+    pairs: pairs.map(({ from, to, updates, ignored }) => ({
       from: nameOf(from),
       to: nameOf(to),
       action: updates === undefined ? "no-op" : "update",
       updated_attributes: updates ?? [],
+      ignored_attributes: ignored,
     })),
     ambiguous: ambiguous.map(({ from, to }) => ({ from: from.map(nameOf), to: to.map(nameOf) })),
     written_to: writtenTo ?? null,
@@ -33,6 +39,14 @@ function updateNote({ pairs }: FoundMoves): readonly string[] {
     updates === undefined ? [] : `  ${nameOf(from)} -> ${nameOf(to)}: ${updates.join(", ") || "sensitivity"}`,
   );
   return lines.length === 0 ? [] : ["These still have an update. Check that each is the same object:", ...lines];
+}
+
+function ignoredNote({ pairs }: FoundMoves): readonly string[] {
+  const lines = pairs.flatMap(({ from, to, ignored }) =>
+    ignored.length === 0 ? [] : `  ${nameOf(from)} -> ${nameOf(to)}: ${ignored.join(", ")}`,
+  );
+  const heading = "These differ where changes are ignored, so no plan shows it. Check that each is the same object:";
+  return lines.length === 0 ? [] : [heading, ...lines];
 }
 
 function ambiguityNote({ from, to }: FoundMoves["ambiguous"][number]): readonly string[] {

@@ -24,6 +24,8 @@ export interface Vacancy {
   readonly assumed: Orphan | undefined;
   /** The attributes that change if `assumed` moves here. Undefined if it needs no update. */
   readonly updates: readonly string[] | undefined;
+  /** The attributes in which `assumed` differs from the configuration, unseen because of `ignore_changes`. */
+  readonly ignored: readonly string[];
 }
 
 /** Orphans that the provider plans without replacement, all equally well. Vacancies may share one set. */

@@ -38,6 +38,7 @@ async function propose(before, after) {
   return [
     ...blocks.map((ends) => ends.join(" > ")),
     ...value.pairs.flatMap(({ to, updates }) => (updates ? `update ${names([to])} ${updates}` : [])),
+    ...value.pairs.flatMap(({ to, ignored }) => (ignored.length > 0 ? `ignored ${names([to])} ${ignored}` : [])),
     ...value.ambiguous.map(({ from, to }) => `${names(from)} ? ${names(to)}`),
     ...(plan.match(/^(?:\+\/)?-\S* \S+|^error: .*/gm) ?? []),
     ...(diagnostics.length > 0 ? [formatDiagnostics(diagnostics)] : []),
@@ -53,6 +54,13 @@ it.each([
   ["a rename", object("a", p), object("b", p), ["a > b"]],
   ["a replacement", object("a", p), object("b", q), ["- a"]],
   ["an update", object("a", p, 'name = "x"'), object("b", p, 'name = "y"'), ["a > b", "update b name"]],
+  [
+    "an ignored difference",
+    object("a", p),
+    object("b", q, "lifecycle { ignore_changes = [fixed] }"),
+    ["a > b", "ignored b fixed"],
+  ],
+  ["nothing to ignore", object("a", p), object("b", p, "lifecycle { ignore_changes = all }"), ["a > b"]],
   ["a better fit", object("a", 'name = "x"'), object("b", 'name = "y"') + object("c", 'name = "x"'), ["a > c"]],
   ["dependents", chain("a", "b", "c"), chain("x", "y", "z"), ["a > x", "b > y", "c > z"]],
   ["a whole block", object("a", ...byIndex), object("b", ...byIndex), ["a > b"]],
@@ -111,6 +119,15 @@ it.each([
     object("a", ...byIndex),
     object("a", p) + object("b", q),
     ["a[1] > b", "a[0] > a"],
+  ],
+  ["an implied move of the wrong instance", object("a", ...byIndex), object("a", q), ["a[1] > a", "- a[0]"]],
+  ["an implied move to the wrong instance", object("a", q), object("a", ...byIndex), ["a > a[1]"]],
+  ["an implied move with a replacement of its own", object("a", p), object("a", "count = 1", q), ["-/+ a[0]"]],
+  [
+    "an implied move to the wrong module instance",
+    call("m", "named", 'n = "q"'),
+    call("m", "named", 'count = 2\nn = ["p", "q"][count.index]'),
+    ["module.m > module.m[1]"],
   ],
   [
     "a block that stays without instances",

@@ -1,9 +1,15 @@
-import { type AbsResourceInstance, compareAbsResourceInstances, formatAbsResource } from "@landform/addrs";
+import {
+  type AbsResourceInstance,
+  compareAbsResourceInstances,
+  formatAbsResource,
+  formatAbsResourceInstance,
+} from "@landform/addrs";
 import { type Diagnostic, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { plan } from "../operations/plan.js";
-import { moveObjects } from "../refactoring/move-objects.js";
+import { type Moves, moveObjects } from "../refactoring/move-objects.js";
 import type { Orphan } from "./candidates.js";
+import { displacedObjects } from "./displaced-objects.js";
 import { probeChoices, referredOrphans, type Walked } from "./follow-references.js";
 import { type Matching, matchPairs } from "./match-pairs.js";
 import { type MovedBlock, movedBlocks } from "./moved-blocks.js";
@@ -27,6 +33,8 @@ export interface MovedObject {
   readonly to: AbsResourceInstance;
   /** Set if the object is also updated: the attributes that change. */
   readonly updates: readonly string[] | undefined;
+  /** The attributes in which it differs from its new configuration, but whose changes are ignored. */
+  readonly ignored: readonly string[];
 }
 
 /** After this many plans that contradict their own guesses, pairs are only dropped, which has to end. */
@@ -46,10 +54,13 @@ export async function findMoves(
   // An instance that a failed plan has not reached might fit as well as those that it has.
   if (hasErrors(diagnostics) || modules === undefined)
     return { value: { blocks: [], pairs: [], ambiguous }, diagnostics };
-  const pairs = Array.from(matched, ([{ address, updates }, orphan]) => ({
+  // A displaced object may turn out to belong where it is.
+  const moving = [...matched].filter(([vacancy, orphan]) => vacancy.name !== orphan.name);
+  const pairs = moving.map(([{ address, updates, ignored }, orphan]) => ({
     from: orphan.address,
     to: address,
     updates,
+    ignored,
   }));
   pairs.sort((a, b) => compareAbsResourceInstances(a.from, b.from));
   const destinations = new Map(Array.from(matched, ([{ address }, { name }]) => [name, address]));
@@ -70,6 +81,7 @@ class Search {
   diagnostics: readonly Diagnostic[] = [];
   readonly #context: OperationContext;
   readonly #memory: SearchMemory;
+  readonly #moves: Moves;
   readonly #choices = new Map<string, Orphan | undefined>();
   readonly #proven = new Map<string, Orphan>();
   #request: MovesRequest;
@@ -78,16 +90,27 @@ class Search {
   constructor(context: OperationContext, request: MovesRequest) {
     this.#context = context;
     this.#request = request;
-    const { resources } = moveObjects(context.config, request.priorState, context.dialect).state;
+    this.#moves = moveObjects(context.config, request.priorState, context.dialect);
+    const { resources } = this.#moves.state;
     this.#memory = {
       orphans: new Map(),
       refresh: request.refresh,
       lastChosen: new Map(),
+      displaced: new Set(),
       isOccupied: ({ address }) => resources.get(formatAbsResource(address))?.instances.has(address.key) === true,
     };
   }
 
   async run(): Promise<Settled | undefined> {
+    const settled = await this.#search();
+    // Only now is it certain that these replacements do not follow from a pair that was still to be found.
+    const displaced = settled === undefined ? [] : displacedObjects(settled.plan, this.#moves);
+    if (displaced.length === 0) return settled;
+    for (const address of displaced) this.#memory.displaced.add(formatAbsResourceInstance(address));
+    return this.#search();
+  }
+
+  async #search(): Promise<Settled | undefined> {
     let settled = await this.#settle();
     while (settled !== undefined && settled.ties.length > 0 && (await this.#probe(settled)))
       settled = await this.#settle();

@@ -85,10 +85,12 @@ class Draft {
     this.#renaming = renaming;
     const moves = moveObjects(config, state, dialect);
     this.#alreadyBlocked = moves.blocked.length;
+    const taken = new Set(Array.from(destinations.values(), (address) => nameOf(address)));
     this.#objects = [...moves.state.resources.values()].flatMap(({ module, resource, instances }) =>
       Array.from(instances.keys(), (key) => {
         const address = { module, resource, key };
-        const stays = resource.mode === "managed" && this.#isDeclared(address) ? address : undefined;
+        const stays =
+          resource.mode === "managed" && this.#isDeclared(address) && !taken.has(nameOf(address)) ? address : undefined;
         return { origin: moves.previousAddress(address), target: destinations.get(nameOf(address)) ?? stays };
       }),
     );
@@ -156,7 +158,7 @@ class Draft {
     return this.#misplaced()
       .slice(0, 1)
       .map(({ from, target = from }) => {
-        const detail = `${nameOf(from)} belongs at ${nameOf(target)}, but a new moved block would conflict with those that exist. ${cause}\n\nDelete the moved blocks that every state has been through, or use "state mv".`;
+        const detail = `${nameOf(from)} belongs at ${nameOf(target)}, but a new moved block would conflict with those that exist or that count implies. ${cause}\n\nDelete the moved blocks that every state has been through, or use "state mv".`;
         return errorAt(undefined, "Cannot write the moved blocks", detail);
       });
   }

@@ -1,9 +1,11 @@
 import { formatAbsProviderConfig, formatInstanceKey } from "@landform/addrs";
+import type { Value } from "@landform/cty";
 import { DiagnosticList, type DiagnosticSink, groupBy } from "@landform/diagnostics";
 import { type Change, differingLeaves, type Leaves, leavesOf } from "@landform/plan";
 import type { LiveModules } from "../evaluate/live-modules.js";
 import type { Effect } from "../resource/findings.js";
 import type { FoundObject } from "../resource/found-object.js";
+import { withoutIgnoredChanges } from "../resource/ignore-by-rules.js";
 import { type InstanceFindings, type InstanceHistory, planManaged } from "../resource/plan-managed.js";
 import { presentObject } from "../resource/present-object.js";
 import type { ConfiguredInstance, ResourceInstance } from "../resource/resource-block.js";
@@ -21,6 +23,8 @@ export interface SearchMemory {
   readonly refresh: boolean;
   /** By the name of a vacancy: the orphan that was last chosen for it. */
   readonly lastChosen: Map<string, Orphan>;
+  /** The addresses at which an implied move puts an object that would be replaced there. A `moved` block can overrule it. */
+  readonly displaced: Set<string>;
   /** Nothing can move to an address that has an object in the stored state, even one that a refresh finds gone. */
   readonly isOccupied: (instance: ResourceInstance) => boolean;
 }
@@ -61,6 +65,10 @@ export class TrialPlan implements MoveTrial {
     );
   }
 
+  isDisplaced(name: string): boolean {
+    return this.#memory.displaced.has(name);
+  }
+
   async meetOrphan(instance: ResourceInstance, found: FoundObject, diags: DiagnosticSink): Promise<void> {
     const { orphans, refresh } = this.#memory;
     const { address, name } = instance;
@@ -80,10 +88,17 @@ export class TrialPlan implements MoveTrial {
     diags: DiagnosticSink,
   ): Promise<InstanceFindings> {
     const { address, name } = instance;
+    const { stored } = history;
+    if (stored !== undefined) {
+      await this.meetOrphan(instance, { ...history, stored }, diags);
+      const vacant = { ...history, stored: undefined, readAhead: undefined, previousAddress: address, move: undefined };
+      return this.planNew(instance, vacant, run, diags);
+    }
     const creation = await planManaged(instance, history, run.options, diags);
     const pool = this.#pools.get(poolOf(instance));
     const planned = pool && changeIn(creation.effects)?.after;
-    if (pool === undefined || planned === undefined || this.#memory.isOccupied(instance)) return creation;
+    const isOccupied = this.#memory.isOccupied(instance) && !this.isDisplaced(name);
+    if (pool === undefined || planned === undefined || isOccupied) return creation;
     this.modules = run.modules;
     const answers = new Map<Orphan, Answer>();
     const ask = async (orphan: Orphan): Promise<Answer | undefined> => {
@@ -102,7 +117,8 @@ export class TrialPlan implements MoveTrial {
     const answer = assumed && answers.get(assumed);
     const nearest = tiers[0]?.orphans.size === 1 ? [...tiers[0].orphans][0] : undefined;
     const updates = answer?.change.action === "update" ? updatedAttributes(answer.change) : undefined;
-    this.vacancies.push({ address, name, leaves, fits, nearest, assumed: answer && assumed, updates });
+    const ignored = answer === undefined ? [] : ignoredAttributes(instance, answer.change.before, planned);
+    this.vacancies.push({ address, name, leaves, fits, nearest, assumed: answer && assumed, updates, ignored });
     return answer?.findings ?? creation;
   }
 
@@ -186,7 +202,17 @@ function costOf({ action, before, after }: Change, { distance }: Tier): number {
 function updatedAttributes({ before, after }: Change): readonly string[] {
   const planned: Leaves = leavesOf(after);
   const paths = differingLeaves(planned, leavesOf(before)).map(({ path }) => path);
-  return [
-    ...new Set((paths.length > 0 ? paths : planned.unknown).map((path) => path.slice(0, path.indexOf("\0")))),
-  ].sort();
+  return attributesOf(paths.length > 0 ? paths : planned.unknown);
+}
+
+/** Where `ignore_changes` keeps a value of `orphan` although a new object would get another. */
+function ignoredAttributes(instance: ConfiguredInstance, orphan: Value, created: Value): readonly string[] {
+  const kept = withoutIgnoredChanges(instance, orphan, created, undefined);
+  if (kept === created) return [];
+  const { known } = leavesOf(kept);
+  return attributesOf([...leavesOf(created).known].flatMap(([id, { path }]) => (known.has(id) ? [] : path)));
+}
+
+function attributesOf(leafPaths: readonly string[]): readonly string[] {
+  return [...new Set(leafPaths.map((path) => path.slice(0, path.indexOf("\0"))))].sort();
 }

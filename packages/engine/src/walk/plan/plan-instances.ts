@@ -161,7 +161,8 @@ function planByMode(
     isPlaceholder: run.placeholders.has(config),
   };
   const isNew = history.stored === undefined && history.importing === undefined;
-  if (isNew && run.moveTrial !== undefined) return run.moveTrial.planNew(instance, history, run, diags);
+  if (run.moveTrial !== undefined && (isNew || run.moveTrial.isDisplaced(name)))
+    return run.moveTrial.planNew(instance, history, run, diags);
   return planManaged(instance, history, run.options, diags);
 }
 

@@ -27,6 +27,8 @@ export interface EarlyReader {
 
 /** Takes over the orphans and the new instances of a plan that only serves to search for moves. */
 export interface MoveTrial {
+  /** Whether to take the object at this address as an orphan, and the instance as new. */
+  isDisplaced(name: string): boolean;
   meetOrphan(instance: ResourceInstance, found: FoundObject, diags: DiagnosticSink): Promise<void>;
   planNew(
     instance: ConfiguredInstance,
