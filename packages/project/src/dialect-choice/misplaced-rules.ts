@@ -11,7 +11,7 @@ import { attempt, directoriesUpwards, namesIn, readIfPresent } from "./evidence-
 export function misplacedRules({ directory, env, dialect }: Project): readonly Diagnostic[] {
   return directoriesUpwards(directory, env).flatMap((parent, depth): readonly Diagnostic[] => {
     const bytes = depth === 0 ? undefined : attempt(() => readIfPresent(path.join(parent, landformFileName)));
-    if (bytes === undefined || !hasRules(bytes)) return [];
+    if (bytes === undefined || ruleTexts(bytes).length === 0) return [];
     const { primary, programs } = selectFiles(namesIn(parent), dialect);
     // A Terragrunt unit runs in a copy below its own directory.
     const own = attempt(() => readIfPresent(path.join(directory, landformFileName)));
@@ -22,7 +22,11 @@ export function misplacedRules({ directory, env, dialect }: Project): readonly D
   });
 }
 
-/** Whether the content of a `landform.hcl` has a `lifecycle` block. */
-export function hasRules(bytes: Uint8Array): boolean {
-  return decodeLandformFile(bytes, landformFileName).value.lifecycleBlocks.length > 0;
+/** The text of each `lifecycle` block in the content of a `landform.hcl`. Line endings and alignment do not count. */
+export function ruleTexts(bytes: Uint8Array | undefined): readonly string[] {
+  if (bytes === undefined) return [];
+  const { lifecycleBlocks, source } = decodeLandformFile(bytes, landformFileName).value;
+  return lifecycleBlocks.map(({ headerRange: { start }, closeBraceRange: { end } }) =>
+    new TextDecoder().decode(source.subarray(start.byte, end.byte)).replace(/\s+/g, " "),
+  );
 }

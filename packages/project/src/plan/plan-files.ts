@@ -19,7 +19,7 @@ import {
   type SchemaLookup,
 } from "@landform/plan";
 import { isEncryptionProblem } from "@landform/state";
-import { hasRules } from "../dialect-choice/misplaced-rules.js";
+import { ruleTexts } from "../dialect-choice/misplaced-rules.js";
 import { encryptionOfDirectory } from "../encryption-of-directory.js";
 import { openProject } from "../open-project.js";
 import { changedPrograms } from "../programs/lazy-programs.js";
@@ -216,7 +216,7 @@ async function decodeOpened(
   if (notInstalled.length > 0) return { value: undefined, diagnostics: notInstalled };
   const selections = options.toApply === true ? savedSelectionProblems(opened.value, plannedLocks) : [];
   if (selections.length > 0) return { value: undefined, diagnostics: selections };
-  if (options.toApply === true && (await bypassesRules(read, options))) return failed(madeWithoutRules);
+  if (options.toApply === true && (await bypassesRules(read, opened.value, options))) return failed(madeWithoutRules);
   const reprogrammed = options.toApply === true ? await changedPrograms(opened.value, options) : [];
   if (reprogrammed.length > 0) return failed(...reprogrammed);
   const states = { priorState: read.priorState.state, previousRunState: read.previousRunState.state };
@@ -244,19 +244,21 @@ async function decodeOpened(
   return { value, diagnostics: [...opened.diagnostics, ...decoded.diagnostics] };
 }
 
-/** Terraform ignores `landform.hcl`, so its plan may destroy what the rules there protect. */
+/** A plan that Terraform made, or one from before a rule was written or edited, may destroy what that rule protects. */
 async function bypassesRules(
   { plan }: PlanFile,
+  { root, sources }: Project,
   { directory = ".", files = nodeConfigFiles }: PlanFileOptions,
 ): Promise<boolean> {
-  if (plan.lifecycleRules !== undefined) return false;
   const bytes = await files.read(path.posix.join(directory, landformFileName));
-  return bytes !== undefined && hasRules(bytes);
+  const [rule] = plan.lifecycleRules === undefined ? [] : (root.module.lifecycleRules ?? []);
+  const planned = new Set(ruleTexts(rule && sources.get(rule.range.filename)));
+  return ruleTexts(bytes).some((text) => !planned.has(text));
 }
 
 const madeWithoutRules = problem(
   "Saved plan ignores the lifecycle rules",
-  "landform.hcl has lifecycle rules, but this plan was made without them, by another tool or before they were written. Create a new plan with landform.",
+  "landform.hcl has lifecycle rules that this plan was made without, by another tool or before they were written or edited. Create a new plan with landform.",
 );
 
 const directoryGiven =
