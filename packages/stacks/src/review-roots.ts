@@ -1,3 +1,4 @@
+import { matchesPattern, parseAbsResourceInstance, parsePattern } from "@landform/addrs";
 import { type Diagnostic, escapeLine, type WithDiagnostics } from "@landform/diagnostics";
 import { type PlanDocument, planDocument } from "@landform/json-output";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
@@ -103,23 +104,18 @@ export interface RootExplanation {
   readonly causes: readonly CauseStep[];
 }
 
-/** Explain all changes, or those at or inside `ADDRESS` or `ROOT:ADDRESS`. */
+/** Explain all changes, or those at or inside `ADDRESS` or `ROOT:ADDRESS`. The address may be a pattern. */
 export async function explainRoots(plan: RootsPlan, wanted = ""): Promise<readonly RootExplanation[]> {
-  const isWanted = (root: string, address: string): boolean =>
-    wanted === "" ||
-    wanted === `${root}:` ||
-    [address, `${root}:${address}`].some(
-      (name) => name === wanted || [".", "["].some((next) => name.startsWith(wanted + next)),
-    );
   return (await reviewedRoots(plan)).flatMap(({ name: root, details }) => {
     if (details === undefined) return [];
+    const isWanted = addressFilter(wanted.startsWith(`${root}:`) ? wanted.slice(root.length + 1) : wanted);
     const { resource_changes: resources = [], output_changes: outputs = {} } = details.document;
     return [
       ...resources
-        .filter(({ address }) => isWanted(root, address))
+        .filter(({ address }) => isWanted(address))
         .map((each) => ({ root, address: each.address, actions: each.change.actions, causes: details.causesOf(each) })),
       ...Object.entries(outputs)
-        .filter(([name, { actions }]) => actions[0] !== "no-op" && isWanted(root, `output.${name}`))
+        .filter(([name, { actions }]) => actions[0] !== "no-op" && isWanted(`output.${name}`))
         .map(([name, { actions }]) => ({
           root,
           address: `output.${name}`,
@@ -128,6 +124,16 @@ export async function explainRoots(plan: RootsPlan, wanted = ""): Promise<readon
         })),
     ];
   });
+}
+
+function addressFilter(wanted: string): (address: string) => boolean {
+  const pattern = parsePattern(wanted);
+  return (address) => {
+    if (wanted === "" || address === wanted || [".", "["].some((next) => address.startsWith(wanted + next)))
+      return true;
+    const instance = parseAbsResourceInstance(address);
+    return pattern !== undefined && instance !== undefined && matchesPattern(pattern, instance);
+  };
 }
 
 /** The document of `plan -all -json`. Like that of a single plan, it includes sensitive values. */

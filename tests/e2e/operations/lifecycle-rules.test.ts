@@ -43,6 +43,17 @@ it("a saved plan names its rules and is applied by them", async () => {
   expect(await run("state list *.y", 1)).toContain("Pattern matches nothing");
 });
 
+it("a saved plan is refused once a rule has been added or edited", async () => {
+  const { here, run } = project({ "main.tf": main, "landform.hcl": ignoring });
+  await run("plan -out=saved");
+  for (const rules of [ignoring + protecting, ignoring.replace("input.a", "input.b")]) {
+    here.write({ "landform.hcl": rules });
+    expect(await run("apply saved", 1)).toContain("Saved plan ignores the lifecycle rules");
+  }
+  here.write({ "landform.hcl": `# A comment\r\n${ignoring.replace(" = ", "   = ")}` });
+  await run("apply saved");
+});
+
 it.skipIf(!haveTerraform)("neither tool applies a plan without its rules (needs terraform)", async () => {
   const { here, run } = project({ "main.tf": main, "landform.hcl": ignoring });
   await run("plan -out=ours");
@@ -54,7 +65,12 @@ it.skipIf(!haveTerraform)("neither tool applies a plan without its rules (needs 
 it("each root of -all has its own rules, and those above the roots are refused", async () => {
   const { here, run } = project({ "a/main.tf": main, "a/landform.hcl": ignoring + protecting, "b/main.tf": main });
   await run("apply -all -auto-approve");
-  expect(await run("plan -all -var=v=2 -out=saved")).toContain("The lifecycle rule terraform_data.* applies");
+  expect(
+    (await run("plan -all -var=v=2 -out=saved")).match(/rule terraform_data.\* applies to 1 object: ignore/g),
+  ).toHaveLength(1);
+  const explained = async (address: string) => (await run(`why -all ${address} saved`)).match(/\w: terraform_data.x/g);
+  expect(await explained("*.x")).toEqual(["a: terraform_data.x", "b: terraform_data.x"]);
+  expect(await explained("b:terraform_data.*")).toEqual(["b: terraform_data.x"]);
   await run("apply -all saved");
   expect(here.read("a/terraform.tfstate")).toMatch(/"a": ?"1",\s*"b": ?"2"/);
   expect(await run("destroy -all -auto-approve", 1)).toContain("which the lifecycle rule terraform_data.* protects");

@@ -47,7 +47,9 @@ export async function showRootsPlan(
   for (const { name, shown } of format === "text" ? plan.roots.filter(hasChanges) : []) {
     if (shown === undefined) continue;
     const schemas = await planSchemas(shown.project, shown.plan);
-    const text = planText(shown.plan, schemas, { ...context, dialect: shown.project.dialect }, shown.project);
+    const text = planText(shown.plan, schemas, { ...context, dialect: shown.project.dialect }, shown.project, {
+      beforeSummary: true,
+    });
     terminal.out(`\n${terminal.style.bold(`=== ${escapeLine(name)} ===`)}\n${text}`);
   }
   const views = await loadReviewViews();

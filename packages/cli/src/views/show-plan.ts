@@ -9,7 +9,13 @@ import {
 import type { ViewContext } from "./view-context.js";
 
 /** The plan as text for the command's terminal. */
-export function planText(plan: Plan, schemas: SchemaCatalog, context: ViewContext, project?: Project): string {
+export function planText(
+  plan: Plan,
+  schemas: SchemaCatalog,
+  context: ViewContext,
+  project?: Project,
+  { beforeSummary = false } = {},
+): string {
   const { terminal, dialect, showSensitive, showCopies } = context;
   return formatPlan(plan, schemas, {
     style: terminal.style,
@@ -18,6 +24,7 @@ export function planText(plan: Plan, schemas: SchemaCatalog, context: ViewContex
     showSensitive,
     showCopies,
     root: project?.root,
+    beforeSummary,
   });
 }
 

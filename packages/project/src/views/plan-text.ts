@@ -65,13 +65,15 @@ export interface PlanTextOptions {
   readonly root?: ModuleNode | undefined;
   /** Texts to mask although nothing marks them. */
   readonly secrets?: readonly string[] | undefined;
+  /** A summary follows, which has the lines on lifecycle rules and unread objects. */
+  readonly beforeSummary?: boolean | undefined;
 }
 
 /** The plan as `landform plan` prints it. */
 export function planText(
   plan: Plan,
   schemas: SchemaCatalog,
-  { style, width, dialect, showSensitive, showCopies = false, root, secrets = [] }: PlanTextOptions,
+  { style, width, dialect, showSensitive, showCopies = false, root, secrets = [], beforeSummary }: PlanTextOptions,
 ): string {
   const document = shownDocument(plan, schemas);
   const own = showSensitive || showCopies ? [] : planSecrets(plan, root, schemas);
@@ -84,6 +86,7 @@ export function planText(
     hasUnread: (plan.unreadObjects ?? 0) > 0,
     ...diffSettings(plan, schemas, dialect),
   });
+  if (beforeSummary === true) return text;
   const rules = describeRules(plan).map((line) => escapeLine(masker ? masker.maskMessage(line) : line));
   const notes = [...rules, ...(plan.unreadObjects === undefined ? [] : [formatUnread(plan.unreadObjects)])];
   return notes.length === 0 ? text : `${text}\n${notes.join("\n")}\n`;
