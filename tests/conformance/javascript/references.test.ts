@@ -62,6 +62,7 @@ describe.each(["typed", "resource"])("with %s values", (source) => {
     ["maybe?.length", "compute"],
     ["list[5] ?? 1", "compute"],
     ["({ prod: 1, [s]: 2 })", "compute"],
+    ["_.merge({}, { prod: n, [s]: undefined })", "compute"],
   ])("refuses %s", async (code, reason) => {
     expect(await resultOfReferences(code, values, source)).toEqual({
       refusal: expect.stringContaining(reason),

@@ -1,5 +1,5 @@
 import { originMark } from "@landform/typescript";
-import { factsOf } from "./facts.js";
+import { assume, factsOf } from "./facts.js";
 import { hasPlaceholder, templateParts } from "./placeholder.js";
 import { bareTemplate, expressionOf, quotedTemplate, reference } from "./reference.js";
 import type { Json } from "./shared.js";
@@ -93,7 +93,16 @@ export function encodeAddress(value: unknown): string {
 /** The members of a plain object or a `Map`, without those that are `undefined`. */
 export function entriesOf(value: unknown): readonly (readonly [string, unknown])[] {
   const entries = value instanceof Map ? [...value] : isPlain(value) ? Object.entries(value) : invalid(value);
-  return entries.flatMap(([name, item]) => (item === undefined ? [] : [[String(name), item]]));
+  const kept = entries.flatMap(([name, item]) => (item === undefined ? [] : [[String(name), item] as const]));
+  if (kept.length < entries.length) assumeDistinctKeys(entries.map(([name]) => String(name)));
+  return kept;
+}
+
+/** The engine reports equal keys, but it never sees a member that is `undefined`, which may have replaced another. */
+function assumeDistinctKeys(names: readonly string[]): void {
+  if (names.length < 2 || !names.some((name) => hasPlaceholder(name))) return;
+  const problem = "Two keys of an object are equal, but the program took them for different.";
+  assume(`length(distinct(${encodeExpression(names)})) == ${names.length}`, problem);
 }
 
 /** The text of a program's function is that of its compiled form, which runs only here. */
