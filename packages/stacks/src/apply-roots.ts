@@ -13,6 +13,7 @@ import { checkPolicies, hiddenTexts } from "./check-roots.js";
 import { type RootsRun, rootError } from "./root.js";
 import { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 import { rootHooks, rootSettings } from "./run-root.js";
+import { secretKeys } from "./secret-keys.js";
 import { copiedSecrets, redactingRun, secretsOf } from "./secrets.js";
 import { createTurns } from "./shared-programs.js";
 import { walkRoots } from "./walk-roots.js";
@@ -163,7 +164,11 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
         track(name, waiting);
         return waiting;
       }
-      const secrets = new Set([...hiddenTexts(root), ...before.flatMap(({ secrets = [] }) => secrets)]);
+      const secrets = new Set([
+        ...hiddenTexts(root),
+        ...secretKeys(root),
+        ...before.flatMap(({ secrets = [] }) => secrets),
+      ]);
       track(name);
       const outcome = await inTurn(root, () => applyRoot(root, paused, before, redactingRun(run, secrets)));
       track(name, outcome);

@@ -4,6 +4,7 @@ import { type PlanDocument, planDocument } from "@landform/json-output";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { loadReviewViews, planSchemas } from "@landform/project";
 import { type RootLink, type RootPlan, type RootsPlan, removalNote } from "./roots-plan.js";
+import { withoutSecretKeys } from "./secret-keys.js";
 
 /** The input of the summary, Markdown and HTML views, in which causes continue into the roots that they come from. */
 export async function reviewedRoots(
@@ -13,9 +14,10 @@ export async function reviewedRoots(
   const { reviewedPlan } = await loadReviewViews();
   const sources = new Map<string, CauseSource>();
   const reviewed: ReviewedPlan[] = [];
-  for (const { name, notes, findings, shown, links } of roots) {
+  for (const root of roots) {
+    const { name, notes, findings, shown, links } = root;
     const own: ReviewedPlan = shown
-      ? await reviewedPlan(shown, { name, notes, findings, withGraph })
+      ? withoutSecretKeys(await reviewedPlan(shown, { name, notes, findings, withGraph }), root)
       : { name, notes, findings };
     const { details } = own;
     if (details === undefined) {

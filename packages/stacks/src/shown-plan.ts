@@ -13,7 +13,7 @@ import {
 import type { ProjectPlan } from "@landform/project";
 import type { Outputs } from "./load-root.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
-import { type Secrets, secretsOf } from "./secrets.js";
+import { isPartOf, type Secrets, secretsOf } from "./secrets.js";
 import { previousSecrets } from "./upstream.js";
 
 /**
@@ -32,9 +32,6 @@ export function hideReceived(plan: ProjectPlan, links: readonly RootLink[], rece
   return { shown: hideSecrets(marked, secrets, links, isSecret), secrets };
 }
 
-/** A shorter text is part of a secret by chance. */
-const minPartLength = 8;
-
 function hideSecrets(
   plan: ProjectPlan,
   secrets: Secrets,
@@ -42,9 +39,8 @@ function hideSecrets(
   isSensitive: (root: string, output: string) => boolean,
 ): ProjectPlan {
   const { hasSecret } = createSecretMasker(secrets);
-  const lowered = [...secrets].join("\0").toLowerCase();
   // No expression marks the old value of an argument that has stopped using a secret, or of a removed block.
-  const wasSecret = (text: string): boolean => text.length >= minPartLength && lowered.includes(text.toLowerCase());
+  const wasSecret = isPartOf(secrets);
   const sources = remoteStateSources(links);
   const hide = (value: Value, root?: string, kept?: ReadonlySet<string>): Value =>
     transformValue(value, ([first, second, third], each) => {

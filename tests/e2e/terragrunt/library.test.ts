@@ -94,6 +94,24 @@ describe("Terragrunt units in openAll", () => {
     expect(text).not.toMatch(/hunter2|2retnuh/i);
   });
 
+  it("hides a secret that is a for_each key, and the one that it replaces", async () => {
+    const { directory } = sandbox({
+      "a/main.tf": 'variable "v" {}\noutput "v" {\nvalue = var.v\nsensitive = true\n}',
+      "a/terragrunt.hcl": "",
+      "b/main.tf": 'variable "key" {}\nresource "terraform_data" "r" { for_each = toset([var.key]) }',
+      "b/terragrunt.hcl": 'dependency "a" { config_path = "../a" }\ninputs = { key = dependency.a.outputs.v }',
+    });
+    const events = [];
+    const onEvent = (event) => events.push(event);
+    await (await openAll({ directory, env: { TF_VAR_v: "hunter2-old" }, onEvent })).apply();
+    const plan = await (await openAll({ directory, env: { TF_VAR_v: "hunter2-new" } })).plan();
+    const views = [await plan.markdown(), await plan.html(), await plan.explain(), events];
+    for (const text of views.map((view) => JSON.stringify(view))) {
+      expect(text).toContain("(sensitive value 1)");
+      expect(text).not.toContain("hunter2");
+    }
+  });
+
   it("finds the units in hidden directories, but no copies of units", async () => {
     const unit = (name) => ({ [`${name}/main.tf`]: "", [`${name}/terragrunt.hcl`]: "" });
     const { directory } = sandbox({

@@ -2,7 +2,7 @@ import { escapeLine } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
 import { loadReviewViews, planSchemas } from "@landform/project";
 import type { RootExplanation, RootOutcome, RootsPlan, RootsProgress, RootsResult } from "@landform/stacks";
-import { hasChanges, reviewedRoots, rootsDocument } from "@landform/stacks";
+import { hasChanges, keyMasker, reviewedRoots, rootsDocument } from "@landform/stacks";
 import { type FlagValues, flag } from "../arguments/flags.js";
 import type { OptionHelp } from "../arguments/help.js";
 import { stepLines } from "../views/explanation.js";
@@ -44,13 +44,14 @@ export async function showRootsPlan(
   }
   if (plan.roots.length === 0 && plan.removed === undefined && format !== "html")
     return terminal.out("No root is selected.\n");
-  for (const { name, shown } of format === "text" ? plan.roots.filter(hasChanges) : []) {
+  for (const root of format === "text" ? plan.roots.filter(hasChanges) : []) {
+    const { name, shown } = root;
     if (shown === undefined) continue;
     const schemas = await planSchemas(shown.project, shown.plan);
     const text = planText(shown.plan, schemas, { ...context, dialect: shown.project.dialect }, shown.project, {
       beforeSummary: true,
     });
-    terminal.out(`\n${terminal.style.bold(`=== ${escapeLine(name)} ===`)}\n${text}`);
+    terminal.out(`\n${terminal.style.bold(`=== ${escapeLine(name)} ===`)}\n${keyMasker(root)(text)}`);
   }
   const views = await loadReviewViews();
   const reviewed = await reviewedRoots(plan, format === "html");

@@ -3,7 +3,7 @@ import path from "node:path";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
 import { createSecretMasker } from "@landform/plan";
-import { hideTexts, openUnit, type UnitNeeds } from "@landform/stacks";
+import { createKeyMask, hideTexts, maskKeys, openUnit, type UnitNeeds } from "@landform/stacks";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { takeFlags } from "../arguments/flags.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
@@ -54,8 +54,9 @@ export async function runInUnit(
   process.chdir(directory);
   const extra = takeViewFlags(command === "apply" && appliesSavedPlan(args) ? withoutVariables(unit.args) : unit.args);
   let printed = "";
-  const mask =
-    unit.secrets.length === 0 || context.showSensitive ? String : createSecretMasker(unit.secrets).maskMessage;
+  const masker = unit.secrets.length === 0 || context.showSensitive ? undefined : createSecretMasker(unit.secrets);
+  const maskKey = createKeyMask(unit.secrets);
+  const mask = (text: string): string => (masker ? maskKeys(masker.maskMessage(text), maskKey) : text);
   const own = program === "landform" ? { ...dialect, command: program } : dialect;
   const inner: CommandContext = {
     ...context,

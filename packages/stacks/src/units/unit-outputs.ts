@@ -19,13 +19,14 @@ import {
   type SourceRange,
   type WithDiagnostics,
 } from "@landform/diagnostics";
-import type { Project } from "@landform/project";
+import { openProject, type Project } from "@landform/project";
 import { membersOf, type OutputsOf, type Unit } from "@landform/terragrunt";
 import { type Outputs, readOutputs } from "../load-root.js";
 import { receivedSecrets } from "../other-states.js";
 import { rootError } from "../root.js";
 import { secretsOf } from "../secrets.js";
-import type { UnitRunner } from "./unit-runner.js";
+import { hasHooks, runBeforeHooks } from "./unit-hooks.js";
+import { type UnitRunner, withCurrentWorkspace } from "./unit-runner.js";
 import { secretLinks } from "./unit-secrets.js";
 
 export interface OutputSources {
@@ -129,7 +130,12 @@ export class UnitOutputs {
     const diags = new DiagnosticList();
     const unit = await this.resolveSettings(file, diags);
     const prepared = unit?.settings && (await this.#runner.prepare(unit, unit.settings, "output", diags));
-    const project = prepared && (await this.#runner.initialize(prepared, "backend", diags)).value;
+    let project = prepared && (await this.#runner.initialize(prepared, "backend", diags)).value;
+    // Without remote_state, Terragrunt runs the whole `output` command, whose hooks may select the workspace.
+    if (prepared && !diags.hasErrors && !prepared.settings.backend && hasHooks(prepared.settings, "before", "output")) {
+      diags.addAll(await runBeforeHooks(prepared, "output"));
+      project = (await openProject(await withCurrentWorkspace(prepared.options))).value;
+    }
     if (project && !diags.hasErrors) diags.addAll(project.rootErrors);
     if (project === undefined || diags.hasErrors) return { value: undefined, diagnostics: diags.items };
     const {

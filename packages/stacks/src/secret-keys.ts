@@ -1,0 +1,91 @@
+import { type AbsResourceInstance, formatInstanceKey } from "@landform/addrs";
+import { textsIn } from "@landform/plan";
+import type { CauseStep, ReviewedPlan } from "@landform/plan-view/review";
+import { hiddenTexts } from "./check-roots.js";
+import type { RootPlan } from "./roots-plan.js";
+import { createKeyMask, quotedKey } from "./secrets.js";
+
+// Terraform drops sensitivity between states, so it accepts another root's secret as a `for_each` key.
+
+/** The instance keys in a root's plan that hold secrets of other roots, with the other keys of the same blocks. */
+export function secretKeys(root: RootPlan): readonly string[] {
+  const { shown, links } = root;
+  if (shown === undefined || links.every(({ secretOutputs }) => secretOutputs === undefined)) return [];
+  const { changes, drift, deferred, variables } = shown.plan;
+  const inputs = links.flatMap((link) =>
+    link.kind === "variable" && link.secretOutputs?.includes(link.output) ? (variables.get(link.variable) ?? []) : [],
+  );
+  const maskKey = createKeyMask([...hiddenTexts(root), ...inputs.flatMap(textsIn)]);
+  const keys = [...changes, ...drift, ...deferred.map(({ change }) => change)].flatMap(({ address, previousAddress }) =>
+    [address, previousAddress].flatMap(keysIn),
+  );
+  // The key that a secret replaces was the previous secret.
+  const blocks = new Set(keys.filter(({ key }) => maskKey(key) !== key).map(({ block }) => block));
+  return [...new Set(keys.filter(({ block }) => blocks.has(block)).map(({ key }) => key))];
+}
+
+function keysIn({ module, resource, key }: AbsResourceInstance) {
+  const steps = [...module, { name: `${resource.mode}.${resource.type}.${resource.name}`, key }];
+  const names = steps.map(({ name }) => name);
+  return steps.flatMap(({ key }, index) =>
+    typeof key === "string" ? { block: names.slice(0, index + 1).join("."), key } : [],
+  );
+}
+
+/** Replaces the `secretKeys` of a root wherever a text has them in an address. */
+export function keyMasker(root: RootPlan): (text: string) => string {
+  const placeholders = new Map(
+    secretKeys(root).map((key, index) => [formatInstanceKey(key), `["(sensitive value ${index + 1})"]`]),
+  );
+  return (text) => (placeholders.size === 0 ? text : text.replace(quotedKey, (key) => placeholders.get(key) ?? key));
+}
+
+/** A root's review without its `secretKeys`. */
+export function withoutSecretKeys(reviewed: ReviewedPlan, root: RootPlan): ReviewedPlan {
+  const { details } = reviewed;
+  if (details === undefined || secretKeys(root).length === 0) return reviewed;
+  const mask = keyMasker(root);
+  type Change = Parameters<typeof details.causesOf>[0];
+  const originals = new Map<Change, Change>();
+  const maskChange = (change: Change): Change => {
+    const { address, previous_address: previous, module_address: module, index } = change;
+    const key = typeof index === "string" ? formatInstanceKey(index) : "";
+    const masked = {
+      ...change,
+      address: mask(address),
+      ...(previous && { previous_address: mask(previous) }),
+      ...(module && { module_address: mask(module) }),
+      ...(mask(key) !== key && { index: mask(key).slice(2, -2) }),
+    };
+    originals.set(masked, change);
+    return masked;
+  };
+  const maskStep = ({ text, address, steps, ...rest }: CauseStep): CauseStep => ({
+    ...rest,
+    text: mask(text),
+    ...(address && { address: mask(address) }),
+    ...(steps && { steps: steps.map(maskStep) }),
+  });
+  const { document, dependencies } = details;
+  const { resource_changes: changes, resource_drift: drift, deferred_changes: deferred } = document;
+  return {
+    ...reviewed,
+    notes: reviewed.notes.map(mask),
+    details: {
+      ...details,
+      document: {
+        ...document,
+        ...(changes && { resource_changes: changes.map(maskChange) }),
+        ...(drift && { resource_drift: drift.map(maskChange) }),
+        ...(deferred && {
+          deferred_changes: deferred.map((each) => ({ ...each, resource_change: maskChange(each.resource_change) })),
+        }),
+      },
+      causesOf: (change) => details.causesOf(originals.get(change) ?? change).map(maskStep),
+      outputCausesOf: (name) => details.outputCausesOf(name).map(maskStep),
+      ...(dependencies && {
+        dependencies: new Map([...dependencies].map(([address, others]) => [mask(address), others.map(mask)])),
+      }),
+    },
+  };
+}
