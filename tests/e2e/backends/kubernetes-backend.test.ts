@@ -65,7 +65,10 @@ describe.skipIf(!haveKubernetes)("the kubernetes backend (needs etcd and kube-ap
   });
 
   it("reads a large state whose write was interrupted between its Secrets, and completes it on force-unlock", async () => {
-    const backend = await openBackendIn(sandbox({ "main.tf": server.block("torn") }));
+    const here = sandbox({ "main.tf": server.block("torn") });
+    const theirs = haveTerraform ? toolIn(here, {}, "terraform") : undefined;
+    const backend = await openBackendIn(here);
+    await theirs?.ok("init");
     const { value: store } = await backend.open("default");
     assert(store);
     const lock = newLockInfo("test", dialects.terraform);
@@ -79,6 +82,10 @@ describe.skipIf(!haveKubernetes)("the kubernetes backend (needs etcd and kube-ap
     });
     expect(await store.write(next).finally(() => spy.mockRestore())).toMatchObject([{ severity: "error" }]);
     expect(next.equals((await store.read()).value ?? old)).toBe(true);
+    if (theirs !== undefined) {
+      const { code, text } = await theirs.run("force-unlock", "-no-color", "-force", lock.id);
+      expect([code, text]).toEqual([1, expect.stringContaining("run: landform force-unlock")]);
+    }
     expect(await (await backend.open("default")).value?.locking?.unlock(lock.id)).toEqual({ kind: "unlocked" });
     const parts: Buffer[] = [];
     for (const name of await secretsOf("torn")) {

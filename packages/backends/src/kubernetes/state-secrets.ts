@@ -27,7 +27,7 @@ export interface StatePlace {
   /** The labels that identify the workspace's Secrets, and all labels of a new one. */
   readonly selector: Labels;
   readonly labels: Labels;
-  /** Holds the further parts of a large state while they are being written. */
+  /** Holds the parts of a large state while they are being written. */
   readonly staging: SideObjects;
 }
 
@@ -35,12 +35,21 @@ export interface StatePlace {
 const partBytes = 1024 * 1024;
 const stagedAnnotation = "landformStagedParts";
 
+/** Terraform rejects this as a state, with an error that quotes the text. It ignores the parts after the gzip stream. */
+const notice = Buffer.from(
+  JSON.stringify({
+    version: 4,
+    terraform_version:
+      "landform has not finished writing this state, and nothing is lost. If its run has ended, run: landform force-unlock LOCK_ID. landform plan shows the ID",
+  }),
+);
+
 /**
  * A gzipped state in the Secret `NAME`, continued in `NAME-part-1` and so on if it is large, as Terraform stores it.
  *
- * Several Secrets cannot be replaced at once. So the further parts are first staged under other names, and the
- * conditional write of the first Secret, which names them, is the commit. After an interrupted write, a reader
- * finds the state complete in the staged parts.
+ * Several Secrets cannot be replaced at once. So all parts are first staged under other names. The commit is the
+ * conditional write of a notice to the first Secret, which names them. The parts are then copied to their places, the
+ * first one last. After an interrupted write, we read the staged parts, and Terraform shows the notice.
  */
 export class StateSecrets implements StateObject {
   readonly location: string;
@@ -54,7 +63,7 @@ export class StateSecrets implements StateObject {
   }
 
   async read(): Promise<StoreResult<StoredSnapshot>> {
-    const { namespace, name, staging } = this.#place;
+    const { namespace, name } = this.#place;
     const found = await namespace.secrets.get(name);
     if (found.kind !== "done") return found;
     const secret = found.value;
@@ -62,16 +71,28 @@ export class StateSecrets implements StateObject {
     if (secret === undefined) return done({ data: undefined, version: absent });
     const first = secretData(secret, "tfstate");
     if (first.length === 0) return done({ data: undefined, version: secret.version });
-    const stored = await assemble(first, async (index) =>
-      mapResult(await namespace.secrets.get(this.#partName(index)), (part) => part && secretData(part, "tfstate")),
+    const stored = await assemble(async (index) =>
+      index === 0
+        ? done(first)
+        : mapResult(await namespace.secrets.get(this.#partName(index)), (part) => part && secretData(part, "tfstate")),
     );
     const stage = secret.annotations[stagedAnnotation];
-    const isInterrupted = stored.kind === "done" && stored.value === undefined && stage !== undefined;
+    const isInterrupted = stored.kind === "done" && stage !== undefined && (stored.value?.equals(notice) ?? true);
     this.#isWhole = !isInterrupted;
-    const state = isInterrupted ? await assemble(first, (index) => staging.get(`${stage}-${index}`)) : stored;
+    const state = isInterrupted ? await assemble((index) => this.#stagedPart(secret, index)) : stored;
     if (state.kind !== "done") return state;
-    if (state.value === undefined) return failed(`${this.location} is damaged, or one of its parts is missing`);
-    return done({ data: state.value, version: secret.version });
+    if (state.value !== undefined) return done({ data: state.value, version: secret.version });
+    // A reader without the lock may have met a write, which has ended since.
+    const again = await namespace.secrets.get(name);
+    if (again.kind === "done" && again.value?.version !== secret.version) return this.read();
+    return failed(`${this.location} is damaged, or one of its parts is missing`);
+  }
+
+  /** Earlier releases committed with the first part itself, and did not stage it. */
+  async #stagedPart(secret: ApiObject, index: number): Promise<StoreResult<Uint8Array | undefined>> {
+    const first = secretData(secret, "tfstate");
+    if (index === 0 && first.length === partBytes) return done(first);
+    return this.#place.staging.get(`${secret.annotations[stagedAnnotation]}-${index}`);
   }
 
   async write(snapshot: Uint8Array, version: string | undefined): Promise<StoreResult<string> | Refusal> {
@@ -83,41 +104,49 @@ export class StateSecrets implements StateObject {
       return { kind: "refused", message: `${this.location} has changed` };
 
     const packed = await promisify(gzip)(snapshot);
-    const part = (index: number) => packed.subarray(index * partBytes, (index + 1) * partBytes);
-    const further = Array.from({ length: Math.ceil(packed.length / partBytes) - 1 }, (_, index) => index + 1);
-    const stage = further.length > 0 ? createHash("sha256").update(packed).digest("hex").slice(0, 16) : undefined;
-    const staged = await inTurn(further, (index) => staging.put(`${stage}-${index}`, part(index)));
+    const parts = Array.from({ length: Math.ceil(packed.length / partBytes) }, (_, index) =>
+      packed.subarray(index * partBytes, (index + 1) * partBytes),
+    );
+    const stage = parts.length > 1 ? createHash("sha256").update(packed).digest("hex").slice(0, 16) : undefined;
+    const toStage = stage === undefined ? [] : [...parts.entries()];
+    const staged = await inTurn(toStage, ([index, part]) => staging.put(`${stage}-${index}`, part));
     if (staged.kind !== "done") return staged;
 
     const { [stagedAnnotation]: earlierStage, ...kept } = current.annotations;
     const annotations = { ...kept, encoding: "gzip", ...(stage && { [stagedAnnotation]: stage }) };
     const next = { ...current, labels: { ...current.labels, ...labels }, annotations };
     this.#isWhole = stage === undefined;
-    const committed = await this.#commit(withSecretData(next, "tfstate", part(0)));
+    const content = stage === undefined ? packed : await promisify(gzip)(notice);
+    const committed = await this.#commit(withSecretData(next, "tfstate", content));
+    if (committed.kind !== "done") return committed;
+    if (stage !== undefined) return this.#putInPlace({ ...next, version: committed.value }, parts);
     const wasLarge = earlierStage !== undefined || secretData(current, "tfstate").length >= partBytes;
-    if (committed.kind !== "done" || (stage === undefined && !wasLarge)) return committed;
-
-    const written = await inTurn(further, (index) => this.#writePart(index, part(index)));
-    this.#isWhole = written.kind === "done";
-    const tidied = written.kind === "done" ? await this.#deletePartsAfter(further.length) : written;
+    const tidied = wasLarge ? await this.#deletePartsAfter(0) : done(undefined);
     return tidied.kind === "done" ? committed : tidied;
   }
 
   /** Copy the staged parts of an interrupted write to their places, so that Terraform can read the state again. */
-  async completeWrite(): Promise<StoreResult<void>> {
-    const { namespace, name, staging } = this.#place;
+  async completeWrite(): Promise<void> {
+    const { namespace, name } = this.#place;
     const read = this.#isWhole ? undefined : await this.read();
-    if (read?.kind !== "done" || this.#isWhole) return done(undefined);
+    if (read?.kind !== "done" || this.#isWhole) return;
     const found = await namespace.secrets.get(name);
-    if (found.kind !== "done") return found;
-    const stage = found.value?.annotations[stagedAnnotation];
-    for (let index = 1; ; index++) {
-      const part = await staging.get(`${stage}-${index}`);
-      if (part.kind !== "done") return part;
-      if (part.value === undefined) return index === 1 ? done(undefined) : this.#deletePartsAfter(index - 1);
-      const written = await this.#writePart(index, part.value);
-      if (written.kind !== "done") return written;
-    }
+    const secret = found.kind === "done" ? found.value : undefined;
+    if (secret?.version !== read.value.version || secret === undefined) return;
+    const parts = await readParts((index) => this.#stagedPart(secret, index));
+    if (parts.kind === "done" && parts.value.length > 1) await this.#putInPlace(secret, parts.value);
+  }
+
+  /** Returns the new version of the first Secret. */
+  async #putInPlace(secret: ApiObject, parts: readonly Uint8Array[]): Promise<StoreResult<string> | Refusal> {
+    const [first = new Uint8Array(), ...further] = parts;
+    const written = await inTurn([...further.entries()], ([index, part]) => this.#writePart(index + 1, part));
+    if (written.kind !== "done") return written;
+    const saved = await this.#commit(withSecretData(secret, "tfstate", first));
+    if (saved.kind !== "done") return saved;
+    this.#isWhole = true;
+    const tidied = await this.#deletePartsAfter(further.length);
+    return tidied.kind === "done" ? saved : tidied;
   }
 
   #writePart(index: number, data: Uint8Array): Promise<StoreResult<void>> {
@@ -168,17 +197,24 @@ export class StateSecrets implements StateObject {
   }
 }
 
-/** Join parts and decompress them. The value is undefined if they do not make up one intact gzip stream. */
-async function assemble(
-  first: Uint8Array,
-  partAt: (index: number) => Promise<StoreResult<Uint8Array | undefined>>,
-): Promise<StoreResult<Buffer | undefined>> {
-  const parts = [first];
-  while (parts.at(-1)?.length === partBytes) {
+type PartAt = (index: number) => Promise<StoreResult<Uint8Array | undefined>>;
+
+/** Up to the first that is not full. */
+async function readParts(partAt: PartAt): Promise<StoreResult<readonly Uint8Array[]>> {
+  const parts: Uint8Array[] = [];
+  do {
     const part = await partAt(parts.length);
     if (part.kind !== "done") return part;
     if (part.value === undefined) break;
     parts.push(part.value);
-  }
-  return done(await promisify(gunzip)(Buffer.concat(parts)).catch(() => undefined));
+  } while (parts.at(-1)?.length === partBytes);
+  return done(parts);
+}
+
+/** Join parts and decompress them. The value is undefined if they do not make up one intact gzip stream. */
+async function assemble(partAt: PartAt): Promise<StoreResult<Buffer | undefined>> {
+  const parts = await readParts(partAt);
+  if (parts.kind !== "done") return parts;
+  if (parts.value.length === 0) return done(undefined);
+  return done(await promisify(gunzip)(Buffer.concat(parts.value)).catch(() => undefined));
 }
