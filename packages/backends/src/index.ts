@@ -13,7 +13,7 @@ export { backendTypeNamed } from "./backend-types.js";
 export { createBackend } from "./create-backend.js";
 export { type ErroredState, saveErroredState } from "./local/errored-state.js";
 export { LocalBackend, type LocalBackendOptions, localBackendType } from "./local/local-backend.js";
-export type { LocalStatePaths } from "./local/local-state-store.js";
+export { emptySince, type LocalStatePaths } from "./local/local-state-store.js";
 export { newLockInfo } from "./new-lock-info.js";
 export { createProviderBackend } from "./provider/provider-backend.js";
 export { reasonOf } from "./remote-problems.js";

@@ -121,6 +121,19 @@ describe.skipIf(!haveMoto)("recovery on S3 (needs moto_server)", () => {
     });
   });
 
+  it("refuses a migration that would leave a pending journal behind, until it is resolved", async () => {
+    await killApply(s3("pending"));
+    const other = { version: 4, serial: 7, lineage: "other", resources: [] };
+    await moto.ask("/states/pending", { method: "PUT", body: JSON.stringify(other) });
+    const box = await checkout(s3("pending"));
+    box.configure("");
+    expect(await box.run(migrate)).toMatchObject({ code: 1, stderr: expect.stringContaining("a pending journal") });
+    box.configure(s3("pending"));
+    expect((await box.run("state recover -discard")).code).toBe(0);
+    box.configure("");
+    expect((await box.run(migrate)).code).toBe(0);
+  });
+
   it("takes over a dead lock in the destination of a migration, and does not mix its journal into the copy", async () => {
     await killApply(s3("destination"));
     const box = await checkout("");

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -33,6 +33,13 @@ it("opens the state, saved plan, encrypted state and journal that release 0.1.0 
     stdout: "ok state\nok plan\nok encrypted\nok journal\n",
     stderr: "",
   });
+});
+
+it("adopts a released journal only on request if its state file has been deleted", async () => {
+  const { run, directory } = copyOf("journal");
+  rmSync(path.join(directory, "terraform.tfstate"));
+  expect(await run("plan -no-color")).toContain("to = terraform_data.finished[0]");
+  expect(await run("state recover -adopt")).toContain("Adopted terraform_data.finished[1]");
 });
 
 it("applies a released plan of many states", async () => {

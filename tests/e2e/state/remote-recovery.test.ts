@@ -37,6 +37,18 @@ it("takes over a killed run's lock in a fresh directory, and names what it may h
   expect([code, server.locks.size]).toEqual([0, 0]);
 });
 
+it("only lists a journal that is on this machine alone if there is no state, which may have been deleted", async () => {
+  const box = await checkout(`resource "terraform_data" "b" {}
+resource "terraform_data" "c" {
+  input = terraform_data.b.id
+  provisioner "local-exec" { command = "kill -9 $PPID" }
+}`);
+  await box.run(apply, { env: { LANDFORM_REMOTE_JOURNAL: "off" } });
+  server.locks.clear();
+  expect((await box.run(["plan", "-no-color"])).stdout).toContain("to = terraform_data.b");
+  expect(server.states.size).toBe(0);
+});
+
 it("migrates the list of objects that may have been created, although the state has none", async () => {
   const box = await checkout(chain("true"));
   const journal = { version: 1, unresolved: [{ action: "create", address: "terraform_data.a" }] };

@@ -177,6 +177,20 @@ export class LocalStateStore implements StateStore, StateLocking {
   }
 }
 
+/**
+ * Since when the state file at `path` has been empty, in milliseconds since 1970. Undefined if it is missing or has
+ * content. Every tool removes the lock's record when it ends, so one that is left dates a copy of the directory too.
+ */
+export async function emptySince(path: string): Promise<number | undefined> {
+  const status = await statusOf(path);
+  if (status?.size !== 0) return undefined;
+  const holder = await readLockInfo(path);
+  if ("problem" in holder) return status.mtimeMs;
+  const lockedAt = Date.parse(holder.created);
+  // A time in the future is from the machine that the directory was copied from.
+  return lockedAt > Date.now() ? 0 : Math.min(lockedAt, status.mtimeMs);
+}
+
 interface HeldLock {
   readonly id: string;
   /** A descriptor. None for a pipe or a device, which needs no lock. */

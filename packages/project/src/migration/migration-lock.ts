@@ -36,7 +36,7 @@ export async function lockAndRecover(
   { dialect, encryption, journalEncryption, lock: options, leaseMs }: MigrationAccess,
   { store, manager }: OpenedState,
   operation: string,
-  target?: JournalTarget,
+  source?: { readonly workspace: string; readonly target: JournalTarget | undefined },
 ): Promise<LockedState> {
   const diagnostics: Diagnostic[] = [];
   const notify = (warning: Diagnostic) => diagnostics.push(warning);
@@ -44,12 +44,13 @@ export async function lockAndRecover(
     options && (await HeldLock.acquire(store, { ...options, dialect, operation, leaseMs, encryption, notify }));
   if (held !== undefined && hasErrors(held.diagnostics)) return { lock: undefined, diagnostics: held.diagnostics };
   const { sideObjects } = store;
+  const { workspace: migratedWorkspace, target } = source ?? {};
   const [problems, batches] = await Promise.all([manager.refresh(), listBatches(sideObjects)]);
   if (hasErrors(problems)) diagnostics.push(...problems);
   else if (target !== undefined || needsRecovery(manager, batches)) {
     const places = { manager, sideObjects, batches, target, dialect, encryption: journalEncryption };
     const tookOverLock = held?.value?.wasTakenOver === true;
-    diagnostics.push(...(await recoverState({ ...places, tookOverLock, isMigration: true })).diagnostics);
+    diagnostics.push(...(await recoverState({ ...places, tookOverLock, migratedWorkspace })).diagnostics);
   }
   return { lock: held?.value, diagnostics };
 }

@@ -36,11 +36,9 @@ async function recoverWorkspace(migration: Migration, project: Project): Promise
   // The migration reports a state that it needs and cannot read.
   if (Array.isArray(source)) return hasFile ? source : [];
   if (!hasFile && !needsRecovery(source.manager, await listBatches(source.store.sideObjects))) return [];
-  const { lock, diagnostics } = await lockAndRecover(
-    migration,
-    source,
-    "migration source state",
-    hasFile ? target : undefined,
-  );
+  const { lock, diagnostics } = await lockAndRecover(migration, source, "migration source state", {
+    workspace: project.workspace,
+    target: hasFile ? target : undefined,
+  });
   return [...diagnostics, ...((await lock?.release()) ?? [])];
 }

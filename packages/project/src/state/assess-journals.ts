@@ -45,8 +45,15 @@ export interface PendingRun extends Discrepancies {
 /** How much of a journal a state reflects. */
 type Progress = Pick<CarriedRun, "position" | "batches">;
 
-/** Decide what may be done with each journal. `trustsAbsence`: no other tool can have deleted a state that is missing. */
-export function assessJournals(runs: readonly RunRemains[], manager: StateManager, trustsAbsence: boolean): Assessment {
+/** For a state that is missing: whether it is certain that nobody has deleted one since this run. */
+type TrustsAbsence = (run: RunRemains) => boolean;
+
+/** Decide what may be done with each journal. */
+export function assessJournals(
+  runs: readonly RunRemains[],
+  manager: StateManager,
+  trustsAbsence: TrustsAbsence,
+): Assessment {
   const reminder = runs.find((run) => isReminder(run, manager));
   const recovered = runs.find((run) => progressAsRecovered(run, manager) !== undefined);
   const others = runs.filter((run) => run !== reminder);
@@ -91,7 +98,7 @@ function prove(
   runs: readonly RunRemains[],
   recovered: RunRemains | undefined,
   manager: StateManager,
-  trustsAbsence: boolean,
+  trustsAbsence: TrustsAbsence,
 ): ProvenRun | undefined {
   const { stored, state } = manager;
   const carried = manager.journal?.run;
@@ -104,14 +111,15 @@ function prove(
   return recovered && progress && hasNews(recovered, progress) ? replay(recovered, progress, state) : undefined;
 }
 
-function startsFrom({ local, stored: run }: RunRemains, { stored }: StateManager, trustsAbsence: boolean): boolean {
-  if (local?.isSetAside === true) return false;
+function startsFrom(remains: RunRemains, { stored }: StateManager, trustsAbsence: TrustsAbsence): boolean {
+  const { local, stored: run } = remains;
+  if (local?.isSetAside === true || (stored === undefined && !trustsAbsence(remains))) return false;
   const [first] = run?.batches ?? [];
   // Batches are deleted once a snapshot reflects them, so without the first, the run has left a later snapshot.
   if (first !== undefined && first.index > 0) return false;
   if (local !== undefined) return followsJournal(local.records, stored);
   if (first === undefined) return false;
-  return stored === undefined ? first.start.serial === 0 && trustsAbsence : followsJournal([first.start], stored);
+  return stored === undefined ? first.start.serial === 0 : followsJournal([first.start], stored);
 }
 
 /** Undefined unless the snapshot is an unchanged recovery of this run. */

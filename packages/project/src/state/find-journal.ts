@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, readdirSync, renameSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
-import { type Backend, LocalBackend } from "@landform/backends";
+import { type Backend, emptySince, LocalBackend } from "@landform/backends";
 import { codeOf } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { readJournal } from "@landform/state";
@@ -19,6 +19,8 @@ export interface JournalTarget {
   readonly backend: string | undefined;
   /** The state goes to a pipe or a device, which keeps no snapshot. */
   readonly isStream?: boolean;
+  /** The `emptySince` of a local state file, before this run locked it. */
+  readonly emptySince?: number | undefined;
 }
 
 /** The journal of a local state is beside it, because it has no other copy and people delete the data directory freely. */
@@ -37,9 +39,8 @@ export async function journalTarget(
   const inData = named(isUsual ? workspace : `${workspace}.${await shortHash(stateFile)}`);
   if (await isStream(writePath)) return { file: inData, backend: digest, isStream: true };
   const beside = `${writePath}.journal`;
-  return takesFiles(path.dirname(beside))
-    ? { file: beside, otherFile: inData, backend: digest }
-    : { file: inData, otherFile: beside, backend: digest };
+  const [file, otherFile] = takesFiles(path.dirname(beside)) ? [beside, inData] : [inData, beside];
+  return { file, otherFile, backend: digest, emptySince: await emptySince(writePath) };
 }
 
 async function shortHash(text: string): Promise<string> {

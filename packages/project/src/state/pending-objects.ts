@@ -45,7 +45,7 @@ export function describeObjects(objects: readonly PendingObject[]): readonly str
 }
 
 /** About a journal that cannot be proved to continue the state. */
-export function notAdopted({ objects, open, remains }: PendingRun, dialect: Dialect, isMigration: boolean): Diagnostic {
+export function notAdopted({ objects, open }: PendingRun, dialect: Dialect): Diagnostic {
   const command = `${commandOf(dialect)} state recover`;
   const advice = objects.some(({ conflict }) => conflict === undefined)
     ? "Its option -adopt adds the objects to the state, and -discard ends this warning."
@@ -54,14 +54,18 @@ export function notAdopted({ objects, open, remains }: PendingRun, dialect: Dial
     "The stored state is not the one that it left, or that cannot be proved. Its objects may have been released or deleted since, so nothing has been added to the state.",
     ...describeObjects(objects.map(pendingObject)),
     ...(open.length === 0 ? [] : [`These objects may have been created:\n${listOperations(open)}`]),
-    isMigration && remains.local === undefined
-      ? "A migration does not copy this list, so look for these objects now."
-      : `"${command}" shows this list again. ${advice}`,
+    `"${command}" shows this list again. ${advice}`,
   ];
   const created = objects.map(({ record: { address }, conflict }) => {
     return { kind: "begin", address, action: conflict === undefined ? "create" : "replace" } as const;
   });
   return warning(parts.join("\n\n"), [...created, ...open]);
+}
+
+/** For a pending journal in the backend that a migration would leave. */
+export function notMigrated(workspace: string, dialect: Dialect): Diagnostic {
+  const detail = `The workspace "${workspace}" has objects of an interrupted run that wait for a decision. Their journal would stay in the previous backend, so nothing was migrated.\n\nRestore the previous backend configuration, run "${commandOf(dialect)} state recover" in that workspace with -adopt or -discard, and migrate again. If both configurations name the same state, use -reconfigure instead.`;
+  return { severity: "error", summary: "Cannot migrate a state with a pending journal", detail };
 }
 
 function visibleId(object: StoredObject): string | undefined {

@@ -6,14 +6,16 @@ import { findRemains, type JournalPlaces, type RunRemains } from "./find-remains
 import { incompleteJournal, interrupted, notStored } from "./interrupted-run.js";
 import { type BatchList, deleteBatches } from "./journal-batches.js";
 import { removeJournal, rewriteJournal } from "./journal-file.js";
-import { notAdopted } from "./pending-objects.js";
+import { wasNeverStored } from "./missing-state.js";
+import { notAdopted, notMigrated } from "./pending-objects.js";
 
 export interface Recovery extends JournalPlaces {
   /** The lock was taken over from a dead run, so no other tool has had it since. */
   readonly tookOverLock?: boolean;
   /** The caller goes on if the state cannot be written. */
   readonly isDispensable?: boolean;
-  readonly isMigration?: boolean;
+  /** The state of this workspace is about to be migrated. Only journal files can follow it. */
+  readonly migratedWorkspace?: string | undefined;
 }
 
 /** The state is the result of one recovery and nothing else. */
@@ -38,10 +40,7 @@ export function needsRecovery(manager: StateManager, batches: BatchList): boolea
 export async function inspectJournals(recovery: Recovery): Promise<WithDiagnostics<Assessment | undefined>> {
   const { value: runs, diagnostics } = await findRemains(recovery);
   if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
-  const { manager, sideObjects, tookOverLock } = recovery;
-  // Only earlier releases start a journal beside a missing state.
-  const isOld = runs.every(({ stored }) => stored?.batches[0]?.start.digest === undefined);
-  const value = assessJournals(runs, manager, sideObjects?.endWithState === true || (isOld && tookOverLock === true));
+  const value = assessJournals(runs, recovery.manager, (run) => wasNeverStored(run, recovery));
   return { value, diagnostics: value.isIncomplete ? [incompleteJournal, ...diagnostics] : diagnostics };
 }
 
@@ -105,13 +104,15 @@ export async function deleteRemains({ stored, local }: RunRemains, { sideObjects
   return stored === undefined || sideObjects === undefined || deleteBatches(sideObjects, stored.names);
 }
 
-function describe({ proven, pending, unresolved }: Assessment, { manager, dialect, isMigration }: Recovery) {
+function describe({ proven, pending, unresolved }: Assessment, { manager, dialect, migratedWorkspace }: Recovery) {
   const state = proven?.state ?? manager.state;
   const wasChanged = !statesEqual(state, manager.state);
   const open = distinct([...unresolved, ...(proven?.open ?? [])]);
+  const staysBehind = pending.some(({ remains }) => remains.stored !== undefined || remains.local === undefined);
   return [
     ...(wasChanged || open.length > 0 ? [interrupted(wasChanged, open, state)] : []),
-    ...pending.map((run) => notAdopted(run, dialect, isMigration === true)),
+    ...pending.map((run) => notAdopted(run, dialect)),
+    ...(migratedWorkspace !== undefined && staysBehind ? [notMigrated(migratedWorkspace, dialect)] : []),
   ];
 }
 
