@@ -215,6 +215,12 @@ module "a" {
     expect(diagnostics.map((diagnostic) => diagnostic.summary)).toContain("Circular reference");
   });
 
+  it("replaces required_version with that of an override file", async () => {
+    const requiring = (text: string) => `terraform {\n  required_version = "${text}"\n}\n`;
+    const files = { "main.tf": requiring("< 1.0"), "override.tf": requiring(">= 1.0") };
+    expect((await loadText(files, terraform)).diagnostics).toEqual([]);
+  });
+
   it("reports only what is incompatible where a file is for other versions", async () => {
     const files = { "main.tofu": 'terraform {\n  required_version = "< 1.0"\n}\nfuture "block" {}' };
     expect((await loadText(files)).diagnostics.map(({ summary }) => summary)).toEqual(["Incompatible module"]);

@@ -21,6 +21,8 @@ export function overrideFile(
   context: DecodeContext,
   diags: DiagnosticSink,
 ): void {
+  if (file.requiredVersions.length > 0 && !hasFeature(context.dialect, "incompatibleModuleHidesErrors"))
+    draft.requiredVersions = [];
   draft.requiredVersions.push(...file.requiredVersions);
   overrideTerraform(draft, file, context, diags);
   for (const provider of file.providers) overrideProvider(draft, provider, diags);
