@@ -33,6 +33,7 @@ import { checkDuringApply } from "./plan/policy-checks.js";
 import { checkPlanInputs } from "./plan/saved-plan-inputs.js";
 import type { Project } from "./project.js";
 import { selectionProblems, validationProblems } from "./providers/check-providers.js";
+import { incompleteLockFile } from "./providers/embedded-locks.js";
 import { registryMoves, translateProviders } from "./providers/translate-providers.js";
 import { provisionersOf } from "./provisioners/index.js";
 import type { LimitOptions, PlanningOptions } from "./request-options.js";
@@ -130,7 +131,10 @@ export async function planProject(
     },
   );
   // A copy would compute `relevantAttributes`, which most plans are never asked for.
-  return { value: value && Object.assign(value, { origin }), diagnostics: [...moves, ...diagnostics] };
+  return {
+    value: value && Object.assign(value, { origin }),
+    diagnostics: [...incompleteLockFile(project), ...moves, ...diagnostics],
+  };
 }
 
 /** Planning an empty directory would destroy everything, which is almost always a mistake. */

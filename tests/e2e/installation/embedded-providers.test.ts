@@ -67,6 +67,16 @@ async function history(directory) {
 }
 
 describe("embedded providers", () => {
+  it("are named by a plan if the lock file lacks them", async () => {
+    const directory = directoryFor(await startRegistry(releases, { key }));
+    const locked = 'provider "registry.terraform.io/hashicorp/local" {\n  version = "2.9.0"\n}\n';
+    directory.write({ [lockFile]: locked });
+    expect(await directory.run("plan")).toEqual({
+      code: 0,
+      text: expect.stringContaining("no entry for registry.terraform.io/hashicorp/random."),
+    });
+  });
+
   it.for([
     { tool: "terraform", isInstalled: haveTerraform },
     { tool: "tofu", isInstalled: haveTofu },

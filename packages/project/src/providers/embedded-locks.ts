@@ -2,6 +2,8 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { formatProvider, isBuiltInProvider, type Provider } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
+import type { Diagnostic } from "@landform/diagnostics";
+import { commandOf } from "@landform/dialect";
 import {
   type EmbeddedProvider,
   embeddedProviderFor,
@@ -28,16 +30,25 @@ export function locksEmbedded({ cliConfig, directory }: Project): boolean {
 
 /** Whether `init` would try to add an embedded provider of the configuration to the lock file. */
 export function lacksEmbeddedLocks(project: Project): boolean {
+  return locksEmbedded(project) && unlockedEmbedded(project).length > 0;
+}
+
+/** A warning if the lock file lists providers but lacks an embedded one, which the other tools would reject. */
+export function incompleteLockFile(project: Project): readonly Diagnostic[] {
+  const names = project.lockFile.size === 0 ? [] : unlockedEmbedded(project).map(formatProvider);
+  if (names.length === 0) return [];
+  const detail = `The lock file has no entry for ${names.join(", ")}. landform uses its embedded version, but ${project.dialect.productName} rejects this lock file. Run "${commandOf(project.dialect)} init" where the package is available, and commit the result.`;
+  return [{ severity: "warning", summary: "Incomplete dependency lock file", detail }];
+}
+
+function unlockedEmbedded(project: Project): readonly Provider[] {
   const locks = withPredecessorLocks(project.lockFile, project.dialect).value;
   const isUnlocked = (provider: Provider): boolean =>
     !isBuiltInProvider(provider) &&
     !locks.has(formatProvider(provider)) &&
     project.providerSetup.resolve(provider)?.kind === "embedded" &&
     embeddedProviderFor(provider, project.providerSetup.own) === undefined;
-  return (
-    locksEmbedded(project) &&
-    [...providerRequirements(project.root).values()].some(({ provider }) => isUnlocked(provider))
-  );
+  return Array.from(providerRequirements(project.root).values(), ({ provider }) => provider).filter(isUnlocked);
 }
 
 /**
