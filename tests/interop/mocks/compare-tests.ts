@@ -6,7 +6,7 @@ import { onTestFinished } from "vitest";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { differences } from "../stacks/comparable.js";
 import type { Reference } from "./references.js";
-import { type RunLog, readTestLog } from "./test-log.js";
+import { type RunLog, readTestLog, withoutEmptyUpdate } from "./test-log.js";
 
 export interface TestComparison {
   readonly theirs: Readonly<Record<string, RunLog>>;
@@ -29,7 +29,7 @@ export async function compareTests(
   for (const [file, text] of Object.entries(files)) writeFileSync(path.join(folder, file), text);
   const observe = async (side: "theirs" | "ours") => {
     const outcome = await programs[side](folder, ["test", "-json", ...argv], env);
-    const log = readTestLog(outcome, Object.values(files).join("\n"));
+    const log = readTestLog(outcome, Object.values(files).join("\n"), withoutEmptyUpdate);
     writeFileSync(path.join(folder, `${side}.log`), outcome.stdout + outcome.stderr);
     return { log, hasCrashed: /^!+ \w+ CRASH|^panic:/m.test(outcome.stderr) };
   };

@@ -27,6 +27,10 @@ describe.each(references)("mocks of random schemas beside $dialect (skipped with
     const env = { TF_REATTACH_PROVIDERS: served.reattach };
     const { theirs, differences, hasCrashed } = await compareTests(`${seed}`, files, reference, ["-verbose"], env);
     skip(isLongRun && hasCrashed, "the reference crashes");
+    const rejectsOwnMock = Object.values(theirs).some(({ problems }) =>
+      problems.includes("error: Invalid provider response"),
+    );
+    skip(isLongRun && !hasWriteOnly && rejectsOwnMock, "the reference cannot mock a required write-only attribute");
     expect(differences.slice(0, 6)).toEqual([]);
     // Two tools that reject everything would agree too.
     if (!isLongRun && strictness === "computed") expect(theirs["main.tftest.hcl/apply_2"].status).toBe("pass");

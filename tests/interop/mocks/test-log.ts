@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { isObject } from "../stacks/comparable.js";
 import type { Outcome } from "../tools.js";
 
@@ -10,11 +11,17 @@ export interface RunLog {
   objects: Record<string, unknown>;
 }
 
+type ActionsOf = (change) => readonly string[];
+
 /** Begins the message of an assertion that fails in order to print an object: `ADDRESS JSON` follows. */
 export const dumpPrefix = "dump ";
 
 /** The runs by `FILE/RUN`, with generated strings masked. A string that occurs in `sources` counts as not generated. */
-export function readTestLog({ stdout }: Outcome, sources: string): Record<string, RunLog> {
+export function readTestLog(
+  { stdout }: Outcome,
+  sources: string,
+  actionsOf: ActionsOf = ({ actions }) => actions,
+): Record<string, RunLog> {
   const written = new Set(sources.match(/\w+/g));
   const runs: Record<string, RunLog> = {};
   for (const line of stdout.split("\n").filter((each) => each.startsWith("{"))) {
@@ -41,12 +48,31 @@ export function readTestLog({ stdout }: Outcome, sources: string): Record<string
       run.objects[address] = masked(values, written);
     for (const { address, change } of test_plan?.resource_changes ?? [])
       run.objects[address] = {
-        actions: change.actions,
+        actions: actionsOf(change),
         after: masked(withUnknowns(change.after, change.after_unknown), written),
       };
   }
   return runs;
 }
+
+/**
+ * Terraform's mocks plan an update that changes nothing for an object that has no block of some type, if that type has a
+ * nested attribute with an optional or computed member. landform plans no change.
+ */
+export const withoutEmptyUpdate: ActionsOf = ({
+  actions,
+  before,
+  after,
+  after_unknown,
+  before_sensitive,
+  after_sensitive,
+}) =>
+  isDeepStrictEqual(
+    [actions, before, before_sensitive],
+    [["update"], withUnknowns(after, after_unknown), after_sensitive],
+  )
+    ? ["no-op"]
+    : actions;
 
 function resourcesIn(module) {
   return [...(module?.resources ?? []), ...(module?.child_modules ?? []).flatMap(resourcesIn)];

@@ -9,7 +9,13 @@ import {
   type Value,
 } from "@landform/cty";
 import type { ProviderDiagnostic } from "@landform/provider-protocol";
-import { type AttributeSchema, attributeType, type BlockSchema, type NestedBlockSchema } from "@landform/schema";
+import {
+  type AttributeSchema,
+  attributeType,
+  type BlockSchema,
+  type NestedBlockSchema,
+  withoutWriteOnly,
+} from "@landform/schema";
 import { type GivenValues, type MockObject, type MockObjects, mapNested, membersOf, noValues } from "./mock-objects.js";
 import { mockValue, type StringGenerator, tofuStrings } from "./mock-value.js";
 
@@ -20,7 +26,8 @@ import { mockValue, type StringGenerator, tofuStrings } from "./mock-value.js";
 export function composedObjects(typeName: string, block: BlockSchema, given: GivenValues): MockObjects {
   const compose = (config: Value): MockObject => {
     const composition: Composition = { strings: tofuStrings(typeName), diagnostics: [] };
-    return { object: composeBlock(block, config, given, composition), diagnostics: composition.diagnostics };
+    const object = withoutWriteOnly(composeBlock(block, config, given, composition), block);
+    return { object, diagnostics: composition.diagnostics };
   };
   return {
     plan: ({ config }) => compose(config),
@@ -68,7 +75,6 @@ function composeAttribute(
   // `ignore_changes` on a block copies its computed attributes into the configuration.
   const isSet = configured.kind !== "null" && (schema.required === true || schema.optional === true);
   const converted = given && checkGiven(name, schema, isSet, given, composition);
-  if (schema.writeOnly === true) return nullValue(type);
   if (isSet) return configured;
   return converted ?? (schema.computed === true ? mockValue(type, composition.strings) : nullValue(type));
 }
