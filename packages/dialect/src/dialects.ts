@@ -31,9 +31,10 @@ export function nameOf({ name, version }: Pick<Dialect, "name" | "version">): Di
 
 const names: Readonly<Record<Tool, Map<string, DialectName>>> = { terraform: new Map(), tofu: new Map() };
 
-/** The dialect in the form that `hcl` and the built-in functions take. A lower bound ends in "+". */
-export function languageOf(dialect: Pick<Dialect, "name" | "version" | "isLowerBound">): Language {
-  return dialect.isLowerBound === true ? `${dialect.name}-1.${dialect.version.slice("1.".length)}+` : nameOf(dialect);
+/** The dialect in the form that `hcl` and the built-in functions take. A lower bound ends in "+", or "?+" if it is guessed. */
+export function languageOf(dialect: Pick<Dialect, "name" | "version" | "isLowerBound" | "isGuessed">): Language {
+  if (dialect.isLowerBound !== true) return nameOf(dialect);
+  return `${dialect.name}-1.${dialect.version.slice("1.".length)}${dialect.isGuessed === true ? "?" : ""}+`;
 }
 
 export function toolOf(name: string): Tool {

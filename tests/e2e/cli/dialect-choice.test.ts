@@ -43,3 +43,46 @@ describe("-version", () => {
     expect(await sandbox().run(argv, { env })).toMatchObject({ code: 0, stdout: expect.stringContaining(want) });
   });
 });
+
+describe("a release that only the state names", () => {
+  const object = (module?: string) => ({
+    module,
+    mode: "managed",
+    type: "terraform_data",
+    name: "a",
+    provider: 'provider["terraform.io/builtin/terraform"]',
+    instances: [{ attributes: { id: "1", input: { type: "string", value: "x" } } }],
+  });
+  it.each([
+    { what: "YAML integers", source: 'output "o" { value = yamldecode("a: 1_000") }' },
+    { what: "issensitive", source: 'output "o" { value = issensitive(timestamp()) }' },
+    {
+      what: "triggers",
+      resources: [object(), { ...object(), name: "b" }],
+      source: `resource "terraform_data" "a" { input = sensitive("x") }
+        resource "terraform_data" "b" {
+          lifecycle { replace_triggered_by = [terraform_data.a.input] }
+        }`,
+    },
+    {
+      what: "module moves",
+      tool: "tofu",
+      resources: [object("module.m")],
+      source: 'module "m" {\nsource = "./m"\ncount = 1\n}',
+    },
+  ])("must be pinned where a later one differs in $what", async ({ source, tool = "terraform", resources = [] }) => {
+    const box = sandbox({
+      "main.tf": source,
+      "m/main.tf": 'resource "terraform_data" "a" { input = "x" }',
+      ".terraform.lock.hcl": `# This file is maintained automatically by "${tool} init".\n`,
+    });
+    const state = { version: 4, terraform_version: "1.9.1", serial: 1, lineage: "l", outputs: {}, resources };
+    box.write({ "terraform.tfstate": JSON.stringify(state, null, tool === "tofu" ? 0 : 2) });
+    const run = (command: string) => box.run([command, "-no-color"], { env: { LANDFORM_DIALECT: "" } });
+    if (tool === "tofu") await run("get");
+    const { code, stderr } = await run("plan");
+    expect([code, stderr.replaceAll(/\s+/g, " ")]).toEqual([1, expect.stringContaining(`dialect = "${tool}-1.9.1"`)]);
+    box.write({ "landform.hcl": `dialect = "${tool}-1.9.1"` });
+    expect((await run("plan")).code).toBe(0);
+  });
+});

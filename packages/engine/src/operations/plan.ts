@@ -19,6 +19,7 @@ import type { ConfigVertex } from "../graph/vertex.js";
 import type { OperationContext, PlanRequest } from "../operation.js";
 import { loadSchemas } from "../providers/load-schemas.js";
 import { withProviders } from "../providers/with-providers.js";
+import { doubtfulModuleMoves } from "../refactoring/implied-moves.js";
 import { missingImportTargets, movedImportTargets, notGenerated } from "../refactoring/import-targets.js";
 import { blockedMoves, type Moves, moveObjects, noMoves } from "../refactoring/move-objects.js";
 import { forgottenObjects, type RemovedBlock, removedBlocks, stillDeclared } from "../refactoring/removed-blocks.js";
@@ -71,6 +72,7 @@ export function plan(
     const rules = evaluateRules(context, request.variables, diags);
     diags.addAll(checkRuleAttributes(rules, planned.context.config, schemas));
     const moves = moveObjects(context.config, request.priorState, context.dialect);
+    if (request.mode === "normal") diags.addAll(doubtfulModuleMoves(context.config, moves.state, context.dialect));
     const selection = parseSelection(request, { config: context.config, states: [moves.state] }, diags);
     if (selection !== undefined) diags.addAll([selectionWarning(context.dialect), ...excludedMoves(moves, selection)]);
     if (diags.hasErrors) return { value: undefined, diagnostics: diags.items };

@@ -8,7 +8,7 @@ import {
 } from "@landform/addrs";
 import { attributeStep, type Path, type PathStep, rawEquals, type Value, withoutMarksDeep } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
-import { type Dialect, hasFeature } from "@landform/dialect";
+import { type Dialect, hasFeature, releaseDoubt } from "@landform/dialect";
 import { type Expression, evaluate, type Scope, type Traversal, traversalOf } from "@landform/hcl";
 import { type Action, isReplace, type ResourceInstanceChange } from "@landform/plan";
 import { errorAt } from "../diagnostics.js";
@@ -39,7 +39,19 @@ export function isTriggered(
     const changes = referredChanges(reference, module, results);
     if (changes.length === 0) diags.add(noChange(reference, module));
     if (hasFeature(dialect, "triggerAttributesChecked")) checkAttribute(reference, changes, dialect, diags);
-    return changes.some((change) => fires(change, reference, dialect));
+    const isFired = (bySensitivity: boolean) =>
+      changes.some((change) => fires(change, reference, dialect, bySensitivity));
+    if (isFired(hasFeature(dialect, "sensitivityFiresTriggers"))) return true;
+    const doubt = releaseDoubt(dialect, "sensitivityFiresTriggers");
+    if (doubt !== undefined && isFired(true))
+      diags.add(
+        errorAt(
+          expression.range,
+          "Plan depends on the release",
+          `Only the sensitivity of this value changes, which replaces nothing in this release. ${doubt}.`,
+        ),
+      );
+    return false;
   });
 }
 
@@ -92,11 +104,16 @@ function referredChanges(
  * A whole object fires when it is changed or replaced, in OpenTofu also when it is made again; an attribute of it when its
  * value differs then, too.
  */
-function fires({ change }: ResourceInstanceChange, reference: Reference, dialect: Dialect): boolean {
+function fires(
+  { change }: ResourceInstanceChange,
+  reference: Reference,
+  dialect: Dialect,
+  bySensitivity: boolean,
+): boolean {
   if (!canTrigger(change.action, dialect)) return false;
   const path = pathOf(reference);
   if (path.length === 0) return true;
-  return !same(valueAt(change.before, path), valueAt(change.after, path), dialect);
+  return !same(valueAt(change.before, path), valueAt(change.after, path), bySensitivity);
 }
 
 /** A misspelled attribute would otherwise never fire. */
@@ -120,8 +137,8 @@ function pathOf({ remaining }: Reference): Path {
 }
 
 /** An unknown value counts as different. So does another sensitivity in Terraform, but not in OpenTofu. */
-function same(before: Value | undefined, after: Value | undefined, dialect: Dialect): boolean {
+function same(before: Value | undefined, after: Value | undefined, bySensitivity: boolean): boolean {
   if (before === undefined || after === undefined) return before === after;
-  if (hasFeature(dialect, "sensitivityFiresTriggers") && !sameSensitivity(before, after)) return false;
+  if (bySensitivity && !sameSensitivity(before, after)) return false;
   return after.kind !== "unknown" && rawEquals(withoutMarksDeep(before).value, withoutMarksDeep(after).value);
 }

@@ -4,6 +4,7 @@ import {
   boolValue,
   type CtyFunction,
   dynamic,
+  functionRefusal,
   hasMark,
   type Marks,
   nullValue,
@@ -15,7 +16,7 @@ import {
   type Value,
   withMark,
 } from "@landform/cty";
-import { languageHas, toolOf } from "@landform/dialect";
+import { languageDoubt, languageHas, toolOf } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 
@@ -70,6 +71,9 @@ export function issensitiveFunction(dialect: Dialect): CtyFunction {
     call(args) {
       const value = argument(args, 0);
       if (toolOf(dialect) !== "tofu" && hasMark(value, "sensitive")) return trueValue;
+      const doubt = value.kind === "unknown" ? languageDoubt(dialect, "issensitiveWaits") : undefined;
+      if (doubt !== undefined)
+        return functionRefusal(`the result depends on how an unknown value is treated, and ${doubt}`);
       return value.kind === "unknown" && languageHas(dialect, "issensitiveWaits")
         ? unknownValue(bool)
         : boolValue(hasMark(value, "sensitive"));

@@ -3,12 +3,14 @@ import {
   type CtyFunction,
   dynamic,
   functionError,
+  functionRefusal,
   isWhollyKnown,
+  rawEquals,
   string,
   stringValue,
   unknownValue,
 } from "@landform/cty";
-import { languageHas } from "@landform/dialect";
+import { languageDoubt, languageHas } from "@landform/dialect";
 import type { Dialect } from "@landform/hcl";
 import { argument, defineFunction } from "./define.js";
 import { readYaml } from "./encoding/yaml/read-yaml.js";
@@ -22,10 +24,18 @@ export function yamldecodeFunction(dialect: Dialect): CtyFunction {
     mayBeNull: true,
     returns: dynamic,
     call(args) {
-      const value = readYaml(asString(argument(args, 0)), {
-        mergesSequences: languageHas(dialect, "mergedYamlSequences"),
-        looseIntegers: languageHas(dialect, "looseYamlIntegers"),
-      });
+      const mergesSequences = languageHas(dialect, "mergedYamlSequences");
+      const read = (looseIntegers: boolean) =>
+        readYaml(asString(argument(args, 0)), { mergesSequences, looseIntegers });
+      const value = read(languageHas(dialect, "looseYamlIntegers"));
+      const doubt = languageDoubt(dialect, "looseYamlIntegers");
+      const later = doubt === undefined ? undefined : read(false);
+      if (
+        later !== undefined &&
+        later.kind !== "yamlProblem" &&
+        (value.kind === "yamlProblem" || !rawEquals(value, later))
+      )
+        return functionRefusal(`the result depends on which texts count as integers, and ${doubt}`);
       return value.kind === "yamlProblem" ? functionError(value.message) : value;
     },
   });

@@ -204,7 +204,8 @@ async function inferRelease(
   );
   if (dialect !== last) return required(dialect);
   return {
-    dialect: isFallback || dialect.version === usual.version ? dialect : { ...dialect, isLowerBound: true },
+    dialect:
+      isFallback || dialect.version === usual.version ? dialect : { ...dialect, isLowerBound: true, isGuessed: true },
     reason: `${toolReason}, and release ${found?.version} ${found?.source === "state" ? "last wrote the state" : "set up the backend"}`,
   };
 }

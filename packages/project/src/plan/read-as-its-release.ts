@@ -7,7 +7,10 @@ export async function readAsItsRelease(
   bytes: Uint8Array,
   given: Dialect,
 ): Promise<{ readonly read: PlanFile | PlanFileError; readonly dialect: Dialect }> {
-  const asGiven = { read: await readPlanFile(bytes, given), dialect: { ...given, unconfirmed: undefined } };
+  const asGiven = {
+    read: await readPlanFile(bytes, given),
+    dialect: { ...given, unconfirmed: undefined, isGuessed: false },
+  };
   if (!isPlanFileError(asGiven.read) || given.followsSavedPlans !== true) return asGiven;
   const version = await versionOfPlanFile(bytes);
   if (version === undefined || version === given.version) return asGiven;
