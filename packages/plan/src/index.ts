@@ -62,4 +62,5 @@ export {
   textOf,
   textsIn,
 } from "./secrets/sensitive-texts.js";
+export { isSecretCopy, markedMapMatcher, showsSecret, showsSecretKey } from "./secrets/shows-secret.js";
 export { stateSecrets } from "./secrets/state-secrets.js";

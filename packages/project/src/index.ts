@@ -63,7 +63,7 @@ export {
   withSecrets,
 } from "./plain-values.js";
 export { discardedPlanDetail, discardSavedPlan, isDiscardedPlan } from "./plan/discard-plan.js";
-export { type Explainer, explainPlan } from "./plan/explain-plan.js";
+export { type Explainer, explainPlan, planExplainer } from "./plan/explain-plan.js";
 export { generationProblem, writeGeneratedConfig, writeQueryConfig } from "./plan/generated-config.js";
 export {
   encodeProjectPlan,
@@ -75,7 +75,7 @@ export {
 export { type ProjectPlan, projectMismatches, stateMismatches } from "./plan/plan-origin.js";
 export { planSchemas } from "./plan/plan-schemas.js";
 export { planSecrets } from "./plan/plan-secrets.js";
-export { checkPlanInputs, readSavedPlanInputs } from "./plan/saved-plan-inputs.js";
+export { checkPlanInputs, ignoredEnvironment, readSavedPlanInputs } from "./plan/saved-plan-inputs.js";
 export { synthProject, writeProjectTypes } from "./programs/lazy-programs.js";
 export { ownBackend, type Project, withBackend } from "./project.js";
 export type { ProjectOptions } from "./project-options.js";

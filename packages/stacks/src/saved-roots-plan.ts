@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { parseInputs, withoutRequired } from "@landform/config";
+import { parseInputs, type VariableConfig, withoutRequired } from "@landform/config";
 import { Limiter } from "@landform/dag";
 import { type Diagnostic, DiagnosticList, fileProblem, hasErrors, type WithDiagnostics } from "@landform/diagnostics";
 import {
@@ -7,6 +7,7 @@ import {
   collectInputs,
   discardedPlanDetail,
   encodeProjectPlan,
+  ignoredEnvironment,
   isDiscardedPlan,
   openPlanFile,
   type PlanToReview,
@@ -123,23 +124,36 @@ function workspaceProblems({ backend }: PlanToReview["plan"], { options: { works
   return [rootError("Plan file is for another workspace", detail)];
 }
 
-/** No plan stores ephemeral variables, so they are read again. The others that are in `explicit` must match the plan. */
+/**
+ * No plan stores ephemeral variables, so they are read again. The others that are in `explicit` must match the plan, and
+ * those from the environment should.
+ */
 async function inputsToApply(
   { project, plan }: PlanToReview,
-  { options, settings }: Root,
+  { options, settings, unit }: Root,
   explicit: ReadonlySet<string>,
 ) {
   const { directory, env } = project;
   const collected = await collectInputs({ directory, env, options: options.variables ?? [], sources: new Map() });
-  const isChecked = (name: string): boolean =>
-    explicit.has(name) && !settings.inputs.some(({ variable }) => variable === name);
-  const declared = new Map(
-    [...project.root.module.variables].filter(([name, { ephemeral }]) => ephemeral || isChecked(name)),
+  const check = (isChecked: (variable: VariableConfig) => boolean) => {
+    const isWired = (name: string): boolean => settings.inputs.some(({ variable }) => variable === name);
+    const declared = new Map(
+      [...project.root.module.variables].filter(
+        ([name, each]) => each.ephemeral || (isChecked(each) && !isWired(name)),
+      ),
+    );
+    const diags = new DiagnosticList();
+    const given = new Map([...collected.value].filter(([name]) => declared.has(name)));
+    const { value, diagnostics } = checkPlanInputs(project, plan, parseInputs(given, withoutRequired(declared), diags));
+    return { value, diagnostics: [...diags.items, ...diagnostics] };
+  };
+  const { value, diagnostics } = check(({ name }) => explicit.has(name));
+  // A unit's environment also holds its inputs.
+  const withEnv = check(
+    ({ name }) => explicit.has(name) || (!unit && collected.value.get(name)?.source === "environment"),
   );
-  const diags = new DiagnosticList();
-  const given = new Map([...collected.value].filter(([name]) => declared.has(name)));
-  const checked = checkPlanInputs(project, plan, parseInputs(given, withoutRequired(declared), diags));
-  return { ...checked, diagnostics: [...collected.diagnostics, ...diags.items, ...checked.diagnostics] };
+  const warnings = withEnv.diagnostics.length > diagnostics.length ? [ignoredEnvironment] : [];
+  return { value, diagnostics: [...collected.diagnostics, ...diagnostics, ...warnings] };
 }
 
 /** Returns a string if the document cannot be used, with the reason. */

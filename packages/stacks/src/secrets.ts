@@ -2,7 +2,7 @@ import type { InstanceKey } from "@landform/addrs";
 import type { Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
-import { createSecretMasker, maskDiagnostic, stateSecrets, textsIn } from "@landform/plan";
+import { createSecretMasker, maskDiagnostic, showsSecret, stateSecrets, textsIn } from "@landform/plan";
 import { maskEvent } from "@landform/project";
 import type { State } from "@landform/state";
 import type { Outputs } from "./load-root.js";
@@ -61,7 +61,9 @@ function withMaskedKeys(event: EngineEvent, maskKey: (key: string) => string): E
 
 /** A root's `own` secrets, if one of them has been copied to an output. Otherwise no other root can come across them. */
 export function passedOn(own: readonly string[], outputs: readonly Value[]): readonly string[] {
-  return own.length > 0 && outputs.flatMap(textsIn).some(createSecretMasker(own).hasSecret) ? own : [];
+  if (own.length === 0) return [];
+  const masker = createSecretMasker(own);
+  return outputs.some((output) => showsSecret(output, masker)) ? own : [];
 }
 
 /** A run whose diagnostics and events do not show these secrets. */

@@ -5,8 +5,11 @@ import {
   type DeferredChange,
   hasEffect,
   hideConcealed,
+  isSecretCopy,
+  markedMapMatcher,
   type ResourceInstanceChange,
   sensitiveTexts,
+  showsSecret,
   textOf,
   textsIn,
 } from "@landform/plan";
@@ -38,18 +41,18 @@ function hideSecrets(
   links: readonly RootLink[],
   isSensitive: (root: string, output: string) => boolean,
 ): ProjectPlan {
-  const { hasSecret } = createSecretMasker(secrets);
+  const masker = createSecretMasker(secrets);
   // No expression marks the old value of an argument that has stopped using a secret, or of a removed block.
   const wasSecret = isPartOf(secrets);
+  const isMarkedMap = markedMapMatcher(plan.changes.flatMap(({ change }) => [change.before, change.after]));
   const sources = remoteStateSources(links);
   const hide = (value: Value, root?: string, kept?: ReadonlySet<string>): Value =>
     transformValue(value, ([first, second, third], each) => {
       const isOutput = first?.kind === "attribute" && first.name === "outputs" && third === undefined;
       const isNamed = isOutput && root !== undefined && second?.kind === "attribute" && isSensitive(root, second.name);
+      const isCopy = first !== undefined && (isSecretCopy(each, masker) || isMarkedMap(each));
       const text = textOf(each);
-      return isNamed || hasSecret(text) || (kept?.has(text) === false && wasSecret(text))
-        ? withMark(each, "sensitive")
-        : each;
+      return isNamed || isCopy || (kept?.has(text) === false && wasSecret(text)) ? withMark(each, "sensitive") : each;
     });
   const hideChange = (planned: ResourceInstanceChange): ResourceInstanceChange => {
     const { change } = planned;
@@ -69,8 +72,8 @@ function hideSecrets(
       ...each,
       sensitive:
         each.sensitive ||
-        [hide(each.before, undefined, new Set(textsIn(each.after))), hide(each.after)].some((value) =>
-          containsMark(value, "sensitive"),
+        [hide(each.before, undefined, new Set(textsIn(each.after))), each.after].some(
+          (value) => containsMark(value, "sensitive") || showsSecret(value, masker),
         ),
     })),
   };
@@ -81,11 +84,11 @@ export function hideCopiedOutputs<Root extends { readonly outputs: Outputs }>(
   roots: readonly Root[],
   secrets: readonly string[] = [],
 ): readonly Root[] {
-  const { hasSecret } = createSecretMasker([...secrets, ...roots.flatMap(({ outputs }) => secretsOf(outputs))]);
+  const masker = createSecretMasker([...secrets, ...roots.flatMap(({ outputs }) => secretsOf(outputs))]);
   return roots.map((root) => {
     const outputs = new Map(root.outputs);
     for (const [name, output] of root.outputs)
-      if (textsIn(output.value).some(hasSecret)) outputs.set(name, { ...output, sensitive: true });
+      if (showsSecret(output.value, masker)) outputs.set(name, { ...output, sensitive: true });
     return { ...root, outputs };
   });
 }

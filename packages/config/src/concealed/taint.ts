@@ -26,6 +26,9 @@ export function taintOf(expression: Expression, resolve: ResolveTaint, followsCa
     case "tuple":
       return collectionOf(union(expression.elements.map(of)));
     case "object":
+      // A secret key marks the whole object.
+      if (expression.items.some(({ key }) => key.literalName === undefined && of(key.expression) !== false))
+        return true;
       return union(expression.items.map(({ key, value }) => objectOf([[key.literalName ?? "*", of(value)]])));
     case "for": {
       const collection = of(expression.collection);
@@ -34,6 +37,7 @@ export function taintOf(expression: Expression, resolve: ResolveTaint, followsCa
       const element = memberOf(collection, undefined);
       const inLoop: ResolveTaint = (each) =>
         each.root === expression.valueName ? afterSteps(element, each.steps) : resolve(each);
+      if (expression.key && taintOf(expression.key, inLoop, followsCalls) !== false) return true;
       return collectionOf(taintOf(expression.value, inLoop, followsCalls));
     }
     case "call":

@@ -115,8 +115,12 @@ const typeRules: Readonly<Record<OptionDeclaration["type"], Rule>> = {
 
 const table: readonly (readonly [names: readonly string[], Rule])[] = [
   ...optionDeclarations.map(({ name, type }) => [[name], typeRules[type]] as const),
-  [["force", "create", "upgrade", "readOnlyLockFile"], boolean],
-  [["workspace", "testDirectory"], string],
+  [["force", "create", "upgrade", "readOnlyLockFile", "withDependencies", "withDependents"], boolean],
+  [["workspace", "testDirectory", "changedSince"], string],
+  [
+    ["rootParallelism"],
+    { expected: "a number, at least 1", accepts: (value) => typeof value === "number" && value >= 1 },
+  ],
   [
     ["dialect"],
     {
@@ -124,7 +128,7 @@ const table: readonly (readonly [names: readonly string[], Rule])[] = [
       accepts: (value) => isString(value) || (isRecord(value) && isString(Reflect.get(value, "version"))),
     },
   ],
-  [["variableFiles", "filter", "backendConfig", "pluginDirectories", "secrets"], strings],
+  [["variableFiles", "filter", "backendConfig", "pluginDirectories", "secrets", "roots"], strings],
   [["policies"], array],
   [["variables", "env", "providers"], { expected: "an object with a property for each name", accepts: isRecord }],
   [

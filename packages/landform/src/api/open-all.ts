@@ -119,8 +119,6 @@ export class LandformRoots {
         options.directory instanceof URL ? fileURLToPath(options.directory) : (options.directory ?? "."),
       );
       const directory = await realpath(given).catch(() => given);
-      const { rootParallelism = 1 } = options;
-      if (!(rootParallelism >= 1)) call.fail("Invalid option", 'The option "rootParallelism" must be at least 1.');
       return openSet(call, directory, options, "graph");
     });
     const roots = new LandformRoots(set, options);
@@ -288,8 +286,8 @@ export class LandformRoots {
   ): Promise<T> {
     const { onEvent, lockTimeoutMs = 0, rootParallelism = defaultRootParallelism } = this.#options;
     return Call.run({ directory: this.#set.directory, onEvent }, options, keys, (call) => {
-      if (options.roots !== undefined && !(Array.isArray(options.roots) && options.roots.length > 0))
-        call.fail("Invalid option", 'The option "roots" must be an array of paths. Leave it out to select every root.');
+      if (options.roots?.length === 0)
+        call.fail("Invalid option", 'The option "roots" is empty. Leave it out to select every root.');
       call.check(singleRootOptions(options));
       const lookups = new Set<SourceLookup>();
       call.sources = combined(lookups);

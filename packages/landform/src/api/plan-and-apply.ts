@@ -9,6 +9,7 @@ import {
   type AppliedRun,
   addressProblems,
   declaredOptions,
+  ignoredEnvironment,
   lacksProviders,
   maskEvent,
   openPlanFile,
@@ -223,13 +224,6 @@ async function inputsFor(runner: Runner, call: Call, { project, plan }: PlanCont
   const all = [...runner.givenVariables(call, { variables: Object.fromEntries(ephemeral) }), ...given];
   return call.take(await readSavedPlanInputs({ ...project, env: ephemeralEnv }, plan, all));
 }
-
-/** A warning in every dialect, because a server applies an approved plan with the environment of its own time. */
-const ignoredEnvironment: Diagnostic = {
-  severity: "warning",
-  summary: "Ignoring variable when applying a saved plan",
-  detail: "A TF_VAR_ variable of the environment differs from the plan, which is applied with its own values.",
-};
 
 function digestOfVariables({ variables }: PlanToReview["plan"]): string {
   const entries = [...variables].map(([name, marked]) => {

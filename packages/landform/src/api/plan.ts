@@ -1,6 +1,5 @@
 import { formatAbsResourceInstance, matchesPattern, parsePattern } from "@landform/addrs";
 import { colored, type Diagnostic, hasErrors, plain, type WithDiagnostics } from "@landform/diagnostics";
-import { createExplainer } from "@landform/engine";
 import {
   ExactNumber,
   type ExplanationsDocument,
@@ -23,6 +22,7 @@ import {
   encodeProjectPlan,
   loadReviewViews,
   type PlanToReview,
+  planExplainer,
   planSecrets,
   planText,
   type ReviewOptions,
@@ -158,7 +158,7 @@ export class LandformPlan {
   /** The causes of the changes, as in `landform why -json`: of all of them, or of those at or inside `address`. */
   explain(address?: string): ExplanationsDocument["explanations"] {
     const { plan, schemas, project } = this.#content;
-    const explainer = createExplainer({ ...project, plan, config: project.root, schemas });
+    const explainer = planExplainer(project, plan, schemas);
     const target = address === undefined ? undefined : parsePattern(address);
     const changes = plan.changes.filter(
       (each) =>

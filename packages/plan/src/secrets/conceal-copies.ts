@@ -1,10 +1,13 @@
 import { transformValue, type Value, withMark } from "@landform/cty";
 import { createSecretMasker } from "./secret-masker.js";
-import { textOf } from "./sensitive-texts.js";
+import { isSecretCopy } from "./shows-secret.js";
 
-/** A function that conceals the strings and numbers of a value that contain one of `secrets`. */
+/** A function that conceals the parts of an object that have one of `secrets` in their text or in a key. */
 export function copyConcealer(secrets: readonly string[]): (value: Value) => Value {
   if (secrets.length === 0) return (value) => value;
-  const { hasSecret } = createSecretMasker(secrets);
-  return (value) => transformValue(value, (_, part) => (hasSecret(textOf(part)) ? withMark(part, "concealed") : part));
+  const masker = createSecretMasker(secrets);
+  return (value) =>
+    transformValue(value, (path, part) =>
+      path.length > 0 && isSecretCopy(part, masker) ? withMark(part, "concealed") : part,
+    );
 }

@@ -1,5 +1,5 @@
 import { groupBy } from "@landform/diagnostics";
-import { base64Runs, decodeBase64, minEmbeddedLength, spellingsOf } from "./spellings.js";
+import { base64Runs, decodingsOf, minEmbeddedLength, spellingsOf } from "./spellings.js";
 import { unescapedForms } from "./unescape.js";
 
 /** An occurrence of a secret, from `start` up to but not including `end`. */
@@ -12,6 +12,7 @@ export interface Span {
 const minWordLength = 4;
 /** How many encodings inside one another are undone. */
 const maxEncodings = 6;
+const longPieces = /[^\ufffd]{8,}/g;
 const literals: ReadonlySet<string> = new Set(["", "true", "false", "null"]);
 
 /**
@@ -41,12 +42,13 @@ export function secretFinder(secrets: Iterable<string>): (text: string) => reado
   const findEncoded = (text: string, depth: number, seen: Set<string>): readonly Span[] => {
     const direct = findSpellings(text);
     if (depth === 0) return direct;
+    const hasSecret = (decoded: string): boolean => {
+      if (!decoded.includes("\ufffd")) return findEncoded(decoded, depth - 1, new Set()).length > 0;
+      // Most words look like base64, and decode to bytes that are no text. Only long pieces of these can hold another encoding.
+      return findSpellings(decoded).length > 0 || (decoded.match(longPieces) ?? []).some(hasSecret);
+    };
     const inBase64 = [...text.matchAll(base64Runs)]
-      .filter(([run]) => {
-        const decoded = decodeBase64(run);
-        // Most words look like base64, and decode to bytes that are no text.
-        return findEncoded(decoded, decoded.includes("\ufffd") ? 0 : depth - 1, new Set()).length > 0;
-      })
+      .filter(([run]) => decodingsOf(run).some(hasSecret))
       .map(({ 0: run, index }) => ({ start: index, end: index + run.length }));
     const escaped = unescapedForms(text).flatMap(({ text: plain, origins }) => {
       if (seen.has(plain)) return [];

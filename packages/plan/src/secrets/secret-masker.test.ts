@@ -19,6 +19,11 @@ const cases = [
   ["urlencode", ["p@ss w*rd~"], "?p=p%40ss+w%2Ard~&q", "?p=*&q"],
   ["base64encode", ["hunter2"], `Basic ${base64("app:hunter2")}`, "Basic *"],
   ["base64gzip", ["hunter2"], gzipSync("pw: hunter2").toString("base64"), "*"],
+  ...["a", "ab", "ab-", "abc/", "abcd_"].flatMap((prefix) => [
+    [`base64encode after ${prefix}`, ["hunter-two"], `url ${prefix}${base64("u:hunter-two")}/x`, "url *"],
+    [`base64gzip after ${prefix}`, ["hunter2"], `${prefix}${gzipSync("pw: hunter2").toString("base64")}`, "*"],
+    [`base64encode twice after ${prefix}`, ["hunter2"], `${prefix}${base64(base64("hunter2"))}`, "*"],
+  ]),
   ["base64decode", [base64("hunter2")], "is hunter2", "is *"],
   ["jsondecode", ['{"user":"app","password":"hunter2"}'], "app password hunter2", "app password *"],
   ["trimspace", [" hunter2\n"], "[hunter2]", "[*]"],
@@ -48,13 +53,20 @@ it.each([
   ['terraform_data.x["terraform"]: Creating...'],
   ["  with terraform_data.x,"],
   ["Rename terraform_data.known."],
+  ["Use terraform_data.known.terraform.", "Use terraform_data.known.*."],
+  ['Use terraform_data.known["terraform"].'],
+  [String.raw`Use -replace="terraform_data.known[\"terraform\"]".`],
+  ['No terraform_data.known["terraform2"].', 'No terraform_data.known["*2"].'],
   ['      + terraform = "terraform"', '      + terraform = "*"'],
   ['          ~ "terraform" = "a terraform"', '          ~ "terraform" = "a *"'],
   ["terraform_data.x (local-exec): terraform_data.y", "terraform_data.x (local-exec): *_data.y"],
   ["terraform_data.x: Refreshing state... [id=terraform]", "terraform_data.x: Refreshing state... [id=*]"],
   ["    token = abc", "    *"],
 ])("keeps the names in %s", (text, want = text) => {
-  const { maskMessage } = createSecretMasker(["terraform", "[default]\ntoken = abc"], ["terraform_data.known"]);
+  const { maskMessage } = createSecretMasker(
+    ["terraform", "[default]\ntoken = abc"],
+    ["terraform_data.known", 'terraform_data.known["terraform"]'],
+  );
   expect(maskMessage(text).replaceAll("(sensitive value)", "*")).toBe(want);
 });
 

@@ -61,6 +61,11 @@ const quotedText = String.raw`"(?:[^"\\\n]|\\.)*"`;
 const step = String.raw`[\w-]+(?:\[(?:\d+|${quotedText})\])?`;
 const address = String.raw`(?<![\w.-])${step}(?:\.${step})+`;
 
+/** Advice quotes an address for the shell, as in `-replace="a.b[\"key\"]"`. */
+const anyKey = String.raw`\[(?:\d+|${quotedText}|\\"[^"\n]*\\")\]`;
+const references = new RegExp(String.raw`(?<![\w.-])[\w-]+(?:\.[\w-]+(?:${anyKey})?)+`, "g");
+const referenceParts = new RegExp(String.raw`${anyKey}|[\w-]+`, "g");
+
 /** The lines of plans, progress and diagnostics that start with names. The first group that matches holds the names. */
 const namedLines = new RegExp(
   [
@@ -82,7 +87,13 @@ function outsideNames(text: string, spans: readonly Span[], addresses: ReadonlyS
     const names = indices?.slice(1).find((range) => range !== undefined);
     if (names !== undefined) isName.fill(1, ...names);
   }
-  for (const { 0: found, index } of text.matchAll(new RegExp(address, "g")))
-    if (addresses.has(found)) isName.fill(1, index, index + found.length);
+  for (const { 0: found, index } of text.matchAll(references))
+    isName.fill(1, index, index + knownLength(found, addresses));
   return spans.filter(({ start, end }) => isName.subarray(start, end).includes(0));
+}
+
+/** The length of the longest of `addresses` that `reference` starts with, or 0. */
+function knownLength(reference: string, addresses: ReadonlySet<string>): number {
+  const ends = Array.from(reference.matchAll(referenceParts), ({ 0: part, index }) => index + part.length);
+  return ends.findLast((end) => addresses.has(reference.slice(0, end).replace(/\[\\"(.*?)\\"\]/g, '["$1"]'))) ?? 0;
 }

@@ -87,7 +87,8 @@ export function textOf(marked: Value): string {
   return digits.length >= minDigits ? digits : "";
 }
 
-function markedParts(value: Value): readonly Value[] {
+/** The outermost parts of `value` that are sensitive or concealed. */
+export function markedParts(value: Value): readonly Value[] {
   if (!containsMarked(value)) return [];
   const parts: Value[] = [];
   walkValue(value, (_, part) => {

@@ -5,6 +5,7 @@ export const minEmbeddedLength = 6;
 
 export const base64Runs = /[\w+/-]{6,}={0,2}/g;
 
+const gzipHeader = "H4sI";
 const maxUnzippedBytes = 4 * 1024 * 1024;
 
 /** The texts that reveal `secret`: itself and its parts, each as it is and as `jsonencode` and `urlencode` write it. */
@@ -13,10 +14,20 @@ export function spellingsOf(secret: string): readonly string[] {
   return [...new Set([secret, ...parts])].flatMap(escapedForms);
 }
 
+/**
+ * The texts that may be encoded in `run`. The encoding can start anywhere, as in the path of a URL. Base64 has groups of four
+ * characters, so one of four starts is in step with it, and decodes what precedes it to noise.
+ */
+export function decodingsOf(run: string): readonly string[] {
+  const gzipStart = run.indexOf(gzipHeader);
+  const starts = [0, 1, 2, 3].filter((start) => run.length - start >= minEmbeddedLength);
+  return (gzipStart > 3 ? [...starts, gzipStart] : starts).map((start) => decodeBase64(run.slice(start)));
+}
+
 /** The text that `base64encode` or `base64gzip` turns into `run`. Empty if the compressed data is invalid. */
-export function decodeBase64(run: string): string {
+function decodeBase64(run: string): string {
   const bytes = Buffer.from(run, "base64");
-  if (!run.startsWith("H4sI")) return bytes.toString();
+  if (!run.startsWith(gzipHeader)) return bytes.toString();
   try {
     return gunzipSync(bytes, { maxOutputLength: maxUnzippedBytes }).toString();
   } catch {

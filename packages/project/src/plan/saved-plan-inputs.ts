@@ -61,6 +61,13 @@ export function checkPlanInputs(
   return { value: all, diagnostics: diags.items };
 }
 
+/** A warning in every dialect, because a server applies an approved plan with the environment of its own time. */
+export const ignoredEnvironment: Diagnostic = {
+  severity: "warning",
+  summary: "Ignoring variable when applying a saved plan",
+  detail: "A TF_VAR_ variable of the environment differs from the plan, which is applied with its own values.",
+};
+
 function checkRequired(variable: VariableConfig, input: InputValue | undefined, diags: DiagnosticSink): void {
   if (input !== undefined || variable.default !== undefined) return;
   const detail = `var.${variable.name} is ephemeral, so the saved plan does not contain its value. Give it again with -var, -var-file or TF_VAR_${variable.name}.`;

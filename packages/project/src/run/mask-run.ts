@@ -11,6 +11,7 @@ import {
   textsIn,
 } from "@landform/plan";
 import type { State } from "@landform/state";
+import { knownAddresses } from "../plan/known-addresses.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import { planSecrets } from "../plan/plan-secrets.js";
 import type { PlanRequest } from "./plan-request.js";
@@ -43,7 +44,10 @@ export function maskRunDiagnostics(
 ): readonly Diagnostic[] {
   const secrets = diagnostics.length === 0 ? [] : runSecrets(run, sources);
   if (secrets.length === 0) return diagnostics;
-  const addresses = diagnostics.flatMap(({ address }) => address ?? []);
+  const addresses = [
+    ...knownAddresses(run.project.root, sources.state, sources.plan),
+    ...diagnostics.flatMap(({ address }) => address ?? []),
+  ];
   const all = createSecretMasker(secrets, addresses);
   const distinctive = createSecretMasker(
     secrets.filter((secret) => !isPlainWord(secret)),

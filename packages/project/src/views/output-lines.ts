@@ -1,5 +1,4 @@
-import { type Value, walkValue } from "@landform/cty";
-import { createSecretMasker, textOf, textsIn } from "@landform/plan";
+import { createSecretMasker, showsSecret, textOf } from "@landform/plan";
 import type { OutputState } from "@landform/state";
 import { formatValue } from "./format-value.js";
 
@@ -20,21 +19,11 @@ export function outputLines(
 ): string {
   const isMarked = ({ sensitive, concealed }: OutputState): boolean => sensitive || concealed === true;
   const own = [...outputs.values()].filter(isMarked).map(({ value }) => textOf(value));
-  const { hasSecret, isSecretKey } = createSecretMasker(showCopies ? [] : [...own, ...secrets]);
+  const masker = createSecretMasker(showCopies ? [] : [...own, ...secrets]);
   const isHidden = (output: OutputState): boolean =>
-    !showSensitive &&
-    (isMarked(output) || textsIn(output.value).some(hasSecret) || keysIn(output.value).some(isSecretKey));
+    !showSensitive && (isMarked(output) || showsSecret(output.value, masker));
   return [...outputs]
     .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
     .map(([name, output]) => `${name} = ${isHidden(output) ? "<sensitive>" : formatValue(output.value)}\n`)
     .join("");
-}
-
-function keysIn(value: Value): readonly string[] {
-  const keys: string[] = [];
-  walkValue(value, (_, part) => {
-    if (part.kind === "known" && part.raw instanceof Map) for (const key of part.raw.keys()) keys.push(key);
-    return true;
-  });
-  return keys;
 }

@@ -1,5 +1,4 @@
 import path from "node:path";
-import { formatAbsResourceInstance } from "@landform/addrs";
 import { formatCount } from "@landform/diagnostics";
 import type { PlanDocument } from "@landform/json-output";
 import {
@@ -15,7 +14,8 @@ import {
   type SecretMasker,
 } from "@landform/plan";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
-import { explainPlan } from "../plan/explain-plan.js";
+import { planExplainer } from "../plan/explain-plan.js";
+import { knownAddresses } from "../plan/known-addresses.js";
 import { planSchemas } from "../plan/plan-schemas.js";
 import { planSecrets } from "../plan/plan-secrets.js";
 import type { Project } from "../project.js";
@@ -43,7 +43,8 @@ export async function reviewedPlan(
 ): Promise<ReviewedPlan> {
   const schemas = await planSchemas(planned.project, planned.plan);
   const document = shownDocument(planned.plan, schemas);
-  const masker = planMasker(planned, schemas, [...secrets, ...replacedSecrets(document, secrets)]);
+  const given = [...secrets, ...replacedSecrets(document, secrets)];
+  const masker = planMasker(planned, schemas, given);
   const reviewed = {
     name,
     notes: [
@@ -53,7 +54,7 @@ export async function reviewedPlan(
       ...notes,
     ],
     findings: findings.map((finding) => ({ ...finding, detail: masker.maskMessage(finding.detail) })),
-    details: await planDetails(planned, schemas, maskDocument(document, masker)),
+    details: planDetails(planned, schemas, maskDocument(document, masker), given),
   };
   if (!withGraph) return reviewed;
   const { blockDependencies } = await import("./block-dependencies.js");
@@ -87,16 +88,17 @@ function planMasker(
   schemas: SchemaCatalog,
   secrets: readonly string[],
 ): SecretMasker {
-  const addresses = plan.changes.map(({ address }) => formatAbsResourceInstance(address));
+  const addresses = knownAddresses(project.root, undefined, plan);
   return createSecretMasker([...planSecrets(plan, project.root, schemas), ...secrets], addresses);
 }
 
-async function planDetails(
+function planDetails(
   { project, plan }: PlanOfProject,
   schemas: SchemaCatalog,
   document: PlanDocument,
-): Promise<PlanDetails> {
-  const explainer = await explainPlan(project, plan, schemas);
+  secrets: readonly string[],
+): PlanDetails {
+  const explainer = planExplainer(project, plan, schemas, secrets);
   const shown = plan.changes.filter(hasEffect);
   const changes = new Map(document.resource_changes?.map((change, index) => [change, shown[index]]));
   const outputs = new Map(plan.outputChanges.map((change) => [change.name, change]));

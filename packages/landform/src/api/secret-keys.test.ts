@@ -1,0 +1,93 @@
+import { describe, expect, it, onTestFinished } from "vitest";
+import { quietEnv, rootsDirectory } from "../../../stacks/src/testdata/roots-directory.js";
+import { open, openAll } from "../index.js";
+
+const password = 'variable "password" { sensitive = true }\n';
+
+async function inMemory(text, options) {
+  const project = await open({ files: { "main.tf": password + text }, env: quietEnv, ...options });
+  onTestFinished(() => project.close());
+  return project;
+}
+
+it.each([
+  ["a key", "input = { users = { (nonsensitive(var.password)) = 1 } }", "input"],
+  ["a key in a local value", "input = local.byPassword", "input"],
+  ["a key that forces replacement", "triggers_replace = local.byPassword", "triggers_replace"],
+  ["a key that is looked up", "input = local.byPassword[local.copy]", "input"],
+  ["a literal", 'input = var.size == 1 ? "" : "hunter-new"', "input"],
+])("explains a change without a secret that is %s", async (_, argument, attribute) => {
+  const project = await inMemory(`variable "size" {}
+    locals {
+      copy = nonsensitive(var.password)
+      byPassword = tomap({ (local.copy) = var.size })
+    }
+    resource "terraform_data" "a" { ${argument} }`);
+  await project.apply({ variables: { password: "hunter-old", size: 1 } });
+  const plan = await project.plan({ variables: { password: "hunter-new", size: 2 } });
+  expect(plan.explain()[0].causes[0].attributes).toEqual([attribute]);
+  expect(
+    [JSON.stringify(plan.explain()), await plan.summaryText(), await plan.html()].join().match(/hunter.*/),
+  ).toBeNull();
+});
+
+it("keeps an address in the text of a diagnostic, although its parts are secrets", async () => {
+  const project = await inMemory(
+    'resource "terraform_data" "db_main" {\n for_each = toset(["eu-1a"])\n lifecycle { prevent_destroy = true }\n}',
+    { variables: { password: ["terraform_data", "db_main", "eu-1a"] } },
+  );
+  await project.apply();
+  const { diagnostics } = await project.destroy().catch((error) => error);
+  expect(diagnostics[0].detail).toContain('terraform_data.db_main["eu-1a"]');
+  expect(diagnostics[0].detail).not.toContain("sensitive");
+});
+
+describe("openAll", { timeout: 120_000 }, () => {
+  it("hides another root's secret in a key", async () => {
+    const { directory } = rootsDirectory({
+      "a/main.tf": `${password}output "out" {\n value = var.password\n sensitive = true\n}`,
+      "b/main.tf": `data "terraform_remote_state" "a" {
+          backend = "local"
+          config = { path = "../a/terraform.tfstate" }
+        }
+        locals { secret = data.terraform_remote_state.a.outputs.out }
+        resource "terraform_data" "plain" { input = { (local.secret) = 1 } }
+        resource "terraform_data" "derived" { input = { (upper(local.secret)) = 1 } }
+        resource "terraform_data" "loop" { input = { for n in [1] : upper(local.secret) => n } }
+        output "keyed" { value = { (local.secret) = 1 } }`,
+    });
+    const withPassword = (value) => openAll({ directory, env: quietEnv, variables: { password: value } });
+    await (await withPassword("hunter-old")).apply();
+    const roots = await withPassword("hunter-new");
+    for (const options of [{}, { mode: "destroy" }, { mode: "destroy", roots: ["b"] }]) {
+      const { plan } = (await roots.plan(options)).roots.find(({ name }) => name === "b");
+      expect(plan.text()).toContain("terraform_data.loop");
+      expect(plan.text()).not.toMatch(/hunter/i);
+    }
+  });
+
+  it.each([{ withDependencies: "no" }, { withDependents: 1 }, { changedSince: true }, { roots: [1] }, { roots: [] }])(
+    "refuses %j",
+    async (options) => {
+      const roots = await openAll({ directory: rootsDirectory({ "a/main.tf": "" }).directory, env: quietEnv });
+      await expect(roots.plan(options)).rejects.toThrow(`The option "${Object.keys(options)[0]}"`);
+    },
+  );
+});
+
+it.each([
+  ["open", open],
+  ["openAll", openAll],
+])("%s warns of a TF_VAR_ that differs from a saved plan, and applies the plan", async (_, opener) => {
+  const { directory } = rootsDirectory({ "main.tf": 'variable "size" {}\noutput "size" { value = var.size }' });
+  const withSize = (size) => opener({ directory, env: { ...quietEnv, TF_VAR_size: size } });
+  for (const [planned, want] of [
+    ["1", ["Ignoring variable when applying a saved plan"]],
+    ["2", []],
+  ]) {
+    const saved = await (await (await withSize(planned)).plan()).bytes();
+    const { outputs, warnings } = await (await withSize("2")).apply(saved);
+    expect(warnings.map(({ summary }) => summary)).toEqual(want);
+    expect(outputs["."] ?? outputs).toEqual({ size: planned });
+  }
+});
