@@ -170,7 +170,9 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
         ...before.flatMap(({ secrets = [] }) => secrets),
       ]);
       track(name);
-      const outcome = await inTurn(root, () => applyRoot(root, paused, before, redactingRun(run, secrets)));
+      const outcome = await inTurn(root, () =>
+        applyRoot(root, paused, before, redactingRun(run, secrets, root.content?.project.root)),
+      );
       track(name, outcome);
       const { state } = outcome;
       return {

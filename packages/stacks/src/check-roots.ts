@@ -37,7 +37,10 @@ export function withPolicyResult<Root extends Omit<RootPlan, "dependsOn">>(
   policies: Policies,
   run: RootsRun,
 ): Root {
-  const findings = checked.findings.length === 0 ? [] : redactDiagnostics(checked.findings, new Set(hiddenTexts(root)));
+  const findings =
+    checked.findings.length === 0
+      ? []
+      : redactDiagnostics(checked.findings, new Set(hiddenTexts(root)), root.content?.project.root);
   run.report(root.name, findings, policies.withSources(root.content?.project.lookup));
   const paused = checked.result.kind === "paused" ? checked.result : undefined;
   return { ...root, status: paused ? root.status : "failed", paused, findings: [...root.findings, ...findings] };

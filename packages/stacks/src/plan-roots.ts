@@ -113,9 +113,9 @@ async function planRoot(
   const unread = new DiagnosticList();
   const upstreams = await planning.upstreams.of(root, unread);
   const received = new Set([...secretsFrom(upstreams.values()), ...(root.unit?.secrets ?? [])]);
-  const run = redactingRun(planning.run, received);
+  const run = redactingRun(planning.run, received, root.project.root);
   const failure = (found: readonly Diagnostic[], links: readonly RootLink[]) => {
-    const errors = redactDiagnostics(found, received).filter(({ severity }) => severity === "error");
+    const errors = redactDiagnostics(found, received, root.project.root).filter(({ severity }) => severity === "error");
     return { name, status: "failed", links, findings: errors, notes: ["Planning failed."] } as const;
   };
   run.report(name, unread.items, root.project.lookup);
@@ -130,7 +130,7 @@ async function planRoot(
   if (planning.mode !== "destroy") planning.upstreams.setPlanned(name, plannedUpstream({ project, plan }, secrets));
   if (planning.mode === "normal")
     planning.changing.set(name, changesObjects(plan, project.root) ? [...changing, name] : changing);
-  const warnings = redactDiagnostics(diags.items, received);
+  const warnings = redactDiagnostics(diags.items, received, root.project.root);
   const notes = leftOutNotes(root, plan, planning);
   if (awaited.length > 0) {
     const note = `This root waits for the next round, in which ${awaited.join(" and ")} will be completed.`;

@@ -1,9 +1,10 @@
 import type { InstanceKey } from "@landform/addrs";
+import type { ModuleNode } from "@landform/config";
 import type { Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { EngineEvent } from "@landform/engine";
 import { createSecretMasker, maskDiagnostic, showsSecret, stateSecrets, textsIn } from "@landform/plan";
-import { maskEvent } from "@landform/project";
+import { knownAddresses, maskEvent } from "@landform/project";
 import type { State } from "@landform/state";
 import type { Outputs } from "./load-root.js";
 import type { RootsRun } from "./root.js";
@@ -15,9 +16,17 @@ export function secretsOf(outputs: Outputs): readonly string[] {
   return [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? textsIn(value) : []));
 }
 
-export function redactDiagnostics(diagnostics: readonly Diagnostic[], secrets: Secrets): readonly Diagnostic[] {
+/** The addresses that `config` declares stay whole, but not their keys. */
+export function redactDiagnostics(
+  diagnostics: readonly Diagnostic[],
+  secrets: Secrets,
+  config: ModuleNode | undefined,
+): readonly Diagnostic[] {
   if (secrets.size === 0 || diagnostics.length === 0) return diagnostics;
-  const [masker, maskKey] = [createSecretMasker(secrets), createKeyMask([...secrets])];
+  const [masker, maskKey] = [
+    createSecretMasker(secrets, config && knownAddresses(config)),
+    createKeyMask([...secrets]),
+  ];
   return diagnostics.map((each) => ({
     ...maskDiagnostic(each, masker),
     ...(each.address && { address: maskKeys(each.address, maskKey) }),
@@ -67,12 +76,12 @@ export function passedOn(own: readonly string[], outputs: readonly Value[]): rea
 }
 
 /** A run whose diagnostics and events do not show these secrets. */
-export function redactingRun(run: RootsRun, secrets: Secrets): RootsRun {
+export function redactingRun(run: RootsRun, secrets: Secrets, config: ModuleNode | undefined): RootsRun {
   if (secrets.size === 0) return run;
   const [masker, maskKey] = [createSecretMasker(secrets), createKeyMask([...secrets])];
   return {
     ...run,
-    report: (root, diagnostics, sources) => run.report(root, redactDiagnostics(diagnostics, secrets), sources),
+    report: (root, diagnostics, sources) => run.report(root, redactDiagnostics(diagnostics, secrets, config), sources),
     onEvent: (root, event) => run.onEvent?.(root, withMaskedKeys(maskEvent(event, masker), maskKey)),
   };
 }

@@ -42,12 +42,12 @@ export class Call {
   readonly print: ((text: string) => void) | undefined;
   /** Masked in the values and messages that are printed, reported or thrown. */
   readonly secrets: readonly string[];
-  readonly masker: SecretMasker | undefined;
   readonly #directory: string;
   readonly #listeners: readonly ((event: ProjectEvent) => void)[];
   readonly #controller = new AbortController();
   readonly #diagnostics: Diagnostic[] = [];
   readonly #listenerErrors = new DiagnosticList();
+  #masker: SecretMasker | undefined;
   #printedDiagnostics = 0;
   #unsavedState: string | undefined;
 
@@ -55,7 +55,7 @@ export class Call {
     const listeners = [onEvent, options.onEvent];
     this.print = onOutput && guardListener(onOutput, this.#listenerErrors);
     this.secrets = secrets;
-    this.masker = secrets.length === 0 ? undefined : createSecretMasker(secrets);
+    this.#masker = secrets.length === 0 ? undefined : createSecretMasker(secrets);
     this.#directory = directory;
     this.#listeners = listeners.flatMap((each) => (each ? [guardListener(each, this.#listenerErrors)] : []));
   }
@@ -89,6 +89,15 @@ export class Call {
 
   get signal(): AbortSignal {
     return this.#controller.signal;
+  }
+
+  get masker(): SecretMasker | undefined {
+    return this.#masker;
+  }
+
+  /** From now on, masking leaves these addresses whole. They are listed only if there are secrets. */
+  keepAddresses(list: () => readonly string[]): void {
+    this.#masker &&= createSecretMasker(this.secrets, list());
   }
 
   get warnings(): readonly Diagnostic[] {

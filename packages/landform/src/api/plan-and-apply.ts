@@ -10,6 +10,7 @@ import {
   addressProblems,
   declaredOptions,
   ignoredEnvironment,
+  knownAddresses,
   lacksProviders,
   maskEvent,
   openPlanFile,
@@ -165,7 +166,11 @@ async function run(
     ...hooks,
     report: (diagnostics) => call.record(diagnostics),
     onUnsavedState: (stateJson) => call.keepUnsaved(stateJson),
-    watch: (_, work) => work(progressListener(call, start.project)),
+    watch(phase, work) {
+      const [state, plan] = phase.kind === "plan" ? [phase.state] : [phase.plan.priorState, phase.plan];
+      call.keepAddresses(() => knownAddresses(start.project.root, state, plan));
+      return work(progressListener(call, start.project));
+    },
     reviewers: ownReviewers(runner, call, options).map(guard),
   });
   call.check([]);

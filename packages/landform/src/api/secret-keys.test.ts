@@ -31,16 +31,20 @@ it.each([
   ).toBeNull();
 });
 
-it("keeps an address in the text of a diagnostic, although its parts are secrets", async () => {
-  const project = await inMemory(
-    'resource "terraform_data" "db_main" {\n for_each = toset(["eu-1a"])\n lifecycle { prevent_destroy = true }\n}',
-    { variables: { password: ["terraform_data", "db_main", "eu-1a"] } },
-  );
-  await project.apply();
-  const { diagnostics } = await project.destroy().catch((error) => error);
-  expect(diagnostics[0].detail).toContain('terraform_data.db_main["eu-1a"]');
-  expect(diagnostics[0].detail).not.toContain("sensitive");
-});
+const parts = ["terraform_data", "db_main", "eu-1a"];
+const protectedResource =
+  'resource "terraform_data" "db_main" {\n for_each = toset(["eu-1a"])\n lifecycle { prevent_destroy = true }\n}';
+
+it.each([{ variables: { password: parts } }, { variables: { password: null }, secrets: parts }])(
+  "keeps an address in the text of a diagnostic with %j",
+  async (options) => {
+    const project = await inMemory(protectedResource, options);
+    await project.apply();
+    const { diagnostics } = await project.destroy().catch((error) => error);
+    expect(diagnostics[0].detail).toContain('terraform_data.db_main["eu-1a"]');
+    expect(diagnostics[0].detail).not.toContain("sensitive");
+  },
+);
 
 describe("openAll", { timeout: 120_000 }, () => {
   it("hides another root's secret in a key", async () => {
@@ -64,6 +68,17 @@ describe("openAll", { timeout: 120_000 }, () => {
       expect(plan.text()).toContain("terraform_data.loop");
       expect(plan.text()).not.toMatch(/hunter/i);
     }
+  });
+
+  it("keeps an address in the text of a diagnostic, although another root has its name as a secret", async () => {
+    const { directory } = rootsDirectory({
+      "a/main.tf": 'output "out" {\n value = "db_main"\n sensitive = true\n}',
+      "b/main.tf": `variable "name" {}\n${protectedResource}`,
+      "landform.roots.hcl": 'root "b" {\n input "name" {\n root = "a"\n output = "out"\n }\n}',
+    });
+    const roots = await openAll({ directory, env: quietEnv });
+    await roots.apply();
+    await expect(roots.destroy()).rejects.toThrow('terraform_data.db_main["eu-1a"]');
   });
 
   it.each([{ withDependencies: "no" }, { withDependents: 1 }, { changedSince: true }, { roots: [1] }, { roots: [] }])(

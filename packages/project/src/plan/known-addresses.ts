@@ -10,7 +10,7 @@ import type { Plan } from "@landform/plan";
 import type { State } from "@landform/state";
 
 /** The addresses by which a message can name what is declared, stored or planned. Masking leaves them whole. */
-export function knownAddresses(root: ModuleNode, state: State | undefined, plan: Plan | undefined): readonly string[] {
+export function knownAddresses(root: ModuleNode, state?: State, plan?: Plan): readonly string[] {
   const stored = [...(state?.resources.values() ?? [])].flatMap(({ module, resource, instances }) =>
     [...instances.keys()].map((key) => ({ module, resource, key })),
   );
