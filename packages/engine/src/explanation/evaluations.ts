@@ -1,6 +1,7 @@
-import { elementsOf, isWhollyKnown, type Value } from "@landform/cty";
+import { asBool, elementsOf, isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Expression, evaluate, type Scope } from "@landform/hcl";
+import { anyKey, type SelectorStep, stepOf } from "../evaluate/selector.js";
 
 /** The scopes in which the plan evaluated an expression: one, several inside a loop, or none in a branch not taken. */
 export type Evaluations = readonly Scope[];
@@ -13,6 +14,11 @@ export function outcomeOf(expression: Expression, scope: Scope): Outcome {
   const value = evaluate(expression, scope, diags);
   if (diags.hasErrors) return "error";
   return value.kind === "unknown" || value.marks.size > 0 ? "unknown" : value;
+}
+
+export function truthOf(outcome: Outcome): boolean | undefined {
+  const isBool = typeof outcome !== "string" && outcome.kind === "known" && outcome.type.kind === "bool";
+  return isBool ? asBool(outcome) : undefined;
 }
 
 /** The evaluations in which `expression` may pass `test`, and those in which it may not. Without a verdict, both. */
@@ -28,6 +34,11 @@ export function split(
   return [evaluations.filter((_, at) => verdicts[at] !== false), evaluations.filter((_, at) => verdicts[at] !== true)];
 }
 
+export interface Iteration extends Scope {
+  /** Selects this iteration's element in the collection. `anyKey` in a set, and if the elements are not known. */
+  readonly step: SelectorStep;
+}
+
 /** More iterations are traced as one, in which the element is unknown. */
 const maxIterations = 200;
 
@@ -37,15 +48,21 @@ export function iterate(
   collection: Expression,
   bind: (element?: readonly [key: Value, value: Value]) => ReadonlyMap<string, Value>,
   isWanted: (key: Value, position: number, count: number) => boolean = () => true,
-): Evaluations {
-  return evaluations.flatMap((parent) => {
+): readonly Iteration[] {
+  return evaluations.flatMap((parent): readonly Iteration[] => {
     const outcome = outcomeOf(collection, parent);
     const all = typeof outcome !== "string" && isIterable(outcome) ? [...elementsOf(outcome)] : undefined;
     const elements = all?.filter(([key], position) => isWanted(key, position, all.length));
     if (elements === undefined || elements.length * evaluations.length > maxIterations)
-      return { parent, variables: bind() };
-    return elements.map((element) => ({ parent, variables: bind(element) }));
+      return [{ parent, variables: bind(), step: anyKey }];
+    const isSet = typeof outcome !== "string" && outcome.type.kind === "set";
+    return elements.map((each) => ({ parent, variables: bind(each), step: isSet ? anyKey : stepOf(each[0]) }));
   });
+}
+
+/** The number of elements, if they are known. */
+export function sizeOf(outcome: Outcome): number | undefined {
+  return typeof outcome !== "string" && isIterable(outcome) ? [...elementsOf(outcome)].length : undefined;
 }
 
 function isIterable(value: Value): boolean {

@@ -323,7 +323,7 @@ error_message = "Equal."
     { value: "test_object.a[each.key].id", want: `["k"].id = test_object.a["k"]` },
     { value: "{ for k, a in test_object.a : k => a.result }[each.key]", want: `["k"].result = test_object.a["k"]` },
     { value: `lookup(merge(test_object.a, {}), "l").result`, want: `["l"].result = test_object.a["l"]` },
-    { value: "element(values(test_object.a)[*].id, 2)", want: `[*].id = test_object.a["k"]` },
+    { value: "element(values(test_object.a)[*].id, 2)", want: `["k"].id = test_object.a["k"]` },
     { value: `test_object.a[lower("K")].result`, want: `["k"].result = test_object.a["k"]` },
   ])("finds the instances behind $value", async ({ value, want }) => {
     const { before, after } = edited(
@@ -344,7 +344,7 @@ error_message = "Equal."
     },
     { value: "test_object.a[count.index + 1].id", want: "[1].id = test_object.a[1]" },
     { value: "[for a in test_object.a : a.id][1]", want: "[1].id = test_object.a[1]" },
-    { value: "[for i, a in test_object.a : a.id if i > 0][0]", want: "[*].id = test_object.a[0] = test_object.a[1]" },
+    { value: "[for i, a in test_object.a : a.id if i > 0][0]", want: "[1].id = test_object.a[1]" },
   ])("finds the indexes behind $value, in JSON syntax", async ({ value, oldCount = 2, want }) => {
     const { before, after } = edited((n) => ({
       "main.tf": object("a", `count = ${n === 1 ? oldCount : 2}\nfixed = ${n}`),
@@ -356,6 +356,10 @@ error_message = "Equal."
   it.each([
     { name: "a long chain of operators", value: `var.v${" + 1".repeat(10_000)}` },
     { name: "nested for expressions", value: `${"[for x in ".repeat(20)}[var.v]${" : x + x + x]".repeat(20)}` },
+    {
+      name: "nested functions that rearrange",
+      value: `${"[for i, x in reverse(".repeat(20)}[var.v, 1, var.v]${") : i == 0 ? x : i == 1 ? 0 : x + 1]".repeat(20)}`,
+    },
   ])("follows $name", async ({ value }) => {
     const source = `variable "v" { default = 1 }\noutput "o" { value = ${value} }`;
     expect(await explained(undefined, source)).toBe("output.o: 2 (var.v 1)");

@@ -1,6 +1,6 @@
 import type { Reference } from "@landform/addrs";
-import { asBool, asList, asMap, dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
-import { DiagnosticList } from "@landform/diagnostics";
+import { asMap, dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
+import { DiagnosticList, groupBy } from "@landform/diagnostics";
 import {
   type BinaryExpression,
   type Expression,
@@ -31,7 +31,9 @@ import {
   stepOf,
 } from "../evaluate/selector.js";
 import { pathOf } from "../walk/relevance/relevant-attributes.js";
-import { type Evaluations, iterate, type Outcome, outcomeOf, split } from "./evaluations.js";
+import { type Evaluations, iterate, type Outcome, outcomeOf, sizeOf, split, truthOf } from "./evaluations.js";
+import { listIn, rearrangedParts } from "./rearranged-parts.js";
+import { elementsIn, mayGiveKey, relevantIterations, stepIn } from "./relevant-iterations.js";
 
 /** A reference, and the part of its subject that is used. */
 export interface Use {
@@ -46,13 +48,24 @@ export function useOf(reference: Reference, selector: Selector = []): Use {
 export interface UseContext {
   readonly evaluations: Evaluations;
   readonly bindings: ReadonlyMap<string, Binding>;
+  /** How many times this expression may be traced, since those around it follow elements one by one. */
+  readonly repeats?: number;
+}
+
+/** Beyond this, elements are followed together, so that nested expressions cannot take exponential time. */
+const maxRepeats = 1000;
+
+/** The context in which to follow `count` parts one by one, besides the whole. Undefined if that would cost too much. */
+function forEachOf(count: number, context: UseContext): UseContext | undefined {
+  const repeats = (context.repeats ?? 1) * (count + 1);
+  return repeats > maxRepeats ? undefined : { ...context, repeats };
 }
 
 /** A variable of a `for` expression. */
 interface Binding {
   /** What it selects when it is used as a key. */
   readonly step: SelectorStep;
-  readonly uses: (selector: Selector) => readonly Use[];
+  readonly uses: (selector: Selector, evaluations: Evaluations) => readonly Use[];
 }
 
 /**
@@ -109,21 +122,12 @@ function usesInAll(all: readonly (Expression | undefined)[], selector: Selector,
   return all.flatMap((expression) => (expression === undefined ? [] : usesIn(expression, selector, context)));
 }
 
-function truthOf(outcome: Value | "error"): boolean | undefined {
-  return outcome !== "error" && outcome.kind === "known" && outcome.type.kind === "bool" ? asBool(outcome) : undefined;
-}
-
 /** Where some operands settle `&&` or `||`, a change of another would leave the result as it is. */
 function usesInOperation(expression: BinaryExpression, context: UseContext): readonly Use[] {
   const operands = operandsOf(expression);
   if (!isLogical(expression)) return usesInAll(operands, [], context);
   const settling = expression.operator === "||";
-  const verdicts = context.evaluations.map((scope) =>
-    operands.map((operand) => {
-      const outcome = outcomeOf(operand, scope);
-      return outcome === "unknown" ? undefined : truthOf(outcome);
-    }),
-  );
+  const verdicts = context.evaluations.map((scope) => operands.map((operand) => truthOf(outcomeOf(operand, scope))));
   return operands.flatMap((operand, index) => {
     const evaluations = context.evaluations.filter(
       (_, at) => verdicts[at]?.[index] !== !settling || !verdicts[at].includes(settling),
@@ -166,16 +170,30 @@ function usesInJson(expression: JsonExpression, selector: Selector, context: Use
 function usesInTraversal(
   expression: TraversalExpression,
   selector: Selector,
-  { bindings }: UseContext,
+  { bindings, evaluations }: UseContext,
 ): readonly Use[] {
   const { root, steps } = expression.traversal;
   const binding = bindings.get(root);
-  if (binding !== undefined) return binding.uses(after(steps, selector));
+  if (binding !== undefined) return binding.uses(after(steps, selector), evaluations);
   return referencesIn(expression, new DiagnosticList()).map((reference) => useOf(reference, selector));
 }
 
 function usesInIndex(collection: Expression, key: Expression, selector: Selector, context: UseContext): readonly Use[] {
-  return [...usesIn(collection, [staticKey(key, context), ...selector], context), ...usesIn(key, [], context)];
+  const elements = keysIn(collection, key, context).flatMap(([step, inner]) =>
+    usesIn(collection, [step, ...selector], inner),
+  );
+  return [...elements, ...usesIn(key, [], context)];
+}
+
+/** Each key that a loop looks up, with the evaluations in which it does. One wildcard if that may be every key. */
+function keysIn(collection: Expression, key: Expression, context: UseContext): readonly [SelectorStep, UseContext][] {
+  const step = staticKey(key, context);
+  const [scope] = context.evaluations;
+  if (step !== anyKey || scope === undefined) return [[step, context]];
+  const groups = groupBy(context.evaluations, (each) => stepIn(key, each));
+  const inner = groups.has(anyKey) ? undefined : forEachOf(groups.size, context);
+  if (inner === undefined || groups.size === sizeOf(outcomeOf(collection, scope))) return [[anyKey, context]];
+  return Array.from(groups, ([each, evaluations]) => [each, { ...inner, evaluations }]);
 }
 
 function usesInSplat(splat: SplatExpression, [index = anyKey, ...rest]: Selector, context: UseContext): readonly Use[] {
@@ -192,8 +210,9 @@ function usesInItem(
   context: UseContext,
 ): readonly Use[] {
   const name = key.literalName ?? staticKey(key.expression, context);
-  if (name === anyKey) return [...usesIn(key.expression, [], context), ...usesIn(value, rest, context)];
-  return matches(step, name) ? usesIn(value, rest, context) : [];
+  if (name !== anyKey) return matches(step, name) ? usesIn(value, rest, context) : [];
+  const evaluations = context.evaluations.filter((scope) => mayGiveKey(key.expression, scope, step));
+  return [...usesIn(key.expression, [], context), ...usesIn(value, rest, { ...context, evaluations })];
 }
 
 function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector, outer: UseContext): readonly Use[] {
@@ -201,33 +220,43 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
   const keepsKeys = key?.kind === "traversal" && key.traversal.root === keyName && key.traversal.steps.length === 0;
   const elementKey = keepsKeys ? (keyOf(step) ?? anyKey) : anyKey;
   const element = key === undefined && condition === undefined ? positionOf(step) : elementKey;
+  const bind = ([at, held]: readonly [Value, Value] = [dynamicUnknown, dynamicUnknown]) =>
+    new Map([[valueName, held], ...(keyName === undefined ? [] : [[keyName, at] as const])]);
+  const iterations = iterate(outer.evaluations, collection, bind, (at, position, count) =>
+    typeof element === "object" ? element.position % count === position : matches(element, stepOf(at)),
+  );
   // Following each part only once keeps nested `for` expressions from taking exponential time.
-  const followed = new Set<string>();
-  const uses = (selector: Selector) => {
+  const followed = new Map<string, Selector>();
+  const follow = (selector: Selector, context: UseContext) => {
     if (followed.has(selectorId(selector))) return [];
-    followed.add(selectorId(selector));
-    return usesIn(collection, [element, ...selector], outer);
+    followed.set(selectorId(selector), selector);
+    return usesIn(collection, selector, context);
+  };
+  const narrow = forEachOf(2, outer);
+  const uses = (selector: Selector, evaluations: Evaluations) => {
+    const some = narrow && elementsIn(evaluations, iterations);
+    const inner = some && forEachOf(some.length, narrow);
+    if (some === undefined || inner === undefined) return follow([element, ...selector], narrow ?? outer);
+    return some.flatMap((each) => follow([each, ...selector], inner));
   };
   const bindings = new Map(outer.bindings).set(valueName, { step: anyKey, uses });
   if (keyName !== undefined) bindings.set(keyName, { step: elementKey, uses: () => [] });
-  const bind = ([at, held]: readonly [Value, Value] = [dynamicUnknown, dynamicUnknown]) =>
-    new Map([[valueName, held], ...(keyName === undefined ? [] : [[keyName, at] as const])]);
-  const evaluations = iterate(outer.evaluations, collection, bind, (at, position, count) =>
-    typeof element === "object" ? element.position % count === position : matches(element, stepOf(at)),
-  );
-  const [kept] = condition === undefined ? [evaluations] : split(evaluations, condition, truthOf);
-  const body = { bindings, evaluations: kept };
+  const relevant = relevantIterations(expression, step, iterations);
   const found = [
-    ...usesIn(value, grouping ? [] : rest, body),
-    ...usesInAll([key], [], body),
-    ...usesInAll([condition], [], { bindings, evaluations }),
+    ...usesIn(value, grouping ? [] : rest, { ...outer, bindings, evaluations: relevant.value }),
+    ...usesInAll([key], [], { ...outer, bindings, evaluations: relevant.key }),
+    ...usesInAll([condition], [], { ...outer, bindings, evaluations: relevant.condition }),
   ];
-  return followed.size > 0 ? found : [...uses([existence]), ...found];
+  // Which elements there are also counts, unless a use has covered that.
+  const isCovered = [...followed.values()].some(([first]) => relevant.isIndependent || first === element);
+  return isCovered ? found : [...follow([element, existence], narrow ?? outer), ...found];
 }
 
 function usesInCall(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
   const { name, args, expandLast } = call;
   const [first, second, third] = args;
+  if (expandLast && name === "merge" && first !== undefined && second === undefined && selector.length > 0)
+    return usesIn(first, [anyKey, ...selector], context);
   if (expandLast || first === undefined) return usesInAll(args, [], context);
   switch (name) {
     case "coalesce":
@@ -245,8 +274,6 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
       return usesInAll(args, selector, context);
     case "concat":
       return usesInConcat(args, selector, context);
-    case "values":
-      return usesInAll(args, [anyKey, ...selector.slice(1)], context);
     case "element": {
       const position = second ? positionOf(staticKey(second, context)) : anyKey;
       return [...usesIn(first, [position, ...selector], context), ...usesInAll([second], [], context)];
@@ -265,8 +292,24 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
     case "length":
       return usesIn(first, [anyKey, existence], context);
     default:
-      return usesInAll(args, [], context);
+      return usesInArguments(call, selector, context);
   }
+}
+
+function usesInArguments(
+  { name, args }: FunctionCallExpression,
+  selector: Selector,
+  context: UseContext,
+): readonly Use[] {
+  const [scope, other] = context.evaluations;
+  const inner = forEachOf(1, context);
+  const argumentAt = (index: number): Outcome => {
+    const argument = args[index];
+    return argument && scope && other === undefined && inner ? outcomeOf(argument, scope) : "unknown";
+  };
+  const parts = rearrangedParts(name, argumentAt, selector);
+  if (parts === undefined) return usesInAll(args, [], context);
+  return args.flatMap((argument, at) => (parts[at] ?? []).flatMap((part) => usesIn(argument, part, inner ?? context)));
 }
 
 /** The uses of each candidate up to the first that `isTaken`. An earlier one may have been the result before. */
@@ -286,13 +329,7 @@ function usesUpToFirst(
 
 function isEmpty(value: Value, name: string): boolean {
   if (value.kind !== "known") return true;
-  return name === "coalesce" ? stepOf(value) === "" : lengthOf(value) === 0;
-}
-
-function lengthOf(outcome: Outcome): number | undefined {
-  const isList =
-    typeof outcome !== "string" && outcome.kind === "known" && ["list", "tuple"].includes(outcome.type.kind);
-  return isList ? asList(outcome).length : undefined;
+  return name === "coalesce" ? stepOf(value) === "" : listIn(value)?.length === 0;
 }
 
 function hasKey(step: SelectorStep | undefined): (outcome: Value | "error") => boolean | undefined {
@@ -309,7 +346,7 @@ function usesInConcat(lists: readonly Expression[], [step, ...rest]: Selector, c
   let index = typeof step === "number" && other === undefined ? step : undefined;
   return lists.flatMap((list) => {
     if (index !== undefined && index < 0) return [];
-    const length = index === undefined || scope === undefined ? undefined : lengthOf(outcomeOf(list, scope));
+    const length = index === undefined || scope === undefined ? undefined : listIn(outcomeOf(list, scope))?.length;
     const position = index;
     index = index === undefined || length === undefined ? undefined : index - length;
     if (index === undefined || position === undefined) return usesIn(list, [anyKey, ...rest], context);
@@ -321,10 +358,7 @@ function usesInConcat(lists: readonly Expression[], [step, ...rest]: Selector, c
 function staticKey(expression: Expression, { evaluations, bindings }: UseContext): SelectorStep {
   const bound = bindings.get(keywordOf(expression) ?? "")?.step;
   if (bound !== undefined && bound !== anyKey) return bound;
-  const steps = evaluations.map((scope) => {
-    const outcome = outcomeOf(expression, scope);
-    return typeof outcome === "string" ? anyKey : stepOf(outcome);
-  });
+  const steps = evaluations.map((scope) => stepIn(expression, scope));
   const [first = anyKey] = steps;
   return steps.every((step) => step === first) ? first : anyKey;
 }

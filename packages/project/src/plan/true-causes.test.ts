@@ -30,9 +30,10 @@ function text(random, names, depth) {
   const [a, b, c] = [0, 1, 2].map(() => text(random, names, random.below(depth)));
   const test = condition(random, names, random.below(2));
   const either = (...args) => (test.run(...args) ? a : b).run(...args);
+  const both = (...args) => a.run(...args) + b.run(...args);
   const inMap = (...args) => input("m").run(...args)[a.run(...args)] ?? b.run(...args);
   return random.pick([
-    term(`"\${${a.text}}\${${b.text}}"`, (...args) => a.run(...args) + b.run(...args)),
+    term(`"\${${a.text}}\${${b.text}}"`, both),
     term(`(${test.text} ? ${a.text} : ${b.text})`, either),
     term(`"%{if ${test.text}}\${${a.text}}%{else}\${${b.text}}%{endif}"`, either),
     term(`[${a.text}, ${b.text}][${test.text} ? 0 : 1]`, either),
@@ -44,6 +45,17 @@ function text(random, names, depth) {
     term(`try(var.m[${a.text}], ${b.text})`, inMap),
     term(`merge({ k = ${a.text} }, { k = ${b.text} }, { l = ${c.text} }).k`, b.run),
     term(`concat([${a.text}], [${b.text}, ${c.text}])[1]`, b.run),
+    term(`{ for k in ["p", "q"] : k => { p = ${a.text}, q = ${b.text} }[k] }.q`, b.run),
+    term(`{ for o in [{ k = "p", v = ${a.text} }, { k = "q", v = ${b.text} }] : o.k => o }.q.v`, b.run),
+    term(`join("", [for k, v in { p = ${a.text}, q = ${b.text} } : v if k != "p"])`, b.run),
+    term(`[for o in [{ on = ${test.text}, v = ${a.text} }, { on = true, v = ${b.text} }] : o.v if o.on][0]`, either),
+    term(`join("", [for k in ["p", "q"] : { p = ${a.text}, q = ${b.text}, r = ${c.text} }[k]])`, both),
+    term(`merge([for k, v in { p = ${a.text}, q = ${b.text} } : { (k) = v }]...).q`, b.run),
+    term(`flatten([[${a.text}], [], [${b.text}, ${c.text}]])[1]`, b.run),
+    term(`zipmap(["p", "q"], [${a.text}, ${b.text}]).q`, b.run),
+    term(`values({ q = ${b.text}, p = ${a.text} })[1]`, b.run),
+    term(`reverse(tolist([${b.text}, ${a.text}]))[1]`, b.run),
+    term(`slice([${a.text}, ${b.text}, ${c.text}], 1, 3)[0]`, b.run),
   ]);
 }
 
