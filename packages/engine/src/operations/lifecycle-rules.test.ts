@@ -123,6 +123,7 @@ it.each([
   ['"other.*" { prevent_destroy = true }', "Lifecycle rule matches nothing"],
   ['"*" { ignore_changes = [nane] }', 'no attribute or block "nane". Did you mean "name"?'],
   ['"*" { ignore_changes = local.changed ? [name[0]] : [] }', "name has no parts"],
+  ['"*" { ignore_changes = [result.a] }', "Only the provider sets result.a in what * matches"],
   ['"*" { ignore_changes = [1] }', "This is not an attribute"],
   ['"*" { ignore_changes = ["a b"] }', '"a b" is not an attribute'],
   ['"*" { prevent_destroy = null }', "must be true or false"],

@@ -1,16 +1,16 @@
 import { formatConfigResource, patternCoverage } from "@landform/addrs";
 import type { ModuleNode } from "@landform/config";
-import type { Type } from "@landform/cty";
+import { attributeStep, type Type } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { formatIgnoredPath, type IgnoredPath } from "@landform/plan";
-import { impliedType } from "@landform/schema";
+import { attributeAtPath, type BlockSchema, impliedType } from "@landform/schema";
 import { declaredBlocks } from "../declared-blocks.js";
-import { errorAt } from "../diagnostics.js";
+import { errorAt, warningAt } from "../diagnostics.js";
 import { resourceSchema, type Schemas } from "../providers/schemas.js";
 import type { EvaluatedRule } from "./evaluate-rules.js";
 
-/** An error for each ignored attribute that none of the blocks has that its rule matches. */
+/** An error for each ignored attribute that no block has that its rule matches, and a warning if none can configure it. */
 export function checkRuleAttributes(
   rules: readonly EvaluatedRule[],
   root: ModuleNode,
@@ -20,18 +20,33 @@ export function checkRuleAttributes(
     const matches = (written.length === 0 ? [] : declaredBlocks(root)).flatMap(({ address, config, keyTypes }) => {
       if (config.mode !== "managed" || patternCoverage(pattern, address, keyTypes) === "none") return [];
       const schema = resourceSchema(schemas, config.provider, config);
-      return schema === undefined ? [] : [{ address, type: impliedType(schema.block) }];
+      return schema === undefined ? [] : [{ address, block: schema.block, type: impliedType(schema.block) }];
     });
     return written.flatMap(({ path, range }) => {
       const misses = matches.flatMap(({ address, type }) => {
         const miss = findMiss(path, 0, type);
         return miss === undefined ? [] : [{ address, ...miss }];
       });
+      const having = matches.filter(({ type }) => findMiss(path, 0, type) === undefined);
+      if (having.length > 0 && having.every(({ block }) => isReadOnly(path, block))) {
+        const name = formatIgnoredPath(path);
+        const detail = `Only the provider sets ${name} in what ${pattern.text} matches, so ignoring it has no effect. Remove it, or name the argument that it is derived from.`;
+        return [warningAt(range, "Redundant ignore_changes element", detail)];
+      }
       const [closest] = misses.sort((a, b) => b.depth - a.depth);
       if (closest === undefined || misses.length < matches.length) return [];
       const detail = `No resource that ${pattern.text} matches has ${formatIgnoredPath(path)}. In ${formatConfigResource(closest.address)}, ${closest.reason}`;
       return [errorAt(range, "Unsupported attribute", detail)];
     });
+  });
+}
+
+/** Whether `path` leads to or into an attribute that cannot be configured. */
+function isReadOnly(path: IgnoredPath, block: BlockSchema): boolean {
+  const names = path.flatMap((step) => (step.kind === "attribute" ? [attributeStep(step.name)] : []));
+  return names.some((_, at) => {
+    const attribute = attributeAtPath(block, names.slice(0, at + 1));
+    return attribute?.computed === true && attribute.optional !== true;
   });
 }
 
