@@ -32,7 +32,7 @@ export type { ConfigFiles } from "./load/config-files.js";
 export { directoryFromRoot } from "./load/directory-from-root.js";
 export { isQueryFile, type SelectedFiles, selectFiles } from "./load/file-selection.js";
 export { type InstalledModule, resolveInstalledModules } from "./load/installed-modules.js";
-export { decodeLandformFile, landformFileName } from "./load/landform-file.js";
+export { decodeLandformFile, landformFileName, misnamedLandformFiles } from "./load/landform-file.js";
 export {
   type LoadedConfig,
   type LoadOptions,

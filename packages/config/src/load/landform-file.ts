@@ -1,9 +1,30 @@
+import { cleanPath } from "@landform/addrs";
 import { asString, numberValue, valuesEqual } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, type SourceRange, type WithDiagnostics } from "@landform/diagnostics";
+import {
+  type Diagnostic,
+  DiagnosticList,
+  type DiagnosticSink,
+  type SourceRange,
+  type WithDiagnostics,
+} from "@landform/diagnostics";
 import { type Attribute, type Block, type BodySchema, contentOf, evaluate } from "@landform/hcl";
 import { parseFile } from "./parse-file.js";
 
 export const landformFileName = "landform.hcl";
+
+/** Names under which users may expect the file to be read. */
+const likeLandformFile = /^landform\.hcl(?:\.json)?$/i;
+
+/** An error for each of a directory's `names` that looks like the file, since its rules would protect nothing. */
+export function misnamedLandformFiles(names: readonly string[], directory: string): readonly Diagnostic[] {
+  return names
+    .filter((name) => name !== landformFileName && likeLandformFile.test(name))
+    .map((name) => ({
+      severity: "error",
+      summary: "Unsupported name of landform.hcl",
+      detail: `"${cleanPath(`${directory}/${name}`)}" is not read. Write its settings in native HCL syntax, in a file named exactly ${landformFileName}, and delete it.`,
+    }));
+}
 
 /** The settings in a `landform.hcl`, which Terraform and OpenTofu do not read. */
 export interface LandformFile {

@@ -9,7 +9,7 @@ import { emptyDraft, type ModuleDraft } from "../merge/module-draft.js";
 import { overrideFile, overrideRequiredProviders } from "../merge/override-file.js";
 import type { ConfigFiles } from "./config-files.js";
 import { isQueryFile, selectFiles, selectQueryFiles } from "./file-selection.js";
-import { landformFileName } from "./landform-file.js";
+import { landformFileName, misnamedLandformFiles } from "./landform-file.js";
 import { loadLifecycleRules } from "./load-lifecycle-rules.js";
 import { parseFile } from "./parse-file.js";
 import {
@@ -79,6 +79,7 @@ export async function loadModuleFiles(
   // After the override files, which do not apply to query files.
   for (const file of decodedOf(queries)) addFile(draft, file, context, problems);
   checkStoreProvider(draft, problems);
+  if (isRoot) problems.addAll(misnamedLandformFiles(names, directory));
   if (names.includes(landformFileName)) {
     // A directory that has no sources counts as empty, and a called module's file must not stop its caller.
     const seen = all.length > 0 ? sources : new Map();

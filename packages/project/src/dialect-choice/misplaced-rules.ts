@@ -1,5 +1,5 @@
 import path from "node:path";
-import { decodeLandformFile, landformFileName, selectFiles } from "@landform/config";
+import { decodeLandformFile, landformFileName, misnamedLandformFiles, selectFiles } from "@landform/config";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { Project } from "../project.js";
 import { attempt, directoriesUpwards, namesIn, readIfPresent } from "./evidence-files.js";
@@ -10,7 +10,10 @@ import { attempt, directoriesUpwards, namesIn, readIfPresent } from "./evidence-
  */
 export function misplacedRules({ directory, env, dialect }: Project): readonly Diagnostic[] {
   return directoriesUpwards(directory, env).flatMap((parent, depth): readonly Diagnostic[] => {
-    const bytes = depth === 0 ? undefined : attempt(() => readIfPresent(path.join(parent, landformFileName)));
+    if (depth === 0) return [];
+    const misnamed = misnamedLandformFiles(namesIn(parent), "../".repeat(depth));
+    if (misnamed.length > 0) return misnamed;
+    const bytes = attempt(() => readIfPresent(path.join(parent, landformFileName)));
     if (bytes === undefined || ruleTexts(bytes).length === 0) return [];
     const { primary, programs } = selectFiles(namesIn(parent), dialect);
     // A Terragrunt unit runs in a copy below its own directory.
