@@ -18,10 +18,13 @@ export async function presentPlan(
   const { jsonLog, terminal } = context;
   const { plan } = planned;
   if (showsText(context)) {
-    const text = isSummary ? "" : planText(plan, await schemasOfChanges(planned), context, planned.project);
-    terminal.out(text);
+    const schemas = isSummary ? undefined : await schemasOfChanges(planned);
+    const render = (beforeSummary: boolean) =>
+      schemas === undefined ? "" : planText(plan, schemas, context, planned.project, { beforeSummary });
     const screen = watchedScreen(context);
-    const isLong = screen !== undefined && text.split("\n").length > screen.size.rows;
+    const first = render(screen !== undefined);
+    const isLong = screen !== undefined && first.split("\n").length > screen.size.rows;
+    terminal.out(screen === undefined || isLong ? first : render(false));
     if (isLong) terminal.out(`\n${rule(terminal)}\n`);
     if (isSummary || isLong) terminal.out(await reviewText("summary", planned, context, { findings }));
     else if (hasLikelyMoves(plan)) terminal.out(`\n${likelyMovesNote}\n`);
