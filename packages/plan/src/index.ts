@@ -64,3 +64,4 @@ export {
 } from "./secrets/sensitive-texts.js";
 export { isSecretCopy, markedMapMatcher, showsSecret, showsSecretKey } from "./secrets/shows-secret.js";
 export { stateSecrets } from "./secrets/state-secrets.js";
+export { unreadNote } from "./unread-note.js";

@@ -33,6 +33,8 @@ export interface Plan {
   readonly invoke?: string;
   /** Set by a minimal refresh: how many objects were planned from the stored state without being read. */
   readonly unreadObjects?: number;
+  /** Set by `-refresh=false`: no object was read. */
+  readonly skippedRefresh?: boolean;
   /** Of a saved plan: the names of the policies that read an unknown value, which must also check its apply. */
   readonly pendingPolicies?: readonly string[];
   readonly relevantAttributes: readonly RelevantAttribute[];

@@ -78,6 +78,24 @@ it("each root of -all has its own rules, and those above the roots are refused",
   expect(await run("-chdir=b plan", 1)).toContain("Lifecycle rules outside the root module");
 });
 
+it.each([
+  ["a/landform.hcl.json", '"landform.hcl.json" is not read'],
+  ["a/Landform.hcl", '"Landform.hcl" is not read'],
+  ["landform.hcl.json", '"../landform.hcl.json" is not read'],
+])("%s is refused", async (name, want) => {
+  const { run } = project({ "a/main.tf": main, ".git/HEAD": "", [name]: "{}" });
+  expect(await run("-chdir=a plan", 1)).toContain(want);
+});
+
+it("a plan that read nothing says so in the reviews and in why, also once it is saved", async () => {
+  const { run } = project({ "main.tf": main });
+  await run("apply -auto-approve");
+  expect(await run("plan -refresh=false -out=saved")).toContain("Your infrastructure matches the configuration.");
+  for (const command of ["show -summary", "show -markdown", "show -html", "why *.x"])
+    expect(await run(`${command} saved`)).toContain("No object was read");
+  expect(await run("why *.x")).not.toContain("No object was read");
+});
+
 it("rules apply to TypeScript and to tests, and those of a called module warn", async () => {
   const { run } = project({
     "main.tf": 'module "m" { source = "./m" }',

@@ -10,6 +10,7 @@ import {
   type OutputExplanation,
   type Plan,
   type ResourceInstanceChange,
+  unreadNote,
 } from "@landform/plan";
 import { type Explainer, explainPlan, openPlanFile, type Project } from "@landform/project";
 import { type OrderedFlag, parseFlags } from "../arguments/flags.js";
@@ -119,7 +120,8 @@ async function showExplanation(
     address.kind === "output" ? explainOutput(plan, address.name, explainer) : explainObjects(plan, address, explainer);
   if (explanations.length === 0) return report(context, [notPlanned(address, plan)]) ? 1 : 0;
   if (!isJson) {
-    context.terminal.out(explanationText(explanations, project.lookup));
+    const note = unreadNote(plan);
+    context.terminal.out(`${explanationText(explanations, project.lookup)}${note === undefined ? "" : `\n${note}\n`}`);
     return 0;
   }
   await showAsJson(context, explanations);

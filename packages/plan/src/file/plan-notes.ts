@@ -2,15 +2,16 @@ import type { Plan } from "../plan.js";
 import type { ArchiveEntry } from "./archive.js";
 
 /** What a plan says beyond Terraform's format. It is only shown, and the other tools ignore the entry that holds it. */
-export type PlanNotes = Pick<Plan, "unreadObjects">;
+export type PlanNotes = Pick<Plan, "unreadObjects" | "skippedRefresh">;
 
 const name = "landform.json";
 const version = 1;
 
 /** No entry if there is nothing to note. */
-export function notesEntries({ unreadObjects }: PlanNotes): readonly ArchiveEntry[] {
-  if (unreadObjects === undefined) return [];
-  return [{ name, content: Buffer.from(JSON.stringify({ version, unread_objects: unreadObjects })) }];
+export function notesEntries({ unreadObjects, skippedRefresh }: PlanNotes): readonly ArchiveEntry[] {
+  if (unreadObjects === undefined && skippedRefresh === undefined) return [];
+  const notes = { version, unread_objects: unreadObjects, skipped_refresh: skippedRefresh };
+  return [{ name, content: Buffer.from(JSON.stringify(notes)) }];
 }
 
 /** Notes that are unreadable or of another version are left out: the plan can be applied without them. */
@@ -18,9 +19,11 @@ export function readNotes(entries: ReadonlyMap<string, Uint8Array>): PlanNotes {
   const content = entries.get(name);
   const notes = content && parsed(content);
   if (typeof notes !== "object" || notes === null || !("version" in notes) || notes.version !== version) return {};
-  return "unread_objects" in notes && typeof notes.unread_objects === "number"
-    ? { unreadObjects: notes.unread_objects }
-    : {};
+  return {
+    ...("unread_objects" in notes &&
+      typeof notes.unread_objects === "number" && { unreadObjects: notes.unread_objects }),
+    ...("skipped_refresh" in notes && notes.skipped_refresh === true && { skippedRefresh: true }),
+  };
 }
 
 /** Undefined unless `content` is JSON. */

@@ -29,6 +29,7 @@ export interface StoredPlan {
   readonly invoke?: string;
   readonly lifecycleRules?: readonly LifecycleRule[];
   readonly unreadObjects?: number;
+  readonly skippedRefresh?: boolean;
   readonly pendingPolicies?: readonly string[];
   readonly relevantAttributes: readonly RelevantAttribute[];
   readonly backend: { readonly type: string; readonly config: Value; readonly workspace: string };

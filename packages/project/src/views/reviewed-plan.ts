@@ -1,5 +1,4 @@
 import path from "node:path";
-import { formatCount } from "@landform/diagnostics";
 import type { PlanDocument } from "@landform/json-output";
 import {
   createSecretMasker,
@@ -12,6 +11,7 @@ import {
   type Plan,
   replacedSecrets,
   type SecretMasker,
+  unreadNote,
 } from "@landform/plan";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
 import { planExplainer } from "../plan/explain-plan.js";
@@ -67,7 +67,8 @@ export async function reviewedPlan(
 const noGraph = 'Dependencies are not shown, because the graph could not be built. Run "graph" to see why.';
 
 /** What a reviewer must know about how the plan was made. */
-function planNotes({ errored, mode, invoke, targets, excludes, unreadObjects = 0 }: Plan): readonly string[] {
+function planNotes(plan: Plan): readonly string[] {
+  const { errored, mode, invoke, targets, excludes } = plan;
   const notes: string[] = [];
   if (errored)
     notes.push("Planning failed or a policy denied this plan, so it cannot be applied and may be incomplete.");
@@ -76,10 +77,8 @@ function planNotes({ errored, mode, invoke, targets, excludes, unreadObjects = 0
   else if (mode === "refresh-only") notes.push("This is a refresh-only plan.");
   if (targets.length > 0) notes.push(`The plan is limited to ${targets.join(", ")}.`);
   if (excludes.length > 0) notes.push(`The plan excludes ${excludes.join(", ")}.`);
-  if (unreadObjects > 0) {
-    const objects = unreadObjects === 1 ? "1 object was" : `${formatCount(unreadObjects)} objects were`;
-    notes.push(`${objects} not read (-minimal-refresh), so drift there is not shown.`);
-  }
+  const unread = unreadNote(plan);
+  if (unread !== undefined) notes.push(unread);
   return notes;
 }
 

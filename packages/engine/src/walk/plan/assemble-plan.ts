@@ -68,6 +68,7 @@ export function assemblePlan(parts: PlanParts): Plan {
     forceReplace: request.forceReplace,
     ...(rules.length > 0 && { lifecycleRules: rules }),
     ...(request.invoke !== undefined && { invoke: request.invoke }),
+    ...(!request.refresh && { skippedRefresh: true }),
     // A destroy plan reads nothing.
     ...(request.minimalRefresh === true && {
       unreadObjects: request.mode === "destroy" ? changes.length : results.unreadObjects,
