@@ -9,8 +9,8 @@ export class Definitions {
   readonly #late = new Set<Policy>();
 
   /** What those files import as `definePolicy`. */
-  readonly define = (given: Policy): Policy => {
-    const policy = definePolicy(given);
+  readonly define = (...args: [Policy]): Policy => {
+    const policy = definePolicy(...args);
     if (this.#loaded === undefined) return this.#watched(policy);
     if (!/[/\\]node_modules[/\\]/.test(callerOf(this.define))) this.#loaded.push(policy);
     return policy;

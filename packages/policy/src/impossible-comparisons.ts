@@ -1,6 +1,7 @@
 // A comparison of two strings cannot be observed while a policy runs, so these mistakes are looked for in its text.
 import { formatProvider } from "@landform/addrs";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
+import { schemaOf } from "./add-changes.js";
 import { isAction, noSuchAction } from "./action-list.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import { rootVariables } from "./root-variables.js";
@@ -8,11 +9,31 @@ import { misspelledName } from "./strict-members.js";
 
 type Rule = (code: string, subject: PlanToCheck) => readonly string[];
 
-const rules: readonly Rule[] = [misspelledTypes, wrongActions, comparedActionLists, shortProviders, wrappedVariables];
+const rules: readonly Rule[] = [
+  misspelledTypes,
+  wrongActions,
+  comparedActionLists,
+  shortProviders,
+  otherRegistries,
+  foreignWords,
+  undefinedForNull,
+  asyncPredicates,
+  wrappedVariables,
+];
+
+interface Texts {
+  readonly files: readonly string[];
+  /** Of the policies that are objects. Their `console` is the caller's, so a failed assertion cannot be observed. */
+  readonly checks: readonly string[];
+}
 
 /** Errors for the tests in the policies' source texts that can never hold, and so would let every plan pass. */
-export function impossibleComparisons(texts: readonly string[], subject: PlanToCheck): readonly Diagnostic[] {
-  const details = texts.map(withoutComments).flatMap((code) => rules.flatMap((rule) => rule(code, subject)));
+export function impossibleComparisons({ files, checks }: Texts, subject: PlanToCheck): readonly Diagnostic[] {
+  const details = [...files, ...checks]
+    .map(withoutComments)
+    .flatMap((code) => rules.flatMap((rule) => rule(code, subject)));
+  if (checks.some((text) => withoutComments(text).includes("console.assert(")))
+    details.push("A policy calls console.assert, which only prints. Use deny, or node:assert.");
   return Array.from(new Set(details), (detail) => ({ severity: "error", summary: "Invalid policy", detail }));
 }
 
@@ -67,8 +88,12 @@ function wrongActions(code: string): readonly string[] {
 }
 
 function comparedActionLists(code: string): readonly string[] {
-  const compared = /\bactions\s*[!=]==\s*(?:\[|"(?:create|update|delete|read|forget|no-op|replace|destroy)")/;
-  const isMistaken = compared.test(code) || /"(?:create|update|delete)" in [\w.]*\bactions\b(?![.[])/.test(code);
+  const isMistaken = [
+    /\bactions\s*[!=]==\s*(?:\[|"(?:create|update|delete|read|forget|no-op|replace|destroy)")/,
+    /"(?:create|update|delete)" in [\w.]*\bactions\b(?![.[])/,
+    /"(?:create|update|delete)",?\s*\]\.includes\([\w.]*\bactions\)/,
+    /\bswitch\s*\([\w.]*\bactions\)\s*\{\s*case "/,
+  ].some((pattern) => pattern.test(code));
   return isMistaken ? ['A policy tests the list "actions" as a whole. Write actions.includes("create").'] : [];
 }
 
@@ -82,6 +107,63 @@ function shortProviders(code: string, { plan }: PlanToCheck): readonly string[] 
       `A policy compares a provider with ${quoted(name)}, but that is an address, such as ${quoted(address)}. Write provider.endsWith(${quoted(`/${name}`)}).`,
     ];
   });
+}
+
+/** The default dialect has OpenTofu's registry, and policies from elsewhere have Terraform's. */
+function otherRegistries(code: string, { plan }: PlanToCheck): readonly string[] {
+  const named = /\bprovider\b/.test(code)
+    ? matches(code, /"(registry\.(?:terraform\.io|opentofu\.org)\/[\w-]+\/[\w-]+)"/g)
+    : [];
+  if (named.length === 0) return [];
+  const planned = new Set(plan.changes.map(({ provider }) => formatProvider(provider.provider)));
+  return named.flatMap((name) => {
+    const ending = name.slice(name.indexOf("/"));
+    const address = [...planned].find(
+      (each) => /^registry\.(?:terraform|opentofu)\./.test(each) && each.endsWith(ending),
+    );
+    if (address === undefined || planned.has(name) || named.includes(address)) return [];
+    return [
+      `A policy names the provider ${quoted(name)}, but the plan has ${quoted(address)}. Write provider.endsWith(${quoted(ending)}).`,
+    ];
+  });
+}
+
+/** What Pulumi and Sentinel call types and modes. */
+function foreignWords(code: string): readonly string[] {
+  const types = matches(code, /(?<![\w.\]])\w+\.type\s*[!=]==?\s*"([a-z-]+:[\w/]+:[A-Z]\w+)"/g);
+  const modes = matches(code, /(?<![\w.\]])(?:(?!after|before|config)\w+\.)?mode\s*[!=]==?\s*"(resource|plan|apply)"/g);
+  return [
+    ...types.map(
+      (name) =>
+        `A policy compares a type with ${quoted(name)}. Write the name that a resource block has, such as "aws_s3_bucket".`,
+    ),
+    ...modes.map(
+      (name) =>
+        `There is no mode ${quoted(name)}. That of a change is managed or data, and that of the plan is normal, destroy or refresh-only.`,
+    ),
+  ];
+}
+
+/** Only a test that leads to a finding counts: others may be there to skip the types that lack an attribute. */
+function undefinedForNull(code: string, subject: PlanToCheck): readonly string[] {
+  const tested = matches(
+    code,
+    /\w\.((?:before|after)(?:[?!]?\.\w+)?)\s*===\s*undefined\b[^;{}]*\)\s*\{?\s*(?:\w+\.)?(?:deny|warn)\(/g,
+  );
+  return tested.flatMap((path) => {
+    const [whole, attribute] = path.split(/[?!]?\./);
+    const exists =
+      attribute === undefined ||
+      subject.plan.changes.some((change) => schemaOf(subject, change)?.attributes.has(attribute));
+    if (!exists || new RegExp(`\\b${attribute ?? whole}\\s*===?\\s*null\\b`).test(code)) return [];
+    return [`A policy tests ${path} === undefined, but a value that is not set is null. Write ${path} == null.`];
+  });
+}
+
+function asyncPredicates(code: string): readonly string[] {
+  return /\b(?:changes|resources|outputs|providers|modules|invocations)\.every\(\s*async\b/.test(code)
+    ? ["A policy passes an async function to every, which takes each promise for true. Use a loop with await."]
+    : [];
 }
 
 /** In the JSON form of a plan, each variable is an object with a `value`. */

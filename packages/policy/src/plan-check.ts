@@ -22,8 +22,8 @@ export class PlanCheck {
   readonly #unknowns = new Map<Policy, Set<string>>();
   /** The policies that a fresh copy has shown to skip values for reasons of their own. */
   readonly #stateless = new Set<Policy>();
-  /** The policies that have read the real value of something that they found unknown. */
-  readonly #informed = new Set<Policy>();
+  /** For a policy that is an object, the keys of the slots that it reads when it is shown the plan once more. */
+  readonly #reread = new Map<Policy, ReadonlySet<string>>();
   readonly #late: Diagnostic[] = [];
   #findings: readonly Diagnostic[] = [];
 
@@ -47,7 +47,7 @@ export class PlanCheck {
   async run(): Promise<readonly Diagnostic[]> {
     const files = Array.from(this.#runtime.loader.files.sources.values(), (bytes) => Buffer.from(bytes).toString());
     const objects = this.#policies.filter((policy) => this.#runtime.objects.has(policy));
-    const mistakes = impossibleComparisons([...files, ...objects.map(({ check }) => String(check))], this.#subject);
+    const mistakes = impossibleComparisons({ files, checks: objects.map(({ check }) => String(check)) }, this.#subject);
     this.#findings = [...mistakes, ...(await this.#run(this.#policies, this.#input.whole))];
     return this.#masked(this.#findings);
   }
@@ -91,10 +91,7 @@ export class PlanCheck {
         input: this.#input,
         runtime,
         items,
-        read: (key) => {
-          unread.delete(key);
-          if (this.#unknowns.get(policy)?.has(key) && this.#input.slots.get(key)?.isLearned) this.#informed.add(policy);
-        },
+        read: (key) => void unread.delete(key),
         readUnknown: (key) => this.#unknowns.set(policy, (this.#unknowns.get(policy) ?? new Set()).add(key)),
         onLate: (finding) => this.#late.push(finding),
       });
@@ -102,14 +99,37 @@ export class PlanCheck {
     const skipped = unread.size;
     const isWhole = items === this.#input.whole;
     if (skipped === 0 || hasErrors(result.findings) || (!isWhole && this.#stateless.has(policy))) return result;
-    // An object cannot be loaded again. Unless it has read something new, only its own state can have changed its course.
-    if (this.#runtime.objects.has(policy)) return isWhole && !this.#informed.has(policy) ? keepsState(policy) : result;
+    if (this.#runtime.objects.has(policy)) {
+      const reread = await this.#rereadBy(policy);
+      return [...unread].every((key) => reread.has(key)) ? result : keepsState(policy);
+    }
     const { value: fresh, diagnostics } = await this.#runtime.reload();
     if (hasErrors(diagnostics)) return { findings: diagnostics, hasFailed: true };
     const second = await run(fresh.policies[this.#policies.indexOf(policy)] ?? policy, fresh.runtime);
     // Where it sees only some items, a rule about several changes skips values at each step. Loading is slow.
     if (unread.size === skipped && !isWhole) this.#stateless.add(policy);
     return second;
+  }
+
+  /** An object cannot be loaded again. If it skips a value for the plan that it first read it in, it has kept state. */
+  async #rereadBy(policy: Policy): Promise<ReadonlySet<string>> {
+    const known = this.#reread.get(policy);
+    if (known !== undefined) return known;
+    const keys = new Set<string>();
+    const input = buildInput(this.#subject);
+    const read = (key: string): void => void keys.add(key);
+    const onLate = (finding: Diagnostic): void => void this.#late.push(finding);
+    await runPolicy(policy, {
+      subject: this.#subject,
+      input,
+      runtime: this.#runtime,
+      items: input.whole,
+      read,
+      readUnknown: read,
+      onLate,
+    });
+    this.#reread.set(policy, keys);
+    return keys;
   }
 
   #masked(findings: readonly Diagnostic[], plan = this.#subject.plan): readonly Diagnostic[] {

@@ -140,7 +140,11 @@ export interface PolicyInvocation {
 }
 
 /** Define a policy, in a file that `-policy` names or to pass to the library. */
-export function definePolicy(policy: Policy): Policy {
+export function definePolicy(policy: Policy): Policy;
+export function definePolicy(policy: Policy, ...extra: readonly unknown[]): Policy {
+  // `map` passes an index.
+  if (extra[0] !== undefined && typeof extra[0] !== "number")
+    throw new TypeError("definePolicy takes one policy. Call it once for each.");
   const problem = definitionProblem(policy);
   if (problem !== undefined) throw new TypeError(problem);
   return policy;

@@ -40,11 +40,6 @@ export class Slot {
     return this.#planned;
   }
 
-  /** Whether the apply has replaced the planned value. */
-  get isLearned(): boolean {
-    return this.#current !== undefined;
-  }
-
   /** `undefined` restores the planned value. */
   set(value: Value | undefined): void {
     this.#current = value;

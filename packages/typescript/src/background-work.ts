@@ -6,14 +6,9 @@ const pollingMs = 5;
 
 /** Counts the async functions that are running and the promises that statements drop, as in `main();`. */
 export class BackgroundWork {
-  readonly #awaitsConnections: boolean;
   readonly #busyTests: (() => boolean)[] = [];
   #pending = 0;
   #failure: { readonly error: unknown } | undefined;
-
-  constructor(awaitsConnections: boolean) {
-    this.#awaitsConnections = awaitsConnections;
-  }
 
   /** Let `complete` wait whenever `isBusy` holds. */
   waitWhile(isBusy: () => boolean): void {
@@ -40,8 +35,8 @@ export class BackgroundWork {
   }
 
   /** Run `action`, wait for all work and callbacks that it starts, and throw the first failure. */
-  async complete(action: () => unknown): Promise<void> {
-    const callbacks = new PendingCallbacks(this.#awaitsConnections);
+  async complete(action: () => unknown, awaitsConnections: boolean): Promise<void> {
+    const callbacks = new PendingCallbacks(awaitsConnections);
     try {
       await callbacks.watch(action);
       const isBusy = (): boolean => this.#pending > 0 || !callbacks.isEmpty || this.#busyTests.some((test) => test());

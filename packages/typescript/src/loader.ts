@@ -10,7 +10,14 @@ import { type Operations, operationRuntime } from "./operations.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
 import { checkTimeLimit } from "./time-limit.js";
 import { UserFiles } from "./user-files.js";
-import { type Environment, errorConsole, userGlobal, userProcess, withoutExitCode } from "./user-globals.js";
+import {
+  assertingConsole,
+  type Environment,
+  errorConsole,
+  userGlobal,
+  userProcess,
+  withoutExitCode,
+} from "./user-globals.js";
 
 export interface LoaderOptions {
   /**
@@ -27,8 +34,10 @@ export interface LoaderOptions {
    * an exit code is a failure, and installed packages are loaded afresh too.
    */
   readonly awaitsBackgroundWork?: boolean;
-  /** With `awaitsBackgroundWork`: also wait until the code's sockets and pipes are closed, as Node does. */
+  /** With `awaitsBackgroundWork`: `load` also waits until the file's sockets and pipes are closed, as Node does. */
   readonly awaitsConnections?: boolean;
+  /** With `awaitsBackgroundWork`: a failed `console.assert` is a failure. */
+  readonly enforcesAssertions?: boolean;
   /** The entries of `landform` that `require` can also load. */
   readonly preload?: readonly string[];
   /** The files for which `import.meta.main` and `require.main === module` are true. */
@@ -52,7 +61,7 @@ export interface Loader {
   readonly modules: ModuleSystem;
   /** The exports of a `.ts` or `.js` file, or one error. Diagnostics name files in the way that `file` does. */
   load(file: string, options: LoadOptions): Promise<WithDiagnostics<Readonly<Record<string, unknown>> | undefined>>;
-  /** Await `action` and, with `awaitsBackgroundWork`, whatever it starts. Call it under a time limit. */
+  /** Await `action` and, with `awaitsBackgroundWork`, whatever it starts or opens. Call it under a time limit. */
   complete(action: () => unknown): Promise<void>;
   /** With `awaitsBackgroundWork`: fail the running `load` or `complete`, even if the code catches `error`. */
   fail(error: unknown): void;
@@ -64,11 +73,10 @@ export interface Loader {
 
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
   const files = new UserFiles();
-  const work =
-    options.awaitsBackgroundWork === true ? new BackgroundWork(options.awaitsConnections === true) : undefined;
+  const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
   const modules = await createModuleSystem(options, files, work);
-  const complete = async (action: () => unknown): Promise<void> => {
-    await (work === undefined ? action() : withoutExitCode(() => work.complete(action)));
+  const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
+    await (work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections)));
   };
   for (const specifier of options.preload ?? []) await modules.import(specifier, "");
   const loader: Loader = {
@@ -89,7 +97,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
       const filename = realPathOf(file);
       const { text } = files.addEntry(filename, file, bytes);
       const evaluate = async (): Promise<Record<string, unknown>> => {
-        await complete(() => modules.importSource(filename, text));
+        await complete(() => modules.importSource(filename, text), options.awaitsConnections === true);
         return modules.importSource(filename, text);
       };
       return runUserCode(evaluate, { ...run, files });
@@ -104,6 +112,7 @@ async function createModuleSystem(
     installationUrl = (url) => url,
     cacheDirectory,
     env,
+    enforcesAssertions,
     mainFiles = [],
     operations,
     structuredClone = globalThis.structuredClone,
@@ -115,7 +124,7 @@ async function createModuleSystem(
   const process = userProcess(env, work, (): string | undefined => modules.mainFile);
   const runtime = {
     checkTimeLimit,
-    console: errorConsole,
+    console: enforcesAssertions === true && work !== undefined ? assertingConsole(work) : errorConsole,
     process,
     structuredClone,
     work,
@@ -138,7 +147,11 @@ async function createModuleSystem(
       entries[specifier]?.() ?? compiler.importShared(specifier, installationUrl(import.meta.url)),
     requireEntry: (specifier) => createRequire(installationUrl(import.meta.url))(specifier),
   });
-  if (operations !== undefined) Object.assign(runtime, { operations: operationRuntime(operations(modules)) });
+  if (operations === undefined) return modules;
+  const own = operations(modules);
+  // Calls of the runtime's direct members are not checked themselves.
+  const { capture, define, defineMember } = own;
+  Object.assign(runtime, { operations: operationRuntime(own), capture, define, defineMember });
   return modules;
 }
 

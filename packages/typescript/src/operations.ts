@@ -58,11 +58,15 @@ export interface Operations {
   /** Receives the value of a parameter that has a default. */
   defaulted(value: unknown): void;
   /** Returns `callback`, which may run after the program. */
-  capture(callback: unknown, readers: Readers): unknown;
+  readonly capture: (callback: unknown, readers: Readers) => unknown;
+  /** Returns `callee`, which has just been created. `name` is the one that it gets from its place, if it has none. */
+  readonly define: (callee: object, readers: () => Readers, name: string) => object;
+  /** Returns `owner`, whose method or getter has just been created. */
+  readonly defineMember: (owner: object, key: string, readers: () => Readers) => object;
 }
 
 /** For each path that a function uses of the variables around it, such as `a.b`: the present value of `a`, and then the keys. */
-export type Readers = Readonly<Record<string, () => readonly unknown[]>>;
+export type Readers = Readonly<Record<string, (receiver: unknown) => readonly unknown[]>>;
 
 /** Where a function comes from: code that calls `Operations`, an installed package, or Node. */
 export type Origin = "checked" | "package" | "builtIn";

@@ -3,6 +3,7 @@ import { Console } from "node:console";
 import { realpathSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
+import { format } from "node:util";
 import type { BackgroundWork } from "./background-work.js";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -16,6 +17,14 @@ export const errorConsole: Console = new Proxy(console, {
     return Reflect.get(openedConsole, name);
   },
 });
+
+/** `errorConsole`, whose `assert` fails `work` in place of printing. */
+export function assertingConsole(work: BackgroundWork): Console {
+  const assert = (condition: unknown, ...message: readonly unknown[]): void => {
+    if (!condition) work.fail(new Error(`console.assert does not hold. ${format(...message)}`.trim()));
+  };
+  return new Proxy(errorConsole, { get: (target, name) => (name === "assert" ? assert : Reflect.get(target, name)) });
+}
 
 /**
  * `process` with the variables of `env`, and with `mainFile` as the script that was started. With `work`, exiting,
@@ -64,7 +73,7 @@ interface ChangedGlobal {
   readonly original: PropertyDescriptor | undefined;
 }
 
-/** The globals that users' code has set. Each is on the real object, where plain names and packages find it. */
+/** The globals that users' code and its packages have set. Each is on the real object, where plain names find it. */
 const changedGlobals = new Map<PropertyKey, ChangedGlobal>();
 
 /** `globalThis` for a new run, without what other runs have added or will add. */
@@ -84,7 +93,9 @@ export function userGlobal(ownProcess: NodeJS.Process): object {
     const isWritten = write();
     const value: unknown = Reflect.get(globalThis, name);
     own.set(name, value);
-    changedGlobals.set(name, { value, original });
+    // What cannot be removed again belongs to the process.
+    if (Object.getOwnPropertyDescriptor(globalThis, name)?.configurable !== false)
+      changedGlobals.set(name, { value, original });
     return isWritten;
   };
   return new Proxy(globalThis, {

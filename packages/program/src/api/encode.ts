@@ -15,7 +15,18 @@ export function encodeValue(value: unknown): Json {
   if (code !== undefined) return `\${${code}}`;
   if (typeof value === "string") return bareTemplate(withoutCode(value));
   if (Array.isArray(value)) return Array.from(value, encodeValue);
-  return isScalar(value) ? (value ?? null) : encodeBody(value);
+  if (isScalar(value)) return value ?? null;
+  for (const [name, member] of entriesOf(value)) if (isOptional(member)) assumeSet(name, member);
+  return encodeBody(value);
+}
+
+/** Only the provider's schema says whether an object is a nested block, where null omits an argument, or a map, where it stays. */
+function assumeSet(name: string, member: unknown): void {
+  assume(
+    `${encodeExpression(member)} != null`,
+    `${hasPlaceholder(name) ? "A member" : `The member ${JSON.stringify(name)}`} is undefined, which the program could not know.`,
+    'To omit it from a map, write fn.merge({ ... }) around the object. In a nested block, write "?? null".',
+  );
 }
 
 /** An object in JSON syntax. A member that has dynamic blocks moves below `dynamic`. */

@@ -62,8 +62,9 @@ export function encodeBlock(block: unknown, encoders: Encoders): JsonObject {
     else if (name === "for_each") plain.set(name, Array.isArray(value) ? new Set(value) : withoutUndefined(value));
     else plain.set(name, value);
   }
+  const body = encodeBody(plain);
   bindRepetition(plain.get("count"), plain.get("for_each"));
-  return { ...Object.fromEntries(special), ...encodeBody(plain) };
+  return { ...Object.fromEntries(special), ...body };
 }
 
 /** Have what the program assumed about `count` or `each` checked for every instance of this block. */

@@ -136,6 +136,11 @@ function declareRepeatable(path: readonly string[], body: JsonObject): string {
   collector().declare(path, body);
   const code = path.slice(path[0] === "resource" ? 1 : 0).join(".");
   const canBeDisabled = isRecord(body.lifecycle) && "enabled" in body.lifecycle;
-  collector().facts.set(code, { kind: "count" in body ? "array" : "object", isNonNull: !canBeDisabled });
+  const hasInstanceKeys = "for_each" in body && path[0] !== "module";
+  collector().facts.set(code, {
+    kind: "count" in body ? "array" : "object",
+    isNonNull: !canBeDisabled,
+    hasInstanceKeys,
+  });
   return code;
 }

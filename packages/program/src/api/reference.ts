@@ -40,7 +40,7 @@ const handler: ProxyHandler<() => string> = {
         return Reflect.get(target, name);
       default:
         // With a `then`, it could not be returned from an async function.
-        return typeof name === "symbol" || name === "then" ? undefined : reference(code + step(name));
+        return typeof name === "symbol" || name === "then" ? undefined : reference(code + step(code, name));
     }
   },
   apply: (target) => notKnown(target(), "call it"),
@@ -49,13 +49,13 @@ const handler: ProxyHandler<() => string> = {
   set: (target) => notKnown(target(), "change it"),
 };
 
-/** The code of the access to a member. */
-export function step(name: string): string {
+/** The code of the access to a member of `owner`. */
+export function step(owner: string, name: string): string {
   if (/^(?:0|[1-9]\d*)$/.test(name)) return `[${name}]`;
   const parts = templateParts(name);
   const [first] = parts;
   if (parts.length === 1 && first?.kind === "expression") return `[${first.code}]`;
-  const isName = /^[A-Za-z_][\w-]*$/.test(name);
+  const isName = /^[A-Za-z_][\w-]*$/.test(name) && factsOf(owner).hasInstanceKeys !== true;
   return isName ? `.${name}` : `[${quotedTemplate(name)}]`;
 }
 

@@ -10,6 +10,8 @@ export interface Facts {
   readonly isNonNull: boolean;
   /** Where the engine has null, JavaScript would have `undefined`, as in `value ?? undefined`. */
   readonly isOptional?: boolean;
+  /** A resource with `for_each`, whose instances the language selects only with an index. */
+  readonly hasInstanceKeys?: boolean;
 }
 
 /** A function that the engine calls when its inputs are known. */
@@ -50,6 +52,8 @@ export interface Collector {
   known(code: string): unknown;
   /** Call a function that the program passed in, with the checks that a call in the program has. */
   call<Result>(callee: (...args: never[]) => Result, args: readonly unknown[]): Result;
+  /** Gives a function that runs its action as if the line that is running now had called it. */
+  fromThisLine(): (action: () => void) => void;
   /** The directory of the file that is calling. */
   callerDirectory(): string;
   /** Do not end the program before `promise` has resolved. */
@@ -58,12 +62,19 @@ export interface Collector {
   fail(error: Error): void;
 }
 
+/** A package's call of a function that the program has passed to it. */
+export interface Question {
+  readonly callee: object;
+  /** The first two arguments. The third is usually the whole collection. */
+  readonly args: unknown;
+}
+
 export interface Scope {
   readonly collector: Collector;
   /** Starts the names that are declared inside of components. */
   readonly prefix: string;
   /** Set in the asynchronous work of a package's function. Receives what the program returns to that. */
-  readonly onReturn?: ((value: unknown) => void) | undefined;
+  readonly onReturn?: ((value: unknown, question?: Question) => void) | undefined;
 }
 
 interface Shared {

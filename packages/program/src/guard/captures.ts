@@ -8,50 +8,126 @@ import { isChecked } from "./origins.js";
 import { isObject } from "./symbolic.js";
 
 const captures = new WeakMap<object, Readers>();
+const definitions = new WeakMap<object, () => Readers>();
 
 export function capture(callback: unknown, readers: Readers): unknown {
   if (isCallable(callback)) captures.set(callback, readers);
   return callback;
 }
 
-/** Note the values that `callback` captures. The result gives the path of one that has changed since. */
+export function define(callee: object, readers: () => Readers, name: string): object {
+  definitions.set(callee, readers);
+  return name === "" || Reflect.get(callee, "name") !== ""
+    ? callee
+    : Object.defineProperty(callee, "name", { value: name });
+}
+
+export function defineMember(owner: object, key: string, readers: () => Readers): object {
+  const callee = heldBy(Object.getOwnPropertyDescriptor(owner, key));
+  if (isCallable(callee)) definitions.set(callee, readers);
+  return owner;
+}
+
+/** A value, and what it is a member of. */
+interface Found {
+  readonly value: unknown;
+  readonly owner: unknown;
+}
+
+interface Use {
+  readonly readers: Readers;
+  readonly receiver: unknown;
+  /** The callback's own path that leads to this function. */
+  readonly through?: string;
+}
+
+/** Keeps the cost of each call constant, also where many callbacks use one large library. */
+const maxFunctions = 200;
+
+/**
+ * Note the values that `callback` captures, and those of the program's functions and methods among them. The result gives
+ * the path of one that has changed since.
+ */
 export function watchCaptures(callback: object): () => string | undefined {
-  const noted = Object.entries(captures.get(callback) ?? {}).flatMap(([path, read]) => {
-    const found = resolve(read);
-    return found === undefined ? [] : [{ path, read, contents: contentsOf(found.value) }];
-  });
-  return () =>
-    noted.find(({ read, contents }) => {
-      const present = contentsOf(resolve(read)?.value);
-      return present.length !== contents.length || present.some((part, index) => !Object.is(part, contents[index]));
-    })?.path;
+  const uses: Use[] = [{ readers: captures.get(callback) ?? definitions.get(callback)?.() ?? {}, receiver: undefined }];
+  const receivers = new Map<unknown, Set<unknown>>();
+  const noted: { readonly path: string; readonly hasChanged: () => boolean }[] = [];
+  for (const { readers, receiver, through } of uses) {
+    for (const [path, read] of Object.entries(readers)) {
+      const found = resolve(read, receiver);
+      if (found === undefined) continue;
+      const contents = contentsOf(found.value);
+      const hasChanged = (): boolean => {
+        const present = contentsOf(resolve(read, receiver)?.value);
+        return present.length !== contents.length || present.some((part, index) => !Object.is(part, contents[index]));
+      };
+      noted.push({ path: through === undefined ? path : `${path} through ${through}`, hasChanged });
+      for (const { value, owner } of [found, ...contents.flatMap(methodsOf)]) {
+        const definition = definitions.get(Object(value));
+        if (definition === undefined || receivers.get(value)?.has(owner) || uses.length >= maxFunctions) continue;
+        receivers.set(value, (receivers.get(value) ?? new Set()).add(owner));
+        uses.push({ readers: definition(), receiver: owner, through: through ?? path });
+      }
+    }
+  }
+  return () => noted.find(({ hasChanged }) => hasChanged())?.path;
+}
+
+/** The functions that code could call, given `value` as a whole. */
+function methodsOf(value: unknown): readonly Found[] {
+  const inherited = (prototype: unknown, owner: unknown): readonly Found[] =>
+    isOwnPrototype(prototype)
+      ? [
+          ...Object.values(Object.getOwnPropertyDescriptors(prototype)).map((member) => ({
+            value: heldBy(member),
+            owner,
+          })),
+          ...inherited(Object.getPrototypeOf(prototype), owner),
+        ]
+      : [];
+  if (isCallable(value)) return [{ value, owner: undefined }, ...inherited(value.prototype, undefined)];
+  return isObject(value) ? inherited(Object.getPrototypeOf(value), value) : [];
+}
+
+/** Whether `value` is the prototype of a class of the program. */
+function isOwnPrototype(value: unknown): value is object {
+  const type: unknown = isObject(value) ? Object.getOwnPropertyDescriptor(value, "constructor")?.value : undefined;
+  return isCallable(type) && isChecked(type);
 }
 
 /** Whether `callback` uses a function of `landform/config`, or one of the program that could call those. */
 export function mayDeclare(callback: object): boolean {
   return Object.values(captures.get(callback) ?? {}).some((read) => {
-    const value = resolve(read)?.value;
+    const value = resolve(read, undefined)?.value;
     if (!isCallable(value) || isSymbolic(value)) return false;
     return isChecked(value) && !Function.prototype.toString.call(value).endsWith("[native code] }");
   });
 }
 
-/** Calls no getter, and ends at a reference or at a collection's method. `undefined` if the variable is declared further down. */
-function resolve(read: Readers[string]): { readonly value: unknown } | undefined {
+/** Ends at a reference, a getter or a collection's method. `undefined` if the variable is declared further down. */
+function resolve(read: Readers[string], receiver: unknown): Found | undefined {
   let steps: readonly unknown[];
   try {
-    steps = read();
+    steps = read(receiver);
   } catch {
     return undefined;
   }
   let [value] = steps;
+  let owner: unknown;
   for (const key of steps.slice(1)) {
     if (!isObject(value) || isSymbolic(value) || (typeof key !== "string" && typeof key !== "number")) break;
     const member = memberOf(value, key);
     if (isCollection(value) && member !== undefined && !Object.hasOwn(value, key)) break;
-    value = member?.value;
+    owner = value;
+    if (definitions.has(Object(member?.get))) return { value: member?.get, owner };
+    // The exports of a module are getters.
+    value = "__esModule" in value || Object.hasOwn(value, "default") ? Reflect.get(value, key) : member?.value;
   }
-  return { value };
+  return { value, owner };
+}
+
+function heldBy(member: PropertyDescriptor | undefined): unknown {
+  return member?.get ?? member?.value;
 }
 
 function memberOf(owner: object | null, key: string | number): PropertyDescriptor | undefined {
@@ -69,7 +145,7 @@ function isCollection(
 /** Keeps the cost of each call constant, also where many functions capture one large table. */
 const maxParts = 2000;
 
-/** `value` and its parts, breadth first. An instance of a class, such as a client, counts only by its identity. */
+/** `value` and its parts, breadth first. An instance of a package's class, such as a client, counts only by its identity. */
 function contentsOf(value: unknown): readonly unknown[] {
   const parts: unknown[] = [value];
   const seen = new Set<unknown>();
@@ -87,6 +163,6 @@ function contentsOf(value: unknown): readonly unknown[] {
 function partsOf(value: unknown): readonly unknown[] {
   if (value instanceof Map) return [...value].flat();
   if (isCollection(value)) return [...value];
-  if (!isPlainObject(value)) return [];
-  return Object.keys(value).flatMap((name) => [name, Object.getOwnPropertyDescriptor(value, name)?.value]);
+  if (!isObject(value) || !(isPlainObject(value) || isOwnPrototype(Object.getPrototypeOf(value)))) return [];
+  return Object.keys(value).flatMap((name) => [name, heldBy(Object.getOwnPropertyDescriptor(value, name))]);
 }

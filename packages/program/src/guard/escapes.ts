@@ -1,10 +1,11 @@
 // The ways in which a reference can reach a package without being among the arguments of a call: a function of the
 // program returns it, a promise resolves to it, or the program stores it in an object that the package has.
+import { isDeepStrictEqual } from "node:util";
 import type { Callable } from "@landform/typescript";
 import { isBlock } from "../api/facts.js";
 import { findSymbolic, isSymbolic, mapLeaves } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
-import { shared } from "../api/shared.js";
+import { type Question, shared } from "../api/shared.js";
 import { assumeTruthy } from "./assumptions.js";
 import { type Call, isCallable } from "./call.js";
 import { refuseValue } from "./symbolic.js";
@@ -19,8 +20,8 @@ export function returned(value: unknown): unknown {
 }
 
 /** Report `value` to the call of a package whose asynchronous work is running, if there is one. */
-export function returnedLater(value: unknown): void {
-  shared.scopes.getStore()?.onReturn?.(value);
+export function returnedLater(value: unknown, question?: Question): void {
+  shared.scopes.getStore()?.onReturn?.(value, question);
 }
 
 /** Call a function whose result the guard sees anyway. */
@@ -57,15 +58,22 @@ export function watched(call: Call): Call {
   return { ...call, callee };
 }
 
+/** What a package got from the program: the value of a promise among its arguments, or the result of a callback. */
+export interface Answer {
+  readonly source: Promise<unknown> | Question;
+  readonly value: unknown;
+}
+
 /** What reaches a package after its function has returned: the values of promises, and later results of the program. */
 export class LateValues {
   readonly #call: Call;
   readonly #values: unknown[] = [];
+  readonly #answers: Answer[] = [];
   #onValue = (value: unknown): void => void this.#values.push(value);
 
   constructor(call: Call) {
     this.#call = call;
-    for (const value of call.args.flat()) if (value instanceof Promise) this.#add(value);
+    for (const value of call.args.flat()) if (value instanceof Promise) this.#add(value, value);
   }
 
   /** Run the call, and follow the asynchronous work that it starts. */
@@ -73,14 +81,15 @@ export class LateValues {
     const scope = shared.scopes.getStore();
     return scope === undefined
       ? action()
-      : shared.scopes.run({ ...scope, onReturn: (value) => this.#add(value) }, action);
+      : shared.scopes.run({ ...scope, onReturn: (value, question) => this.#add(value, question) }, action);
   }
 
   /**
    * The call's `result`. The package may pass all references on through a promise. Any other use of them is refused,
    * except that it may drop a whole block, which a callback returns by the way: `async (name) => resource(...)`.
+   * If it has arranged them, perhaps by their values, `verify` gets the arrangement.
    */
-  check(result: unknown): unknown {
+  check(result: unknown, verify: (value: unknown, answers: readonly Answer[]) => void): unknown {
     const refuseAny = (values: readonly unknown[]): void => {
       const use = `give it to ${this.#call.name || "a package"} through a promise or a later callback`;
       for (const value of values) refuseValue(value, use);
@@ -90,26 +99,38 @@ export class LateValues {
       this.#onValue = refuseLater;
       return result;
     }
+    const here = shared.scopes.getStore()?.collector.fromThisLine();
     const onResolved = (value: unknown): void => {
-      const given = symbolicLeaves(this.#values.splice(0));
+      const values = this.#values.splice(0);
+      const given = symbolicLeaves(values);
       this.#onValue = refuseLater;
       if (given.size === 0) return;
       const passed = symbolicLeaves(value);
       const isPassedOn = passed.size === given.size && [...passed.keys()].every((leaf) => given.has(leaf));
       const leaves = [...given.values()];
+      if (!isPassedOn) return refuseAny(value === undefined ? leaves.filter(isPart) : leaves);
+      const isArranged = !values.some((each) => isDeepStrictEqual(each, value));
+      if (isArranged && symbolicLeaves(this.#answers.map((answer) => answer.value)).size === given.size)
+        return verify(value, this.#answers);
+      if (isArranged && given.size > 1) refuseAny(leaves);
       // It may have chosen the value for being true.
-      if (isPassedOn) for (const leaf of leaves.filter(isPart)) assumeTruthy(leaf);
-      else refuseAny(value === undefined ? leaves.filter(isPart) : leaves);
+      for (const leaf of leaves.filter(isPart)) assumeTruthy(leaf);
     };
     // The promise may have members of the package's own, so it is observed and not replaced.
-    result.then(onResolved).catch(() => {});
+    result.then((value) => here?.(() => onResolved(value))).catch(() => {});
     return result;
   }
 
-  #add(value: unknown): void {
-    if (!(value instanceof Promise)) this.#onValue(value);
+  #add(value: unknown, source: Answer["source"] | undefined): void {
+    const receive = (resolved: unknown): void => {
+      // The package may change it.
+      const copy = mapLeaves(resolved, (leaf) => leaf);
+      if (source !== undefined) this.#answers.push({ source, value: copy });
+      this.#onValue(copy);
+    };
+    if (!(value instanceof Promise)) receive(value);
     // A refusal is recorded outside the program, and a rejection is the package's to handle.
-    else value.then((resolved) => this.#onValue(resolved)).catch(() => {});
+    else value.then(receive).catch(() => {});
   }
 }
 

@@ -8,7 +8,7 @@ import { expressionOf, notKnown } from "../api/reference.js";
 import { refuse, trusted } from "../api/shared.js";
 import { assumeWhetherArray } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable, type Rule } from "./call.js";
-import { capture, mayDeclare } from "./captures.js";
+import { capture, define, defineMember, mayDeclare } from "./captures.js";
 import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { callChecked, returned, watched } from "./escapes.js";
@@ -86,6 +86,8 @@ export function createGuard(options: GuardOptions): Operations {
     text: (value) => text(printed(value)),
     returned,
     capture,
+    define,
+    defineMember,
     defaulted: (value) => assumePresent(expressionOf(value) ?? ""),
     number,
     typeOf,

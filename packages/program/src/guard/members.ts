@@ -144,7 +144,7 @@ function memberOfReference(code: string, name: PropertyKey): unknown {
   if (kind === "string" && (name === "length" || /^\d+$/.test(String(name))))
     notKnown(code, name === "length" ? "measure it" : "take a character of it");
   if (name === "length" && kind === undefined && !isBlock(code)) return reference(lengthOf(code));
-  return reference(code + step(String(name)));
+  return reference(code + step(code, String(name)));
 }
 
 /** The number of a list's elements, or the attribute `length` of anything else, which an error names if it is missing. */

@@ -7,7 +7,7 @@ import { findSymbolic, isPlainObject, isSymbolic, mapLeaves, snapshotOf } from "
 import { collector, trusted } from "../api/shared.js";
 import { type Call, invoke, isCallable } from "./call.js";
 import { deferText } from "./deferred-text.js";
-import { callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
+import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
 import { isChecked } from "./origins.js";
 import { isObject, refuseValue } from "./symbolic.js";
 
@@ -34,7 +34,7 @@ export function callPackage(given: Call): unknown {
   const { result, callbacks } = late.during(() => record(passed === undefined ? call : plain, passed));
   noteKept(call, result);
   const symbolic = passed ?? findSymbolic(callbacks.map((callback) => callback.result));
-  if (symbolic === undefined) return late.check(result);
+  if (symbolic === undefined) return late.check(result, (value, answers) => verifyLater(given, value, answers));
   // The call is refused below, so nothing else would handle a rejection.
   if (result instanceof Promise) result.catch(() => {});
   const isPure = callbacks.length === 0 && isDeepStrictEqual(before, copy(data));
@@ -75,11 +75,11 @@ const thrownByProgram = new WeakSet<object>();
 function recorded(callback: Callable): Callable {
   const apply = (_: Callable, receiver: unknown, args: unknown[]): unknown => {
     const callbacks = recording;
-    const firstTwo = callbacks && copy(args.slice(0, 2));
+    const firstTwo = copy(args.slice(0, 2));
     try {
       const result = callChecked(callback, receiver, args);
       callbacks?.push({ args: firstTwo, result: copy(result) });
-      if (callbacks === undefined || result instanceof Promise) returnedLater(result);
+      returnedLater(result, { callee: callback, args: firstTwo });
       return result;
     } catch (error) {
       thrownByProgram.add(Object(error));
@@ -125,6 +125,28 @@ function verify(call: Call, outcome: Outcome): void {
     );
     const isSame = next === callbacks.length && isDeepStrictEqual([result, before], [expected.result, expected.after]);
     return isSame || differs();
+  };
+  collector().verify(collector().defer({ what: `The call of ${call.name}`, inputs, run, approximation: "true" }));
+}
+
+/** The same for a call that has given a promise. Its callbacks overlap, so their answers are found by their arguments. */
+function verifyLater(call: Call, result: unknown, answers: readonly Answer[]): void {
+  const { inputs, withValues } = snapshotOf({ result, answers });
+  const run = async (values: readonly unknown[]): Promise<boolean> => {
+    const expected: { result: unknown } = Object(withValues(values));
+    const { answers: left }: { answers: Answer[] } = Object(withValues(values));
+    const take = (isSought: (source: Answer["source"]) => boolean): unknown => {
+      const index = left.findIndex(({ source }) => isSought(source));
+      return index < 0 ? differs() : left.splice(index, 1)[0]?.value;
+    };
+    const replayed = (value: unknown): unknown => {
+      if (value instanceof Promise) return Promise.resolve(take((source) => source === value));
+      if (!isOwnFunction(value)) return value;
+      return async (...args: unknown[]) =>
+        take((source) => isDeepStrictEqual(source, { callee: value, args: args.slice(0, 2) }));
+    };
+    const args = call.args.map((value) => (Array.isArray(value) ? value.map(replayed) : replayed(value)));
+    return isDeepStrictEqual(await invoke(call, args), expected.result) || differs();
   };
   collector().verify(collector().defer({ what: `The call of ${call.name}`, inputs, run, approximation: "true" }));
 }

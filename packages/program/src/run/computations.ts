@@ -9,7 +9,9 @@ import {
   withMarks,
   withoutMarksDeep,
 } from "@landform/cty";
+import { invariant } from "@landform/diagnostics";
 import { type Loader, runUserCode } from "@landform/typescript";
+import { watchCaptures } from "../guard/captures.js";
 import { fromJavaScript, toJavaScript } from "./engine-values.js";
 import type { DeferredCall } from "./program.js";
 
@@ -38,7 +40,9 @@ export class Computations {
     if (call === undefined) return functionError("only a TypeScript program can use this function");
     const { value: plain, marks } = withoutMarksDeep(inputs);
     const what = `${call.what} at ${call.file}:${call.line}`;
-    const compute = async (): Promise<Value> => fromJavaScript(await call.run(Object(toJavaScript(plain))));
+    const run = async (): Promise<Value> => fromJavaScript(await call.run(Object(toJavaScript(plain))));
+    const { callback } = call;
+    const compute = callback === undefined ? run : (): Promise<Value> => withoutEffects(run, callback, loader);
     const { value, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: loader.files });
     const isEphemeral = marks.has("ephemeral");
     if (value === undefined) {
@@ -59,6 +63,30 @@ export class Computations {
     this.results.set(key, before);
     return before === digest;
   }
+}
+
+/** The program has ended, so it would miss what `callback` changes, and nothing else would notice a failure of its work. */
+async function withoutEffects(run: () => Promise<Value>, callback: object, loader: Loader): Promise<Value> {
+  const findChange = watchCaptures(callback);
+  let result: Promise<Value> | undefined;
+  const isComplete = await loader
+    .complete(() => (result = run()).catch(() => {}))
+    .then(
+      () => true,
+      () => false,
+    );
+  invariant(result !== undefined, "the loader starts an action at once");
+  const value = await result;
+  // Calls overlap, so the reason may be that of another one, and quote its sensitive input.
+  if (!isComplete)
+    throw new Error(
+      "It or another function of compute has set an exit code, or started work that failed. Await that work to see why.",
+    );
+  const changed = findChange();
+  if (changed === undefined) return value;
+  throw new Error(
+    `It changes ${changed}, but the program has ended by then. Return the value, and declare its variables inside of it.`,
+  );
 }
 
 function digestOf(value: Value): string {

@@ -41,6 +41,7 @@ export class DeclarationCollector implements Collector {
   #repeating: string | undefined;
   #isFinished = false;
   #knownAt: Place | undefined;
+  #fixedPlace: Place | undefined;
   #lastId = 0;
 
   constructor(surroundings: Surroundings) {
@@ -125,6 +126,18 @@ export class DeclarationCollector implements Collector {
     return this.#surroundings.operations.callee(callee, undefined, functionName(callee))(...args);
   }
 
+  fromThisLine(): (action: () => void) => void {
+    const place = this.#place();
+    return (action) => {
+      this.#fixedPlace = place;
+      try {
+        action();
+      } finally {
+        this.#fixedPlace = undefined;
+      }
+    };
+  }
+
   callerDirectory(): string {
     return path.dirname(callerIn(this.#surroundings.loader.files)?.realPath ?? this.entry);
   }
@@ -205,6 +218,7 @@ export class DeclarationCollector implements Collector {
   }
 
   #place(): Place {
+    if (this.#fixedPlace !== undefined) return this.#fixedPlace;
     const caller = callerIn(this.#surroundings.loader.files);
     const name = caller?.file.name ?? this.entry;
     const file = this.#relativeNames.get(name) ?? path.relative(this.directory, name).replaceAll(path.sep, "/");

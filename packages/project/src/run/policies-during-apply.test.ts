@@ -186,6 +186,19 @@ it("loads a policy afresh that has cached an unknown value", async () => {
   });
 });
 
+it("refuses an object that has cached only some unknown values", async () => {
+  let cached: unknown;
+  const check = ({ changes }) => {
+    const aclOf = (name) => changes.find((each) => each.name === name).after.input.acl;
+    cached ??= aclOf("b");
+    return aclOf("a") !== "public" && cached !== "public";
+  };
+  const config = bucket("a", `upper(${late})`) + bucket("b", late, "depends_on = [terraform_data.a]");
+  const project = await open({ files: { "main.tf": setting + config }, policies: [{ name: "p", check }] });
+  expect(await findingsOf(project.apply())).toEqual([expect.stringContaining("does not read it again")]);
+  expect(await project.state.list()).toEqual(["terraform_data.a", "terraform_data.setting"]);
+});
+
 it("refuses an object that skips the changes that it has seen", async () => {
   const seen = new Set();
   const check = ({ changes }) =>

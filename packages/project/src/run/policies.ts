@@ -56,6 +56,7 @@ async function load(sources: readonly PolicySource[], env: Environment): Promise
   const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
   const loader = await openLoader(env, {
     awaitsBackgroundWork: true,
+    enforcesAssertions: true,
     modules: { "landform/policy": async () => entry },
     structuredClone: cloneValue,
   });

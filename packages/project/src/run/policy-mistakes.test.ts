@@ -135,6 +135,17 @@ it.each([
   [{ "a.ts": 'export default { name: "p", check() {}, validate() {} };' }, 'has the member "validate"'],
   [{ "a.ts": `export default { name: "q", check() {}, rules: [${members}] };` }, 'has the member "rules"'],
   [{ "a.ts": `export default { name: "q", check() { ${denying}; } };` }, "which never runs"],
+  [{ "a.ts": `definePolicy({ name: "q", check() {} }, ${members});` }, "takes one policy"],
+  [{ "a.ts": 'export default { name: "p", check() { console.assert(false, "Too big."); } };' }, "Too big."],
+  [
+    {
+      "a.ts": `import net from "node:net"; export default { name: "p", check({ deny }) {
+        const server = net.createServer((peer) => { server.close(); setTimeout(() => peer.end("It ran."), 30).unref(); });
+        server.listen(0, "127.0.0.1", () => net.connect(server.address().port, "127.0.0.1").on("data", (text) => deny(String(text))));
+      } };`,
+    },
+    "It ran.",
+  ],
   [{ "a.ts": fine, "b.tsx": "" }, "cannot be run"],
   [{ "a.ts": fine, "b.ts.txt": denying }, "cannot be run"],
 ])("runs or refuses %j", async (contents, want) => {
@@ -174,6 +185,14 @@ it.each([
   ['a.actions[0] === "created"', 'no action "created"'],
   ['a.actions.some((each) => each === "destroy")', 'no action "destroy"'],
   ['a.actions.some((each) => ["delete", "replace"].includes(each))', 'no action "replace"'],
+  ['["create", "update"].includes(a.actions)', "as a whole"],
+  ['a.type === "aws:s3/bucket:Bucket"', "that a resource block has"],
+  ['a.mode === "resource"', 'no mode "resource"'],
+  ['mode === "apply"', 'no mode "apply"'],
+  ["a.after.tags === undefined", "Write after.tags == null"],
+  ["a.before === undefined", "Write before == null"],
+  ["a.after.tags === null || a.after.tags === undefined", undefined],
+  ["a.after.tags.a === undefined", undefined],
   ['a.provider === "demo"', 'such as "example.com/a/demo"'],
   ['variables.stage.value === "prod"', "is the value itself"],
   ['a.actions.length > 1 && (mode === "destroy" || a.type === "demo_disk" || a.type === "other_bucket")', undefined],
@@ -187,6 +206,25 @@ it.each([
   write({ "a.ts": `import { valueAt } from "landform/policy"; export default definePolicy({ name: "p", ${check} });` });
   const text = await outcome([path.resolve("policies")]);
   expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
+});
+
+it("refuses an object whose assertion would only print", async () => {
+  const check = ({ changes }) => console.assert(changes.length > 0);
+  expect(await outcome([{ name: "p", check }])).toContain("only prints");
+});
+
+it("refuses an async test in every", async () => {
+  const check = ({ changes }) => changes.every(async () => false);
+  expect(await outcome([{ name: "p", check }])).toContain("takes each promise for true");
+});
+
+it("refuses the address of a provider in the other registry", async () => {
+  const check = ({ changes }) => !changes.some(({ provider }) => provider === "registry.terraform.io/hashicorp/random");
+  const project = await open({
+    files: { "main.tf": 'resource "random_pet" "a" {}' },
+    policies: [{ name: "p", check }],
+  });
+  await expect(project.plan()).rejects.toThrow('provider.endsWith("/hashicorp/random")');
 });
 
 function write(contents) {

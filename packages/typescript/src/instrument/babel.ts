@@ -14,7 +14,13 @@ export interface NodePath<Node> {
   readonly parent: t.Node;
   readonly parentPath: NodePath<t.Node>;
   readonly scope: Scope;
+  /** The node or list that holds `node`, under `key`. */
+  readonly container: object;
+  readonly key: string | number;
   ensureBlock(): void;
+  /** This path and those around it, innermost first. */
+  getAncestry(): readonly NodePath<t.Node>[];
+  traverse(visitor: object): void;
 }
 
 export interface Scope {
@@ -44,4 +50,4 @@ export const runtimeSpecifier = "landform:runtime";
 export const importPrefix = "landform:import:";
 
 /** Part of the cache's path, because jiti does not know when the plugins change. */
-export const instrumentationVersion = "10";
+export const instrumentationVersion = "11";

@@ -1,5 +1,6 @@
 import type * as t from "@babel/types";
-import { type Babel, type Binding, type NodePath, runtimeName, type Scope } from "./babel.js";
+import { type Babel, type NodePath, runtimeName, type Scope } from "./babel.js";
+import { readersOf } from "./captured-paths.js";
 
 /** The position of the callback, for the functions that call it later, or once for many elements. */
 const callbackPositions = new Map([
@@ -7,23 +8,95 @@ const callbackPositions = new Map([
   ...["setImmediate", "setInterval", "setTimeout", "then"].map((name) => [name, 0] as const),
 ]);
 
-/** A Babel plugin that passes those callbacks through `Operations.capture`. Another function of the same name is unaffected. */
+/** The methods that do not keep their callback. */
+const immediateMethods = /^(?:catch|every|filter|find|flatMap|forEach|map|reduce|replace|some|sort|then)$/;
+
+type Edit = () => void;
+
+/**
+ * A Babel plugin that passes those callbacks through `Operations.capture`, and each function that they could call through
+ * `Operations.define`. Another function of the same name is unaffected.
+ */
 export function instrumentCaptures({ template, types }: Babel): object {
+  const call = (operation: string, ...args: readonly t.Expression[]): t.Expression =>
+    types.callExpression(template.expression.ast(`${runtimeName}.${operation}`), [...args]);
+  const definition = (path: NodePath<t.Node>, code: t.Node = path.node): t.Expression => {
+    const isMethod = code.type !== "ArrowFunctionExpression";
+    return types.arrowFunctionExpression(
+      [],
+      readersOf(code, path.parentPath, { isMethod, followsHelpers: false }, types),
+    );
+  };
+  const callback = (path: NodePath<t.CallExpression>): Edit | undefined => {
+    const args = path.node.arguments;
+    const position = callbackPosition(path);
+    const given = args[position];
+    if (!types.isExpression(given) || !/Function|Identifier|^Member/.test(given.type)) return undefined;
+    const readers = readersOf(given, path, { isMethod: false, followsHelpers: true }, types);
+    return () => void (args[position] = call("capture", given, readers));
+  };
+  const expression = (path: NodePath<t.FunctionExpression | t.ArrowFunctionExpression>): Edit | undefined => {
+    const name = inferredName(path);
+    if (name === undefined || isCalledAtOnce(path)) return undefined;
+    const defined = call("define", path.node, definition(path), types.stringLiteral(name));
+    return () => void Reflect.set(path.container, path.key, defined);
+  };
+  const declaration = (path: NodePath<t.FunctionDeclaration>): Edit | undefined => {
+    const block = path.parent.type.startsWith("Export") ? path.parentPath.parent : path.parent;
+    if (!types.isBlock(block)) return undefined;
+    const readers = definition(path);
+    return () => {
+      path.node.id ??= types.identifier("default$");
+      const defined = call("define", types.identifier(path.node.id.name), readers, types.stringLiteral(""));
+      block.body.unshift(types.expressionStatement(defined));
+    };
+  };
+  const method = (path: NodePath<t.ClassMethod | t.ObjectMethod>): Edit | undefined => {
+    const { node, parent, parentPath } = path;
+    const name = keyOf(node);
+    if (name === undefined || node.kind === "set") return undefined;
+    const readers = definition(path);
+    const defined = (owner: t.Expression): t.Expression =>
+      call("defineMember", owner, types.stringLiteral(name), readers);
+    if (parent.type !== "ClassBody") {
+      const { container, key } = parentPath;
+      return () => void Reflect.set(container, key, defined(Reflect.get(container, key)));
+    }
+    const isStatic = node.type === "ClassMethod" && node.static;
+    const owner = template.expression.ast(isStatic ? "this" : "this.prototype");
+    return () => void parent.body.unshift(types.staticBlock([types.expressionStatement(defined(owner))]));
+  };
   return {
     visitor: {
-      CallExpression({ node, scope }: NodePath<t.CallExpression>): void {
-        const position = callbackPositions.get(originalName(node.callee, scope)) ?? -1;
-        const callback = node.arguments[position];
-        if (!types.isExpression(callback) || !/Function|Identifier|^Member/.test(callback.type)) return;
-        const readers = Array.from(capturedPaths(callback, scope, types), ([text, steps]) => {
-          const read = types.arrayExpression(steps.map((step) => types.cloneNode(step)));
-          return types.objectProperty(types.stringLiteral(text), types.arrowFunctionExpression([], read));
+      // All edits come last, because they change the code that the readers are derived from.
+      Program(program: NodePath<t.Program>): void {
+        const edits: (Edit | undefined)[] = [];
+        const collect =
+          <Path>(find: (path: Path) => Edit | undefined) =>
+          (path: Path): void =>
+            void edits.push(find(path));
+        program.traverse({
+          CallExpression: collect(callback),
+          "ArrowFunctionExpression|FunctionExpression": collect(expression),
+          FunctionDeclaration: collect(declaration),
+          "ClassMethod|ObjectMethod": collect(method),
         });
-        const capture = template.expression.ast(`${runtimeName}.operations.capture`);
-        node.arguments[position] = types.callExpression(capture, [callback, types.objectExpression(readers)]);
+        // Inner nodes first: an edit may move the nodes around its own.
+        for (const edit of edits.reverse()) edit?.();
       },
     },
   };
+}
+
+function callbackPosition({ node, scope }: NodePath<t.Node>): number {
+  return (node.type === "CallExpression" ? callbackPositions.get(originalName(node.callee, scope)) : undefined) ?? -1;
+}
+
+function isCalledAtOnce({ parent, parentPath, key }: NodePath<t.Node>): boolean {
+  if (parent.type !== "CallExpression") return false;
+  const isMethod = parent.callee.type === "MemberExpression";
+  if (key === "callee" || key === callbackPosition(parentPath)) return true;
+  return isMethod && immediateMethods.test(originalName(parent.callee, parentPath.scope));
 }
 
 function originalName(callee: t.Node | undefined, scope: Scope): string {
@@ -35,65 +108,27 @@ function originalName(callee: t.Node | undefined, scope: Scope): string {
   return isImported && declaration.imported.type === "Identifier" ? declaration.imported.name : callee.name;
 }
 
-interface Path {
-  /** Such as `ports[name].http`. */
-  readonly text: string;
-  /** The variable, and then the keys. */
-  readonly steps: readonly t.Expression[];
+/** The name that a function gets from its place, and would lose as an argument. `undefined` if that is computed. */
+function inferredName({ parent, parentPath }: NodePath<t.Node>): string | undefined {
+  switch (parent.type) {
+    case "VariableDeclarator":
+      return parent.id.type === "Identifier" ? parent.id.name : "";
+    case "AssignmentExpression":
+    case "AssignmentPattern":
+      return parent.left.type === "Identifier" ? parent.left.name : "";
+    case "ObjectProperty":
+    case "ClassProperty":
+      return keyOf(parent);
+    case "ClassPrivateProperty":
+      return `#${parent.key.id.name}`;
+    case "ExportDefaultDeclaration":
+      return "default";
+    default:
+      return /^(?:TS|Parenthesized)/.test(parent.type) ? inferredName(parentPath) : "";
+  }
 }
 
-/** What `callback` uses of the variables around the call, directly or through the functions that are declared there. */
-function capturedPaths(callback: t.Node, scope: Scope, types: Babel["types"]): ReadonlyMap<string, Path["steps"]> {
-  const paths = new Map<string, Path["steps"]>();
-  const covered = new Set<t.Node>();
-  const followed = new Set<t.Node>();
-  const visit = (node: t.Node): void => {
-    const path = covered.has(node) ? undefined : pathOf(node, scope, types);
-    if (path === undefined) return;
-    if (node.type === "MemberExpression") types.traverseFast(node.object, (inner) => void covered.add(inner));
-    const helper = node.type === "Identifier" ? functionOf(scope.getBinding(node.name)) : undefined;
-    if (helper === undefined) paths.set(path.text, path.steps);
-    else if (!followed.has(helper)) {
-      followed.add(helper);
-      types.traverseFast(helper, visit);
-    }
-  };
-  types.traverseFast(callback, visit);
-  return paths;
-}
-
-function pathOf(node: t.Node, scope: Scope, types: Babel["types"]): Path | undefined {
-  if (node.type === "ThisExpression") return { text: "this", steps: [node] };
-  if (node.type === "Identifier")
-    return isUseOf(scope.getBinding(node.name), node)
-      ? { text: node.name, steps: [types.identifier(node.name)] }
-      : undefined;
-  if (node.type !== "MemberExpression") return undefined;
-  const { object, property, computed } = node;
-  const owner = pathOf(object, scope, types);
-  if (owner === undefined) return undefined;
-  const extended = (text: string, key: t.Expression): Path => ({
-    text: owner.text + text,
-    steps: [...owner.steps, key],
-  });
-  if (property.type === "StringLiteral" || property.type === "NumericLiteral")
-    return extended(`[${JSON.stringify(property.value)}]`, property);
-  if (property.type !== "Identifier") return undefined;
-  if (!computed) return extended(`.${property.name}`, types.stringLiteral(property.name));
-  return pathOf(property, scope, types) && extended(`[${property.name}]`, types.identifier(property.name));
-}
-
-function isUseOf(binding: Binding | undefined, name: t.Identifier): boolean {
-  const isAssigned = ({ node }: NodePath<t.Node>): boolean =>
-    node.type === "AssignmentExpression" && node.left === name;
-  if (binding === undefined) return false;
-  return binding.referencePaths.some(({ node }) => node === name) || binding.constantViolations.some(isAssigned);
-}
-
-/** The function that a name always stands for. */
-function functionOf(binding: Binding | undefined): t.Node | undefined {
-  if (binding === undefined || binding.constantViolations.length > 0) return undefined;
-  const { node } = binding.path;
-  const value = node.type === "VariableDeclarator" ? node.init : node;
-  return value?.type.includes("Function") === true ? value : undefined;
+function keyOf({ key, computed }: t.ObjectMember | t.ClassMethod | t.ClassProperty): string | undefined {
+  if (key.type === "StringLiteral" || key.type === "NumericLiteral") return String(key.value);
+  return key.type === "Identifier" && !computed ? key.name : undefined;
 }

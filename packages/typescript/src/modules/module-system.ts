@@ -27,7 +27,7 @@ export interface ModuleSystemOptions {
   readonly sharesPackages: boolean;
   /** What compiled code finds on its runtime, besides `require` and `import`. */
   readonly runtime: { readonly process: NodeJS.Process; readonly work: BackgroundWork | undefined };
-  /** What the user's files get as `globalThis`. */
+  /** What the user's files and their packages get as `globalThis`. */
   readonly global: object;
   /** The real paths of the files that count as the main module. */
   readonly mainFiles: ReadonlySet<string>;
@@ -121,11 +121,12 @@ export class ModuleSystem {
       throw new Error(`${id} is not a TypeScript, JavaScript or JSON file. Read it with readFileSync.`);
     const source = readFileSync(id, "utf8");
     const isTypeScript = /\.[cm]?tsx?$/.test(id);
-    const { sharesPackages, compiler, treatment, runtime } = this.#options;
+    const { sharesPackages, compiler, treatment, runtime, global } = this.#options;
     if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source))
       return async ? compiler.importShared(id, import.meta.url).then(asCompiled) : nativeRequire(id);
     if (this.#isUsersCode(id, source)) return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id));
-    const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, runtime.process);
+    const globals = { process: runtime.process, global, globalThis: global };
+    const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, globals);
     return script === undefined ? this.#compile(id, source, "package", async) : this.#runScript(id, source, script);
   }
 
@@ -167,7 +168,7 @@ export class ModuleSystem {
       if (treatment !== "package") imported = names;
       const require = this.#requireFor(filename, importStatically);
       const main = this.#options.mainFiles.has(filename);
-      const global = treatment === "package" ? globalThis : this.#options.global;
+      const { global } = this.#options;
       return {
         ...this.#options.runtime,
         global,
@@ -249,12 +250,14 @@ function isEntry(specifier: string): boolean {
 type Script = ReturnType<typeof vm.compileFunction>;
 
 /** `undefined` if the text is not CommonJS, or uses `import()`. */
-function compileScript(filename: string, source: string, process: NodeJS.Process): Script | undefined {
+function compileScript(filename: string, source: string, globals: object): Script | undefined {
   if (/\bawait import\(|\bimport\([^)]*\)\.then/.test(source)) return undefined;
   try {
     const parameters = ["exports", "require", "module", "__filename", "__dirname"];
     // Unlike a parameter, this lets the file declare its own `process`.
-    const contextExtensions = /\bprocess\b/.test(source) ? [Object.assign(Object.create(null), { process })] : [];
+    const contextExtensions = /\b(?:process|global|globalThis)\b/.test(source)
+      ? [Object.assign(Object.create(null), globals)]
+      : [];
     return vm.compileFunction(source.replace(/^#!/, "//"), parameters, { filename, contextExtensions });
   } catch {
     return undefined;
