@@ -1,8 +1,8 @@
 // A comparison of two strings cannot be observed while a policy runs, so these mistakes are looked for in its text.
 import { formatProvider } from "@landform/addrs";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
-import { schemaOf } from "./add-changes.js";
 import { isAction, noSuchAction } from "./action-list.js";
+import { schemaOf } from "./add-changes.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import { rootVariables } from "./root-variables.js";
 import { misspelledName } from "./strict-members.js";

@@ -108,13 +108,13 @@ export class LateValues {
       const passed = symbolicLeaves(value);
       const isPassedOn = passed.size === given.size && [...passed.keys()].every((leaf) => given.has(leaf));
       const leaves = [...given.values()];
-      if (!isPassedOn) return refuseAny(value === undefined ? leaves.filter(isPart) : leaves);
       const isArranged = !values.some((each) => isDeepStrictEqual(each, value));
-      if (isArranged && symbolicLeaves(this.#answers.map((answer) => answer.value)).size === given.size)
-        return verify(value, this.#answers);
-      if (isArranged && given.size > 1) refuseAny(leaves);
+      const canReplay = symbolicLeaves(this.#answers.map((answer) => answer.value)).size === given.size;
+      if (!isPassedOn) refuseAny(value === undefined ? leaves.filter(isPart) : leaves);
+      else if (isArranged && canReplay) verify(value, this.#answers);
+      else if (isArranged && given.size > 1) refuseAny(leaves);
       // It may have chosen the value for being true.
-      for (const leaf of leaves.filter(isPart)) assumeTruthy(leaf);
+      else for (const leaf of leaves.filter(isPart)) assumeTruthy(leaf);
     };
     // The promise may have members of the package's own, so it is observed and not replaced.
     result.then((value) => here?.(() => onResolved(value))).catch(() => {});

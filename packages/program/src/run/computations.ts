@@ -70,7 +70,10 @@ async function withoutEffects(run: () => Promise<Value>, callback: object, loade
   const findChange = watchCaptures(callback);
   let result: Promise<Value> | undefined;
   const isComplete = await loader
-    .complete(() => (result = run()).catch(() => {}))
+    .complete(() => {
+      result = run();
+      return result.catch(() => {});
+    })
     .then(
       () => true,
       () => false,

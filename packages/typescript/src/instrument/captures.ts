@@ -33,7 +33,7 @@ export function instrumentCaptures({ template, types }: Babel): object {
     const given = args[position];
     if (!types.isExpression(given) || !/Function|Identifier|^Member/.test(given.type)) return undefined;
     const readers = readersOf(given, path, { isMethod: false, followsHelpers: true }, types);
-    return () => void (args[position] = call("capture", given, readers));
+    return () => void args.splice(position, 1, call("capture", given, readers));
   };
   const expression = (path: NodePath<t.FunctionExpression | t.ArrowFunctionExpression>): Edit | undefined => {
     const name = inferredName(path);
