@@ -19,7 +19,7 @@ import {
 import type { FunctionTable } from "@landform/hcl";
 import { callerIdentity } from "./aws-identity.js";
 import type { ConfigFile } from "./config-file.js";
-import type { Answer } from "./evaluation.js";
+import type { Answer, ReaderOptions } from "./evaluation.js";
 import { abspathFunction, notingUnknownPaths } from "./path-functions.js";
 import { decryptFile, runCommand } from "./program-functions.js";
 import type { UnitScope } from "./unit-scope.js";
@@ -35,6 +35,8 @@ type Result = Answer | readonly string[] | Value | undefined;
 
 /** The least and the greatest number of arguments, which are strings, and the implementation. */
 type Definition = readonly [number, number, (caller: Caller, ...args: string[]) => Result];
+
+const needInput = "apply import init plan refresh";
 
 const words = (list: string): Definition => [0, 0, () => list.split(" ")];
 const identity = (part: "Account" | "Arn" | "UserId"): Definition => [
@@ -57,9 +59,9 @@ const definitions: Readonly<Record<string, Definition>> = {
   get_env: [1, 2, environmentVariable],
   get_platform: [0, 0, () => (process.platform === "win32" ? "windows" : process.platform)],
   get_terraform_command: [0, 0, ({ scope }) => scope.evaluation.command],
-  get_terraform_cli_args: [0, 0, ({ scope }) => [scope.evaluation.command, ...scope.evaluation.args]],
+  get_terraform_cli_args: [0, 0, ({ scope }) => commandLine(scope.evaluation)],
   get_terraform_commands_that_need_vars: words("apply console destroy import plan push refresh"),
-  get_terraform_commands_that_need_input: words("apply import init plan refresh"),
+  get_terraform_commands_that_need_input: words(needInput),
   get_terraform_commands_that_need_locking: words("apply destroy import plan refresh taint untaint"),
   get_terraform_commands_that_need_parallelism: words("apply plan destroy"),
   // TG_SOURCE is refused, so there never is one.
@@ -84,7 +86,7 @@ export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable
     return definition ? defineFunction(definition, { scope, file }) : builtIns.get(name);
   };
   return {
-    get: (name) => notingUnknownPaths(name, find(name), scope.evaluation),
+    get: (name) => notingUnknownPaths(name, { get: find }, scope.evaluation),
     names: () => ["read_terragrunt_config", ...Object.keys(definitions), ...builtIns.names()],
   };
 }
@@ -125,6 +127,16 @@ function readConfigFunction(scope: UnitScope): CtyFunction {
       return scope.read(file) ?? functionError(`${file} reads itself`);
     },
   };
+}
+
+/** `run --all` adds the options that keep a unit from asking. */
+function commandLine({ command, args, startDirectory }: ReaderOptions): readonly string[] {
+  if (startDirectory === undefined) return [command, ...args];
+  const added = [
+    ...(command === "apply" || command === "destroy" ? ["-auto-approve"] : []),
+    ...(needInput.split(" ").includes(command) ? ["-input=false"] : []),
+  ];
+  return [command, ...added, ...args.filter((each) => !added.includes(each))];
 }
 
 function findInParents({ scope }: Caller, name = "", fallback?: string): Result {

@@ -5,16 +5,21 @@ export function observed(
   inner: CtyFunction,
   observe: (args: readonly Value[], result: ReturnType<typeof callFunction>) => void,
 ): CtyFunction {
+  return wrapped(inner, (args) => {
+    const result = callFunction(inner, args);
+    observe(args, result);
+    return result;
+  });
+}
+
+/** A function with the parameters of `inner`, which leaves every call to `call`. */
+export function wrapped(inner: CtyFunction, call: CtyFunction["call"]): CtyFunction {
   return {
     ...inner,
     parameters: inner.parameters.map(takingAnything),
     ...(inner.variadic && { variadic: takingAnything(inner.variadic) }),
     returnType: () => dynamic,
-    call(args) {
-      const result = callFunction(inner, args);
-      observe(args, result);
-      return result;
-    },
+    call,
   };
 }
 

@@ -1,5 +1,6 @@
 import path from "node:path";
-import { asString, type CtyFunction, withoutMarks } from "@landform/cty";
+import { asString, type CtyFunction, callFunction, isWhollyKnown, type Value, withoutMarks } from "@landform/cty";
+import type { FunctionTable } from "@landform/hcl";
 import type { ConfigFile } from "./config-file.js";
 import type { Evaluation } from "./evaluation.js";
 import { observed } from "./observed-function.js";
@@ -21,13 +22,22 @@ export function abspathFunction(evaluation: Evaluation, file: ConfigFile): CtyFu
   });
 }
 
-const readsFiles = /^(?:file|templatefile$|read_|sops_decrypt_file$|find_in_parent_folders$|mark_as_read$)/;
+export const readsFiles = /^(?:file|templatefile$|read_|sops_decrypt_file$|find_in_parent_folders$|mark_as_read$)/;
 
 /** The function `name`. If it reads files, it tells `evaluation` when their paths are unknown. */
-export function notingUnknownPaths(name: string, found: CtyFunction | undefined, evaluation: Evaluation) {
+export function notingUnknownPaths(name: string, functions: Pick<FunctionTable, "get">, evaluation: Evaluation) {
+  const found = functions.get(name);
   if (found === undefined || !readsFiles.test(name)) return found;
   return observed(found, (args) => {
     const paths = name === "fileset" ? args : args.slice(0, 1);
-    if (paths.some(({ kind }) => kind === "unknown")) evaluation.noteUnknownPath();
+    const isLateTemplate = name === "templatefile" && !args.every(isWhollyKnown);
+    if (paths.some(({ kind }) => kind === "unknown") || (isLateTemplate && readsOthers(paths, functions)))
+      evaluation.noteUnknownPath();
   });
+}
+
+function readsOthers(template: readonly Value[], functions: Pick<FunctionTable, "get">): boolean {
+  const read = functions.get("file");
+  const text = read && callFunction(read, template);
+  return text?.kind === "known" && /\bfile\w*\s*\(/.test(asString(withoutMarks(text).value));
 }

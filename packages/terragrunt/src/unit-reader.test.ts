@@ -67,6 +67,49 @@ describe("reading a unit", () => {
     expect(inputs).toEqual({ first: "1", again: "1", same: "true" });
   });
 
+  it.each([
+    ['issensitive("a")', "failed"],
+    ['core::upper("a")', "failed"],
+    ["ephemeralasnull(1)", "failed"],
+    ["plantimestamp()", "failed"],
+    ['nonsensitive("a")', "failed"],
+    ['nonsensitive(sensitive("a"))', "a"],
+    ['cidrhost("010.0.0.0/8", 1)', "failed"],
+    ['cidrhost("10.0.0.0/08", 1)', "10.0.0.1"],
+    ['sum(["1", 2])', "failed"],
+    ['sum([1, "2"])', "3"],
+    ['element(["a", "b"], -1)', "b"],
+    ["false && null.a", "false"],
+    ['true ? "none" : tostring(null)', "none"],
+    ["dependency.off.outputs", "failed"],
+    ["dependency.skipped.outputs", "failed"],
+    ["dependency.skipped.config_path", "failed"],
+    ["dependency", '{"off":{},"skipped":{"inputs":null}}'],
+  ])("evaluates %s as Terragrunt does", async (expression, want) => {
+    const { inputs } = await read(`dependency "off" { enabled = false }
+      dependency "skipped" {\nconfig_path = "../a"\nskip_outputs = true\n}
+      inputs = { v = try(${expression}, "failed") }`);
+    expect(inputs).toEqual({ v: want });
+  });
+
+  it.each([
+    ['[for name in dependency.a.outputs.names : file("a.txt")]', true],
+    ['[for name in ["a"] : file("a.txt") if local.late]', true],
+    ['"%{for name in local.late}${file("a.txt")}%{endfor}"', true],
+    ['try(local.late, file("a.txt"))', true],
+    ['templatefile("reads.tpl", { names = local.late })', true],
+    ['templatefile("a.txt", { names = local.late })', false],
+    ['[local.late, [for name in ["a"] : try(local.none, file("${name}.txt"))]]', false],
+  ])("knows whether %s may read more files once the outputs are known", async (expression, want) => {
+    const { unit } = await read({
+      "u/a.txt": "",
+      "u/reads.tpl": "%{for name in names}${file(name)}%{endfor}",
+      "u/terragrunt.hcl": `dependency "a" { config_path = "../a" }
+        locals { late = dependency.a.outputs.late }\ninputs = { v = ${expression} }`,
+    });
+    expect(unit.readsUnknownPaths).toBe(want);
+  });
+
   const dependent = `dependency "db" { config_path = "../db" }
     generate "g" {\npath = "g.txt"\nif_exists = "overwrite"\ncontents = dependency.db.outputs.host\n}
     inputs = { encoded = base64encode(dependency.db.outputs.password), plain = "x" }`;
@@ -105,6 +148,8 @@ describe("reading a unit", () => {
       'terraform {\nextra_arguments "x" {\ncommands = ["plan"]\nenv_vars = { TF_CLI_ARGS_plan = "-var=a=1" }\n}\n}',
       "2: Unsupported environment variable",
     ],
+    ["\ninputs = { a = try(tostring(null), 1) }", "2: Error in function call"],
+    ['dependency "a" { config_path = "../a" }\ninputs = try(dependency.a.inputs, {})', "Unsupported attribute"],
     ["skip = true", "1: Unsupported argument"],
     ["terraform {\n  sauce = 1\n}", "2: Unsupported argument"],
     ["\ninputs = try(deep_merge({}), {})", "2: Unsupported function"],

@@ -21,9 +21,10 @@ import {
   type WithDiagnostics,
 } from "@landform/diagnostics";
 import { type Body, evaluate, type FunctionTable, justAttributes } from "@landform/hcl";
-import { type FileAccess, functionTable } from "@landform/lang";
+import type { FileAccess } from "@landform/lang";
 import { nodeCharsets, nodeCrypto, nodeFiles } from "@landform/lang/node";
 import { readBounded } from "@landform/system";
+import { builtInFunctions } from "./built-ins.js";
 import { type ConfigFile, decodeConfigFile } from "./config-file.js";
 import { decodeUnit, roleOf } from "./decode-unit.js";
 import type { Answer, Evaluation, ReaderOptions } from "./evaluation.js";
@@ -203,7 +204,7 @@ export class UnitReader {
     numbered: (key: readonly unknown[]) => readonly unknown[],
   ): FunctionTable {
     const access = { files, crypto: nodeCrypto, charsets: nodeCharsets };
-    const table = functionTable({ dialect: "terraform", baseDirectory, now: () => this.#startTime, ...access });
+    const table = builtInFunctions({ baseDirectory, now: () => this.#startTime, ...access });
     const repeatable = (name: string, random: CtyFunction): CtyFunction => ({
       ...random,
       call: (args, type) => {

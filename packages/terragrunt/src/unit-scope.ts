@@ -10,9 +10,10 @@ import {
   stringValue,
   type Value,
 } from "@landform/cty";
-import type { SourceRange } from "@landform/diagnostics";
+import type { Diagnostic, SourceRange } from "@landform/diagnostics";
 import { evaluate, type ResolvedReference, type Scope, type ScopeReference } from "@landform/hcl";
 import { resolveAsStored } from "@landform/system";
+import { languageRelease } from "./built-ins.js";
 import { type BlockSyntax, type Config, type ConfigFile, evaluateConfig, evaluateSection } from "./config-file.js";
 import { configValue, sectionValue } from "./config-value.js";
 import type { Evaluation } from "./evaluation.js";
@@ -20,6 +21,7 @@ import { unitFunctions } from "./functions.js";
 import type { BlockType } from "./language.js";
 import { mergeConfigs, mergeDeep, mergeSections, mergeShallow } from "./merge-configs.js";
 import { flagIn, isSettled, membersOf, reportNotKnown, type Section, textIn, textsIn, unitError } from "./section.js";
+import { maySkipReads } from "./skipped-reads.js";
 import type { Mocks, UnitDependency, UnitSource } from "./unit.js";
 import { unitSource } from "./unit-source.js";
 
@@ -67,6 +69,8 @@ export class UnitScope {
     for (const file of [...this.includes.map((each) => each.file), this.file]) all(this.#locals(file));
     all(this.#dependencyValues(this.#mergedFiles()));
     const own = this.#configOf(this.file);
+    for (const file of [...this.includes.map((each) => each.file), this.file])
+      if (maySkipReads(file, this.#scope(file))) this.evaluation.noteUnknownPath();
     return this.#merged().reduceRight(
       (child, { file, strategy }) => mergeConfigs(this.#configOf(file), child, strategy === "deep"),
       own,
@@ -168,7 +172,7 @@ export class UnitScope {
 
   #scope(file: ConfigFile): Scope {
     const scope = this.#scopes.get(file) ?? {
-      dialect: "terraform",
+      dialect: languageRelease,
       functions: unitFunctions(this, file),
       resolve: (reference: ScopeReference) => this.#resolve(reference, file),
     };
@@ -180,7 +184,8 @@ export class UnitScope {
     const names = steps.map((step) => (step.kind === "attribute" ? step.name : undefined));
     const files = (): readonly ConfigFile[] => (this.#mergedFiles().includes(file) ? this.#mergedFiles() : [file]);
     if (root === "local") return member(this.#locals(file), names[0], 0);
-    if (root === "dependency") return member(this.#dependencyValues(files()), names[0], 0);
+    if (root === "dependency" && names[1] === "inputs") this.evaluation.diags.add(dependencyInputsError(file));
+    if (root === "dependency") return member(this.#dependencyResults(files()), names[0], 0);
     if (root === "feature") return member(this.#features(files()), names[0], 0);
     if (root === "values") return this.#values();
     return root === "include" && file === this.file ? this.#exposed(names) : undefined;
@@ -278,11 +283,24 @@ export class UnitScope {
   #dependencyValues(files: readonly ConfigFile[]): Members {
     return this.#labelled("dependency", files, (section, label) => {
       const members = new Map(membersOf(sectionValue("dependency", section, label)));
-      return objectValue(members.set("outputs", this.#outputs(section)));
+      return objectValue(members.set("outputs", this.#outputs(section) ?? dynamicNull));
     });
   }
 
-  #outputs(section: Section): Value {
+  /** What `dependency.NAME` refers to. Only the value of a whole configuration has the arguments of the block too. */
+  #dependencyResults(files: readonly ConfigFile[]): Members {
+    const result = (block: Value): Value => {
+      const members = membersOf(block);
+      const [outputs, enabled] = [members?.get("outputs"), members?.get("enabled")];
+      if (outputs === undefined) return block;
+      const isDisabled = enabled?.kind === "known" && enabled.raw === false;
+      return objectValue({ ...(!isDisabled && { inputs: dynamicNull }), ...(outputs.kind !== "null" && { outputs }) });
+    };
+    return new Map([...this.#dependencyValues(files)].map(([label, block]) => [label, () => result(block())]));
+  }
+
+  /** Undefined if the block reads none and has no mocks. */
+  #outputs(section: Section): Value | undefined {
     const { diags, command, outputsOf } = this.evaluation;
     const { range } = section;
     const given = textIn(section, "config_path");
@@ -291,8 +309,7 @@ export class UnitScope {
     else if (!given && isEnabled)
       diags.add(unitError("Missing required argument", 'A "dependency" block needs "config_path".', range));
     const mocks = mocksOf(section, command);
-    const onlyMocks = (given: Mocks | undefined): Value =>
-      given ? outputsOf({ file: undefined, range }, given) : emptyObjectValue;
+    const onlyMocks = (given: Mocks | undefined) => given && outputsOf({ file: undefined, range }, given);
     const constants = section.values.get("mock_outputs");
     // A disabled block has its mocks in every command.
     if (!isEnabled) return onlyMocks(constants && { fill: () => constants });
@@ -314,6 +331,12 @@ export class UnitScope {
     this.#results.set(name, value);
     return value;
   }
+}
+
+/** Terragrunt refuses these even inside `try`. */
+function dependencyInputsError(file: ConfigFile): Diagnostic {
+  const detail = `${file.path} reads the inputs of a dependency, which Terragrunt 1.0 has removed. Use its outputs.`;
+  return unitError("Unsupported attribute", detail);
 }
 
 function blocksOf(file: ConfigFile, type: BlockType): readonly BlockSyntax[] {

@@ -63,7 +63,7 @@ describe("Terragrunt units in openAll", () => {
       "a/main.tf": `${resource}output "id" { value = terraform_data.r.id }`,
       "a/terragrunt.hcl": "",
       "b/main.tf": `variable "now" { default = "default" }\nvariable "late" { default = "default" }
-        output "all" { value = [var.now, var.late, length(fileset(".", "*copy*.json"))] }`,
+        output "all" { value = [var.now, var.late, length(fileset(".", "**/*landform*"))] }`,
       "b/terragrunt.hcl": `dependency "a" { config_path = "../a" }
         inputs = { now = get_env("NOW", "") == "" ? null : "set", late = dependency.a.outputs.id == "" ? "set" : null }`,
     });

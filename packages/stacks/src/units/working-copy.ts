@@ -6,8 +6,6 @@ import type { UnitSource } from "@landform/terragrunt";
 import { encodeCopyManifest, moduleManifestName, sourceManifestName } from "./copy-manifest.js";
 import type { FileContent, UnitFiles } from "./unit-files.js";
 
-/** It holds JSON, but a module that lists its own `*.json` must not find it. */
-const recordName = ".landform-copy";
 /** Terragrunt writes this file, and fetches or copies the source again if it is missing. */
 const versionName = ".terragrunt-source-version";
 const configurationFiles = /\.(?:tf|tofu|tfvars)(?:\.json)?$|\.tf\.ts$/;
@@ -22,8 +20,8 @@ export interface CopyRecord {
 
 /** Undefined if there is none that this release can read. The copy is then made anew. */
 export function readCopyRecord({ copyDirectory }: UnitSource): CopyRecord | undefined {
-  const file = path.join(copyDirectory, recordName);
-  if (!existsSync(file)) return undefined;
+  const file = recordFile(copyDirectory);
+  if (!existsSync(file) || !existsSync(copyDirectory)) return undefined;
   try {
     const { version, address, packageDirectory, files }: Record<string, unknown> = JSON.parse(
       readFileSync(file, "utf8"),
@@ -64,7 +62,7 @@ export async function updateWorkingCopy(
   if (isForeign || stale.length > 0 || changed.length > 0 || origin.packageDirectory !== earlier.packageDirectory) {
     // The lists come first, so that an interrupted copy leaves no file unlisted.
     const own = files.filter((file) => !ofPackage.has(file));
-    await writeInPlace(path.join(copyDirectory, recordName), JSON.stringify({ version: 1, ...origin, files }));
+    await writeInPlace(recordFile(copyDirectory), JSON.stringify({ version: 1, ...origin, files }));
     await writeInPlace(path.join(workingDirectory, moduleManifestName), encodeCopyManifest(own));
     await writeInPlace(path.join(copyDirectory, sourceManifestName), encodeCopyManifest([...ofPackage]));
     if (!isNew) rmSync(versionFile, { force: true });
@@ -76,6 +74,11 @@ export async function updateWorkingCopy(
     else copyFileSync(content.from, file, constants.COPYFILE_FICLONE);
   }
   return isForeign || changed.some(([file]) => ofPackage.has(file));
+}
+
+/** It lies beside the copy, where a module that lists its own files does not find it. */
+function recordFile(copyDirectory: string): string {
+  return `${copyDirectory}.landform-copy`;
 }
 
 function configurationIn(directory: string): readonly string[] {

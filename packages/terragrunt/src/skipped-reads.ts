@@ -1,0 +1,41 @@
+import { isWhollyKnown } from "@landform/cty";
+import { DiagnosticList } from "@landform/diagnostics";
+import { type Expression, evaluate, functionCallsIn, type Scope, walkExpressions } from "@landform/hcl";
+import type { BlockSyntax, ConfigFile } from "./config-file.js";
+import { readsFiles } from "./path-functions.js";
+
+/** Whether an unknown value may keep a call that reads a file from being evaluated, as in a loop over an output. */
+export function maySkipReads({ top, locals }: ConfigFile, scope: Scope): boolean {
+  const readers: Expression[] = [];
+  for (const expression of [...[...locals.values()].map((each) => each.expression), ...expressionsIn(top)]) {
+    if (!callsReader(expression)) continue;
+    walkExpressions(expression, (inner) => {
+      if (stopsAtUnknown(inner) && callsReader(inner)) readers.push(inner);
+    });
+  }
+  return readers.some((expression) => refersToUnknown(expression, scope));
+}
+
+function expressionsIn({ attributes, blocks }: BlockSyntax): readonly Expression[] {
+  return [...[...attributes.values()].map(({ expression }) => expression), ...blocks.flatMap(expressionsIn)];
+}
+
+function stopsAtUnknown(expression: Expression): boolean {
+  return expression.kind === "call" ? expression.name === "try" : ["for", "splat"].includes(expression.kind);
+}
+
+function callsReader(expression: Expression): boolean {
+  return functionCallsIn(expression).some(({ name }) => readsFiles.test(name));
+}
+
+/** Only references are evaluated again, because calls may start programs. A loop's variables do not resolve. */
+function refersToUnknown(expression: Expression, scope: Scope): boolean {
+  const references: Expression[] = [];
+  walkExpressions(expression, (inner) => {
+    if (inner.kind === "traversal") references.push(inner);
+  });
+  return references.some((reference) => {
+    const problems = new DiagnosticList();
+    return !isWhollyKnown(evaluate(reference, scope, problems)) && !problems.hasErrors;
+  });
+}
