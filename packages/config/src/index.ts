@@ -1,7 +1,12 @@
 export type { ActionConfig, ActionTrigger, TriggeredAction } from "./action.js";
 export { allResources } from "./all-resources.js";
 export type { CheckRule } from "./check-rule.js";
-export { type ConcealedParts, concealedParts, type ReceivedSecrets } from "./concealed/concealed-parts.js";
+export {
+  type ConcealedParts,
+  concealedParts,
+  type ReceivedSecrets,
+  secretKeyBlocks,
+} from "./concealed/concealed-parts.js";
 export { withFeatureNotes } from "./decode/unsupported-features.js";
 export type {
   EncryptionConfig,

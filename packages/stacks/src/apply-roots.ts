@@ -109,7 +109,7 @@ const outdatedWarning: Diagnostic = {
   severity: "warning",
   summary: "Unit is planned again",
   detail:
-    "Its files or run_cmd give other values now that its dependencies have been applied, so it waits for the next round.",
+    "Its files, run_cmd or missing outputs give other values now that its dependencies have been applied, so it waits for the next round.",
 };
 
 type Track = (name: string, outcome?: RootOutcome) => void;
@@ -154,7 +154,7 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
       }
       const followsAction = !isDestroy && before.some((each) => acting.has(each.name));
       if (followsAction || hasChanges(root) || root.unit?.described?.settings?.hooks.length) acting.add(name);
-      const isOutdated = followsAction && (await root.unit?.isOutdated());
+      const isOutdated = followsAction && (await root.unit?.isOutdated(appliedOutputs(before)));
       const { paused } = root;
       const waiting: RootOutcome = { name, status: "waiting", counts: [] };
       if (paused === undefined) return waiting;
@@ -183,6 +183,10 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
   );
 }
 
+function appliedOutputs(outcomes: readonly RootOutcome[]) {
+  return (root: string) => outcomes.find(({ name }) => name === root)?.state?.outputs;
+}
+
 async function applyRoot(
   root: RootPlan,
   paused: PausedRun,
@@ -194,10 +198,9 @@ async function applyRoot(
   const hooks = rootHooks(name, run, (found) => diags.addAll(found));
   const resume = (resolved: ReadonlyMap<string, Value>, own: RootsRun) =>
     paused.resume(rootSettings(name, own), hooks, resolved);
-  const applied = (other: string) => before.find((each) => each.name === other)?.state?.outputs;
   const result =
     root.unit && root.content
-      ? await root.unit.apply(root.content, applied, run, resume, diags)
+      ? await root.unit.apply(root.content, appliedOutputs(before), run, resume, diags)
       : await resume(resolvedInputs(paused.plan, root, before), run);
   run.report(name, diags.items, root.content?.project.lookup);
   const counts = result && result.kind !== "paused" && result.counts ? [result.counts] : [];

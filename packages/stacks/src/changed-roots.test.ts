@@ -226,6 +226,16 @@ describe("changedRoots", { timeout: 900_000 }, () => {
     expect((await changed()).names).toEqual(["generating", "late"]);
   });
 
+  it("selects a unit whose source is this repository, because its revision may be a branch", async () => {
+    const { directory, write, commit, changed } = repository({ "modules/m/main.tf": "" });
+    const source = (query) => `terraform { source = "git::file://${directory}//modules/m${query}" }`;
+    write({ "head/terragrunt.hcl": source(""), "pinned/terragrunt.hcl": source("?ref=v1") });
+    write({ "branch/terragrunt.hcl": source("?ref=main") });
+    commit();
+    write({ "modules/m/main.tf": "# changed" });
+    expect((await changed()).names).toEqual(["branch", "head", "pinned"]);
+  });
+
   it("selects a Terramate stack that watches a changed file", async () => {
     const { write, changed } = repository({
       "a/main.tf": "",

@@ -20,13 +20,14 @@ import type { RootsRun } from "./root.js";
 import { ownAddresses } from "./root-addresses.js";
 import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "./roots-plan.js";
 import { rootHooks, rootSettings } from "./run-root.js";
+import { keyBlocksOf } from "./secret-keys.js";
 import { redactDiagnostics, redactingRun } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { warnOfSharedPrograms } from "./shared-programs.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
 import { planWithUnits } from "./units/unit-runs.js";
-import { plannedUpstream, secretsFrom, variableLinks, wiredInputs } from "./upstream.js";
+import { linksBeforePlan, plannedUpstream, secretsFrom, variableLinks, wiredInputs } from "./upstream.js";
 import { UpstreamRoots } from "./upstream-roots.js";
 import { walkRoots } from "./walk-roots.js";
 
@@ -113,9 +114,14 @@ async function planRoot(
   const unread = new DiagnosticList();
   const upstreams = await planning.upstreams.of(root, unread);
   const received = new Set([...secretsFrom(upstreams.values()), ...(root.unit?.secrets ?? [])]);
-  const run = redactingRun(planning.run, received, root.project.root);
+  const known = linksBeforePlan(root, upstreams);
+  const config = root.project.root;
+  const keyBlocks = keyBlocksOf(config, known);
+  // Only the finished plan tells whether a stored key is a former secret, so progress lines hide any that may be one.
+  const inEvents = keyBlocksOf(config, known, true);
+  const run = redactingRun(planning.run, received, config, { inEvents, inDiagnostics: keyBlocks });
   const failure = (found: readonly Diagnostic[], links: readonly RootLink[]) => {
-    const errors = redactDiagnostics(found, received, root.project.root).filter(({ severity }) => severity === "error");
+    const errors = redactDiagnostics(found, received, config, keyBlocks).filter(({ severity }) => severity === "error");
     return { name, status: "failed", links, findings: errors, notes: ["Planning failed."] } as const;
   };
   run.report(name, unread.items, root.project.lookup);
@@ -126,11 +132,11 @@ async function planRoot(
   const { plan } = result;
   run.report(name, diags.items, project.lookup);
   if (plan === undefined || diags.hasErrors) return failure(diags.items, links);
-  const { shown, secrets } = hideReceived(plan, links, received);
+  const { shown, secrets } = hideReceived({ project, plan }, links, received);
   if (planning.mode !== "destroy") planning.upstreams.setPlanned(name, plannedUpstream({ project, plan }, secrets));
   if (planning.mode === "normal")
     planning.changing.set(name, changesObjects(plan, project.root) ? [...changing, name] : changing);
-  const warnings = redactDiagnostics(diags.items, received, root.project.root);
+  const warnings = redactDiagnostics(diags.items, received, config, keyBlocks);
   const notes = leftOutNotes(root, plan, planning);
   if (awaited.length > 0) {
     const note = `This root waits for the next round, in which ${awaited.join(" and ")} will be completed.`;

@@ -1,34 +1,48 @@
 import { type AbsResourceInstance, formatInstanceKey } from "@landform/addrs";
-import { textsIn } from "@landform/plan";
+import { type ModuleNode, secretKeyBlocks } from "@landform/config";
+import { type Plan, textsIn } from "@landform/plan";
 import type { CauseStep, ReviewedPlan } from "@landform/plan-view/review";
 import { hiddenTexts } from "./check-roots.js";
-import type { RootPlan } from "./roots-plan.js";
-import { createKeyMask, quotedKey } from "./secrets.js";
+import { receivedSecrets } from "./other-states.js";
+import type { RootLink, RootPlan } from "./roots-plan.js";
+import { createKeyMask, type KeyBlocks, type KeyMask, quotedKey } from "./secrets.js";
 
 // Terraform drops sensitivity between states, so it accepts another root's secret as a `for_each` key.
+
+/** The blocks of a configuration whose keys come from the secrets that `links` carry. */
+export function keyBlocksOf(root: ModuleNode, links: readonly RootLink[], withReceivedKeys = false): KeyBlocks {
+  const received = receivedSecrets(links);
+  return received ? secretKeyBlocks(root, received, withReceivedKeys) : new Set();
+}
 
 /** The instance keys in a root's plan that hold secrets of other roots, with the other keys of the same blocks. */
 export function secretKeys(root: RootPlan): readonly string[] {
   const { shown, links } = root;
   if (shown === undefined || links.every(({ secretOutputs }) => secretOutputs === undefined)) return [];
-  const { changes, drift, deferred, variables } = shown.plan;
+  const { variables } = shown.plan;
   const inputs = links.flatMap((link) =>
     link.kind === "variable" && link.secretOutputs?.includes(link.output) ? (variables.get(link.variable) ?? []) : [],
   );
-  const maskKey = createKeyMask([...hiddenTexts(root), ...inputs.flatMap(textsIn)]);
+  const texts = [...hiddenTexts(root), ...inputs.flatMap(textsIn)];
+  return maskedKeys(shown.plan, createKeyMask(texts, keyBlocksOf(shown.project.root, links)));
+}
+
+/** The instance keys in a plan that `maskKey` replaces, with the other keys of the same blocks. */
+export function maskedKeys({ changes, drift, deferred }: Plan, maskKey: KeyMask): readonly string[] {
   const keys = [...changes, ...drift, ...deferred.map(({ change }) => change)].flatMap(({ address, previousAddress }) =>
     [address, previousAddress].flatMap(keysIn),
   );
   // The key that a secret replaces was the previous secret.
-  const blocks = new Set(keys.filter(({ key }) => maskKey(key) !== key).map(({ block }) => block));
+  const blocks = new Set(keys.filter(({ key, name }) => maskKey(key, name) !== key).map(({ block }) => block));
   return [...new Set(keys.filter(({ block }) => blocks.has(block)).map(({ key }) => key))];
 }
 
 function keysIn({ module, resource, key }: AbsResourceInstance) {
-  const steps = [...module, { name: `${resource.mode}.${resource.type}.${resource.name}`, key }];
+  const calls = module.map((call) => ({ ...call, name: `module.${call.name}` }));
+  const steps = [...calls, { name: `${resource.type}.${resource.name}`, key }];
   const names = steps.map(({ name }) => name);
-  return steps.flatMap(({ key }, index) =>
-    typeof key === "string" ? { block: names.slice(0, index + 1).join("."), key } : [],
+  return steps.flatMap(({ key, name }, index) =>
+    typeof key === "string" ? { block: names.slice(0, index + 1).join("."), name, key } : [],
   );
 }
 

@@ -16,17 +16,22 @@ export function secretsOf(outputs: Outputs): readonly string[] {
   return [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? textsIn(value) : []));
 }
 
+/** Resources and module calls whose instance keys are all hidden. See `secretKeyBlocks`. */
+export type KeyBlocks = ReadonlySet<string>;
+
+/** Gives the text to show for an instance key of `block`. */
+export type KeyMask = (key: string, block?: string) => string;
+
 /** The addresses that `config` declares stay whole, but not their keys. */
 export function redactDiagnostics(
   diagnostics: readonly Diagnostic[],
   secrets: Secrets,
   config: ModuleNode | undefined,
+  blocks?: KeyBlocks,
 ): readonly Diagnostic[] {
-  if (secrets.size === 0 || diagnostics.length === 0) return diagnostics;
-  const [masker, maskKey] = [
-    createSecretMasker(secrets, config && knownAddresses(config)),
-    createKeyMask([...secrets]),
-  ];
+  if ((secrets.size === 0 && !blocks?.size) || diagnostics.length === 0) return diagnostics;
+  const masker = createSecretMasker(secrets, config && knownAddresses(config));
+  const maskKey = createKeyMask([...secrets], blocks);
   return diagnostics.map((each) => ({
     ...maskDiagnostic(each, masker),
     ...(each.address && { address: maskKeys(each.address, maskKey) }),
@@ -35,6 +40,9 @@ export function redactDiagnostics(
 
 /** A string key in an address, with its brackets. */
 export const quotedKey = /\["(?:[^"\\\n]|\\.)*"\]/g;
+
+const keyAfterBlock = new RegExp(String.raw`((?<![\p{L}\d_-])[\p{L}\d_-]+\.[\p{L}\d_-]+)?(${quotedKey.source})`, "gu");
+const isPlaceholder = /^\(sensitive value \d+\)$/;
 
 /** A shorter text is part of a secret by chance. */
 const minPartLength = 8;
@@ -46,26 +54,31 @@ export function isPartOf(secrets: Iterable<string>): (text: string) => boolean {
 }
 
 /** Replaces an instance key that holds a secret, or a part of one. The placeholders are numbered to keep keys distinct. */
-export function createKeyMask(secrets: readonly string[]): (key: string) => string {
+export function createKeyMask(secrets: readonly string[], blocks?: KeyBlocks): KeyMask {
   const [{ hasSecret }, isPart] = [createSecretMasker(secrets), isPartOf(secrets)];
   const placeholders = new Map<string, string>();
-  return (key) => {
-    if (!placeholders.has(key) && (hasSecret(key) || isPart(key)))
+  return (key, block = "") => {
+    if (!placeholders.has(key) && !isPlaceholder.test(key) && (blocks?.has(block) || hasSecret(key) || isPart(key)))
       placeholders.set(key, `(sensitive value ${placeholders.size + 1})`);
     return placeholders.get(key) ?? key;
   };
 }
 
 /** Apply `maskKey` to the addresses in a text. `maskMessage` keeps those whole. */
-export function maskKeys(text: string, maskKey: (key: string) => string): string {
-  return text.replace(quotedKey, (key) => `["${maskKey(key.slice(2, -2))}"]`);
+export function maskKeys(text: string, maskKey: KeyMask): string {
+  return text.replace(
+    keyAfterBlock,
+    (_, block: string | undefined, key: string) => `${block ?? ""}["${maskKey(key.slice(2, -2), block)}"]`,
+  );
 }
 
-function withMaskedKeys(event: EngineEvent, maskKey: (key: string) => string): EngineEvent {
+function withMaskedKeys(event: EngineEvent, maskKey: KeyMask): EngineEvent {
   if (!("address" in event)) return event;
-  const mask = <Step extends { readonly key: InstanceKey }>(step: Step): Step =>
-    typeof step.key === "string" ? { ...step, key: maskKey(step.key) } : step;
-  return { ...event, address: { ...mask(event.address), module: event.address.module.map(mask) } };
+  const mask = <Step extends { readonly key: InstanceKey }>(step: Step, block: string): Step =>
+    typeof step.key === "string" ? { ...step, key: maskKey(step.key, block) } : step;
+  const { resource, module: calls } = event.address;
+  const module = calls.map((call) => mask(call, `module.${call.name}`));
+  return { ...event, address: { ...mask(event.address, `${resource.type}.${resource.name}`), module } };
 }
 
 /** A root's `own` secrets, if one of them has been copied to an output. Otherwise no other root can come across them. */
@@ -76,12 +89,18 @@ export function passedOn(own: readonly string[], outputs: readonly Value[]): rea
 }
 
 /** A run whose diagnostics and events do not show these secrets. */
-export function redactingRun(run: RootsRun, secrets: Secrets, config: ModuleNode | undefined): RootsRun {
-  if (secrets.size === 0) return run;
-  const [masker, maskKey] = [createSecretMasker(secrets), createKeyMask([...secrets])];
+export function redactingRun(
+  run: RootsRun,
+  secrets: Secrets,
+  config: ModuleNode | undefined,
+  blocks: Readonly<Partial<Record<"inEvents" | "inDiagnostics", KeyBlocks>>> = {},
+): RootsRun {
+  if (secrets.size === 0 && !blocks.inEvents?.size) return run;
+  const [masker, maskKey] = [createSecretMasker(secrets), createKeyMask([...secrets], blocks.inEvents)];
   return {
     ...run,
-    report: (root, diagnostics, sources) => run.report(root, redactDiagnostics(diagnostics, secrets, config), sources),
+    report: (root, diagnostics, sources) =>
+      run.report(root, redactDiagnostics(diagnostics, secrets, config, blocks.inDiagnostics), sources),
     onEvent: (root, event) => run.onEvent?.(root, withMaskedKeys(maskEvent(event, masker), maskKey)),
   };
 }

@@ -13,17 +13,18 @@ import {
   textOf,
   textsIn,
 } from "@landform/plan";
-import type { ProjectPlan } from "@landform/project";
+import type { PlanToReview, ProjectPlan } from "@landform/project";
 import type { Outputs } from "./load-root.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
-import { isPartOf, type Secrets, secretsOf } from "./secrets.js";
+import { keyBlocksOf, maskedKeys } from "./secret-keys.js";
+import { createKeyMask, isPartOf, type Secrets, secretsOf } from "./secrets.js";
 import { previousSecrets } from "./upstream.js";
 
 /**
  * The plan as it is shown, and the texts that it hides. Secrets of other roots are only concealed in the plan that is
  * applied, because marks there would break valid configurations and make the next ordinary plan differ.
  */
-export function hideReceived(plan: ProjectPlan, links: readonly RootLink[], received: Secrets) {
+export function hideReceived({ project, plan }: PlanToReview, links: readonly RootLink[], received: Secrets) {
   if (received.size === 0 && links.every(({ secretOutputs }) => secretOutputs === undefined))
     return { shown: plan, secrets: received };
   const isSecret = (root: string, output: string): boolean =>
@@ -31,7 +32,8 @@ export function hideReceived(plan: ProjectPlan, links: readonly RootLink[], rece
   const marked = { ...hideConcealed(plan), origin: plan.origin };
   // Providers copy arguments to other attributes, where only the text gives them away.
   const derived = sensitiveTexts(marked, () => undefined, []);
-  const secrets: Secrets = new Set([...received, ...previousSecrets(plan, links, isSecret), ...derived]);
+  const keys = maskedKeys(plan, createKeyMask([...received], keyBlocksOf(project.root, links)));
+  const secrets: Secrets = new Set([...received, ...previousSecrets(plan, links, isSecret), ...derived, ...keys]);
   return { shown: hideSecrets(marked, secrets, links, isSecret), secrets };
 }
 

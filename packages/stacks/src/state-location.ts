@@ -1,3 +1,4 @@
+import { existsSync, realpathSync } from "node:fs";
 import path from "node:path";
 import {
   asList,
@@ -98,6 +99,13 @@ const aliases: ReadonlyMap<string, string> = new Map([
 const suffixed = (name: string, separator: string, workspace: string): string =>
   workspace === "default" ? name : `${name}${separator}${workspace}`;
 
+/** A state that does not exist yet may lie in a linked directory too. */
+function withoutLinks(file: string): string {
+  const parent = path.dirname(file);
+  if (existsSync(file)) return realpathSync(file);
+  return parent === file ? file : path.join(withoutLinks(parent), path.basename(file));
+}
+
 const locators: ReadonlyMap<string, Locator> = new Map(
   Object.entries<Locator>({
     local: (text, { directory, workspace }) => ({
@@ -105,7 +113,7 @@ const locators: ReadonlyMap<string, Locator> = new Map(
         workspace === "default"
           ? path.resolve(directory, text("path") || "terraform.tfstate")
           : path.resolve(directory, text("workspace_dir") || "terraform.tfstate.d", workspace, "terraform.tfstate"),
-      ].map(comparablePath),
+      ].map((file) => comparablePath(withoutLinks(file))),
     }),
     inmem: (_, { directory, workspace }) => ({ names: [path.resolve(directory), workspace] }),
     s3: (text, { workspace }) => ({

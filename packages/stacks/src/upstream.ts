@@ -71,10 +71,7 @@ export function storedUpstream(
   above: ReadonlyMap<string, Upstream>,
   copied: readonly string[] = [],
 ): Upstream {
-  const reads = root.reads.map(
-    (read): RootLink => ({ kind: "remoteState", ...read, ...secretsIn(above.get(read.root)) }),
-  );
-  const received = receivedSecrets([...reads, ...variableLinks(root, above)]);
+  const received = receivedSecrets(linksBeforePlan(root, above));
   const parts = received && concealedParts(root.project.root, root.project.dialect, { received });
   const variables = [...root.project.root.module.variables]
     .flatMap(([name, each]) => (each.sensitive ? (root.inputs.value.get(name)?.value ?? each.default ?? []) : []))
@@ -93,6 +90,14 @@ export function storedUpstream(
       ...passedOn(variables, values),
     ]),
   };
+}
+
+/** The links that the configuration shows. A plan may find more. */
+export function linksBeforePlan(root: LinkedRoot, above: ReadonlyMap<string, Upstream>): readonly RootLink[] {
+  const reads = root.reads.map(
+    (read): RootLink => ({ kind: "remoteState", ...read, ...secretsIn(above.get(read.root)) }),
+  );
+  return [...reads, ...variableLinks(root, above)];
 }
 
 function sensitiveNames(outputs: Outputs): readonly string[] {

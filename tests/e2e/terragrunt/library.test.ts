@@ -94,21 +94,29 @@ describe("Terragrunt units in openAll", () => {
     expect(text).not.toMatch(/hunter2|2retnuh/i);
   });
 
-  it("hides a secret that is a for_each key, and the one that it replaces", async () => {
+  it.each([
+    ["dependency.a.outputs.v", "toset([var.key])"],
+    ["dependency.a.outputs.v", "toset([strrev(var.key)])"],
+    ["dependency.a.outputs.v", "{ (strrev(var.key)) = 1 }"],
+    ["{ (strrev(dependency.a.outputs.v)) = 1 }", "var.key"],
+  ])("hides the secret keys, old and new, of the input %s in for_each = %s", async (input, forEach) => {
     const { directory } = sandbox({
       "a/main.tf": 'variable "v" {}\noutput "v" {\nvalue = var.v\nsensitive = true\n}',
       "a/terragrunt.hcl": "",
-      "b/main.tf": 'variable "key" {}\nresource "terraform_data" "r" { for_each = toset([var.key]) }',
-      "b/terragrunt.hcl": 'dependency "a" { config_path = "../a" }\ninputs = { key = dependency.a.outputs.v }',
+      "b/main.tf": `variable "key" { ${forEach === "var.key" ? "type = any" : ""} }
+        resource "terraform_data" "r" {\nfor_each = ${forEach}\ninput = each.key\n}`,
+      "b/terragrunt.hcl": `dependency "a" { config_path = "../a" }\ninputs = { key = ${input} }`,
     });
     const events = [];
     const onEvent = (event) => events.push(event);
     await (await openAll({ directory, env: { TF_VAR_v: "hunter2-old" }, onEvent })).apply();
-    const plan = await (await openAll({ directory, env: { TF_VAR_v: "hunter2-new" } })).plan();
+    const plan = await (await openAll({ directory, env: { TF_VAR_v: "hunter2-new" }, onEvent })).plan();
+    const own = plan.roots[1].plan;
     const views = [await plan.markdown(), await plan.html(), await plan.explain(), events];
+    views.push(own.text(), await own.summaryText(), await own.html(), own.explain(), own.changes);
     for (const text of views.map((view) => JSON.stringify(view))) {
       expect(text).toContain("(sensitive value 1)");
-      expect(text).not.toContain("hunter2");
+      expect(text).not.toMatch(/hunter2|2retnuh/);
     }
   });
 

@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { realpathSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { openAll } from "../../../packages/landform/src/index.js";
@@ -19,6 +19,43 @@ describe("what hooks and dependencies change", () => {
     const config = hook(kind, command, "mkdir -p .terraform && printf blue > .terraform/environment");
     const outputs = await applied(unit("u", config, 'output "v" { value = terraform.workspace }'));
     expect(outputs.u).toEqual({ v: "blue" });
+  });
+
+  it("runs the output hooks of a dependency that is not selected", async () => {
+    const { directory } = sandbox({
+      ...unit(
+        "a",
+        hook("before", "output", "mkdir -p .terraform && printf blue > .terraform/environment"),
+        'output "v" { value = "unused" }',
+      ),
+      "a/terraform.tfstate.d/blue/terraform.tfstate": JSON.stringify({
+        version: 4,
+        serial: 1,
+        lineage: "l",
+        outputs: { v: { type: "string", value: "of blue" } },
+      }),
+      ...unit("b", 'dependency "a" { config_path = "../a" }\ninputs = dependency.a.outputs'),
+    });
+    expect((await (await openAll({ directory })).apply({ roots: ["b"] })).outputs.b).toEqual({ v: "of blue" });
+  });
+
+  it("reads a variable file that a hook creates, and misses it otherwise", async () => {
+    const config = (script) =>
+      `${hook("before", "apply", script).slice(0, -1)}${extra('arguments = ["-var-file=late.tfvars"]').slice(11)}`;
+    expect((await applied(unit("u", config("echo v=1 > late.tfvars")))).u).toEqual({ v: 1 });
+    await expect(applied(unit("u", config("true")))).rejects.toThrow("Failed to read variables file");
+  });
+
+  it("plans a unit again when an unknown output turns out to be null", async () => {
+    const outputs = await applied({
+      ...unit(
+        "a",
+        "",
+        'resource "terraform_data" "r" {}\noutput "late" { value = terraform_data.r.id == "" ? "set" : null }\noutput "now" { value = 1 }',
+      ),
+      ...unit("b", 'dependency "a" { config_path = "../a" }\ninputs = { v = join(",", keys(dependency.a.outputs)) }'),
+    });
+    expect(outputs.b).toEqual({ v: "now" });
   });
 
   it("plans a unit and its dependents again when a dependency has changed what it reads", async () => {
@@ -62,6 +99,16 @@ describe("mocks that are merged with real outputs", () => {
 });
 
 describe("relative paths", () => {
+  it("name one local state, also through a link", async () => {
+    const { directory } = sandbox({
+      "net/main.tf": passes,
+      "app/main.tf":
+        'data "terraform_remote_state" "n" {\nbackend = "local"\nconfig = { path = "net/terraform.tfstate" }\n}',
+    });
+    symlinkSync("../net", path.join(directory, "app/net"));
+    expect(await (await openAll({ directory })).graph()).toEqual({ net: [], app: ["net"] });
+  });
+
   it("start in each root for a module's abspath", async () => {
     const directory = realpathSync(sandbox({ "a/main.tf": 'output "v" { value = abspath(path.module) }' }).directory);
     expect((await (await openAll({ directory })).apply()).outputs.a).toEqual({ v: path.join(directory, "a") });

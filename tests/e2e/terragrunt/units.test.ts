@@ -104,6 +104,9 @@ describe("Terragrunt units", () => {
       "b/terragrunt.hcl": reader("a"),
       "c/terragrunt.hcl": reader("b"),
       "m/main.tf": `variable "v" {}\nresource "terraform_data" "r" { input = strrev(var.v) }
+        resource "terraform_data" "each" {\nfor_each = toset([strrev(var.v)])\ninput = lower(each.key)\n}
+        resource "terraform_data" "follows" {\nfor_each = toset([strrev(var.v)])
+          lifecycle { replace_triggered_by = [terraform_data.each[each.key]] }\n}
         output "v" { value = "\${strrev(var.v)}!" }`,
     });
     const lines = ["plan -all -out=saved", "apply -all saved", "-chdir=c plan -replace=terraform_data.r"];

@@ -3,7 +3,7 @@ import path from "node:path";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
 import { createSecretMasker } from "@landform/plan";
-import { createKeyMask, hideTexts, maskKeys, openUnit, type UnitNeeds } from "@landform/stacks";
+import { createKeyMask, hideTexts, maskedKeys, maskKeys, openUnit, type UnitNeeds } from "@landform/stacks";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { takeFlags } from "../arguments/flags.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
@@ -55,7 +55,7 @@ export async function runInUnit(
   const extra = takeViewFlags(command === "apply" && appliesSavedPlan(args) ? withoutVariables(unit.args) : unit.args);
   let printed = "";
   const masker = unit.secrets.length === 0 || context.showSensitive ? undefined : createSecretMasker(unit.secrets);
-  const maskKey = createKeyMask(unit.secrets);
+  const maskKey = createKeyMask(unit.secrets, unit.keyBlocks);
   const mask = (text: string): string => (masker ? maskKeys(masker.maskMessage(text), maskKey) : text);
   const own = program === "landform" ? { ...dialect, command: program } : dialect;
   const inner: CommandContext = {
@@ -70,7 +70,9 @@ export async function runInUnit(
     forProjects: { ...context.forProjects, ...(otherStates && { otherStates }) },
     originalDirectory: directory,
     compactWarnings: context.compactWarnings || extra.compactWarnings,
-    ...(unit.secrets.length > 0 && { shownPlan: (plan) => hideTexts(plan, new Set(unit.secrets)) }),
+    ...(unit.secrets.length > 0 && {
+      shownPlan: (plan) => hideTexts(plan, new Set([...unit.secrets, ...maskedKeys(plan, maskKey)])),
+    }),
     terminal: {
       ...terminal,
       out: (text) => terminal.out(isVerbatim ? text : mask(text)),

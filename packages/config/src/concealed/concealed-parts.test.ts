@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { loadText, tofu } from "../testing/load-text.js";
-import { concealedParts } from "./concealed-parts.js";
+import { concealedParts, secretKeyBlocks } from "./concealed-parts.js";
 
 const dynamic = (type, forEach, content) => `dynamic "${type}" {\nfor_each = ${forEach}\ncontent {\n${content}\n}\n}`;
 const nested = (forEach) => dynamic("rule", forEach, "match { value = rule.value }");
@@ -25,4 +25,19 @@ resource "test_object" "a" {\n${body}\n}`;
   const { root } = (await loadText({ "main.tf": source })).value;
   const parts = concealedParts(root, tofu, { sensitiveNames: ({ type }) => (type === "test_key" ? ["password"] : []) });
   expect(parts?.argumentsOf([], { mode: "managed", type: "test_object", name: "a" }) ?? []).toEqual(want);
+});
+
+it.each([
+  ["toset([strrev(var.v)])", true],
+  ["{ (upper(var.v)) = 1 }", true],
+  ["{ for each in var.v : md5(each) => 1 }", true],
+  ['zipmap(split(",", var.v), [1])', true],
+  ["var.v", false],
+  ["toset(keys(var.v))", false],
+  ["{ for name, each in var.v : upper(name) => each }", false],
+  ['{ for each in [{ name = "a", password = var.v }] : each.name => each }', false],
+])("tells whether the keys of %s are computed from a secret: %s", async (forEach, want) => {
+  const source = `variable "v" {}\nresource "test_object" "a" { for_each = ${forEach} }`;
+  const { root } = (await loadText({ "main.tf": source })).value;
+  expect(secretKeyBlocks(root, { variables: new Set(["v"]), reads: new Map() }).has("test_object.a")).toBe(want);
 });

@@ -29,7 +29,7 @@ export type SensitiveNames = (resource: ResourceConfig) => readonly string[];
 export function concealedParts(
   root: ModuleNode,
   dialect: Dialect,
-  { received, sensitiveNames = () => [] }: Omit<Trace, "depth"> = {},
+  { received, sensitiveNames = () => [] }: Omit<Trace, "depth" | "keys"> = {},
 ): ConcealedParts | undefined {
   const losesOutputs = hasFeature(dialect, "moduleOutputsLoseSensitivity") && callsSensitiveOutput(root);
   const lost =
@@ -47,6 +47,15 @@ export function concealedParts(
       ].flatMap((taint) => (typeof taint === "boolean" ? [] : [...taint.keys()]));
     },
   };
+}
+
+/**
+ * The resources and module calls whose instance keys are computed from received secrets, as `TYPE.NAME` and `module.NAME`
+ * in any module. The keys of a received map are usually plain names, so they count only with `withReceivedKeys`.
+ */
+export function secretKeyBlocks(root: ModuleNode, received: ReceivedSecrets, withReceivedKeys = false): Set<string> {
+  const keys = withReceivedKeys ? "received" : "computed";
+  return new Set(new ModuleTaints(root, undefined, { depth: 0, received, keys }).secretKeyBlocks());
 }
 
 function nestsInDynamic({ module, children }: ModuleNode): boolean {
@@ -76,6 +85,8 @@ interface Trace {
   readonly received?: ReceivedSecrets | undefined;
   /** With this, every secret taints. Without it, only the sensitive outputs of modules and other states do. */
   readonly sensitiveNames?: SensitiveNames;
+  /** Which instance keys are traced. */
+  readonly keys?: "computed" | "received";
 }
 
 /** The taints of one module's named values, each computed once. */
@@ -109,7 +120,8 @@ class ModuleTaints {
     if (config === undefined) return false;
     const module = formatModule(this.#node.path);
     const read = isData && this.#trace.received?.reads.get(`${module && `${module}.`}data.${type}.${name}`);
-    if (read) return objectOf([[read.attribute, objectOf(read.outputs.map((output) => [output, true]))]]);
+    if (read)
+      return objectOf([[read.attribute, objectOf(read.outputs.map((output) => [output, this.#receivedTaint]))]]);
     const taint = this.#once(`${config.mode} ${type}.${name}`, () => this.#inBody(config.body, config));
     const copiesInput = type === "terraform_data" && typeof taint !== "boolean";
     return copiesInput ? objectOf([...taint, ["output", memberOf(taint, "input")]]) : taint;
@@ -122,6 +134,21 @@ class ModuleTaints {
     return this.#once(`blocks ${config.mode} ${type}.${name}`, () =>
       objectOf(blocksOf(config.body).map((block) => [typeOf(block), this.#isSecretBlock(block, config, new Map())])),
     );
+  }
+
+  secretKeyBlocks(): readonly string[] {
+    const { module, children } = this.#node;
+    const hasSecretKeys = (block: Repeated | undefined): boolean => this.#of(block?.forEach) === true;
+    const resources = [...module.managedResources.values(), ...module.dataResources.values()];
+    return [
+      ...resources.filter(hasSecretKeys).map(({ type, name }) => `${type}.${name}`),
+      ...[...children].flatMap(([name, { call }]) => (hasSecretKeys(call) ? `module.${name}` : [])),
+      ...[...children.keys()].flatMap((name) => this.child(name)?.secretKeyBlocks() ?? []),
+    ];
+  }
+
+  get #receivedTaint(): Taint {
+    return this.#trace.keys === "computed" ? collectionOf(true) : true;
   }
 
   #isSecretBlock(block: Block, resource: Repeated, iterators: ReadonlyMap<string, Taint>): boolean {
@@ -170,6 +197,7 @@ class ModuleTaints {
         return afterSteps(taint, steps.slice(1));
       }
       case "each":
+        if (name === "key") return this.#trace.keys !== undefined && this.#of(block?.forEach) === true;
         return name === "value" && afterSteps(memberOf(this.#of(block?.forEach), undefined), steps.slice(1));
       case "module":
         return this.#call(name, steps.slice(1));
@@ -186,7 +214,8 @@ class ModuleTaints {
     const [parent, { call, module }] = [this.#parent, this.#node];
     const variable = module.variables.get(name);
     if (this.#followsAll && (variable?.sensitive || variable?.ephemeral)) return true;
-    if (parent === undefined || call === undefined) return this.#trace.received?.variables.has(name) === true;
+    if (parent === undefined || call === undefined)
+      return this.#trace.received?.variables.has(name) === true && this.#receivedTaint;
     return this.#once(`var ${name}`, () => parent.#of(attributesOf(call.body).get(name)?.expression, call));
   }
 

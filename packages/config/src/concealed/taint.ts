@@ -43,6 +43,7 @@ export function taintOf(expression: Expression, resolve: ResolveTaint, followsCa
     case "call":
       if (expression.name === "nonsensitive") return false;
       if (expression.name === "sensitive" && followsCalls) return true;
+      if (expression.name === "keys" && !expression.expandLast) return expression.args.map(of).includes(true);
       if (passingFunctions.has(expression.name) && !expression.expandLast) return union(expression.args.map(of));
       return expression.args.some((argument) => of(argument) !== false);
     case "template":
@@ -53,15 +54,7 @@ export function taintOf(expression: Expression, resolve: ResolveTaint, followsCa
 }
 
 /** Their result has the members of their arguments. */
-const passingFunctions: ReadonlySet<string> = new Set([
-  "try",
-  "coalesce",
-  "merge",
-  "concat",
-  "tolist",
-  "tomap",
-  "toset",
-]);
+const passingFunctions: ReadonlySet<string> = new Set(["try", "coalesce", "merge", "concat", "tolist", "tomap"]);
 
 export function afterSteps(taint: Taint, steps: readonly TraversalStep[]): Taint {
   return steps.reduce((outer, step) => memberOf(outer, nameOf(step)), taint);

@@ -50,7 +50,7 @@ function eachAttribute(data: InstanceData, name: string, reference: ScopeReferen
     diags.add(errorAt(referenceRange(reference, 1), 'Invalid "each" attribute', detail));
     return undefined;
   }
-  const value = name === "key" ? data.eachKey : data.eachValue;
+  const value = name === "key" ? keyOf(data) : data.eachValue;
   if (value !== undefined) return value;
   const range = referenceRange(reference, 1);
   diags.add(name === "key" ? noForEach(range) : errorAt(range, "each.value cannot be used in this context", lostValue));
@@ -64,4 +64,10 @@ function noForEach(range: SourceRange) {
   const detail =
     'each.key and each.value have no value here. They are available only inside a block that sets "for_each".';
   return errorAt(range, 'Reference to "each" in context without for_each', detail);
+}
+
+/** The element of a set is its own key, which must be as concealed as it is. */
+function keyOf({ eachKey, eachValue }: InstanceData): Value | undefined {
+  const isSame = eachKey?.kind === "known" && eachValue?.kind === "known" && eachKey.raw === eachValue.raw;
+  return isSame && eachValue.marks.has("concealed") ? eachValue : eachKey;
 }

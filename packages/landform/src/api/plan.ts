@@ -17,7 +17,7 @@ import {
   maskPlanJson,
   type PlanMode,
 } from "@landform/plan";
-import type { MarkdownOptions } from "@landform/plan-view/review";
+import type { MarkdownOptions, ReviewedPlan } from "@landform/plan-view/review";
 import {
   encodeProjectPlan,
   loadReviewViews,
@@ -64,6 +64,13 @@ export interface TextOptions {
 /** What a `LandformPlan` is made from. */
 export interface PlanContent extends PlanToReview {
   readonly schemas: SchemaCatalog;
+  readonly hideKeys?: KeyHider;
+}
+
+/** Replaces the instance keys that hold secrets of other roots. */
+export interface KeyHider {
+  readonly inText: (text: string) => string;
+  readonly inReview: (reviewed: ReviewedPlan) => ReviewedPlan;
 }
 
 const contents = new WeakMap<object, PlanContent>();
@@ -102,7 +109,7 @@ export class LandformPlan {
   text({ color = false, width = 78, secrets }: TextOptions & Pick<ReviewOptions, "secrets"> = {}): string {
     const { plan, schemas, project } = this.#content;
     const style = color ? colored : plain;
-    return planText(plan, schemas, {
+    const text = planText(plan, schemas, {
       dialect: project.dialect,
       style,
       width,
@@ -110,24 +117,25 @@ export class LandformPlan {
       root: project.root,
       secrets,
     });
+    return this.#content.hideKeys?.inText(text) ?? text;
   }
 
   /** The summary that `landform show -summary` prints. */
   async summaryText({ color = false, width = 78, ...options }: TextOptions & ReviewOptions = {}): Promise<string> {
-    const { reviewedPlan, renderSummary } = await loadReviewViews();
-    return renderSummary([await reviewedPlan(this.#content, options)], { style: color ? colored : plain, width });
+    const { renderSummary } = await loadReviewViews();
+    return renderSummary([await this.#reviewed(options)], { style: color ? colored : plain, width });
   }
 
   /** The pull request comment that `landform show -markdown` prints. */
   async markdown(options: MarkdownOptions & ReviewOptions = {}): Promise<string> {
-    const { reviewedPlan, renderMarkdown } = await loadReviewViews();
-    return renderMarkdown([await reviewedPlan(this.#content, options)], options);
+    const { renderMarkdown } = await loadReviewViews();
+    return renderMarkdown([await this.#reviewed(options)], options);
   }
 
   /** The page that `landform show -html` prints. */
   async html(options: ReviewOptions = {}): Promise<string> {
-    const { reviewedPlan, renderHtml } = await loadReviewViews();
-    return renderHtml([await reviewedPlan(this.#content, { ...options, withGraph: true })]);
+    const { renderHtml } = await loadReviewViews();
+    return renderHtml([await this.#reviewed({ ...options, withGraph: true })]);
   }
 
   /**
@@ -150,6 +158,11 @@ export class LandformPlan {
     return maskPlanJson(formatJson(redactedDocument(plan, schemas, project.dialect, all)), all);
   }
 
+  async #reviewed(options: ReviewOptions & { readonly withGraph?: boolean }): Promise<ReviewedPlan> {
+    const reviewed = await (await loadReviewViews()).reviewedPlan(this.#content, options);
+    return this.#content.hideKeys?.inReview(reviewed) ?? reviewed;
+  }
+
   #document(): PlanDocument {
     const { plan, schemas, project } = this.#content;
     return succeeded(planDocument(plan, project.root, schemas, project.dialect));
@@ -167,10 +180,13 @@ export class LandformPlan {
     const outputs = plan.outputChanges.filter(
       ({ name, action }) => action !== "no-op" && (address === undefined || address === `output.${name}`),
     );
-    return explanationsDocument([
+    const { explanations } = explanationsDocument([
       ...changes.map((change) => explainer.resource(change)),
       ...outputs.map((change) => explainer.output(change)),
-    ]).explanations;
+    ]);
+    const hide = this.#content.hideKeys?.inText;
+    if (hide === undefined) return explanations;
+    return JSON.parse(JSON.stringify(explanations, (_, each) => (typeof each === "string" ? hide(each) : each)));
   }
 
   /** The content of a saved plan, encrypted if the configuration says so. */
@@ -196,15 +212,16 @@ function exactNumbersAsText(this: Readonly<Record<string, unknown>>, key: string
   return original instanceof ExactNumber ? original.text : value;
 }
 
-function changesOf({ plan }: PlanContent): readonly PlannedChange[] {
+function changesOf({ plan, hideKeys }: PlanContent): readonly PlannedChange[] {
+  const shown = hideKeys?.inText ?? String;
   return plan.changes
     .filter((each) => hasEffect(each) && (each.address.resource.mode !== "data" || each.change.action !== "delete"))
     .map((each) => ({
-      address: formatAbsResourceInstance(each.address),
+      address: shown(formatAbsResourceInstance(each.address)),
       type: each.address.resource.type,
       action: each.change.action,
       ...(each.reason !== undefined && { reason: each.reason }),
-      ...(isMove(each) && { previousAddress: formatAbsResourceInstance(each.previousAddress) }),
+      ...(isMove(each) && { previousAddress: shown(formatAbsResourceInstance(each.previousAddress)) }),
       ...(each.deposedKey !== undefined && { deposedKey: each.deposedKey }),
       isImport: each.change.importing !== undefined,
     }));

@@ -6,13 +6,15 @@ import {
   explainRoots,
   hasChanges,
   isUnfinished,
+  keyMasker,
   type RootExplanation,
   type RootPlan,
   type RootsPlan,
   reviewedRoots,
+  withoutSecretKeys,
 } from "@landform/stacks";
 import { errorDiagnostic, LandformError } from "./error.js";
-import { LandformPlan, type PlanSummary, type TextOptions } from "./plan.js";
+import { type KeyHider, LandformPlan, type PlanSummary, type TextOptions } from "./plan.js";
 
 export interface PlannedRoot extends Pick<RootPlan, "name" | "status" | "dependsOn" | "notes"> {
   /** For reading. Only the whole plan can be applied. */
@@ -27,14 +29,14 @@ export function contentOfRoots(plan: object): RootsPlan | undefined {
 
 export async function publicPlan(content: RootsPlan, all: readonly Diagnostic[]): Promise<LandformRootsPlan> {
   const roots: PlannedRoot[] = [];
-  for (const { name, status, dependsOn, notes, shown, findings, warnings = [] } of content.roots) {
+  for (const root of content.roots) {
+    const { name, status, dependsOn, notes, shown, findings, warnings = [] } = root;
     if (shown === undefined) continue;
     const origin = { ...shown.plan.origin, problem: onlyAPart };
     const schemas = await planSchemas(shown.project, shown.plan);
-    const plan = new LandformPlan({ project: shown.project, plan: { ...shown.plan, origin }, schemas }, [
-      ...warnings,
-      ...findings,
-    ]);
+    const hideKeys: KeyHider = { inText: keyMasker(root), inReview: (reviewed) => withoutSecretKeys(reviewed, root) };
+    const own = { project: shown.project, plan: { ...shown.plan, origin }, schemas, hideKeys };
+    const plan = new LandformPlan(own, [...warnings, ...findings]);
     roots.push({ name, status, dependsOn, notes, plan });
   }
   return new LandformRootsPlan(content, roots, all);

@@ -47,8 +47,8 @@ export function addUnitReads({ unit: own, options }: Root, reads: Reads): Module
     reads.doubt = "a file that it generates calls a local module";
     reads.isIncomplete = true;
   }
-  // Without a fixed revision, a repository on this machine may be the one that has changed.
-  const repository = source.kind === "remote" ? /^git::file:\/\/([^?]*)$/.exec(source.address)?.[1] : undefined;
+  // A repository on this machine may be the one that has changed, and its `ref` may be a branch.
+  const repository = source.kind === "remote" ? /^git::file:\/\/([^?]*)/.exec(source.address)?.[1] : undefined;
   if (repository !== undefined) reads.addMention(repository, directories);
   const env = settings ? unitEnvironment(unit, settings, "plan", options.env ?? {}) : (options.env ?? {});
   const variables = settings ? unitOptions(unit, settings, "plan", new DiagnosticList()).variables : [];

@@ -2,6 +2,8 @@ import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostic
 import { openProject } from "@landform/project";
 import { withOtherStates } from "../other-states.js";
 import { rootError } from "../root.js";
+import { keyBlocksOf } from "../secret-keys.js";
+import type { KeyBlocks } from "../secrets.js";
 import { ignoreFailure, withRetries } from "./error-rules.js";
 import { extraArguments } from "./unit-arguments.js";
 import { runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -26,6 +28,8 @@ export interface OpenUnit extends Pick<PreparedUnit, "options" | "dialectReason"
   readonly args: readonly string[];
   /** The texts of sensitive outputs, and those that its inputs derive from them. */
   readonly secrets: readonly string[];
+  /** The blocks whose instance keys its module derives from those. */
+  readonly keyBlocks: KeyBlocks;
   /** Run the command under the unit's error rules, and then the hooks that follow it. */
   readonly run: (command: () => Promise<CommandResult>, signal: AbortSignal) => Promise<WithDiagnostics<number>>;
 }
@@ -92,6 +96,7 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
       ...extraArguments(prepared.unit, prepared.settings, command),
     ],
     secrets: [...outputs.secrets, ...secretTexts(marked)],
+    keyBlocks: keyBlocksOf(project.root, links),
     async run(attempt, signal) {
       const { exitCode, failure } = await withRetries(prepared, attempt, (result) => result.failure, signal);
       const found = new DiagnosticList();

@@ -52,8 +52,11 @@ export interface RootUnit {
     step: UnitPlanStep,
     diags: DiagnosticList,
   ) => Promise<UnitPlan | "waiting" | undefined>;
-  /** After its dependencies have acted: whether its files or `run_cmd` now give other values than in `startPlan`. */
-  readonly isOutdated: () => Promise<boolean>;
+  /**
+   * After its dependencies have acted: whether it has other values than in `startPlan`, because of its files or `run_cmd`,
+   * or because an unknown output has turned out to be null, and so is missing from those `applied`.
+   */
+  readonly isOutdated: (applied: (root: string) => Outputs | undefined) => Promise<boolean>;
   /** Evaluate it with the outputs that have been applied, and call `apply` between its hooks. Undefined if that was not called. */
   readonly apply: <T>(
     planned: PlanToReview,

@@ -1,9 +1,9 @@
 import { parseVariablesFile } from "@landform/config";
-import { containsMark } from "@landform/cty";
+import { containsMark, type Value, walkValue } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
 import { createSecretMasker, markedTexts, textsIn } from "@landform/plan";
-import type { GeneratedFile, Unit, UnitSettings } from "@landform/terragrunt";
+import { type GeneratedFile, membersOf, type Unit, type UnitSettings } from "@landform/terragrunt";
 import type { RootLink } from "../roots-plan.js";
 
 /** A link for each variable that receives a secret. It may combine the outputs of several units, so it names no root. */
@@ -20,7 +20,20 @@ export function secretLinks(unit: Unit): readonly RootLink[] {
 
 /** The texts in a unit's inputs and settings that come from sensitive outputs, through whatever functions. */
 export function secretTexts(unit: Unit): readonly string[] {
-  return [...[...(unit.inputs?.values() ?? [])].flatMap(markedTexts), ...secretsInSettings(unit).texts];
+  const inputs = [...(unit.inputs?.values() ?? [])];
+  return [...inputs.flatMap(markedTexts), ...secretsInKeys(inputs, unit), ...secretsInSettings(unit).texts];
+}
+
+/** A key has no marks of its own, so its text tells whether it comes from a secret. */
+function secretsInKeys(inputs: readonly Value[], { secrets }: Unit): readonly string[] {
+  if (secrets.length === 0) return [];
+  const keys: string[] = [];
+  for (const input of inputs.filter((each) => containsMark(each, "sensitive")))
+    walkValue(input, (_, part) => {
+      keys.push(...(membersOf(part)?.keys() ?? []));
+      return true;
+    });
+  return keys.filter(createSecretMasker(secrets.flatMap(markedTexts)).hasSecret);
 }
 
 function secretsInSettings({ settings, secrets }: Unit): Record<"texts" | "variables", readonly string[]> {

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { parseInput, parseInputs } from "@landform/config";
 import { dynamicNull, dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
@@ -42,13 +43,17 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
   const prepare = (unit: Unit | undefined, diags: DiagnosticList) =>
     unit?.settings && runner.prepare(unit, unit.settings, command, diags);
 
+  const withVariables = (extra: readonly VariableOption[]) => tree.variables.toSpliced(presetVariables, 0, ...extra);
+
   const open = async (root: Root, unit: Unit | undefined, diags: DiagnosticList) => {
     const prepared = await prepare(unit, diags);
     if (prepared === undefined) return undefined;
     const extra = unitOptions(prepared.unit, prepared.settings, command, diags);
     diags.addAll(ambiguousFiles(prepared, command, startDirectory, tree.variables));
-    const variables = tree.variables.toSpliced(presetVariables, 0, ...extra.variables);
-    const options = { ...prepared.options, variables };
+    // A hook may still write a missing file. `startPlan` reads them all afterwards.
+    const mayBeWritten = hasHooks(prepared.settings, "before", command);
+    const present = extra.variables.filter((each) => !mayBeWritten || each.kind !== "file" || existsSync(each.path));
+    const options = { ...prepared.options, variables: withVariables(present) };
     const loaded = await runner.initialize({ ...prepared, options }, command === "output" ? "backend" : "all", diags);
     const ready = {
       ...root,
@@ -114,6 +119,8 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       if (isApplying && hasBeforeHooks && followsChanges) return "waiting";
       const opened = isFixed && linked.unit?.unprepared === undefined ? undefined : await open(linked, unit, diags);
       const context = opened?.prepared ?? (await runner.hookContext(unit, unit.settings, command, diags));
+      // Terragrunt looks for optional files before it runs the hooks.
+      const variables = withVariables(unitOptions(unit, unit.settings, command, new DiagnosticList()).variables);
       if (context && !diags.hasErrors) diags.addAll(await runBeforeHooks(context, command));
       if (context === undefined || diags.hasErrors) return undefined;
       hasRunBeforeHooks = true;
@@ -121,7 +128,7 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       // Hooks may have changed the files, or selected a workspace.
       const earlier = opened?.root ?? linked;
       const stale = hasBeforeHooks
-        ? { ...earlier, options: await withCurrentWorkspace(earlier.options) }
+        ? { ...earlier, options: await withCurrentWorkspace({ ...earlier.options, variables }) }
         : opened?.fresh;
       const root = stale ? await loadRoot(stale, shared) : linked;
       if (root !== linked) diags.addAll(root.diagnostics.filter(({ severity }) => severity === "error"));
@@ -148,13 +155,17 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       };
     },
 
-    async isOutdated() {
+    async isOutdated(applied) {
       if (lastPlanned === undefined && isFixed) return false;
       isFixed = false;
       runner.reader.forgetCommands(file);
       if (lastPlanned === undefined) return false;
       const { unit, sources } = lastPlanned;
-      const now = await outputs.resolve(file, sources, new DiagnosticList());
+      const current = (other: string): Outputs | undefined => {
+        const [planned, stored] = [sources.current?.(other), applied(nameOf(other))];
+        return planned && stored ? new Map([...planned].filter(([name]) => stored.has(name))) : planned;
+      };
+      const now = await outputs.resolve(file, { ...sources, current }, new DiagnosticList());
       return !isDeepStrictEqual([unit.inputs, unit.settings], [now?.inputs, now?.settings]);
     },
 
