@@ -62,6 +62,7 @@ export const folderLayers = {
       ["job"],
       ["database"],
       ["store"],
+      ["sso"],
       ["runs", "http", "create-token.ts"],
       ["api", "worker"],
       ["web"],

@@ -64,10 +64,12 @@ export class RunServer {
   token = "";
   #child;
   readonly #flags: string[];
+  readonly #env: Record<string, string>;
   #workspaces = 0;
 
-  constructor(flags: string[] = []) {
+  constructor(flags: string[] = [], env: Record<string, string> = {}) {
     this.#flags = flags;
+    this.#env = env;
   }
 
   get pid(): number {
@@ -84,7 +86,7 @@ export class RunServer {
     const listen = `-listen=${this.env.TF_CLOUD_HOSTNAME ?? "127.0.0.1:0"}`;
     const argv = ["server", "-dev", `-data=${this.directory}`, listen, "-rate-limit=5000", ...this.#flags];
     rmSync(path.join(this.directory, "client.env"), { force: true });
-    this.#child = this.#spawn(argv, {});
+    this.#child = this.#spawn(argv, this.#env);
     await until(() => this.#child.exitCode !== null || existsSync(path.join(this.directory, "client.env")));
     if (this.#child.exitCode !== null) throw new Error(this.output);
     this.env = this.readEnvironment("client.env");

@@ -1,9 +1,9 @@
 import { getConnInfo } from "@hono/node-server/conninfo";
 import { codeOf, messageOf } from "@landform/diagnostics";
 import { runExtensions, runExtensionsHeader } from "@landform/http";
-import { Hono } from "hono";
+import { type Context, Hono } from "hono";
 import { apiRoutes, signedRoutes } from "./api/index.js";
-import { errorDocument } from "./api/json-api.js";
+import { errorDocument } from "./api/send.js";
 import { type Database, isTransient } from "./database/database.js";
 import { type Log, RequestError } from "./errors.js";
 import { createMetrics } from "./http/metrics.js";
@@ -11,21 +11,26 @@ import { publicRoutes } from "./http/public-routes.js";
 import { rateLimit } from "./http/rate-limit.js";
 import { type IncomingRequest, notFound, type Route } from "./http/route.js";
 import { signerOf } from "./http/signed-urls.js";
+import { confirmPerson } from "./sso/confirm-person.js";
+import { IdentityProvider, type SingleSignOnSettings } from "./sso/identity-provider.js";
 import { findToken, findTokenBySecret, type Token } from "./store/tokens.js";
+import { type CallApi, formRoute } from "./web/api-forms.js";
 import { errorPage, openPages, pages } from "./web/index.js";
 import { checkOrigin, sessionTokenId } from "./web/session.js";
+import { callbackPath } from "./web/single-sign-on-pages.js";
 
 export interface AppSettings {
   /** The public origin. */
   readonly url: string;
   /** For each token, and for each address and route without one. */
   readonly requestsPerSecond: number;
+  readonly singleSignOn?: SingleSignOnSettings | undefined;
 }
 
 type Authenticate = (request: IncomingRequest) => Promise<Token | undefined>;
 type ShowError = (
   request: IncomingRequest,
-  status: RequestError["status"] | 500 | 503,
+  status: RequestError["status"] | 500,
   message: string,
 ) => Response | Promise<Response>;
 
@@ -41,8 +46,24 @@ const headers = {
 };
 
 /** All routes, each behind the one kind of credential that it accepts. */
-export function createApp(database: Database, { url, requestsPerSecond }: AppSettings, log: Log): Hono {
+export function createApp(database: Database, settings: AppSettings, log: Log): Hono {
+  const { url, requestsPerSecond, singleSignOn } = settings;
   const app = new Hono();
+  const identityProvider = singleSignOn && new IdentityProvider(singleSignOn, url + callbackPath);
+  const requestOf = (http: Context): IncomingRequest => ({
+    http,
+    database,
+    url,
+    identityProvider,
+    trail: { members: [], id: "" },
+  });
+  const forwarded = new WeakMap<Request, Token>();
+  const callApi: CallApi = async ({ http, token }, endpoint, body) => {
+    const [method = "", path] = endpoint.split(" ");
+    const request = new Request(`${url}/api/v2${path}`, { method, body: JSON.stringify(body) });
+    forwarded.set(request, token);
+    return app.fetch(request, http.env);
+  };
   const metrics = createMetrics(database);
   const limit = rateLimit(requestsPerSecond);
   // Behind a proxy all clients have one address, so a flood on one route must not close the others.
@@ -58,8 +79,9 @@ export function createApp(database: Database, { url, requestsPerSecond }: AppSet
     ({ endpoint, answer }: Route): Route<IncomingRequest> => ({
       endpoint,
       async answer(request) {
-        const token = await authenticate(request);
-        await (token === undefined ? limitAddress(request, endpoint) : limit(request, token.id));
+        const found = forwarded.get(request.http.req.raw) ?? (await authenticate(request));
+        await (found === undefined ? limitAddress(request, endpoint) : limit(request, found.id));
+        const token = found && (await confirmPerson(database, identityProvider, found));
         if (token === undefined)
           throw new RequestError(401, "The token or signed URL is missing, has expired or has been revoked.");
         return answer({ ...request, token });
@@ -69,7 +91,7 @@ export function createApp(database: Database, { url, requestsPerSecond }: AppSet
     for (const { endpoint, answer } of routes) {
       const [method = "", path = ""] = endpoint.split(" ");
       app.on(method, prefix + path, async (http) => {
-        const [request, started] = [{ http, database, url }, performance.now()];
+        const [request, started] = [requestOf(http), performance.now()];
         for (const [name, value] of Object.entries(headers)) http.header(name, value);
         const response = await Promise.resolve(answer(request)).catch((error: unknown) => {
           const { status, message } = refusalOf(error);
@@ -86,9 +108,9 @@ export function createApp(database: Database, { url, requestsPerSecond }: AppSet
   mount(apiRoutes.map(withToken(bearerToken)), errorDocument, "/api/v2");
   mount(signedRoutes.map(withToken((request) => tokenById(request, signerOf(request)))), errorDocument);
   mount(openPages.map(withoutToken), errorPage);
-  mount(pages.map(withToken(sessionToken)), errorPage);
+  mount([...pages, formRoute(callApi)].map(withToken(sessionToken)), errorPage);
   app.notFound((http) =>
-    (http.req.path.startsWith("/app") ? errorPage : errorDocument)({ http, database, url }, 404, notFound().message),
+    (http.req.path.startsWith("/app") ? errorPage : errorDocument)(requestOf(http), 404, notFound().message),
   );
   return app;
 }

@@ -1,3 +1,4 @@
+import { parseConstraints, parseVersion, satisfies } from "@landform/addrs";
 import { type DialectName, dialectNamed, nameOfDialect, usualReleases } from "landform/dialects";
 
 export type { DialectName };
@@ -18,5 +19,16 @@ export function dialectOfClient(userAgent = "", version = ""): DialectName | und
   if (release === undefined) return isTofu ? "tofu" : undefined;
   const tool = isTofu ? "tofu" : "terraform";
   const dialect = dialectNamed(`${tool}-${release}`) ?? usualReleases(tool).at(Number(minor) < 6 ? 0 : -1);
+  return dialect && nameOfDialect(dialect);
+}
+
+/** The release of a tool that a workspace's `terraform-version` names. For a constraint that is the newest that meets it. */
+export function pinnedDialect(tool: "terraform" | "tofu", version: string): DialectName | undefined {
+  const constraints = parseConstraints(version);
+  const meets = (each: { readonly version: string }): boolean => {
+    const parsed = parseVersion(each.version);
+    return parsed !== undefined && constraints !== undefined && satisfies(parsed, constraints);
+  };
+  const dialect = dialectNamed(`${tool}-${version.replace(/^= */, "")}`) ?? usualReleases(tool).findLast(meets);
   return dialect && nameOfDialect(dialect);
 }

@@ -4,6 +4,8 @@ const mebibyte = 1024 * 1024;
 export const limits = {
   bodyBytes: mebibyte,
   uploadBytes: 64 * mebibyte,
+  /** How long the URL for an upload lasts. */
+  uploadSeconds: 15 * 60,
   unpackedBytes: 1024 * mebibyte,
   archiveEntries: 100_000,
   /** Also for a plan, each of its views, and the packed working directory. */

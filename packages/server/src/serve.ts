@@ -6,6 +6,7 @@ import { messageOf } from "@landform/diagnostics";
 import { createApp } from "./create-app.js";
 import type { Database } from "./database/database.js";
 import { type Log, SetupError } from "./errors.js";
+import type { SingleSignOnSettings } from "./sso/identity-provider.js";
 import { publishUrl } from "./store/settings.js";
 
 /** As PEM. */
@@ -23,6 +24,7 @@ export interface ServerSettings {
   /** Undefined: plain HTTP, behind a proxy that ends TLS. */
   readonly tls: Certificate | undefined;
   readonly requestsPerSecond: number;
+  readonly singleSignOn?: SingleSignOnSettings | undefined;
 }
 
 export interface RunningServer {
@@ -35,7 +37,7 @@ const stopGraceMs = 5000;
 
 /** Answer the API and the web pages. Throws a `SetupError` if the address or the certificate cannot be used. */
 export async function serve(database: Database, settings: ServerSettings, log: Log): Promise<RunningServer> {
-  const { host, port, tls, requestsPerSecond } = settings;
+  const { host, port, tls } = settings;
   const server = createListener(tls);
   // Clients and proxies keep idle connections for up to 90 seconds, and do not repeat a request that meets a closing one.
   server.keepAliveTimeout = 120_000;
@@ -49,7 +51,7 @@ export async function serve(database: Database, settings: ServerSettings, log: L
   const address = server.address();
   const url = (settings.url ?? new URL(`https://${authority}:${typeof address === "object" ? address?.port : port}`))
     .origin;
-  server.on("request", getRequestListener(createApp(database, { url, requestsPerSecond }, log).fetch));
+  server.on("request", getRequestListener(createApp(database, { ...settings, url }, log).fetch));
   await publishUrl(database, url);
   return {
     url,

@@ -8,112 +8,7 @@ import { issueTicket } from "../../../packages/server/src/security/tickets.js";
 import { pages } from "../../../packages/server/src/web/index.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { archiveOf, resource, useRunServer, withoutPostgres } from "../../support/run-server.js";
-
-// For each route: the least role, and what the token must be for. A `member` is any token of the organization, and
-// `self` any token at all. The role `state` is that of a run.
-const table = `
-  state  member        GET /organizations/:organization/entitlement-set
-  state  member        GET /organizations/:organization/projects
-  state  member        GET /organizations/:organization/workspaces
-  state  workspace     GET /organizations/:organization/workspaces/:workspace
-  state  workspace     GET /workspaces/:workspace
-  state  workspace     GET /workspaces/:workspace/tag-bindings
-  state  workspace     GET /workspaces/:workspace/current-state-version
-  state  workspace     GET /workspaces/:workspace/current-state-version-outputs
-  state  workspace     GET /state-version-outputs/:output
-  state  workspace     GET /signed/states/:version/:ticket
-  read   self          GET /account/details
-  read   self          POST /account/tokens
-  read   self          GET /organizations
-  read   self          GET /tokens
-  read   self          DELETE /tokens/:token
-  read   self          GET /app
-  read   self          GET /app/settings/tokens
-  read   self          POST /app/settings/tokens/copy
-  read   self          POST /app/settings/tokens/:token/revoke
-  read   member        GET /organizations/:organization
-  read   member        GET /organizations/:organization/policies
-  read   member        GET /organizations/:organization/runs/queue
-  read   member        GET /organizations/:organization/capacity
-  read   member        GET /app/:organization
-  read   workspace     GET /workspaces/:workspace/vars
-  read   workspace     GET /workspaces/:workspace/all-vars
-  read   workspace     GET /workspaces/:workspace/vars/:variable
-  read   workspace     GET /workspaces/:workspace/runs
-  read   workspace     GET /state-versions
-  read   workspace     GET /state-versions/:version
-  read   workspace     GET /configuration-versions/:configuration
-  read   workspace     GET /runs/:run
-  read   workspace     GET /runs/:run/run-events
-  read   workspace     GET /plans/:run
-  read   workspace     GET /plans/:run/json-output-redacted
-  read   workspace     GET /applies/:run
-  read   workspace     GET /signed/logs/:run/:ticket
-  read   workspace     GET /app/:organization/:workspace
-  read   workspace     GET /app/:organization/:workspace/runs
-  read   workspace     GET /app/:organization/:workspace/runs/:run
-  read   workspace     GET /app/:organization/:workspace/runs/:run/plan
-  read   workspace     GET /app/:organization/:workspace/runs/:run/log
-  read   workspace     GET /app/:organization/:workspace/states
-  read   workspace     GET /app/:organization/:workspace/states/:version
-  read   workspace     GET /app/:organization/:workspace/variables
-  read   workspace     GET /app/:organization/:workspace/settings
-  plan   workspace     POST /workspaces/:workspace/configuration-versions
-  plan   workspace     PUT /signed/uploads/:configuration/:ticket
-  plan   workspace     POST /runs
-  plan   workspace     GET /plans/:run/json-output
-  plan   workspace     POST /workspaces/:workspace/actions/check-drift
-  plan   workspace     POST /app/:organization/:workspace/check-drift
-  apply  workspace     POST /runs/:run/actions/apply
-  apply  workspace     POST /runs/:run/actions/discard
-  apply  workspace     POST /runs/:run/actions/cancel
-  apply  workspace     POST /runs/:run/actions/force-cancel
-  apply  workspace     POST /app/:organization/:workspace/runs/:run
-  apply  workspace     POST /workspaces/:workspace/actions/lock
-  apply  workspace     POST /workspaces/:workspace/actions/unlock
-  apply  workspace     POST /workspaces/:workspace/state-versions
-  apply  workspace     PATCH /workspaces/:workspace/state-versions
-  apply  workspace     PUT /signed/state-uploads/:version/:ticket
-  apply  workspace     PUT /signed/json-uploads/:version/:ticket
-  apply  workspace     POST /app/:organization/:workspace/states/:version/restore
-  admin  self          POST /app/settings/tokens
-  admin  workspace     PATCH /workspaces/:workspace
-  admin  workspace     PATCH /organizations/:organization/workspaces/:workspace
-  admin  workspace     DELETE /workspaces/:workspace
-  admin  workspace     DELETE /organizations/:organization/workspaces/:workspace
-  admin  workspace     POST /workspaces/:workspace/actions/safe-delete
-  admin  workspace     POST /organizations/:organization/workspaces/:workspace/actions/safe-delete
-  admin  workspace     POST /workspaces/:workspace/actions/force-unlock
-  admin  workspace     PATCH /workspaces/:workspace/tag-bindings
-  admin  workspace     POST /workspaces/:workspace/relationships/tags
-  admin  workspace     DELETE /workspaces/:workspace/relationships/tags
-  admin  workspace     POST /workspaces/:workspace/vars
-  admin  workspace     PATCH /workspaces/:workspace/vars/:variable
-  admin  workspace     DELETE /workspaces/:workspace/vars/:variable
-  admin  workspace     POST /workspaces/:workspace/tokens
-  admin  workspace     GET /workspaces/:workspace/notification-configurations
-  admin  workspace     POST /workspaces/:workspace/notification-configurations
-  admin  workspace     DELETE /notification-configurations/:webhook
-  admin  workspace     POST /app/:organization/:workspace/force-unlock
-  admin  workspace     POST /app/:organization/:workspace/settings
-  admin  workspace     POST /app/:organization/:workspace/variables
-  admin  workspace     POST /app/:organization/:workspace/variables/:variable/delete
-  admin  organization  DELETE /organizations/:organization
-  admin  organization  POST /organizations/:organization/workspaces
-  admin  organization  POST /organizations/:organization/projects
-  admin  organization  POST /organizations/:organization/tokens
-  admin  organization  PUT /organizations/:organization/policies/:name
-  admin  organization  DELETE /organizations/:organization/policies/:name
-  admin  organization  GET /organizations/:organization/notification-configurations
-  admin  organization  POST /organizations/:organization/notification-configurations
-  admin  server        POST /organizations
-  admin  server        POST /tokens`;
-
-const rows = table
-  .trim()
-  .split("\n")
-  .map((line) => line.trim().split(/\s+/))
-  .map(([role, scope, method, route]) => ({ role, scope, method, route }));
+import { rows } from "./access-table.js";
 
 const roles = ["state", "read", "plan", "apply", "admin"];
 const main = 'resource "terraform_data" "a" {}\noutput "x" { value = 1 }';
@@ -131,12 +26,21 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
   let keys: Keyring;
   let workspace: { id: string; name: string };
   let ids: Record<string, string>;
-  /** `holds` is what the token is for: `server`, `organization`, `workspace`, `sibling`, `stranger` or `nothing`. */
+  /** `holds` is what the token or its team is for: `server`, `organization`, `project`, `workspace`, `sibling`, `stranger` or `nothing`. */
   const holders = [];
 
   const idOf = (secret: string) => server.sql(`SELECT id FROM tokens WHERE hash = sha256('${secret}')`);
   const statusOf = async (route: string, token: string, method = "GET") =>
     (await server.send(method, `/api/v2${route}`, { token })).status;
+
+  let created = 0;
+  const create = async (route: string, attributes = {}, links = {}): Promise<string> =>
+    (await server.api("POST", route, resource(attributes, links))).id;
+  const newTeam = () => create("/organizations/default/teams", { name: `t${++created}`, visibility: "organization" });
+  const teamWith = async (level: string, place: object) => {
+    const team = await newTeam();
+    return { team, access: await create(`/team-${Object.keys(place)[0]}s`, { access: level }, { team, ...place }) };
+  };
 
   beforeAll(async () => {
     keys = new Keyring(readFileSync(path.join(server.directory, "server-key"), "utf8"));
@@ -146,15 +50,21 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     const run = await server.apply(workspace, main);
     const { id: version } = await server.api("GET", `/workspaces/${workspace.id}/current-state-version`);
     const [output] = await server.api("GET", `/workspaces/${workspace.id}/current-state-version-outputs`);
+    const { relationships } = await server.api("GET", `/workspaces/${workspace.id}`);
+    const { id: event } = await server.api("POST", `/runs/${run}/comments`, resource({ body: "a" }));
     ids = {
       run,
+      event,
+      sibling: sibling.id,
+      project: relationships.project.data.id,
       version,
       output: output.id,
-      configuration: (await server.newConfiguration(workspace)).id,
+      configuration: (await server.api("GET", `/runs/${run}`)).relationships["configuration-version"].data.id,
       name: "policy",
     };
     // The waiting run keeps the workspace from being deleted, locked or restored.
     await server.settled(await server.startRun(workspace, `${main}\nresource "terraform_data" "b" {}`));
+    server.sql("UPDATE runs SET has_started_apply = true WHERE ended_at IS NULL");
 
     const add = (role, holds, secret) => holders.push({ role, holds, secret, id: secret && idOf(secret) });
     for (const role of roles.slice(1)) {
@@ -174,18 +84,36 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     add("expired", "nothing", expired);
     add("revoked", "nothing", revoked);
     add("none", "nothing", "");
+
+    const addTeam = async (role, holds, team) => {
+      const { attributes } = await server.api("POST", `/teams/${team}/authentication-token`);
+      add(role, holds, attributes.token);
+      holders.at(-1).isTeam = true;
+    };
+    for (const [role, access] of Object.entries({ read: "read", plan: "plan", apply: "write", admin: "admin" }))
+      await addTeam(role, "workspace", (await teamWith(access, { workspace: workspace.id })).team);
+    await addTeam("admin", "sibling", (await teamWith("admin", { workspace: sibling.id })).team);
+    await addTeam("read", "project", (await teamWith("read", { project: ids.project })).team);
+    await addTeam("admin", "project", (await teamWith("admin", { project: ids.project })).team);
+    for (const [organization, holds] of Object.entries({ default: "organization", other: "stranger" })) {
+      const [owners] = await server.api("GET", `/organizations/${organization}/teams?filter[names]=owners`);
+      await addTeam("admin", holds, owners.id);
+    }
   });
 
   /** What a request may delete is created for it. */
   const fresh = {
-    variable: async () =>
-      (
-        await server.api(
-          "POST",
-          `/workspaces/${workspace.id}/vars`,
-          resource({ key: `v${Math.random()}`.replace(".", "") }),
-        )
-      ).id,
+    set: () => create("/organizations/default/varsets", { name: `s${++created}` }),
+    variable: (_, { set }) =>
+      create(set ? `/varsets/${set}/relationships/vars` : `/workspaces/${workspace.id}/vars`, { key: `v${++created}` }),
+    team: newTeam,
+    user: async ({ id }) => id || "at-none",
+    access: async (_, { route }) =>
+      (await teamWith("read", route.includes("project") ? { project: ids.project } : { workspace: workspace.id }))
+        .access,
+    trigger: async () =>
+      (await server.api("GET", `/workspaces/${workspace.id}/run-triggers?filter[run-trigger][type]=inbound`))[0]?.id ??
+      create(`/workspaces/${workspace.id}/run-triggers`, {}, { sourceable: ids.sibling }),
     webhook: async () => {
       const settings = { name: "hook", url: "http://127.0.0.1:1", triggers: ["assessment:drifted"] };
       return (await server.api("POST", `/workspaces/${workspace.id}/notification-configurations`, resource(settings)))
@@ -197,16 +125,34 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
       "at-none",
   };
 
-  async function attempt({ method, route }, holder): Promise<string> {
+  /** Some routes take their subject from the query or the body. */
+  const queries = () => ({
+    "/state-versions": `?filter[organization][name]=default&filter[workspace][name]=${workspace.name}`,
+    "/team-workspaces": `?filter[workspace][id]=${workspace.id}`,
+    "/team-projects": `?filter[project][id]=${ids.project}`,
+  });
+  const relationships = () => ({
+    "/runs": { workspace: workspace.id, "configuration-version": "cv-none" },
+    "/team-workspaces": { workspace: workspace.id },
+    "/team-projects": { project: ids.project },
+  });
+
+  async function attempt({ method, route }, holder, made): Promise<string> {
     const name = route.includes(":organization") ? workspace.name : workspace.id;
-    const values = { ...ids, organization: "default", workspace: name };
-    for (const [parameter, create] of Object.entries(fresh))
-      if (new RegExp(`:${parameter}\\b`).test(route)) values[parameter] = await create(holder);
+    const values = { ...ids, route, organization: "default", workspace: name };
+    for (const [parameter, make] of Object.entries(fresh))
+      if (new RegExp(`:${parameter}\\b`).test(route)) {
+        const isUsedUp =
+          method === "DELETE" || /\/(delete|revoke)$/.test(route) || ["user", "token"].includes(parameter);
+        made[parameter] = (isUsedUp ? undefined : made[parameter]) ?? (await make(holder, values));
+        values[parameter] = made[parameter];
+      }
     const target = route.replace("/:ticket", "").replace(/:(\w+)/g, (_, parameter) => values[parameter]);
+    if (route.endsWith("/authentication-token")) await server.api("POST", target);
     const ticket = (purpose: string) => (holder.id === "" ? "none" : issueTicket(keys, purpose, holder.id, 60));
-    const query = `?filter[organization][name]=default&filter[workspace][name]=${workspace.name}`;
-    const body =
-      route === "/runs" ? resource({}, { workspace: workspace.id, "configuration-version": "cv-none" }) : undefined;
+    const query = method === "GET" ? (queries()[route] ?? "") : "";
+    const links = method === "POST" ? relationships()[route] : undefined;
+    const body = links && resource({}, links);
     const browser = { Cookie: `__Host-landform=${ticket("session")}`, Origin: server.url };
     const { status } = await (route.startsWith("/signed/")
       ? server.send(method, `${target}/${ticket(target)}`)
@@ -219,35 +165,44 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
     return [401, 403, 404].includes(status) || status >= 500 ? String(status) : "admitted";
   }
 
-  function expected({ role, scope }, holder): string {
-    if (holder.holds === "nothing") return "401";
-    const isHidden =
-      holder.holds === "stranger"
-        ? !["self", "server"].includes(scope)
-        : holder.holds === "sibling" && scope === "workspace";
-    if (isHidden) return "404";
-    const enough = { server: ["server"], organization: ["server", "organization"] }[scope];
-    return roles.indexOf(holder.role) >= roles.indexOf(role) && (enough?.includes(holder.holds) ?? true)
-      ? "admitted"
-      : "403";
+  function expected({ role, scope, method, route }, { holds, isTeam, role: own }): string {
+    if (holds === "nothing") return "401";
+    if (holds === "stranger" && !["self", "server"].includes(scope)) return "404";
+    if (holds === "sibling" && scope === "workspace") return "404";
+    if (isTeam && scope === "project" && ["workspace", "sibling"].includes(holds)) return "404";
+    // A team cannot make tokens that have a role, and HCP Terraform's levels draw two lines elsewhere than the roles.
+    if (isTeam && role === "admin" && method === "POST" && route.endsWith("/tokens")) return "403";
+    if (isTeam && own === "read" && route === "/projects/:project/varsets") return "403";
+    if (isTeam && own === "apply" && /\/(vars|variables)\b/.test(route) && scope === "workspace") return "admitted";
+    // By default, only the owners among teams may delete a workspace that manages objects.
+    if (isTeam && holds !== "organization" && method === "DELETE" && route.endsWith("/:workspace")) return "403";
+    const widths = ["project", "organization", "server"];
+    const isWideEnough = widths.indexOf(holds) >= widths.indexOf(scope);
+    return roles.indexOf(own) >= roles.indexOf(role) && isWideEnough ? "admitted" : "403";
   }
 
   it.each(rows)("$method $route needs $role for $scope", async (row) => {
-    const [got, want] = [{}, {}];
+    const [got, want, made] = [{}, {}, {}];
     for (const holder of holders) {
-      got[`${holder.role} for ${holder.holds}`] = await attempt(row, holder);
-      want[`${holder.role} for ${holder.holds}`] = expected(row, holder);
+      const name = `${holder.isTeam ? "team" : "token"} ${holder.role} for ${holder.holds}`;
+      got[name] = await attempt(row, holder, made);
+      want[name] = expected(row, holder);
     }
     expect(got).toEqual(want);
   });
 
   it("lists only what a token may see", async () => {
-    const names = async (route: string, role: string, holds: string) => {
-      const { secret } = holders.find((each) => each.role === role && each.holds === holds);
+    const names = async (route: string, role: string, holds: string, isTeam?: true) => {
+      const { secret } = holders.find((each) => each.role === role && each.holds === holds && each.isTeam === isTeam);
       return (await server.api("GET", route, undefined, secret)).map(({ attributes }) => attributes.name);
     };
     expect(await names("/organizations/default/workspaces", "admin", "workspace")).toEqual([workspace.name]);
     expect(await names("/organizations/default/workspaces", "state", "organization")).toEqual([workspace.name]);
+    expect(await names("/organizations/default/workspaces", "read", "workspace", true)).toEqual([workspace.name]);
+    expect(await names("/organizations/default/workspaces", "read", "project", true)).toHaveLength(2);
+    expect(await names("/organizations/default/projects", "admin", "workspace", true)).toEqual([]);
+    expect(await names("/organizations/default/teams", "admin", "workspace", true)).not.toContain("owners");
+    expect(await names("/organizations", "admin", "stranger", true)).toEqual(["other"]);
     expect(await names("/organizations", "admin", "stranger")).toEqual(["other"]);
     expect(new Set(await names("/tokens", "apply", "organization"))).toEqual(new Set(["apply"]));
   });

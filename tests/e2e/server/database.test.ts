@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openDatabase } from "../../../packages/server/src/database/open-database.js";
 import { createOrganization } from "../../../packages/server/src/store/organizations.js";
+import { listProjects } from "../../../packages/server/src/store/projects.js";
 import { createWorkspace } from "../../../packages/server/src/store/workspaces.js";
 import { cleanUp } from "../../../packages/server/src/worker/clean-up.js";
 import { havePostgres, type PostgresServer, startPostgres } from "../../support/postgres-server.js";
@@ -61,12 +62,14 @@ ${tables.join("")}}
 
   it("does not rename the keys inside JSON columns", async () => {
     const tags = { cost_center: "a", teamName: "b" };
-    expect((await createWorkspace(database, "org", { name: "tagged", tags })).tags).toEqual(tags);
+    expect(
+      (await createWorkspace(database, (await listProjects(database, "org"))[0], { name: "tagged", tags })).tags,
+    ).toEqual(tags);
   });
 
   it("cleans up only what is old and unused", async () => {
     server.query(`
-      INSERT INTO workspaces (id, organization, name, applied_run_id) VALUES ('ws', 'org', 'old', 'applied');
+      INSERT INTO workspaces (id, organization, name, applied_run_id, project_id) SELECT 'ws', 'org', 'old', 'applied', id FROM projects;
       INSERT INTO configurations (id, workspace_id, status, is_speculative, queues_run, archive, created_at)
         SELECT id, 'ws', 'uploaded', false, false, 'x', now() - days * interval '1 day'
         FROM (VALUES ('applied', 8), ('ended', 8), ('recent', 6), ('unused', 8), ('waiting', 8)) given (id, days);

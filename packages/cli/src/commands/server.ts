@@ -11,11 +11,13 @@ import { homeDirectory } from "@landform/system";
 import { type FlagValues, flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import type { Command } from "../command.js";
 import { databaseSettings, readFlagFile, runService, type Service } from "../service/run-service.js";
+import { signOnFlags, signOnOptions, signOnSettings } from "../service/sign-on-flags.js";
 import { ownCommand, workerFlags, workerSettings } from "../service/worker-flags.js";
 import { tooManyArguments, usageError } from "../views/usage-error.js";
 
 const serverFlags = {
   ...workerFlags,
+  ...signOnFlags,
   "create-token": flag.string(),
   data: flag.string(),
   dev: flag.bool(),
@@ -48,6 +50,7 @@ export const server: Command = {
       },
       { flag: "-tls-key=path", text: "The certificate's key, as PEM." },
       { flag: "-rate-limit=100", text: "Requests a second for each token." },
+      ...signOnOptions,
       { flag: "-create-token=NAME", text: "Print an administrator's token for this holder, and exit." },
       { flag: "-organization=NAME", text: "Limit that token to an organization, which is created if necessary." },
     ],
@@ -71,6 +74,7 @@ export const server: Command = {
 function misplacedFlag(name: string, flags: Flags): string | undefined {
   if ((name === "data" || name in workerFlags) && !flags.dev) return `-${name} needs -dev.`;
   if (/^(tls-|create-token)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
+  if (name.startsWith("oidc-") && flags["oidc-issuer"] === "") return `-${name} needs -oidc-issuer.`;
   return name === "organization" && flags["create-token"] === "" ? "-organization needs -create-token." : undefined;
 }
 
@@ -81,7 +85,11 @@ async function printToken(service: Service, { "create-token": name, organization
 
 async function serveAlone(service: Service, flags: Flags): Promise<number> {
   const connection = databaseSettings(service);
-  const settings = { ...addressOf(flags), tls: await certificateOf(flags) };
+  const settings = {
+    ...addressOf(flags),
+    singleSignOn: signOnSettings(flags, service.env),
+    tls: await certificateOf(flags),
+  };
   const database = await openDatabase(connection, service.note);
   const { url, stop } = await serve(database, settings, service.note);
   service.note(`Serving ${url}`);
@@ -99,7 +107,15 @@ async function serveForDevelopment(
   const { runAs, jobCommand } = await workerSettings(flags, service);
   const workerCommand = [...ownCommand("worker"), "-drain=0s", ...workerArguments] as const;
   const running = await startDevServer(
-    { ...addressOf(flags), dataDirectory: flags.data || defaultDataDirectory(), runAs, jobCommand, workerCommand, env },
+    {
+      ...addressOf(flags),
+      singleSignOn: signOnSettings(flags, env),
+      dataDirectory: flags.data || defaultDataDirectory(),
+      runAs,
+      jobCommand,
+      workerCommand,
+      env,
+    },
     note,
   );
   terminal.out(`

@@ -2,37 +2,62 @@ import { z } from "zod";
 import { ArchiveError, checkArchive } from "../archive/read-archive.js";
 import { RequestError } from "../errors.js";
 import { inConfiguration, inWorkspace } from "../http/finders.js";
-import { readBody } from "../http/input.js";
-import { type Route, route } from "../http/route.js";
+import { pageRequest, readBody } from "../http/input.js";
+import { existing, type Route, route } from "../http/route.js";
 import { signedUrl } from "../http/signed-urls.js";
 import { limits } from "../limits.js";
-import { createRun } from "../runs/create-run.js";
+import { createRun, ordinaryPlan } from "../runs/create-run.js";
 import { may } from "../security/access.js";
-import { type Configuration, createConfiguration, saveArchive } from "../store/configurations.js";
-import { type Resource, readResource, send } from "./json-api.js";
+import {
+  archiveUnused,
+  createConfiguration,
+  listConfigurations,
+  readArchive,
+  saveArchive,
+} from "../store/configurations.js";
+import { configurationResource } from "./configuration-resources.js";
+import { readResource } from "./read-document.js";
+import { send, sendNothing, sendPage } from "./send.js";
 
 const attributes = {
   speculative: z.boolean().default(false),
+  provisional: z.boolean().default(false),
   "auto-queue-runs": z.boolean().default(true),
-  // Every upload is provisional here: drift checks use a configuration only once it has been applied.
-  provisional: z.boolean().optional(),
 };
 
+const path = "/configuration-versions/:configuration";
+
 export const configurationRoutes: readonly Route[] = [
+  route("GET /workspaces/:workspace/configuration-versions", "read", inWorkspace, async (request) => {
+    const page = await listConfigurations(request.database, request.workspace.id, pageRequest(request));
+    return sendPage(request, page, (items) => items.map((each) => configurationResource(each)));
+  }),
   route("POST /workspaces/:workspace/configuration-versions", "plan", inWorkspace, async (request) => {
+    const { database, workspace } = request;
     const given = await readResource(request, { attributes, relationships: {} });
-    const settings = {
-      workspaceId: request.workspace.id,
+    const configuration = await createConfiguration(database, {
+      workspaceId: workspace.id,
       isSpeculative: given.speculative,
+      isProvisional: given.provisional,
       queuesRun: given["auto-queue-runs"],
-    };
-    const configuration = await createConfiguration(request.database, settings);
+    });
     // Only its creator learns the URL, so nobody else can put files into their run.
     return send(request, configurationResource(configuration, signedUrl(request, "uploads", configuration.id)), 201);
   }),
-  route("GET /configuration-versions/:configuration", "read", inConfiguration, (request) =>
+  route(`GET ${path}`, "read", inConfiguration, (request) =>
     send(request, configurationResource(request.configuration)),
   ),
+  // The files can hold secrets, which whoever may plan can print anyway.
+  route(`GET ${path}/download`, "plan", inConfiguration, async ({ database, http, configuration }) => {
+    const archive = existing(await readArchive(database, configuration.id));
+    return http.body(new Uint8Array(archive), 200, { "Content-Type": "application/octet-stream" });
+  }),
+  route(`POST ${path}/actions/archive`, "apply", inConfiguration, async (request) => {
+    const { id } = request.configuration;
+    const { numUpdatedRows } = await archiveUnused(request.database).where("id", "=", id).executeTakeFirstOrThrow();
+    if (numUpdatedRows > 0) return sendNothing(request, 202);
+    throw new RequestError(409, `${id} has no files, is the current configuration, or is needed by a run.`);
+  }),
 ];
 
 export const uploadRoute: Route = route(
@@ -47,14 +72,14 @@ export const uploadRoute: Route = route(
     });
     const configuration = await saveArchive(database, request.configuration, archive);
     if (configuration.queuesRun) {
-      const options = { mode: "normal", refresh: true, targets: [], replace: [] } as const;
       const autoApply = workspace.autoApply && may(token, "apply", { workspace });
       const runRequest = {
         kind: "apply",
         autoApply,
         message: "Uploaded",
         configuration,
-        options,
+        source: "tfe-configuration-version",
+        options: ordinaryPlan,
         variables: [],
         token,
       } as const;
@@ -63,11 +88,3 @@ export const uploadRoute: Route = route(
     return request.http.body(null, 200);
   },
 );
-
-function configurationResource({ id, status, isSpeculative, queuesRun }: Configuration, uploadUrl?: string): Resource {
-  return {
-    type: "configuration-versions",
-    id,
-    attributes: { status, speculative: isSpeculative, "auto-queue-runs": queuesRun, "upload-url": uploadUrl },
-  };
-}

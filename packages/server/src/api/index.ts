@@ -1,22 +1,42 @@
 import type { Route } from "../http/route.js";
+import { auditRoutes } from "./audit-routes.js";
 import { configurationRoutes, uploadRoute } from "./configuration-routes.js";
 import { organizationRoutes } from "./organization-routes.js";
+import { policyRoutes } from "./policy-routes.js";
+import { projectRoutes } from "./project-routes.js";
+import { runEventRoutes } from "./run-event-routes.js";
 import { logRoute, runRoutes } from "./run-routes.js";
+import { runTriggerRoutes } from "./run-trigger-routes.js";
+import { sharedTokenRoutes } from "./shared-token-routes.js";
 import { signedStateRoutes, stateRoutes } from "./state-routes.js";
+import { teamAccessRoutes } from "./team-access-routes.js";
+import { teamRoutes } from "./team-routes.js";
 import { tokenRoutes } from "./token-routes.js";
 import { variableRoutes } from "./variable-routes.js";
+import { variableSetRoutes } from "./variable-set-routes.js";
 import { webhookRoutes } from "./webhook-routes.js";
+import { workspaceRelationRoutes } from "./workspace-relation-routes.js";
 import { workspaceRoutes } from "./workspace-routes.js";
 
 /** These take a bearer token. Their paths are below `/api/v2`. */
 export const apiRoutes: readonly Route[] = [
   ...organizationRoutes,
+  ...policyRoutes,
+  ...auditRoutes,
+  ...projectRoutes,
   ...workspaceRoutes,
+  ...workspaceRelationRoutes,
   ...variableRoutes,
+  ...variableSetRoutes,
   ...stateRoutes,
   ...configurationRoutes,
   ...runRoutes,
+  ...runEventRoutes,
+  ...runTriggerRoutes,
+  ...teamRoutes,
+  ...teamAccessRoutes,
   ...tokenRoutes,
+  ...sharedTokenRoutes,
   ...webhookRoutes,
 ];
 

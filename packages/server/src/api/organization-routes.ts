@@ -1,91 +1,90 @@
-import { decodeText } from "@landform/system";
 import { z } from "zod";
 import { anyToken, organizationMember, wholeOrganization, wholeServer } from "../http/finders.js";
-import { readBody } from "../http/input.js";
-import { notFound, param, type Route, route } from "../http/route.js";
+import { matchesSearch, type Route, route } from "../http/route.js";
+import type { Changes } from "../store/changes.js";
 import {
   createOrganization,
-  createProject,
   deleteOrganization,
   listOrganizations,
-  listProjects,
   type Organization,
-  type Project,
+  type OrganizationSettings,
+  updateOrganization,
 } from "../store/organizations.js";
-import { deletePolicy, listPolicies, savePolicy } from "../store/policies.js";
-import { type Resource, readResource, send, sendList, sendNothing } from "./json-api.js";
+import { passOnExecutionModes } from "../store/projects.js";
+import { organizationResource } from "./organization-resources.js";
+import { named, only, pick, readResource, switchable } from "./read-document.js";
+import { send, sendList, sendNothing } from "./send.js";
+import { executionMode } from "./workspace-settings.js";
+
+/** This server sends no mail, and the others concern only workspaces that are connected to a repository. */
+const notes = {
+  email: z.string().max(255).optional(),
+  "send-passing-statuses-for-untriggered-speculative-plans": switchable,
+  "aggregated-commit-status-enabled": switchable,
+  "speculative-plan-management-enabled": switchable,
+};
+
+const attributes = {
+  ...notes,
+  name: z.string().optional(),
+  "default-execution-mode": executionMode,
+  "allow-force-delete-workspaces": switchable,
+  // Clients offer these features to every new organization. The answer says that they are off.
+  "cost-estimation-enabled": switchable,
+  "stacks-enabled": switchable,
+  "collaborator-auth-policy": only("password"),
+  "user-tokens-enabled": only(true),
+  "assessments-enforced": only(false),
+  "enforce-hyok": only(false),
+  "max-ttl-enabled": only(false),
+  "registry-monorepo-support-enabled": only(false),
+};
+
+const path = "/organizations/:organization";
 
 export const organizationRoutes: readonly Route[] = [
-  route("GET /organizations", "read", anyToken, async (request) =>
-    sendList(request, await listOrganizations(request.database, request.token), organizationResource),
-  ),
-  route("POST /organizations", "admin", wholeServer, async (request) => {
-    // Clients insist on sending an address, although this server sends no mail.
-    const { name } = await readResource(request, {
-      attributes: { name: z.string(), email: z.string().optional() },
-      relationships: {},
-    });
-    return send(request, organizationResource(await createOrganization(request.database, name)), 201);
+  route("GET /organizations?q", "read", anyToken, async (request) => {
+    const all = await listOrganizations(request.database, request.token);
+    const found = all.filter(({ name, notes: { email } }) => matchesSearch(request, name, `${email ?? ""}`));
+    return sendList(request, found, (record) => organizationResource(record, request.token));
   }),
-  route("GET /organizations/:organization", "read", organizationMember, (request) =>
-    send(request, organizationResource(request.record)),
+  route("POST /organizations", "own", wholeServer, async (request) => {
+    const given = await readResource(request, { attributes, relationships: {} });
+    const record = await createOrganization(request.database, named(given.name, "An organization"), settingsOf(given));
+    return send(request, organizationResource(record, request.token), 201);
+  }),
+  route(`GET ${path}`, "read", organizationMember, (request) =>
+    send(request, organizationResource(request.record, request.token)),
   ),
-  route("DELETE /organizations/:organization", "admin", wholeOrganization, (request) =>
+  route(`PATCH ${path}`, "own", wholeOrganization, async (request) => {
+    const given = await readResource(request, { attributes, relationships: {} });
+    const record = await request.database.transaction(async (transaction) => {
+      const updated = await updateOrganization(transaction, request.record, settingsOf(given, request.record));
+      await passOnExecutionModes(transaction, updated.name);
+      return updated;
+    });
+    return send(request, organizationResource(record, request.token));
+  }),
+  route(`DELETE ${path}`, "own", wholeOrganization, (request) =>
     deleteOrganization(request.database, request.record).then(() => sendNothing(request)),
   ),
-  route("GET /organizations/:organization/entitlement-set", "state", organizationMember, (request) =>
+  route(`GET ${path}/entitlement-set`, "see", organizationMember, (request) =>
     send(request, {
       type: "entitlement-sets",
       id: request.organization,
-      attributes: { operations: true, "state-storage": true },
+      attributes: { operations: true, "state-storage": true, teams: true, sso: request.identityProvider !== undefined },
     }),
   ),
-  route("GET /organizations/:organization/projects", "state", organizationMember, async (request) => {
-    const names = request.http.req.query("filter[names]")?.split(",");
-    const projects = await listProjects(request.database, request.organization);
-    return sendList(
-      request,
-      projects.filter(({ name }) => names?.includes(name) ?? true),
-      projectResource,
-    );
-  }),
-  route("POST /organizations/:organization/projects", "admin", wholeOrganization, async (request) => {
-    const { name } = await readResource(request, {
-      attributes: { name: z.string().min(1).max(90) },
-      relationships: {},
-    });
-    return send(request, projectResource(await createProject(request.database, request.organization, name)), 201);
-  }),
-  route("GET /organizations/:organization/policies", "read", organizationMember, async (request) =>
-    sendList(
-      request,
-      await listPolicies(request.database, request.organization),
-      ({ name, source, updatedBy, updatedAt }) => ({
-        type: "policies",
-        id: name,
-        attributes: { name, source, "updated-by": updatedBy, "updated-at": updatedAt },
-      }),
-    ),
-  ),
-  route("PUT /organizations/:organization/policies/:name", "admin", wholeOrganization, async (request) => {
-    const policy = {
-      name: param(request, "name"),
-      source: decodeText(await readBody(request)),
-      updatedBy: request.token.name,
-    };
-    await savePolicy(request.database, request.organization, policy);
-    return sendNothing(request);
-  }),
-  route("DELETE /organizations/:organization/policies/:name", "admin", wholeOrganization, async (request) => {
-    if (!(await deletePolicy(request.database, request.organization, param(request, "name")))) throw notFound();
-    return sendNothing(request);
-  }),
 ];
 
-function organizationResource({ name, createdAt }: Organization): Resource {
-  return { type: "organizations", id: name, attributes: { name, "created-at": createdAt } };
-}
-
-function projectResource({ id, name }: Project): Resource {
-  return { type: "projects", id, attributes: { name } };
+function settingsOf(
+  given: z.infer<z.ZodObject<typeof attributes>>,
+  before?: Organization,
+): Changes<OrganizationSettings> {
+  return {
+    name: given.name,
+    executionMode: given["default-execution-mode"],
+    allowsForceDelete: given["allow-force-delete-workspaces"],
+    notes: { ...before?.notes, ...pick(given, notes) },
+  };
 }

@@ -5,12 +5,11 @@ import { RequestError } from "../errors.js";
 import { type InWorkspace, withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, forbidden } from "../http/route.js";
 import type { RunOptions } from "../job/protocol.js";
-import type { RunRequest } from "../runs/create-run.js";
+import { currentInputs, type RunRequest } from "../runs/create-run.js";
 import { may } from "../security/access.js";
 import { type Configuration, findConfiguration } from "../store/configurations.js";
-import { findRun, readRunVariables } from "../store/runs.js";
 import { variableName } from "../store/variables.js";
-import { linkedId, readResource } from "./json-api.js";
+import { linkedId, only, readResource } from "./read-document.js";
 
 const flag = z.boolean().default(false);
 
@@ -27,6 +26,8 @@ const shape = {
     "plan-only": flag,
     "save-plan": flag,
     "allow-empty-apply": flag,
+    "allow-config-generation": only(false),
+    "terraform-version": z.string().max(100).optional(),
     variables: z.array(z.object({ key: z.string().regex(variableName), value: z.string() })).default([]),
   },
   relationships: { workspace: linkedId, "configuration-version": linkedId.optional() },
@@ -46,11 +47,14 @@ export async function runRequestOf(request: RunCall): Promise<RunRequest> {
   const { configuration, variables } = await configurationOf(request, given["configuration-version"]);
   const kind =
     given["plan-only"] || configuration.isSpeculative ? "speculative" : given["save-plan"] ? "saved" : "apply";
+  if (kind !== "speculative" && given["terraform-version"] !== undefined)
+    throw new RequestError(422, "Only a run with plan-only can have its own terraform-version.");
   if (kind === "apply" && given["auto-apply"] === true && !mayApply) throw forbidden("apply", { workspace });
   const autoApply = given["auto-apply"] ?? (workspace.autoApply && mayApply);
   const byKey = new Map([...variables, ...given.variables].map((variable) => [variable.key, variable]));
   return {
     kind,
+    source: "tfe-api",
     autoApply,
     message: given.message,
     configuration,
@@ -60,16 +64,15 @@ export async function runRequestOf(request: RunCall): Promise<RunRequest> {
   };
 }
 
-/** A run that names no configuration repeats the one that was applied last, with that run's variables. */
 async function configurationOf(
   { database, workspace }: AuthenticatedRequest & InWorkspace,
   id: string | undefined,
 ): Promise<{ readonly configuration: Configuration } & Pick<RunRequest, "variables">> {
-  const applied = id === undefined ? await findRun(database, workspace.appliedRunId) : undefined;
-  const configuration = await findConfiguration(database, id ?? applied?.configurationId ?? "");
+  if (id === undefined) return currentInputs(database, workspace);
+  const configuration = await findConfiguration(database, id);
   if (configuration?.workspaceId !== workspace.id)
     throw new RequestError(422, "The workspace has no such configuration version. Upload one, and name it in the run.");
-  return { configuration, variables: applied ? await readRunVariables(database, applied.id) : [] };
+  return { configuration, variables: [] };
 }
 
 function optionsOf({ given, http: { req } }: RunCall): RunOptions {
@@ -80,6 +83,7 @@ function optionsOf({ given, http: { req } }: RunCall): RunOptions {
   return {
     ...options,
     mode: options.mode === "normal" && options.invoke !== undefined ? "refresh-only" : options.mode,
+    release: given["terraform-version"],
     allowsEmptyApply: given["allow-empty-apply"],
     dialect: dialectOfClient(req.header("User-Agent"), req.header("Terraform-Version")),
   };

@@ -1,30 +1,67 @@
 import { encodeRunOptions } from "@landform/http";
-import type { Phase } from "../database/schema.js";
-import type { AuthenticatedRequest } from "../http/route.js";
+import type { Phase, RunAction } from "../database/schema.js";
+import { inRun } from "../http/finders.js";
+import { type AuthenticatedRequest, existing, param } from "../http/route.js";
 import { signedUrl } from "../http/signed-urls.js";
 import { withPrefix } from "../ids.js";
 import { isPossible, mayDecide } from "../runs/decisions.js";
 import { phaseStatus } from "../runs/status.js";
-import type { RunEvent } from "../store/run-events.js";
+import { may } from "../security/access.js";
+import { listEvents, type RunEvent } from "../store/run-events.js";
 import type { Run } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
-import { link, type Resource } from "./json-api.js";
+import { link, links, type Resource } from "./resource.js";
 
-export function runResource(run: Run, workspace: Workspace, token: Token): Resource {
-  const { id, kind, options } = run;
-  const attributes = {
+export async function runResource(request: AuthenticatedRequest, run: Run, workspace: Workspace): Promise<Resource> {
+  return existing((await runResources(request, [run], workspace))[0]);
+}
+
+export async function runResources(
+  { database, token }: AuthenticatedRequest,
+  runs: readonly Run[],
+  workspace: Workspace,
+): Promise<readonly Resource[]> {
+  const all = await listEvents(database, ...runs.map(({ id }) => id));
+  return runs.map((run) => {
+    const events = all.filter(({ runId }) => runId === run.id);
+    const attributes = { ...attributesOf(run, events), ...possibilitiesOf(run, workspace, token) };
+    const onRequest = { "run-events": async () => events.map(eventResource) };
+    return { type: "runs", id: run.id, attributes, relationships: relationshipsOf(run, events), onRequest };
+  });
+}
+
+function timeOf(events: readonly RunEvent[], ...actions: readonly RunAction[]): Date | undefined {
+  return events.find(({ action }) => actions.includes(action))?.createdAt;
+}
+
+function attributesOf(run: Run, events: readonly RunEvent[]): object {
+  const { kind, options } = run;
+  const canceledAt = timeOf(events, "cancel_requested", "canceled");
+  const times = events.map(({ action, createdAt }) => [`${action.replaceAll("_", "-")}-at`, createdAt]);
+  return {
     status: run.status,
+    "status-timestamps": { "plan-queueable-at": run.createdAt, ...Object.fromEntries(times) },
     message: run.message,
-    source: kind === "drift" ? "drift-check" : "tfe-api",
+    source: kind === "drift" ? "drift-check" : run.source,
+    "trigger-reason": run.source === "tfe-run-trigger" ? "run-trigger" : "manual",
     "created-at": run.createdAt,
     "created-by-name": run.createdBy,
+    "canceled-at": canceledAt,
+    "force-cancel-available-at": canceledAt,
     "auto-apply": run.autoApply,
+    "allow-empty-apply": options.allowsEmptyApply ?? false,
+    "terraform-version": options.release,
     "has-changes": run.hasChanges,
     "hold-reason": run.holdReason,
     "plan-only": kind === "speculative" || kind === "drift",
     "save-plan": kind === "saved",
     ...encodeRunOptions(options),
+  };
+}
+
+function possibilitiesOf(run: Run, workspace: Workspace, token: Token): object {
+  return {
     actions: {
       "is-confirmable": isPossible("apply", run),
       "is-discardable": isPossible("discard", run),
@@ -36,22 +73,49 @@ export function runResource(run: Run, workspace: Workspace, token: Token): Resou
       "can-discard": mayDecide(token, "discard", workspace, run),
       "can-cancel": mayDecide(token, "cancel", workspace, run),
       "can-force-cancel": mayDecide(token, "force-cancel", workspace, run),
+      "can-force-execute": may(token, "admin", { workspace }),
     },
   };
-  const relationships = {
-    workspace: link("workspaces", run.workspaceId),
-    "configuration-version": link("configuration-versions", run.configurationId),
-    plan: link("plans", withPrefix("plan", id)),
-    apply: link("applies", withPrefix("apply", id)),
-  };
-  return { type: "runs", id, attributes, relationships };
 }
 
-export function phaseResource(request: AuthenticatedRequest, run: Run, phase: Phase): Resource {
+function relationshipsOf(run: Run, events: readonly RunEvent[]): NonNullable<Resource["relationships"]> {
+  const idsOf = (prefix: string, some: readonly RunEvent[]): string[] => some.map((event) => eventId(prefix, event));
+  return {
+    workspace: link("workspaces", run.workspaceId),
+    "configuration-version": link("configuration-versions", run.configurationId),
+    plan: link("plans", withPrefix("plan", run.id)),
+    apply: link("applies", withPrefix("apply", run.id)),
+    "created-by": link("users", run.creatorTokenId),
+    "confirmed-by": link("users", events.findLast(({ action }) => action === "confirmed")?.tokenId || null),
+    "run-events": links("run-events", idsOf("re", events)),
+    comments: links("comments", idsOf("wsc", events.filter(hasComment))),
+    // No run has these, but clients ask to include them.
+    "cost-estimate": link("cost-estimates", null),
+    "task-stages": links("task-stages", []),
+    "tf-policy-evaluations": links("tf-policy-evaluations", []),
+  };
+}
+
+const phaseActions = {
+  plan: {
+    queued: ["plan_queued"],
+    started: ["planning"],
+    finished: ["planned", "planned_and_saved", "planned_and_finished", "confirmed"],
+  },
+  apply: { queued: ["apply_queued"], started: ["applying"], finished: ["applied"] },
+} as const;
+
+export async function phaseResource(request: AuthenticatedRequest, run: Run, phase: Phase): Promise<Resource> {
   const id = withPrefix(phase, run.id);
+  const events = await listEvents(request.database, run.id);
+  const times = Object.entries(phaseActions[phase]).map(([name, actions]) => [
+    `${name}-at`,
+    timeOf(events, ...actions),
+  ]);
   const summary = phase === "plan" || run.status === "applied" ? run.summary : null;
   const attributes = {
     status: phaseStatus(run, phase),
+    "status-timestamps": Object.fromEntries(times),
     "has-changes": run.hasChanges,
     "log-read-url": signedUrl(request, "logs", id),
     "resource-additions": summary?.add,
@@ -62,13 +126,41 @@ export function phaseResource(request: AuthenticatedRequest, run: Run, phase: Ph
   return { type: phase === "plan" ? "plans" : "applies", id, attributes };
 }
 
-export function eventResource({ id, action, actor, tokenId, comment, createdAt }: RunEvent): Resource {
-  const attributes = {
-    action,
-    description: comment,
-    "actor-name": actor,
-    "actor-token-id": tokenId,
-    "created-at": createdAt,
+/** The ID of an event, and of the comment in it, names the run too. */
+function eventId(prefix: string, { runId, id }: RunEvent): string {
+  return `${withPrefix(prefix, runId)}-${id}`;
+}
+
+export async function inEvent(request: AuthenticatedRequest, id = param(request, "event")) {
+  const [, run = "", number] = id.split("-");
+  const found = await inRun(request, `run-${run}`);
+  const event = found && (await listEvents(request.database, found.run.id)).find((each) => `${each.id}` === number);
+  return found && event && { ...found, event };
+}
+
+export function hasComment({ actor, comment }: RunEvent): boolean {
+  return actor !== null && comment !== "";
+}
+
+export function eventResource(event: RunEvent): Resource {
+  const { action, actor, tokenId, comment, createdAt } = event;
+  return {
+    type: "run-events",
+    id: eventId("re", event),
+    attributes: {
+      action,
+      description: comment,
+      "actor-name": actor,
+      "actor-token-id": tokenId,
+      "created-at": createdAt,
+    },
+    relationships: {
+      actor: link("users", tokenId || null),
+      comment: link("comments", hasComment(event) ? eventId("wsc", event) : null),
+    },
   };
-  return { type: "run-events", id: `re-${id}`, attributes };
+}
+
+export function commentResource(event: RunEvent): Resource {
+  return { type: "comments", id: eventId("wsc", event), attributes: { body: event.comment } };
 }

@@ -1,44 +1,49 @@
 import { z } from "zod";
 import { type InWorkspace, inRun, inWorkspace, organizationMember } from "../http/finders.js";
 import { pageRequest, validated, wholeNumber } from "../http/input.js";
-import { type AuthenticatedRequest, notFound, param, type Route, route } from "../http/route.js";
+import { type AuthenticatedRequest, notFound, param, queryList, type Route, route } from "../http/route.js";
 import type { ArtifactName } from "../job/protocol.js";
 import { limits } from "../limits.js";
 import { createRun } from "../runs/create-run.js";
-import { decide, decisions } from "../runs/decisions.js";
+import { decide, decisions, forceExecute } from "../runs/decisions.js";
 import { startDriftCheck } from "../runs/drift.js";
 import { hasPhaseEnded, isExecuting } from "../runs/status.js";
 import { readArtifact } from "../store/run-artifacts.js";
-import { listEvents } from "../store/run-events.js";
 import { readLog } from "../store/run-logs.js";
-import { listRuns, type Run, unfinishedRuns } from "../store/runs.js";
+import { listRuns, type Run, type RunFilter, runOperations, unfinishedRuns } from "../store/runs.js";
 import { workspaceForUpdate } from "../store/workspaces.js";
-import { type Resource, readDocument, send, sendDocument, sendList, sendNothing, sendPage } from "./json-api.js";
+import { readDocument } from "./read-document.js";
 import { inRequestedWorkspace, runRequestOf } from "./run-request.js";
-import { eventResource, phaseResource, runResource } from "./run-resources.js";
-import { workspaceResource } from "./workspace-routes.js";
+import { phaseResource, runResource, runResources } from "./run-resources.js";
+import { send, sendList, sendNothing, sendPage } from "./send.js";
 
 type RunCall = AuthenticatedRequest & InWorkspace & { readonly run: Run };
 
 const commented = z.object({ comment: z.string().max(1000).nullish() });
 
+const filters = "filter[status]&filter[source]&filter[operation]&search[user]&search[basic]&search[commit]";
+
 export const runRoutes: readonly Route[] = [
   route("POST /runs", "plan", inRequestedWorkspace, async (request) => {
     const runRequest = await runRequestOf(request);
     const run = await request.database.transaction((transaction) => createRun(transaction, runRequest));
-    return send(request, runResource(run, request.workspace, request.token), 201);
+    const resource = await runResource(request, run, request.workspace);
+    // Their values may be secret, so only their author sees them again.
+    const variables = request.given.variables.length > 0 ? request.given.variables : undefined;
+    return send(request, { ...resource, attributes: { ...resource.attributes, variables } }, 201);
   }),
   route("POST /workspaces/:workspace/actions/check-drift", "plan", inWorkspace, async (request) => {
     const run = await request.database.transaction(async (transaction) =>
       startDriftCheck(transaction, await workspaceForUpdate(transaction, request.workspace.id), request.token),
     );
-    return send(request, runResource(run, request.workspace, request.token), 201);
+    return send(request, runResource(request, run, request.workspace), 201);
   }),
-  route("GET /workspaces/:workspace/runs", "read", inWorkspace, async (request) => {
-    const { database, workspace, token } = request;
-    return sendPage(request, await listRuns(database, workspace, pageRequest(request)), (run) =>
-      runResource(run, workspace, token),
-    );
+  route(`GET /workspaces/:workspace/runs?${filters}`, "read", inWorkspace, async (request) => {
+    const { database, workspace } = request;
+    const page = await listRuns(database, workspace, pageRequest(request), filterOf(request));
+    // No run comes from a commit.
+    const found = request.http.req.query("search[commit]") ? { ...page, items: [], total: 0 } : page;
+    return sendPage(request, found, (runs) => runResources(request, runs, workspace));
   }),
   route("GET /organizations/:organization/runs/queue", "read", organizationMember, async (request) => {
     const runs = await activeRuns(request);
@@ -59,13 +64,10 @@ export const runRoutes: readonly Route[] = [
     });
   }),
   route("GET /runs/:run", "read", inRun, (request) =>
-    sendDocument(request, {
-      data: runResource(request.run, request.workspace, request.token),
-      included: includedWith(request),
-    }),
+    send(request, runResource(request, request.run, request.workspace)),
   ),
-  route("GET /runs/:run/run-events", "read", inRun, async (request) =>
-    sendList(request, await listEvents(request.database, request.run.id), eventResource),
+  route("POST /runs/:run/actions/force-execute", "admin", inRun, (request) =>
+    forceExecute(request.database, request.run.id, request.token).then(() => sendNothing(request, 202)),
   ),
   // `decide` asks for more, except from the run's author.
   ...decisions.map((decision) =>
@@ -118,15 +120,19 @@ function activeRuns({
   token,
 }: AuthenticatedRequest & { readonly organization: string }): Promise<readonly Run[]> {
   const statuses = ["plan_queued", "planning", "apply_queued", "applying"] as const;
-  return unfinishedRuns(database, { organization, workspaceId: token.workspaceId }, statuses);
+  return unfinishedRuns(database, { organization, holder: token }, statuses);
 }
 
-function includedWith(request: RunCall): readonly Resource[] {
-  const names = request.http.req.query("include")?.split(",") ?? [];
-  return [
-    ...(names.includes("workspace") ? [workspaceResource(request.workspace, request.token)] : []),
-    ...(["plan", "apply"] as const)
-      .filter((phase) => names.includes(phase))
-      .map((phase) => phaseResource(request, request.run, phase)),
-  ];
+function filterOf(request: AuthenticatedRequest): RunFilter {
+  const name = "filter[operation]";
+  const operations = validated(z.object({ [name]: z.array(z.enum(runOperations)) }), {
+    [name]: queryList(request, name),
+  });
+  return {
+    statuses: queryList(request, "filter[status]"),
+    sources: queryList(request, "filter[source]"),
+    operations: operations[name],
+    authorPart: request.http.req.query("search[user]"),
+    part: request.http.req.query("search[basic]"),
+  };
 }

@@ -1,13 +1,11 @@
 import { z } from "zod";
 import { RequestError } from "../errors.js";
 import { type InWorkspace, inStateVersion, inWorkspace } from "../http/finders.js";
-import { pageRequest, readBody } from "../http/input.js";
-import { type AuthenticatedRequest, notFound, param, type Route, route } from "../http/route.js";
-import { signedUrl } from "../http/signed-urls.js";
-import { newId, withPrefix } from "../ids.js";
+import { pageRequest, readBody, validated } from "../http/input.js";
+import { type AuthenticatedRequest, existing, notFound, param, type Route, route } from "../http/route.js";
+import { newId } from "../ids.js";
 import { limits } from "../limits.js";
 import { checkClientWrite, replaceState, restoreState } from "../runs/states.js";
-import { inspectState, type StateOutput } from "../store/state-file.js";
 import {
   findStateVersion,
   listStateVersions,
@@ -17,7 +15,9 @@ import {
   sealState,
 } from "../store/state-versions.js";
 import { findWorkspaceByName } from "../store/workspaces.js";
-import { link, linkedId, type Resource, readResource, send, sendList, sendPage } from "./json-api.js";
+import { linkedId, readResource } from "./read-document.js";
+import { send, sendList, sendPage } from "./send.js";
+import { outputResources, versionResource } from "./state-resources.js";
 
 /** Clients also send the state and its outputs as JSON documents. This server reads the outputs from the state itself. */
 const newVersion = {
@@ -33,26 +33,31 @@ const newVersion = {
   relationships: { run: linkedId.optional() },
 };
 
+const filters = "filter[organization][name]&filter[workspace][name]&filter[status]";
+
 export const stateRoutes: readonly Route[] = [
-  route("GET /state-versions", "read", byFilter, async (request) =>
-    sendPage(request, await listStateVersions(request.database, request.workspace.id, pageRequest(request)), (each) =>
-      versionResource(request, each),
-    ),
-  ),
-  route("GET /state-versions/:version", "read", inStateVersion, (request) =>
+  route(`GET /state-versions?${filters}`, "read-state-history", byFilter, async (request) => {
+    validated(z.object({ "filter[status]": z.literal("finalized").optional() }), request.http.req.query());
+    const page = await listStateVersions(request.database, request.workspace.id, pageRequest(request));
+    return sendPage(request, page, (items) => items.map((each) => versionResource(request, each)));
+  }),
+  route("GET /state-versions/:version", "read-state-history", inStateVersion, (request) =>
     send(request, versionResource(request, request.version)),
   ),
-  route("GET /workspaces/:workspace/current-state-version", "state", inWorkspace, async (request) => {
+  route("GET /state-versions/:version/outputs", "read-outputs", inStateVersion, async (request) =>
+    sendList(request, await outputResources(request, request.version.id, { hidesSecrets: false }), (each) => each),
+  ),
+  route("GET /workspaces/:workspace/current-state-version", "read-state", inWorkspace, async (request) => {
     allowSnapshots(request);
     const version = await findStateVersion(request.database, request.workspace.stateVersionId);
     if (version === undefined) throw notFound();
     return send(request, versionResource(request, version));
   }),
-  route("POST /workspaces/:workspace/state-versions", "apply", inWorkspace, (request) => {
+  route("POST /workspaces/:workspace/state-versions", "write-state", inWorkspace, (request) => {
     allowSnapshots(request);
     return create(request);
   }),
-  route("PATCH /workspaces/:workspace/state-versions", "apply", inWorkspace, async (request) => {
+  route("PATCH /workspaces/:workspace/state-versions", "write-state", inWorkspace, async (request) => {
     const given = await readResource(request, {
       attributes: {},
       relationships: { "rollback-state-version": linkedId },
@@ -62,31 +67,29 @@ export const stateRoutes: readonly Route[] = [
       throw new RequestError(422, "The workspace has no such state version.");
     return send(request, versionResource(request, await restoreState(request.database, request.token, earlier)), 201);
   }),
-  route("GET /workspaces/:workspace/current-state-version-outputs", "state", inWorkspace, async (request) => {
-    const id = request.workspace.stateVersionId ?? "";
-    return sendList(request, await outputsOf(request, id), ([name, output]) =>
-      outputResource(id, name, output.sensitive ? { ...output, value: null } : output),
-    );
-  }),
-  route("GET /state-version-outputs/:output", "state", byOutput, async (request) => {
-    const found = (await outputsOf(request, request.version.id)).find(
-      ([name]) => outputId(request.version.id, name) === param(request, "output"),
-    );
-    if (found === undefined) throw notFound();
-    return send(request, outputResource(request.version.id, ...found));
+  route("GET /workspaces/:workspace/current-state-version-outputs", "read-outputs", inWorkspace, async (request) =>
+    sendList(
+      request,
+      await outputResources(request, request.workspace.stateVersionId, { hidesSecrets: true }),
+      (each) => each,
+    ),
+  ),
+  route("GET /state-version-outputs/:output", "read-outputs", byOutput, async (request) => {
+    const all = await outputResources(request, request.version.id, { hidesSecrets: false });
+    return send(request, existing(all.find(({ id }) => id === param(request, "output"))));
   }),
 ];
 
 export const signedStateRoutes: readonly Route[] = [
-  route("GET /signed/states/:version/:ticket", "state", inStateVersion, (request) =>
+  route("GET /signed/states/:version/:ticket", "read-state", inStateVersion, (request) =>
     sendState(request, request.version),
   ),
-  route("PUT /signed/state-uploads/:version/:ticket", "apply", inStateVersion, async (request) => {
+  route("PUT /signed/state-uploads/:version/:ticket", "write-state", inStateVersion, async (request) => {
     await storeVersion(request, request.version, await readBody(request, limits.stateBytes));
     return request.http.body(null, 200);
   }),
   // Clients fail unless they can upload the JSON document too.
-  route("PUT /signed/json-uploads/:version/:ticket", "apply", inStateVersion, async (request) => {
+  route("PUT /signed/json-uploads/:version/:ticket", "write-state", inStateVersion, async (request) => {
     await readBody(request, 2 * limits.stateBytes);
     return request.http.body(null, 200);
   }),
@@ -145,49 +148,4 @@ async function storeVersion(
     const stored = await findStateVersion(transaction, id);
     return stored?.size ? stored : replaceState(transaction, workspace, state, { createdBy: token.name, isForced });
   });
-}
-
-function versionResource(request: AuthenticatedRequest, version: StateVersion): Resource {
-  const { id, serial, size, createdAt, createdBy, runId, restoredFrom } = version;
-  const urls =
-    size > 0
-      ? { "hosted-state-download-url": signedUrl(request, "states", id) }
-      : {
-          "hosted-state-upload-url": signedUrl(request, "state-uploads", id),
-          "hosted-json-state-upload-url": signedUrl(request, "json-uploads", id),
-        };
-  return {
-    type: "state-versions",
-    id,
-    attributes: {
-      status: size > 0 ? "finalized" : "pending",
-      serial,
-      size,
-      "created-at": createdAt,
-      "created-by": createdBy,
-      ...urls,
-    },
-    relationships: { run: link("runs", runId), "rollback-state-version": link("state-versions", restoredFrom) },
-  };
-}
-
-async function outputsOf(
-  { database }: AuthenticatedRequest,
-  versionId: string,
-): Promise<readonly (readonly [string, StateOutput])[]> {
-  const content = await readState(database, versionId);
-  return content === undefined ? [] : Object.entries(inspectState(content).outputs);
-}
-
-function outputId(versionId: string, name: string): string {
-  return `${withPrefix("wsout", versionId)}-${Buffer.from(name).toString("hex")}`;
-}
-
-function outputResource(versionId: string, name: string, { value, type, sensitive }: StateOutput): Resource {
-  const kind = Array.isArray(value) ? "array" : typeof value;
-  return {
-    type: "state-version-outputs",
-    id: outputId(versionId, name),
-    attributes: { name, value, sensitive, type: kind, "detailed-type": type },
-  };
 }

@@ -1,19 +1,30 @@
 import { z } from "zod";
-import { anyToken, inWorkspace, wholeOrganization, wholeServer } from "../http/finders.js";
-import { type AuthenticatedRequest, notFound, param, type Route, route } from "../http/route.js";
+import { RequestError } from "../errors.js";
+import { anyToken, inTeam, inWorkspace, wholeOrganization, wholeServer } from "../http/finders.js";
+import { type AuthenticatedRequest, existing, notFound, param, type Route, route } from "../http/route.js";
 import type { Grant } from "../security/access.js";
 import {
   copyToken,
   expiryAfter,
-  type IssuedToken,
+  findToken,
   issueToken,
   listTokens,
-  revokeToken,
-  type Token,
+  revokeWithCopies,
+  type TokenRecord,
 } from "../store/tokens.js";
-import { link, type Resource, readResource, send, sendList, sendNothing } from "./json-api.js";
+import { readResource } from "./read-document.js";
+import { send, sendList, sendNothing } from "./send.js";
+import { demandTokenControl } from "./shared-token-routes.js";
+import { sendIssued, tokenResource } from "./token-resources.js";
 
 const longestLifetimeDays = 730;
+
+const expiry = z.coerce
+  .date()
+  .refine(
+    (date) => date > new Date() && date <= expiryAfter(longestLifetimeDays),
+    `Use a time within the next ${longestLifetimeDays} days`,
+  );
 
 export const tokenAttributes = {
   name: z
@@ -22,36 +33,41 @@ export const tokenAttributes = {
     .regex(/^[^\p{C}]{1,90}$/u, "Name the token's holder in up to 90 characters"),
   role: z.enum(["read", "plan", "apply", "admin"]),
   description: z.string().max(1000).optional(),
-  "expired-at": z.coerce
-    .date()
-    .refine(
-      (date) => date > new Date() && date <= expiryAfter(longestLifetimeDays),
-      `Use a time within the next ${longestLifetimeDays} days`,
-    )
-    .default(() => expiryAfter()),
+  "expired-at": expiry.default(() => expiryAfter()),
 };
+
+/** Clients take the ID of a user from the account's details, and only the own one exists for them. */
+async function ownUser(request: AuthenticatedRequest) {
+  return param(request, "user") === request.token.id ? anyToken(request) : undefined;
+}
 
 export const tokenRoutes: readonly Route[] = [
   route("GET /account/details", "read", anyToken, (request) => {
     const { id, name, role, organization } = request.token;
     return send(request, { type: "users", id, attributes: { username: name, role, organization } });
   }),
-  route("POST /account/tokens", "read", anyToken, async (request) => {
-    const { description = "" } = await readResource(request, {
-      attributes: { description: tokenAttributes.description },
-      relationships: {},
-    });
-    return sendIssued(request, await copyToken(request.database, request.token, description));
+  route("POST /account/tokens", "read", anyToken, copy),
+  route("POST /users/:user/authentication-tokens", "read", ownUser, copy),
+  route("GET /users/:user/authentication-tokens", "read", ownUser, async (request) => {
+    const { id, personId } = request.token;
+    const isOwn = (each: TokenRecord): boolean =>
+      each.parentId === id || (personId !== null && each.personId === personId);
+    return sendList(request, (await listTokens(request.database, request.token)).filter(isOwn), tokenResource);
   }),
   route("GET /tokens", "read", anyToken, async (request) =>
     sendList(request, await listTokens(request.database, request.token), tokenResource),
   ),
-  route("DELETE /tokens/:token", "read", anyToken, async (request) => {
-    if (!(await revokeToken(request.database, request.token, param(request, "token")))) throw notFound();
-    return sendNothing(request);
-  }),
-  route("POST /tokens", "admin", wholeServer, (request) => issue(request, { organization: null, workspaceId: null })),
-  route("POST /organizations/:organization/tokens", "admin", wholeOrganization, (request) =>
+  route("GET /authentication-tokens/:token", "read", anyToken, async (request) =>
+    send(request, tokenResource(await managedToken(request))),
+  ),
+  ...(["tokens", "authentication-tokens"] as const).map((name) =>
+    route(`DELETE /${name}/:token`, "read", anyToken, async (request) => {
+      await revokeWithCopies(request.database, (await managedToken(request)).id);
+      return sendNothing(request);
+    }),
+  ),
+  route("POST /tokens", "own", wholeServer, (request) => issue(request, { organization: null, workspaceId: null })),
+  route("POST /organizations/:organization/tokens", "own", wholeOrganization, (request) =>
     issue(request, { organization: request.organization, workspaceId: null }),
   ),
   route("POST /workspaces/:workspace/tokens", "admin", inWorkspace, (request) =>
@@ -59,33 +75,29 @@ export const tokenRoutes: readonly Route[] = [
   ),
 ];
 
+async function managedToken(request: AuthenticatedRequest): Promise<TokenRecord> {
+  const token = existing(await findToken(request.database, param(request, "token")));
+  if ((await listTokens(request.database, request.token)).some(({ id }) => id === token.id)) return token;
+  if (token.teamId === null) throw notFound();
+  demandTokenControl(request, existing(await inTeam(request, token.teamId)).team);
+  return token;
+}
+
+async function copy(request: AuthenticatedRequest): Promise<Response> {
+  const { description = "", "expired-at": until } = await readResource(request, {
+    attributes: { description: tokenAttributes.description, "expired-at": expiry.optional() },
+    relationships: {},
+  });
+  return sendIssued(request, await copyToken(request.database, request.token, description, until));
+}
+
 async function issue(request: AuthenticatedRequest, scope: Omit<Grant, "role">): Promise<Response> {
+  const { database, token } = request;
+  if (token.role === "member")
+    throw new RequestError(403, "Such a token would keep its role when you leave your team. Create a team's token.");
   const { "expired-at": expiresAt, ...given } = await readResource(request, {
     attributes: tokenAttributes,
     relationships: {},
   });
-  return sendIssued(request, await issueToken(request.database, { ...given, ...scope, expiresAt }));
-}
-
-function sendIssued(request: AuthenticatedRequest, token: IssuedToken): Response {
-  const resource = tokenResource(token);
-  return send(request, { ...resource, attributes: { ...resource.attributes, token: token.secret } }, 201);
-}
-
-function tokenResource({
-  id,
-  name,
-  description,
-  role,
-  organization,
-  workspaceId,
-  createdAt,
-  expiresAt,
-}: Token): Resource {
-  return {
-    type: "authentication-tokens",
-    id,
-    attributes: { name, description, role, "created-at": createdAt, "expired-at": expiresAt },
-    relationships: { organization: link("organizations", organization), workspace: link("workspaces", workspaceId) },
-  };
+  return sendIssued(request, await issueToken(database, { ...given, ...scope, expiresAt, creatorId: token.id }));
 }

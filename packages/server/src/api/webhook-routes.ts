@@ -1,10 +1,21 @@
 import { z } from "zod";
-import { triggers } from "../database/schema.js";
+import { triggers, webhookFormats } from "../database/schema.js";
 import { inWorkspace, wholeOrganization, withWorkspace } from "../http/finders.js";
-import { type AuthenticatedRequest, param, type Route, route } from "../http/route.js";
+import { type AuthenticatedRequest, demand, existing, param, type Route, route } from "../http/route.js";
+import { notifyOfTest } from "../runs/notify.js";
 import type { Scope } from "../security/access.js";
-import { createWebhook, deleteWebhook, findWebhook, listWebhooks, type Webhook } from "../store/webhooks.js";
-import { link, type Resource, readResource, send, sendList, sendNothing } from "./json-api.js";
+import {
+  createWebhook,
+  deleteWebhook,
+  findWebhook,
+  listWebhooks,
+  readWebhookTarget,
+  updateWebhook,
+  type Webhook,
+} from "../store/webhooks.js";
+import { linkedId, readResource, switchable } from "./read-document.js";
+import { link, type Resource } from "./resource.js";
+import { pageOf, send, sendAll, sendNothing, sendPage } from "./send.js";
 
 type Owner = Pick<Webhook, "organization" | "workspaceId">;
 
@@ -12,9 +23,17 @@ const attributes = {
   name: z.string().min(1).max(90),
   url: z.url({ protocol: /^https?$/ }),
   token: z.string().default(""),
-  triggers: z.array(z.enum(triggers)).min(1),
-  "destination-type": z.literal("generic").optional(),
-  enabled: z.literal(true).optional(),
+  triggers: z.array(z.enum(triggers)).default([]),
+  "destination-type": z.enum(webhookFormats).default("generic"),
+  enabled: z.boolean().default(true),
+};
+
+const changedAttributes = {
+  name: attributes.name.optional(),
+  url: attributes.url.optional(),
+  token: z.string().optional(),
+  triggers: attributes.triggers.unwrap().optional(),
+  enabled: switchable,
 };
 
 async function ofOrganization(request: AuthenticatedRequest) {
@@ -27,53 +46,73 @@ async function ofWorkspace(request: AuthenticatedRequest) {
   return found && { ...found, owner: { organization: found.workspace.organization, workspaceId: found.workspace.id } };
 }
 
+/** An organization's webhook sees all its workspaces, so only its owners are its administrators. */
 async function ofWebhook(request: AuthenticatedRequest): Promise<(Scope & { readonly webhook: Webhook }) | undefined> {
   const webhook = await findWebhook(request.database, param(request, "webhook"));
   if (webhook === undefined) return undefined;
   const { organization, workspaceId } = webhook;
-  return workspaceId === null ? { webhook, organization } : withWorkspace(request, workspaceId, { webhook });
+  if (workspaceId !== null) return withWorkspace(request, workspaceId, { webhook });
+  demand(request, "own", { organization });
+  return { webhook, organization };
 }
 
+const path = "/notification-configurations/:webhook";
+
 export const webhookRoutes: readonly Route[] = [
-  route("GET /organizations/:organization/notification-configurations", "admin", ofOrganization, list),
-  route("POST /organizations/:organization/notification-configurations", "admin", ofOrganization, create),
-  route("GET /workspaces/:workspace/notification-configurations", "admin", ofWorkspace, list),
+  route("GET /organizations/:organization/notification-configurations", "own", ofOrganization, list),
+  route("POST /organizations/:organization/notification-configurations", "own", ofOrganization, create),
+  // go-tfe repeats the workspace of the path in the query.
+  route("GET /workspaces/:workspace/notification-configurations?SubscribableChoice*", "admin", ofWorkspace, list),
   route("POST /workspaces/:workspace/notification-configurations", "admin", ofWorkspace, create),
-  route("DELETE /notification-configurations/:webhook", "admin", ofWebhook, (request) =>
+  route(`GET ${path}`, "admin", ofWebhook, (request) => send(request, webhookResource(request, request.webhook))),
+  route(`PATCH ${path}`, "admin", ofWebhook, async (request) => {
+    const { database, webhook } = request;
+    const given = await readResource(request, { attributes: changedAttributes, relationships: {} });
+    const before = existing(await readWebhookTarget(database, webhook.id));
+    const changes = { name: given.name, triggers: given.triggers, isEnabled: given.enabled };
+    const target = { url: given.url ?? before.url, secret: given.token ?? before.secret };
+    return send(request, webhookResource(request, await updateWebhook(database, webhook, changes, target)));
+  }),
+  route(`POST ${path}/actions/verify`, "admin", ofWebhook, async (request) => {
+    await request.database.transaction((transaction) => notifyOfTest(transaction, request.webhook));
+    return send(request, webhookResource(request, request.webhook));
+  }),
+  route(`DELETE ${path}`, "admin", ofWebhook, (request) =>
     deleteWebhook(request.database, request.webhook.id).then(() => sendNothing(request)),
   ),
 ];
 
+/** This list has pages only if the client asks for one. */
 async function list(request: AuthenticatedRequest & { readonly owner: Owner }): Promise<Response> {
-  const all = await listWebhooks(request.database, request.owner);
-  return sendList(
-    request,
-    all.filter(({ workspaceId }) => workspaceId === request.owner.workspaceId),
-    webhookResource,
-  );
+  const { database, http, owner } = request;
+  const own = (await listWebhooks(database, owner)).filter(({ workspaceId }) => workspaceId === owner.workspaceId);
+  const resourcesOf = (items: readonly Webhook[]) => Promise.all(items.map((each) => webhookResource(request, each)));
+  const isPaged = (http.req.query("page[number]") ?? http.req.query("page[size]")) !== undefined;
+  return isPaged ? sendPage(request, pageOf(request, own), resourcesOf) : sendAll(request, await resourcesOf(own));
 }
 
 async function create(request: AuthenticatedRequest & { readonly owner: Owner }): Promise<Response> {
-  const given = await readResource(request, { attributes, relationships: {} });
-  const settings = { ...request.owner, name: given.name, triggers: given.triggers };
-  return send(
-    request,
-    webhookResource(await createWebhook(request.database, settings, { url: given.url, secret: given.token })),
-    201,
-  );
+  // Clients repeat the workspace of the path.
+  const given = await readResource(request, { attributes, relationships: { subscribable: linkedId.optional() } });
+  const { name, enabled: isEnabled, "destination-type": format } = given;
+  const settings = { ...request.owner, name, isEnabled, format, triggers: given.triggers };
+  const webhook = await createWebhook(request.database, settings, { url: given.url, secret: given.token });
+  return send(request, webhookResource(request, webhook), 201);
 }
 
-function webhookResource({ id, name, workspaceId, lastDelivery, ...webhook }: Webhook): Resource {
+/** Only administrators get this, so it has the URL, which clients compare with theirs. */
+async function webhookResource({ database }: AuthenticatedRequest, webhook: Webhook): Promise<Resource> {
   return {
     type: "notification-configurations",
-    id,
+    id: webhook.id,
     attributes: {
-      name,
+      name: webhook.name,
+      url: (await readWebhookTarget(database, webhook.id))?.url,
       triggers: webhook.triggers,
-      "destination-type": "generic",
-      enabled: true,
-      "last-delivery": lastDelivery,
+      "destination-type": webhook.format,
+      enabled: webhook.isEnabled,
+      "last-delivery": webhook.lastDelivery,
     },
-    relationships: { subscribable: link("workspaces", workspaceId) },
+    relationships: { subscribable: link("workspaces", webhook.workspaceId) },
   };
 }

@@ -1,20 +1,49 @@
 import path from "node:path";
 import { z } from "zod";
 import { type DialectName, dialectNames, isDialectName } from "../dialect-names.js";
-import type { Changes, WorkspaceSettings } from "../store/workspaces.js";
+import type { Changes } from "../store/changes.js";
+import type { WorkspaceSettings } from "../store/workspaces.js";
+import { members, only, pick, switchable } from "./read-document.js";
 
 const daySeconds = 24 * 3600;
 
 export const dialectChoices: readonly (DialectName | "auto")[] = ["auto", ...dialectNames];
 
+export const executionMode = z
+  .enum(["remote", "local"], { error: 'Use "remote" or "local". This server has no agents' })
+  .optional();
+
+const paths = z.array(z.string().max(1000)).max(100).optional();
+
+/** The first two only describe. The others concern only a workspace that is connected to a repository. */
+const notes = {
+  "source-name": z.string().max(1000).optional(),
+  "source-url": z.string().max(1000).optional(),
+  "file-triggers-enabled": switchable,
+  "queue-all-runs": switchable,
+  "speculative-enabled": switchable,
+  "trigger-prefixes": paths,
+  "trigger-patterns": paths,
+};
+
 /** The attributes that create or change a workspace, in the API and in the web page's form. */
 export const workspaceAttributes = {
+  ...notes,
   name: z
     .string()
     .regex(/^[\w-]{1,90}$/, 'Use up to 90 letters, digits, "-" and "_"')
     .optional(),
   description: z.string().max(1000).optional(),
-  "execution-mode": z.enum(["remote", "local"]).optional(),
+  "execution-mode": executionMode,
+  operations: switchable,
+  "setting-overwrites": members({ "execution-mode": switchable, "agent-pool": switchable }).optional(),
+  "allow-destroy-plan": switchable,
+  "auto-apply-run-trigger": switchable,
+  "structured-run-output-enabled": only(false),
+  "project-remote-state": switchable,
+  "hyok-enabled": only(false),
+  // No project has a time to destroy, so there is nothing to inherit.
+  "inherits-project-auto-destroy": switchable,
   "auto-apply": z.boolean().optional(),
   "working-directory": z
     .string()
@@ -54,33 +83,25 @@ export function settingsOf(
   const isChecked = given["assessments-enabled"];
   const switchedInterval =
     isChecked === true ? before?.driftIntervalSeconds || daySeconds : isChecked === false ? 0 : undefined;
+  const { operations, "setting-overwrites": overwrites, "terraform-version": terraformVersion } = given;
+  const mode = given["execution-mode"] ?? (operations === undefined ? undefined : operations ? "remote" : "local");
+  const hasOwnMode = overwrites?.["execution-mode"] ?? (mode === undefined ? undefined : true);
   return {
     name: given.name,
     description: given.description,
-    executionMode: given["execution-mode"],
+    executionMode: mode,
+    inheritsExecutionMode: hasOwnMode === undefined ? undefined : !hasOwnMode,
+    allowsDestroy: given["allow-destroy-plan"],
+    autoAppliesTriggered: given["auto-apply-run-trigger"],
+    hasStructuredLogs: given["structured-run-output-enabled"],
+    sharesStateInProject: given["project-remote-state"],
+    notes: { ...before?.notes, ...pick(given, notes) },
     autoApply: given["auto-apply"],
     workingDirectory: given["working-directory"],
-    terraformVersion: given["terraform-version"],
+    terraformVersion,
+    pinsRelease: terraformVersion === undefined ? undefined : true,
     dialect: given.dialect,
     sharesState: given["global-remote-state"],
     driftIntervalSeconds: given["drift-interval-seconds"] ?? switchedInterval,
   };
 }
-
-const tagText = z.string().max(255);
-
-/** A list of tags or of tag bindings, as values by key. */
-export const tagList = z
-  .object({
-    data: z
-      .array(
-        z.object({
-          attributes: z.union([
-            z.object({ key: tagText.min(1), value: tagText.default("") }),
-            z.object({ name: tagText.min(1) }).transform(({ name }) => ({ key: name, value: "" })),
-          ]),
-        }),
-      )
-      .max(100),
-  })
-  .transform(({ data }) => Object.fromEntries(data.map(({ attributes: { key, value } }) => [key, value])));

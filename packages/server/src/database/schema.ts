@@ -2,7 +2,7 @@ import type { Generated, SelectType } from "kysely";
 import type { PlanSummary } from "landform";
 import type { DialectName } from "../dialect-names.js";
 import type { ArtifactName, RunOptions } from "../job/protocol.js";
-import type { Role } from "../security/access.js";
+import type { AccessLevel, OrganizationRight, Rights, Role } from "../security/permissions.js";
 import type { Tables } from "./tables.js";
 
 /** What queries are checked against: the tables, with exact types for the columns that hold JSON or one of a few words. */
@@ -10,22 +10,34 @@ export interface Schema extends Omit<Tables, keyof Narrowed>, Narrowed {}
 
 interface Narrowed {
   configurations: Narrow<Tables["configurations"], { status: ConfigurationStatus }>;
+  organizations: Narrow<Tables["organizations"], { executionMode: ExecutionMode; notes: Notes }>;
+  projects: Narrow<Tables["projects"], { executionMode: ExecutionMode; tags: Tags }>;
   runArtifacts: Narrow<Tables["runArtifacts"], { name: ArtifactName }>;
   runEvents: Narrow<Tables["runEvents"], { action: RunAction }>;
   runLogs: Narrow<Tables["runLogs"], { phase: Phase }>;
   runs: Narrow<
     Tables["runs"],
-    { kind: RunKind; status: RunStatus; options: RunOptions; cancellation: Cancellation; summary: PlanSummary }
+    {
+      kind: RunKind;
+      source: RunSource;
+      status: RunStatus;
+      options: RunOptions;
+      cancellation: Cancellation;
+      summary: PlanSummary;
+    }
   >;
+  teamAccess: Narrow<Tables["teamAccess"], { level: AccessLevel; rights: Rights }>;
+  teams: Narrow<Tables["teams"], { organizationAccess: readonly OrganizationRight[] }>;
   tokens: Narrow<Tables["tokens"], { role: Role }>;
   variables: Narrow<Tables["variables"], { category: VariableCategory }>;
-  webhooks: Narrow<Tables["webhooks"], { triggers: readonly Trigger[] }>;
+  webhooks: Narrow<Tables["webhooks"], { triggers: readonly Trigger[]; format: WebhookFormat }>;
   workspaces: Narrow<
     Tables["workspaces"],
     {
       executionMode: ExecutionMode;
       dialect: DialectName | "auto";
-      tags: Readonly<Record<string, string>>;
+      tags: Tags;
+      notes: Notes;
       drift: Drift;
     }
   >;
@@ -42,6 +54,17 @@ type Narrow<
 type NarrowColumn<Column, Type> = [Column] extends [Generated<unknown>]
   ? Generated<Type>
   : Type | Extract<Column, null>;
+
+export type Tags = Readonly<Record<string, string>>;
+
+/** Attributes that change nothing on this server, by their names in the API. They are stored so that clients read back what they wrote. */
+export type Notes = Readonly<Record<string, unknown>>;
+
+/** What started a run, by the API's names. */
+export type RunSource = "tfe-api" | "tfe-configuration-version" | "tfe-run-trigger";
+
+export const webhookFormats = ["generic", "slack", "microsoft-teams"] as const;
+export type WebhookFormat = (typeof webhookFormats)[number];
 
 /** `archived`: the files have been deleted. */
 export type ConfigurationStatus = "pending" | "uploaded" | "archived";
@@ -64,7 +87,7 @@ export type RunStatus =
 export type FinalStatus = "applied" | "planned_and_finished" | "discarded" | "canceled" | "errored";
 
 /** A new status, or something that happened within one. */
-export type RunAction = RunStatus | "cancel_requested" | "force_cancel_requested" | "interrupted";
+export type RunAction = RunStatus | "cancel_requested" | "force_cancel_requested" | "interrupted" | "commented";
 
 export type Cancellation = "requested" | "forced";
 

@@ -2,6 +2,17 @@
 import type { Generated, GeneratedAlways } from "kysely";
 
 export interface Tables {
+  auditEvents: {
+    id: GeneratedAlways<number>;
+    organization: string | null;
+    actor: string;
+    tokenId: string;
+    request: string;
+    subject: string;
+    members: Generated<readonly string[]>;
+    status: number | null;
+    createdAt: Generated<Date>;
+  };
   configurations: {
     id: string;
     workspaceId: string;
@@ -10,6 +21,8 @@ export interface Tables {
     queuesRun: boolean;
     archive: Buffer | null;
     createdAt: Generated<Date>;
+    isProvisional: Generated<boolean>;
+    currentSince: Date | null;
   };
   journalEntries: {
     workspaceId: string;
@@ -20,6 +33,19 @@ export interface Tables {
     name: string;
     workspaceCount: Generated<number>;
     createdAt: Generated<Date>;
+    id: Generated<string>;
+    executionMode: Generated<string>;
+    allowsForceDelete: Generated<boolean>;
+    notes: Generated<object>;
+  };
+  people: {
+    id: string;
+    issuer: string;
+    subject: string;
+    name: string;
+    groups: readonly string[];
+    refreshToken: Buffer | null;
+    checkedAt: Generated<Date>;
   };
   policies: {
     organization: string;
@@ -32,6 +58,10 @@ export interface Tables {
     id: string;
     organization: string;
     name: string;
+    description: Generated<string>;
+    isDefault: Generated<boolean>;
+    executionMode: string | null;
+    tags: Generated<object>;
   };
   runArtifacts: {
     runId: string;
@@ -53,6 +83,12 @@ export interface Tables {
     endOffset: number;
     id: string;
     text: Buffer;
+  };
+  runTriggers: {
+    id: string;
+    workspaceId: string;
+    sourceId: string;
+    createdAt: Generated<Date>;
   };
   runs: {
     id: string;
@@ -79,10 +115,15 @@ export interface Tables {
     hasStartedApply: Generated<boolean>;
     createdAt: Generated<Date>;
     endedAt: Date | null;
+    source: Generated<string>;
   };
   settings: {
     name: string;
     value: string;
+  };
+  stateReaders: {
+    workspaceId: string;
+    readerId: string;
   };
   stateVersions: {
     id: string;
@@ -99,6 +140,23 @@ export interface Tables {
     createdBy: string;
     createdAt: Generated<Date>;
   };
+  teamAccess: {
+    id: string;
+    teamId: string;
+    workspaceId: string | null;
+    projectId: string | null;
+    level: string;
+    rights: object;
+  };
+  teams: {
+    id: string;
+    organization: string;
+    name: string;
+    ssoGroup: string | null;
+    isSecret: Generated<boolean>;
+    membersManageTokens: Generated<boolean>;
+    organizationAccess: Generated<readonly string[]>;
+  };
   tokens: {
     id: string;
     hash: Buffer;
@@ -112,19 +170,39 @@ export interface Tables {
     createdAt: Generated<Date>;
     expiresAt: Date;
     revokedAt: Date | null;
+    teamId: string | null;
+    personId: string | null;
+    isPrimary: Generated<boolean>;
+    creatorId: string | null;
   };
   usedKeys: {
     id: string;
   };
+  variableSetUses: {
+    setId: string;
+    workspaceId: string | null;
+    projectId: string | null;
+  };
+  variableSets: {
+    id: string;
+    organization: string;
+    projectId: string | null;
+    name: string;
+    description: Generated<string>;
+    isGlobal: Generated<boolean>;
+    hasPriority: Generated<boolean>;
+  };
   variables: {
     id: string;
-    workspaceId: string;
+    workspaceId: string | null;
     category: string;
     key: string;
     value: Buffer;
     description: string;
     isHcl: boolean;
     isSensitive: boolean;
+    setId: string | null;
+    version: Generated<number>;
   };
   webhooks: {
     id: string;
@@ -134,6 +212,8 @@ export interface Tables {
     triggers: readonly string[];
     target: Buffer;
     lastDelivery: string | null;
+    format: Generated<string>;
+    isEnabled: Generated<boolean>;
   };
   workers: {
     id: string;
@@ -145,7 +225,7 @@ export interface Tables {
     organization: string;
     name: string;
     nameTrigrams: GeneratedAlways<readonly string[] | null>;
-    projectId: string | null;
+    projectId: string;
     description: Generated<string>;
     executionMode: Generated<string>;
     autoApply: Generated<boolean>;
@@ -167,5 +247,13 @@ export interface Tables {
     nextDriftAt: Date | null;
     drift: object | null;
     createdAt: Generated<Date>;
+    tagNames: Generated<readonly string[]>;
+    inheritsExecutionMode: Generated<boolean>;
+    pinsRelease: Generated<boolean>;
+    allowsDestroy: Generated<boolean>;
+    autoAppliesTriggered: Generated<boolean>;
+    sharesStateInProject: Generated<boolean>;
+    hasStructuredLogs: Generated<boolean>;
+    notes: Generated<object>;
   };
 }

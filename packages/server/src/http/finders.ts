@@ -1,9 +1,14 @@
 import { withPrefix } from "../ids.js";
+import { may } from "../security/access.js";
 import { findConfiguration } from "../store/configurations.js";
 import { findOrganization } from "../store/organizations.js";
+import { findProject } from "../store/projects.js";
 import { findRun } from "../store/runs.js";
 import { findStateVersion } from "../store/state-versions.js";
-import { listVariables } from "../store/variables.js";
+import { findTeam, type Team } from "../store/teams.js";
+import type { Token } from "../store/tokens.js";
+import { findVariableSet } from "../store/variable-sets.js";
+import { findVariable } from "../store/variables.js";
 import { findWorkspace, findWorkspaceByName, type Workspace } from "../store/workspaces.js";
 import { type AuthenticatedRequest, type Finder, param } from "./route.js";
 
@@ -38,13 +43,13 @@ export async function inWorkspace(request: AuthenticatedRequest): Promise<InWork
 }
 
 /** By `:run`, which may also be the ID of its plan or apply. */
-export async function inRun(request: AuthenticatedRequest) {
-  const run = await findRun(request.database, withPrefix("run", param(request, "run")));
+export async function inRun(request: AuthenticatedRequest, id = param(request, "run")) {
+  const run = await findRun(request.database, withPrefix("run", id));
   return run && withWorkspace(request, run.workspaceId, { run });
 }
 
-export async function inConfiguration(request: AuthenticatedRequest) {
-  const configuration = await findConfiguration(request.database, param(request, "configuration"));
+export async function inConfiguration(request: AuthenticatedRequest, id = param(request, "configuration")) {
+  const configuration = await findConfiguration(request.database, id);
   return configuration && withWorkspace(request, configuration.workspaceId, { configuration });
 }
 
@@ -55,9 +60,30 @@ export async function inStateVersion(request: AuthenticatedRequest, id = param(r
 
 export async function inVariable(request: AuthenticatedRequest) {
   const found = await inWorkspace(request);
-  const variables = found ? await listVariables(request.database, found.workspace.id) : [];
-  const variable = variables.find(({ id }) => id === param(request, "variable"));
-  return found && variable && { ...found, variable };
+  const variable = await findVariable(request.database, param(request, "variable"));
+  return found && variable?.workspaceId === found.workspace.id ? { ...found, variable } : undefined;
+}
+
+export async function inProject(request: AuthenticatedRequest, id = param(request, "project")) {
+  const project = await findProject(request.database, id);
+  return project && { project };
+}
+
+/** Its scope is that of its owner. */
+export async function inVariableSet(request: AuthenticatedRequest) {
+  const set = await findVariableSet(request.database, param(request, "set"));
+  const project = await findProject(request.database, set?.projectId ?? "");
+  return set && { set, organization: set.organization, project };
+}
+
+export async function inTeam(request: AuthenticatedRequest, id = param(request, "team")) {
+  const team = await findTeam(request.database, id);
+  if (team === undefined || !maySeeTeam(request.token, team)) return undefined;
+  return { team, organization: team.organization, admitsMembers: true };
+}
+
+export function maySeeTeam(token: Token, { id, organization, isSecret }: Team): boolean {
+  return !isSecret || token.teams.some((team) => team.id === id) || may(token, "see-secret-teams", { organization });
 }
 
 export async function withWorkspace<Rest extends object>(

@@ -1,7 +1,10 @@
 import type { Context } from "hono";
 import type { Database } from "../database/database.js";
 import { RequestError } from "../errors.js";
-import { decideAccess, type Role, type Scope } from "../security/access.js";
+import { decideAccess, organizationOf, type Scope } from "../security/access.js";
+import { type Permission, permissionsOfRole, roles } from "../security/permissions.js";
+import type { IdentityProvider } from "../sso/identity-provider.js";
+import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
 
 /** A request, and what every handler needs. */
@@ -10,6 +13,10 @@ export interface IncomingRequest {
   readonly database: Database;
   /** The server's public origin. */
   readonly url: string;
+  /** Undefined without single sign-on. */
+  readonly identityProvider: IdentityProvider | undefined;
+  /** For the audit log: the members of the request's body, and the ID of the resource in the answer. */
+  readonly trail: { members: readonly string[]; id: string };
 }
 
 /** A request with a valid token. */
@@ -30,34 +37,104 @@ export interface Route<Request = AuthenticatedRequest> {
 /** Loads what a request is about. Undefined if that does not exist. */
 export type Finder<Subject extends Scope> = (request: AuthenticatedRequest) => Promise<Subject | undefined>;
 
-/** A route whose handler runs only if the token has `role` for the subject. No handler is reached any other way. */
+/**
+ * A route whose handler runs only if the token has `permission` for the subject. No handler is reached any other way.
+ * A route of the API lists the query parameters that it honours, as in `GET /teams?q&sort`. A name may end in `*`.
+ */
 export function route<Subject extends Scope>(
-  endpoint: Endpoint,
-  role: Role,
+  declared: Endpoint,
+  permission: Permission,
   find: Finder<Subject>,
   handle: (request: AuthenticatedRequest & Subject) => Answer,
 ): Route {
+  const parameters = declared.split(/[?&]/).slice(1);
+  const isRead = declared.startsWith("GET ");
   return {
-    endpoint,
+    endpoint: declared.replace(/\?.*/, "") as Endpoint,
     async answer(request) {
       const subject = await find(request);
-      const access = subject === undefined ? "hidden" : decideAccess(request.token, role, subject);
-      if (subject === undefined || access === "hidden") throw notFound();
-      if (access === "forbidden") throw forbidden(role, subject);
-      return handle({ ...request, ...subject });
+      if (subject === undefined) throw notFound();
+      demand(request, permission, subject);
+      if (request.http.req.path.startsWith("/api/"))
+        checkQuery(request, isRead ? [...parameters, "include", "page[number]", "page[size]"] : parameters);
+      const answer = async (): Promise<Response> => handle({ ...request, ...subject });
+      return isRead ? answer() : audited(request, subject, answer);
     },
   };
+}
+
+/** Throw unless the token has `permission`. A handler calls this for a second object that the request names. */
+export function demand({ token }: AuthenticatedRequest, permission: Permission, scope: Scope): void {
+  const access = decideAccess(token, permission, scope);
+  if (access === "hidden") throw notFound();
+  if (access === "forbidden") throw forbidden(permission, scope);
+}
+
+function checkQuery({ http }: IncomingRequest, known: readonly string[]): void {
+  const isKnown = (name: string): boolean =>
+    known.some((each) => (each.endsWith("*") ? name.startsWith(each.slice(0, -1)) : name === each));
+  const unknown = Object.entries(http.req.query()).filter(([name, value]) => value !== "" && !isKnown(name));
+  if (unknown.length > 0)
+    throw new RequestError(422, `This route does not support ${unknown.map(([name]) => name).join(", ")}.`);
+}
+
+async function audited(
+  request: AuthenticatedRequest,
+  scope: Scope,
+  answer: () => Promise<Response>,
+): Promise<Response> {
+  const { database, http, token, trail } = request;
+  const path = param(request, "ticket") === "" ? http.req.path : http.req.path.replace(/\/[^/]*$/, "");
+  const subject = (scope.workspace ?? scope.project)?.name ?? "";
+  const id = await beginAuditEvent(database, {
+    organization: organizationOf(scope) ?? token.organization,
+    actor: token.name,
+    tokenId: token.id,
+    request: `${http.req.method} ${path}`,
+    subject,
+  });
+  // The change stands even if its outcome cannot be recorded.
+  const end = (status: number): Promise<void> =>
+    endAuditEvent(database, id, { status, members: trail.members, subject: `${subject} ${trail.id}`.trim() }).catch(
+      () => undefined,
+    );
+  try {
+    const response = await answer();
+    await end(response.status);
+    return response;
+  } catch (error) {
+    await end(error instanceof RequestError ? error.status : 500);
+    throw error;
+  }
 }
 
 export function notFound(): RequestError {
   return new RequestError(404, "This does not exist, or your token may not see it.");
 }
 
-export function forbidden(role: Role, { workspace, organization }: Scope): RequestError {
-  const scope = workspace ? "the workspace" : organization === undefined ? "the whole server" : "the organization";
-  return new RequestError(403, `This needs a token with the role "${role}" for ${scope}.`);
+/** Throws if the subject of a request does not exist. */
+export function existing<Found>(found: Found | undefined): Found {
+  if (found === undefined) throw notFound();
+  return found;
+}
+
+export function forbidden(permission: Permission, scope: Scope): RequestError {
+  const role = roles.find((each) => permissionsOfRole[each].includes(permission));
+  const place = scope.workspace ? "the workspace" : organizationOf(scope) ? "the organization" : "the whole server";
+  return new RequestError(403, `This needs a token with the role "${role}" for ${place}, or a team with that access.`);
 }
 
 export function param({ http }: IncomingRequest, name: string): string {
   return http.req.param(name) ?? "";
+}
+
+/** The items of a query parameter, which are separated by commas. */
+export function queryList({ http }: IncomingRequest, name: string): readonly string[] {
+  return (http.req.queries(name) ?? []).flatMap((text) => text.split(",")).filter((item) => item !== "");
+}
+
+/** Whether one of the texts contains the query parameter `q`, in either case. */
+export function matchesSearch({ http }: IncomingRequest, ...texts: readonly string[]): boolean {
+  const part = (http.req.query("q") ?? "").toLowerCase();
+  return texts.some((text) => text.toLowerCase().includes(part));
 }

@@ -1,9 +1,10 @@
+import { limits } from "../limits.js";
 import { issueTicket, redeemTicket } from "../security/tickets.js";
 import { type AuthenticatedRequest, type IncomingRequest, param } from "./route.js";
 
 /** Clients ask for a log's URL once, however long the run takes or waits. */
 const lifetimeSeconds = {
-  uploads: 15 * 60,
+  uploads: limits.uploadSeconds,
   "state-uploads": 15 * 60,
   "json-uploads": 15 * 60,
   states: 5 * 60,

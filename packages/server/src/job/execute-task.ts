@@ -53,7 +53,8 @@ async function recover(options: OpenOptions): Promise<LandformPlan["warnings"]> 
 }
 
 function createPlan({ project, signal }: Job, options: RunOptions): Promise<LandformPlan> {
-  const { dialect: _dialect, isDialectFallback: _fallback, allowsEmptyApply: _empty, targets, ...planning } = options;
+  const { dialect: _dialect, isDialectFallback: _fallback, release: _release, ...rest } = options;
+  const { allowsEmptyApply: _empty, targets, ...planning } = rest;
   return project.plan({ ...planning, signal, targets: targets.length > 0 ? targets : undefined });
 }
 

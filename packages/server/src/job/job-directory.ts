@@ -6,7 +6,7 @@ import type { OpenOptions } from "landform";
 import { chooseDialect, dialectNamed, nameOfDialect } from "landform/dialects";
 import { packDirectory } from "../archive/pack-directory.js";
 import { unpackArchive } from "../archive/unpack-archive.js";
-import type { DialectName } from "../dialect-names.js";
+import { type DialectName, pinnedDialect } from "../dialect-names.js";
 import type { Task, TaskVariable } from "./protocol.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -74,7 +74,7 @@ async function prepareWork(
   await mkdir(path.join(work, "variables"));
   const files = variables.map(variableFile);
   for (const { name, text } of files) await writeBelow(work, name, text);
-  const dialect = await dialectOfRun(options, directory, path.join(work, "configuration"));
+  const dialect = withRelease(await dialectOfRun(options, directory, path.join(work, "configuration")), options);
   const inputs: Inputs = { version: 1, ...dialect, workingDirectory, variableFiles: files.map(({ name }) => name) };
   await writeBelow(work, "inputs.json", JSON.stringify(inputs));
 }
@@ -104,6 +104,16 @@ async function dialectOfRun(
     dialect: diagnostics.length > 0 ? undefined : nameOfDialect(dialect),
     isInferred: dialect.isInferred === true,
   };
+}
+
+function withRelease<Choice extends Pick<Inputs, "dialect">>(choice: Choice, { release }: Task["options"]): Choice {
+  const tool = choice.dialect && dialectNamed(choice.dialect);
+  if (release === undefined || tool === undefined) return choice;
+  const dialect = pinnedDialect(tool.name, release);
+  if (dialect !== undefined) return { ...choice, dialect };
+  throw new Error(
+    `This configuration runs as ${tool.productName}, which has no release for the terraform-version ${JSON.stringify(release)}. Change that setting of the workspace.`,
+  );
 }
 
 async function writeBelow(directory: string, name: string, text: string): Promise<string> {

@@ -15,10 +15,12 @@ export interface RunOptions extends PlanningOptions {
   readonly dialect?: DialectName | undefined;
   /** `dialect` is that of a client, and settles only what the uploaded files leave open. */
   readonly isDialectFallback?: boolean;
+  /** A version or a constraint. It sets the release, whatever chooses the tool. */
+  readonly release?: string | undefined;
 }
 
 export interface TaskVariable {
-  readonly source: "workspace" | "run";
+  readonly source: "workspace" | "run" | "priority";
   readonly key: string;
   readonly value: string;
   readonly isHcl: boolean;

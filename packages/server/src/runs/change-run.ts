@@ -1,12 +1,14 @@
 import { escapeControls } from "@landform/diagnostics";
 import type { Transaction } from "../database/database.js";
 import type { FinalStatus, RunStatus } from "../database/schema.js";
+import type { Changes } from "../store/changes.js";
+import { promoteConfiguration } from "../store/configurations.js";
 import { deleteApplyInputs } from "../store/run-artifacts.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
 import { appendLog } from "../store/run-logs.js";
 import { findRun, type Run, runForUpdate, updateRun } from "../store/runs.js";
 import { deleteRunTokens } from "../store/tokens.js";
-import { type Changes, updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { updateWorkspace, type Workspace, type WorkspaceChanges, workspaceForUpdate } from "../store/workspaces.js";
 import { unlocked } from "./locks.js";
 import { notifyOfStatus } from "./notify.js";
 import { currentPhase } from "./status.js";
@@ -36,7 +38,7 @@ export class RunChange {
     this.run = await updateRun(this.transaction, this.run, changes);
   }
 
-  async updateWorkspace(changes: Changes<Workspace>): Promise<void> {
+  async updateWorkspace(changes: WorkspaceChanges): Promise<void> {
     this.workspace = await updateWorkspace(this.transaction, this.workspace, changes);
   }
 
@@ -51,6 +53,7 @@ export class RunChange {
     await this.update({ status, workerId: null, endedAt: new Date() });
     await deleteApplyInputs(this.transaction, id);
     await deleteRunTokens(this.transaction, id);
+    if (status === "applied") await promoteConfiguration(this.transaction, this.run.configurationId);
     const matchesState = status === "applied" || (status === "planned_and_finished" && kind === "apply");
     if (this.workspace.lockRunId === id)
       await this.updateWorkspace({ ...unlocked, ...(matchesState && { appliedRunId: id, drift: null }) });

@@ -7,6 +7,7 @@ import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
 import { runPath } from "./notify.js";
+import { triggerRuns } from "./trigger-runs.js";
 
 export interface JobResult {
   /** Undefined if the process died. */
@@ -25,7 +26,10 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
   await change.update({ workerId: null });
   await deleteRunTokens(change.transaction, id);
   if (outcome === undefined) return;
-  if (outcome.kind === "applied" && status === "applying") return change.end("applied");
+  if (outcome.kind === "applied" && status === "applying") {
+    await triggerRuns(change);
+    return change.end("applied");
+  }
   if (cancellation !== null) return endCanceled(change);
   switch (outcome.kind) {
     case "stopped":

@@ -1,39 +1,67 @@
 import { dialectNamed } from "landform/dialects";
-import type { Transaction } from "../database/database.js";
-import type { DialectName } from "../dialect-names.js";
+import type { Store, Transaction } from "../database/database.js";
+import { type DialectName, pinnedDialect } from "../dialect-names.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import type { RunOptions } from "../job/protocol.js";
-import type { Configuration } from "../store/configurations.js";
-import { findRun, insertRun, type Run, type RunVariables } from "../store/runs.js";
+import { type Configuration, currentConfiguration } from "../store/configurations.js";
+import { findRun, insertRun, type Run, type RunVariables, readRunVariables } from "../store/runs.js";
+import { toolOfState } from "../store/state-file.js";
+import { readState } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
 
-export interface RunRequest extends Pick<Run, "kind" | "autoApply" | "message"> {
+export interface RunRequest extends Pick<Run, "kind" | "source" | "autoApply" | "message"> {
   readonly configuration: Configuration;
   /** With the dialect of the client, if that is known. */
   readonly options: RunOptions;
   readonly variables: RunVariables;
-  /** Undefined for a scheduled run. */
+  /** Undefined if the server starts the run. */
   readonly token: Token | undefined;
 }
 
-/** Store a run and queue its workflow. */
+export const ordinaryPlan: RunOptions = { mode: "normal", refresh: true, targets: [], replace: [] };
+
+/** What a run gets that names no configuration. If that is the one that was applied last, its variables come with it. */
+export async function currentInputs(
+  store: Store,
+  { id, name, appliedRunId }: Workspace,
+): Promise<Pick<RunRequest, "configuration" | "variables">> {
+  const configuration = await currentConfiguration(store, id);
+  if (configuration === undefined) throw new RequestError(422, `${name} has no configuration version. Upload one.`);
+  const applied = await findRun(store, appliedRunId);
+  const isRepeated = applied?.configurationId === configuration.id;
+  return { configuration, variables: isRepeated ? await readRunVariables(store, applied.id) : [] };
+}
+
+export function checkDestroyAllowed({ name, allowsDestroy }: Workspace, { mode }: RunOptions): void {
+  if (mode === "destroy" && !allowsDestroy)
+    throw new RequestError(422, `${name} allows no destroy plans. An administrator can turn allow-destroy-plan on.`);
+}
+
+/** Store a run and queue its workflow. It writes nothing before it throws a `RequestError`. */
 export async function createRun(transaction: Transaction, request: RunRequest): Promise<Run> {
-  const { configuration, variables, token, message } = request;
+  const { configuration, variables, token, message, source } = request;
   const workspace = await workspaceForUpdate(transaction, configuration.workspaceId);
   if (workspace.executionMode !== "remote")
     throw new RequestError(422, `${workspace.name} has the execution mode "local", so it only stores a state.`);
   if (configuration.status !== "uploaded")
     throw new RequestError(422, `${configuration.id} has no files. Upload the configuration first.`);
+  checkDestroyAllowed(workspace, request.options);
   const kind = configuration.isSpeculative ? "speculative" : request.kind;
-  const dialect = await chooseDialect(transaction, workspace, request.options.dialect);
-  const options = { ...request.options, dialect, isDialectFallback: workspace.dialect === "auto" };
+  const options = { ...request.options, ...(await dialectOptions(transaction, workspace, request.options)) };
   const subject = { id: newId("run"), workspaceId: workspace.id, configurationId: configuration.id };
-  const author = { createdBy: token?.name ?? "schedule", creatorTokenId: token?.id ?? null };
+  const author = {
+    createdBy: token?.name ?? (kind === "drift" ? "schedule" : "trigger"),
+    creatorTokenId: token?.id ?? null,
+  };
   const autoApply = kind === "apply" && request.autoApply;
-  const run = await insertRun(transaction, { ...subject, ...author, kind, options, autoApply, message }, variables);
+  const run = await insertRun(
+    transaction,
+    { ...subject, ...author, kind, source, options, autoApply, message },
+    variables,
+  );
   const change = new RunChange(transaction, workspace, run);
   if (kind !== "drift") await change.updateWorkspace({ latestRunId: run.id });
   await change.announce({ actor: token });
@@ -46,13 +74,31 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
   return run;
 }
 
+/** The job finishes the choice, because the uploaded files have a say in it. */
+async function dialectOptions(
+  store: Store,
+  workspace: Workspace,
+  asked: RunOptions,
+): Promise<Pick<RunOptions, "dialect" | "isDialectFallback" | "release">> {
+  const { dialect, terraformVersion, pinsRelease } = workspace;
+  const isPinned = dialect === "auto" && pinsRelease && terraformVersion !== "latest";
+  const release = asked.release ?? (isPinned ? terraformVersion : undefined);
+  if (release !== undefined && !pinnedDialect("terraform", release) && !pinnedDialect("tofu", release)) {
+    const known = "landform behaves like Terraform 1.5 to 1.17 and OpenTofu 1.6 to 1.13";
+    throw new RequestError(422, `No run is possible with the terraform-version ${JSON.stringify(release)}: ${known}.`);
+  }
+  if (dialect !== "auto") return { dialect, isDialectFallback: false, release };
+  const fallback = await fallbackDialect(store, workspace, asked.dialect);
+  return { dialect: fallback ?? (release === undefined ? undefined : "terraform"), isDialectFallback: true, release };
+}
+
 /** A client of the other product must not move the state's providers to its own registry. */
-async function chooseDialect(
-  transaction: Transaction,
-  { dialect, appliedRunId }: Workspace,
+async function fallbackDialect(
+  store: Store,
+  { appliedRunId, stateVersionId }: Workspace,
   ofClient: DialectName | undefined,
 ): Promise<DialectName | undefined> {
-  if (dialect !== "auto") return dialect;
-  const last = (await findRun(transaction, appliedRunId))?.options.dialect ?? ofClient;
+  const applied = (await findRun(store, appliedRunId))?.options.dialect;
+  const last = applied ?? toolOfState(await readState(store, stateVersionId)) ?? ofClient;
   return ofClient && last && dialectNamed(ofClient)?.name === dialectNamed(last)?.name ? ofClient : last;
 }

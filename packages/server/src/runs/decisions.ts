@@ -2,10 +2,12 @@ import type { Database } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { may } from "../security/access.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
-import type { Run } from "../store/runs.js";
+import { type Run, unfinishedRuns } from "../store/runs.js";
 import type { Token } from "../store/tokens.js";
 import type { Workspace } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
+import { checkDestroyAllowed } from "./create-run.js";
+import { unlockWorkspace } from "./locks.js";
 import { isCancelable, isConfirmable, isDiscardable, isExecuting, isForceCancelable } from "./status.js";
 
 /** What a person can do to a run, by the names of the API's actions. */
@@ -53,9 +55,39 @@ export function decide(database: Database, runId: string, request: DecisionReque
     if (!isPossible(decision, run)) throw impossible(decision, run);
     if (decision === "apply" && seenAttempt !== undefined && seenAttempt !== run.attempt)
       throw new RequestError(409, "The run has a new plan since you opened this page. Review that one first.");
+    if (decision === "apply") checkDestroyAllowed(workspace, run.options);
     await rules[decision].perform(change, { actor: token, comment });
     // A saved plan has no workflow while it waits.
     if (run.status !== "planned_and_saved") await transaction.wake(run.workflowId);
+  });
+}
+
+/** Let a waiting run go first: end the runs that are ahead of it, and release a person's lock. */
+export function forceExecute(database: Database, runId: string, token: Token): Promise<void> {
+  return database.transaction(async (transaction) => {
+    const own = await RunChange.begin(transaction, runId);
+    if (own?.run.status !== "pending") throw new RequestError(409, "Only a run that is waiting can be put first.");
+    const statuses = [
+      "pending",
+      "plan_queued",
+      "planning",
+      "planned",
+      "confirmed",
+      "apply_queued",
+      "applying",
+    ] as const;
+    const all = await unfinishedRuns(transaction, own.workspace, statuses);
+    const cause = { actor: token, comment: `${runId} was put first.` };
+    for (const { id, kind, workflowId } of all.slice(
+      0,
+      all.findIndex((run) => run.id === runId),
+    )) {
+      const change = kind === "apply" ? await RunChange.begin(transaction, id) : undefined;
+      if (change === undefined || change.run.cancellation !== null) continue;
+      await (isDiscardable(change.run) ? discard : cancel)(change, cause);
+      await transaction.wake(workflowId);
+    }
+    if (own.workspace.lockTokenId !== null) await unlockWorkspace(transaction, own.workspace.id, token, true);
   });
 }
 

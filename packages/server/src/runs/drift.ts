@@ -7,7 +7,7 @@ import { deleteEndedDriftChecks, findRun, type Run, readRunVariables, unfinished
 import type { Token } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
-import { createRun } from "./create-run.js";
+import { createRun, ordinaryPlan } from "./create-run.js";
 import { notify } from "./notify.js";
 
 /** Plan the configuration that was applied last, with the variables of that run. Any change in that plan is drift. */
@@ -21,15 +21,9 @@ export async function startDriftCheck(transaction: Transaction, workspace: Works
     throw new RequestError(409, `${lockRunId} is being applied. Check for drift when it has ended.`);
   const [running] = await unfinishedChecks(transaction, workspace);
   if (running !== undefined) return running;
-  const options = {
-    mode: "normal",
-    refresh: true,
-    targets: [],
-    replace: [],
-  } as const;
   const variables = await readRunVariables(transaction, applied.id);
-  const request = { kind: "drift", autoApply: false, message: "Drift check" } as const;
-  return createRun(transaction, { ...request, configuration, options, variables, token });
+  const request = { kind: "drift", source: "tfe-api", autoApply: false, message: "Drift check" } as const;
+  return createRun(transaction, { ...request, configuration, options: ordinaryPlan, variables, token });
 }
 
 /** Start the scheduled checks that are due. A locked workspace stays due. */
@@ -73,11 +67,7 @@ function dueWorkspaces(store: Store) {
     .where("lockHolder", "is", null);
 }
 
-async function unfinishedChecks(transaction: Transaction, { id, organization }: Workspace): Promise<readonly Run[]> {
-  const runs = await unfinishedRuns(transaction, { organization, workspaceId: id }, [
-    "pending",
-    "plan_queued",
-    "planning",
-  ]);
+async function unfinishedChecks(transaction: Transaction, workspace: Workspace): Promise<readonly Run[]> {
+  const runs = await unfinishedRuns(transaction, workspace, ["pending", "plan_queued", "planning"]);
   return runs.filter(({ kind }) => kind === "drift");
 }

@@ -1,7 +1,7 @@
 import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { unfinishedRuns } from "../store/runs.js";
-import type { Token } from "../store/tokens.js";
+import { findToken, type Token } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 
 export const unlocked = { lockHolder: null, lockTokenId: null, lockRunId: null, lockReason: "" } as const;
@@ -25,18 +25,21 @@ export async function unlockWorkspace(
   force: boolean,
 ): Promise<Workspace> {
   const workspace = await workspaceForUpdate(transaction, id);
-  const { organization, lockHolder, lockRunId, lockTokenId } = workspace;
+  const { lockHolder, lockRunId, lockTokenId } = workspace;
   if (lockHolder === null) throw new RequestError(409, "The workspace is not locked.");
   // Clients take any 409 from force-unlock for a workspace that is not locked.
   if (force && lockRunId !== null)
     throw new RequestError(422, `The workspace is locked by ${lockRunId}. Cancel or discard that run instead.`);
-  if (!force && lockTokenId !== token.id) throw lockedError(workspace);
-  const waiting = await unfinishedRuns(transaction, { organization, workspaceId: id }, ["pending", "confirmed"]);
+  if (!force && lockTokenId !== token.id) {
+    const holder = lockTokenId === null ? undefined : await findToken(transaction, lockTokenId);
+    throw lockedError(workspace, holder?.teamId ? "Team" : "User");
+  }
+  const waiting = await unfinishedRuns(transaction, workspace, ["pending", "confirmed"]);
   for (const { workflowId } of waiting) await transaction.wake(workflowId);
   return updateWorkspace(transaction, workspace, unlocked);
 }
 
-/** Clients look for the words "is locked by Run" and "is locked by User". */
-export function lockedError({ lockRunId, lockHolder }: Workspace): RequestError {
-  return new RequestError(409, `The workspace is locked by ${lockRunId === null ? "User" : "Run"} ${lockHolder}.`);
+/** Clients look for the words "is locked by", and then "Run", "Team" or "User". */
+export function lockedError({ lockRunId, lockHolder }: Workspace, kind = "User"): RequestError {
+  return new RequestError(409, `The workspace is locked by ${lockRunId === null ? kind : "Run"} ${lockHolder}.`);
 }

@@ -3,8 +3,9 @@ import type { RunStatus, Trigger } from "../database/schema.js";
 import type { Cause } from "../store/run-events.js";
 import type { Run } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
-import { listWebhooks } from "../store/webhooks.js";
+import { listWebhooks, type Webhook } from "../store/webhooks.js";
 import type { Workspace } from "../store/workspaces.js";
+import { chatMessage } from "./chat-message.js";
 
 interface Subject {
   readonly transaction: Transaction;
@@ -45,7 +46,7 @@ export async function notify(
   details: { readonly message: string; readonly [member: string]: unknown },
 ): Promise<void> {
   const webhooks = await listWebhooks(transaction, { organization: workspace.organization, workspaceId: workspace.id });
-  for (const { id } of webhooks.filter(({ triggers }) => triggers.includes(trigger))) {
+  for (const { id, format } of webhooks.filter(({ isEnabled, triggers }) => isEnabled && triggers.includes(trigger))) {
     const payload = {
       payload_version: 1,
       notification_configuration_id: id,
@@ -61,6 +62,19 @@ export async function notify(
         { trigger, run_status: run.status, run_updated_at: new Date(), summary: run.summary, ...details },
       ],
     };
-    await transaction.enqueue("webhook", {}, id, JSON.stringify(payload));
+    const heading = `${workspace.organization}/${workspace.name}: ${details.message}`;
+    const message = chatMessage(format, { heading, text: run.message, url: payload.run_url });
+    await transaction.enqueue("webhook", {}, id, JSON.stringify(message ?? payload));
   }
+}
+
+/** Queue a delivery that only shows that the webhook works. */
+export async function notifyOfTest(transaction: Transaction, { id, name, format }: Webhook): Promise<void> {
+  const message = `Verification of ${name}`;
+  const payload = chatMessage(format, { heading: message, text: "", url: await publishedUrl(transaction) }) ?? {
+    payload_version: 1,
+    notification_configuration_id: id,
+    notifications: [{ trigger: "verification", message }],
+  };
+  await transaction.enqueue("webhook", {}, id, JSON.stringify(payload));
 }

@@ -24,10 +24,10 @@ export async function replaceState(
   state: SealedState,
   origin: Omit<StateOrigin, "workspaceId">,
 ): Promise<StateVersion> {
-  const { id: workspaceId, organization } = workspace;
+  const { id: workspaceId } = workspace;
   const version = await saveStateVersion(transaction, { workspaceId, ...origin, ...state });
   await updateWorkspace(transaction, workspace, { stateVersionId: version.id, resourceCount: version.resourceCount });
-  for (const { id } of await unfinishedRuns(transaction, { organization, workspaceId }, ["planned_and_saved"]))
+  for (const { id } of await unfinishedRuns(transaction, workspace, ["planned_and_saved"]))
     await (await RunChange.begin(transaction, id))?.end("discarded", {
       comment: "The state has changed since this plan.",
     });

@@ -1,8 +1,16 @@
-/** Each role includes those before it. Only a run has `state`, to read the states that other workspaces share. */
-export const roles = ["state", "read", "plan", "apply", "admin"] as const;
-export type Role = (typeof roles)[number];
+import {
+  type Access,
+  type OrganizationRight,
+  organizationRights,
+  owners,
+  type Permission,
+  permissions,
+  permissionsOfAccess,
+  permissionsOfRole,
+  type Role,
+} from "./permissions.js";
 
-/** What a token may do, and where. */
+/** A token's own role, and where it holds. */
 export interface Grant {
   readonly role: Role;
   /** Null: the whole server. */
@@ -11,28 +19,98 @@ export interface Grant {
   readonly workspaceId: string | null;
 }
 
-/** What a request is about. Without `organization` and `workspace`, that is the whole server. */
+export interface Membership {
+  readonly id: string;
+  readonly name: string;
+  readonly organization: string;
+  readonly rights: readonly OrganizationRight[];
+}
+
+/** Everything about a token that decides what it may do. */
+export interface Holder extends Grant {
+  readonly teams: readonly Membership[];
+  /** For a run's token, the workspace of that run. */
+  readonly reader: { readonly id: string; readonly project: string } | null;
+}
+
+interface WorkspaceScope {
+  readonly id: string;
+  readonly name: string;
+  readonly organization: string;
+  readonly projectId: string;
+  readonly sharesState: boolean;
+  readonly sharesStateInProject: boolean;
+  readonly stateReaders: readonly string[];
+  /** Also that to its project. */
+  readonly access: readonly Access[];
+}
+
+interface ProjectScope {
+  readonly name: string;
+  readonly organization: string;
+  readonly isDefault: boolean;
+  readonly access: readonly Access[];
+}
+
+/** What a request is about. Without `organization`, `project` and `workspace`, that is the whole server. */
 export interface Scope {
   readonly organization?: string;
-  readonly workspace?: { readonly id: string; readonly organization: string; readonly sharesState: boolean };
+  readonly project?: ProjectScope | undefined;
+  readonly workspace?: WorkspaceScope | undefined;
   /** A token for a part of the scope is enough. The route shows only what that token may see. */
   readonly admitsMembers?: boolean;
 }
 
-/** `hidden`: the token must not learn whether the subject exists. */
-export function decideAccess(grant: Grant, role: Role, scope: Scope): "allowed" | "forbidden" | "hidden" {
-  const { workspace, admitsMembers = false } = scope;
-  const organization = workspace?.organization ?? scope.organization;
-  if (organization !== undefined && (grant.organization ?? organization) !== organization) return "hidden";
-  if (workspace !== undefined) {
-    if ((grant.workspaceId ?? workspace.id) !== workspace.id) return "hidden";
-    if (grant.role === "state" && !workspace.sharesState) return "hidden";
-  } else if (!admitsMembers && (organization === undefined ? grant.organization : grant.workspaceId) !== null) {
-    return "forbidden";
-  }
-  return roles.indexOf(grant.role) >= roles.indexOf(role) ? "allowed" : "forbidden";
+export function organizationOf({ workspace, project, organization }: Scope): string | undefined {
+  return workspace?.organization ?? project?.organization ?? organization;
 }
 
-export function may(grant: Grant, role: Role, scope: Scope): boolean {
-  return decideAccess(grant, role, scope) === "allowed";
+/** `hidden`: the token must not learn whether the subject exists. */
+export function decideAccess(holder: Holder, permission: Permission, scope: Scope): "allowed" | "forbidden" | "hidden" {
+  const granted = holder.role === "member" ? grantedByTeams(holder, scope) : grantedByRole(holder, scope);
+  if (granted === undefined) return "hidden";
+  return granted.includes(permission) ? "allowed" : "forbidden";
+}
+
+export function may(holder: Holder, permission: Permission, scope: Scope): boolean {
+  return decideAccess(holder, permission, scope) === "allowed";
+}
+
+function grantedByRole(holder: Holder, scope: Scope): readonly Permission[] | undefined {
+  const { workspace, admitsMembers = false } = scope;
+  const organization = organizationOf(scope);
+  if (organization !== undefined && (holder.organization ?? organization) !== organization) return undefined;
+  if (workspace !== undefined) {
+    if ((holder.workspaceId ?? workspace.id) !== workspace.id) return undefined;
+    if (holder.role === "state" && !isSharedWith(workspace, holder)) return undefined;
+  } else if (!admitsMembers && (organization === undefined ? holder.organization : holder.workspaceId) !== null) {
+    return [];
+  }
+  return permissionsOfRole[holder.role];
+}
+
+function isSharedWith(workspace: WorkspaceScope, { reader }: Holder): boolean {
+  if (workspace.sharesState || reader === null) return workspace.sharesState;
+  const isNeighbour = workspace.sharesStateInProject && workspace.projectId === reader.project;
+  return isNeighbour || reader.id === workspace.id || workspace.stateReaders.includes(reader.id);
+}
+
+function grantedByTeams(holder: Holder, scope: Scope): readonly Permission[] | undefined {
+  const { workspace, project, admitsMembers = false } = scope;
+  const organization = organizationOf(scope);
+  const ofMember: readonly Permission[] = admitsMembers ? ["see", "read"] : [];
+  if (organization === undefined) return ofMember;
+  const teams = holder.teams.filter((team) => team.organization === organization);
+  if (teams.length === 0) return undefined;
+  const access = ((workspace ?? project)?.access ?? []).filter(({ team }) => teams.some(({ id }) => id === team));
+  const granted = [...teams.flatMap(permissionsOfTeam), ...access.flatMap(permissionsOfAccess)];
+  if (workspace !== undefined) return granted.includes("see") ? granted : undefined;
+  if (project === undefined) return [...granted, ...ofMember];
+  if (project.isDefault && teams.some(({ rights }) => rights.includes("manage-workspaces")))
+    return [...granted, "read-project", "create-workspaces"];
+  return granted.includes("read-project") ? granted : undefined;
+}
+
+function permissionsOfTeam({ name, rights }: Membership): readonly Permission[] {
+  return name === owners ? permissions : rights.flatMap((right) => organizationRights[right]);
 }

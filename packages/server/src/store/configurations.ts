@@ -1,7 +1,12 @@
+import { type ExpressionBuilder, expressionBuilder } from "kysely";
 import type { Store } from "../database/database.js";
-import type { ConfigurationStatus } from "../database/schema.js";
+import { now, secondsAgo } from "../database/expressions.js";
+import type { ConfigurationStatus, Schema } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
+import { limits } from "../limits.js";
+import { countRows } from "./count-rows.js";
+import { limitTo, type Page, type PageRequest } from "./pages.js";
 
 /** One upload of a workspace's files. The API calls it a configuration version. */
 export interface Configuration {
@@ -10,14 +15,74 @@ export interface Configuration {
   readonly status: ConfigurationStatus;
   /** It can be planned, but not applied. */
   readonly isSpeculative: boolean;
+  /** It becomes the current one only when it is applied. */
+  readonly isProvisional: boolean;
   /** The upload starts a run. */
   readonly queuesRun: boolean;
 }
 
-const selected = ["id", "workspaceId", "status", "isSpeculative", "queuesRun"] as const;
+const selected = ["id", "workspaceId", "status", "isSpeculative", "isProvisional", "queuesRun"] as const;
 
 export function findConfiguration(store: Store, id: string): Promise<Configuration | undefined> {
   return store.query.selectFrom("configurations").select(selected).where("id", "=", id).executeTakeFirst();
+}
+
+/** The ID of the configuration that a run gets if it names none: the newest, unless its upload has been abandoned. */
+export const currentConfigurationId = expressionBuilder<Schema, "workspaces">()
+  .selectFrom("configurations as candidate")
+  .select("candidate.id")
+  .whereRef("candidate.workspaceId", "=", "workspaces.id")
+  .where("candidate.currentSince", "is not", null)
+  .where((eb) =>
+    eb("candidate.status", "<>", "pending").or("candidate.createdAt", ">", secondsAgo(limits.uploadSeconds)),
+  )
+  .orderBy("candidate.currentSince", "desc")
+  .limit(1);
+
+export function currentConfiguration(store: Store, workspaceId: string): Promise<Configuration | undefined> {
+  const id = store.query.selectFrom("workspaces").select(currentConfigurationId.as("id")).where("id", "=", workspaceId);
+  return store.query.selectFrom("configurations").select(selected).where("id", "=", id).executeTakeFirst();
+}
+
+/** Newest first. */
+export async function listConfigurations(
+  store: Store,
+  workspaceId: string,
+  page: PageRequest,
+): Promise<Page<Configuration>> {
+  const source = store.query.selectFrom("configurations").where("workspaceId", "=", workspaceId);
+  const items = await limitTo(source.select(selected).orderBy("createdAt", "desc"), page).execute();
+  return { ...page, items, total: await countRows(source) };
+}
+
+/** A provisional configuration has been applied. */
+export async function promoteConfiguration(store: Store, id: string): Promise<void> {
+  await store.query
+    .updateTable("configurations")
+    .set({ currentSince: now })
+    .where("id", "=", id)
+    .where("isProvisional", "=", true)
+    .execute();
+}
+
+/** Deletes the files of the uploads that meet a further condition, unless a run or a drift check may still need them. */
+export function archiveUnused(store: Store) {
+  return store.query
+    .updateTable("configurations")
+    .set({ status: "archived", archive: null })
+    .where("status", "=", "uploaded")
+    .where(isUnused);
+}
+
+function isUnused({ not, exists, selectFrom, and }: ExpressionBuilder<Schema, "configurations">) {
+  const workspace = selectFrom("workspaces").whereRef("workspaces.id", "=", "configurations.workspaceId");
+  const asCurrent = workspace.select("workspaces.id").where("configurations.id", "=", currentConfigurationId);
+  const inRuns = workspace
+    .innerJoin("runs", "runs.workspaceId", "workspaces.id")
+    .select("runs.id")
+    .whereRef("configurationId", "=", "configurations.id")
+    .where((eb) => eb("endedAt", "is", null).or("runs.id", "=", eb.ref("appliedRunId")));
+  return and([not(exists(asCurrent)), not(exists(inRuns))]);
 }
 
 export function createConfiguration(
@@ -26,7 +91,11 @@ export function createConfiguration(
 ): Promise<Configuration> {
   return store.query
     .insertInto("configurations")
-    .values({ id: newId("cv"), ...settings })
+    .values({
+      id: newId("cv"),
+      ...settings,
+      currentSince: settings.isSpeculative || settings.isProvisional ? null : now,
+    })
     .returning(selected)
     .executeTakeFirstOrThrow();
 }

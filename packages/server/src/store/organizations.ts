@@ -1,39 +1,84 @@
+import { expressionBuilder } from "kysely";
 import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
+import type { ExecutionMode, Notes, Schema } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
-import type { Grant } from "../security/access.js";
+import type { Holder } from "../security/access.js";
+import { owners } from "../security/permissions.js";
+import type { Changes } from "./changes.js";
 
-export interface Organization {
+export interface OrganizationSettings {
   readonly name: string;
+  /** For the projects and workspaces that have none of their own. */
+  readonly executionMode: ExecutionMode;
+  /** Teams other than the owners may delete a workspace that still manages objects. */
+  readonly allowsForceDelete: boolean;
+  readonly notes: Notes;
+}
+
+export interface Organization extends OrganizationSettings {
+  readonly id: string;
+  readonly defaultProjectId: string;
   readonly workspaceCount: number;
   readonly createdAt: Date;
 }
 
-/** A group of workspaces that a `cloud` block can select. It carries no permissions. */
-export interface Project {
-  readonly id: string;
-  readonly name: string;
-}
+const columns = ["id", "name", "executionMode", "allowsForceDelete", "notes", "workspaceCount", "createdAt"] as const;
 
-const selected = ["name", "workspaceCount", "createdAt"] as const;
+const defaultProject = expressionBuilder<Schema, "organizations">()
+  .selectFrom("projects")
+  .select("projects.id")
+  .where("isDefault", "=", true)
+  .whereRef("organization", "=", "organizations.name");
+
+const selected = [...columns, defaultProject.$asScalar().$notNull().as("defaultProjectId")] as const;
 
 export function findOrganization(store: Store, name: string): Promise<Organization | undefined> {
   return store.query.selectFrom("organizations").select(selected).where("name", "=", name).executeTakeFirst();
 }
 
-export function listOrganizations(store: Store, { organization }: Grant): Promise<readonly Organization[]> {
+export function listOrganizations(
+  store: Store,
+  { role, organization, teams }: Holder,
+): Promise<readonly Organization[]> {
   const all = store.query.selectFrom("organizations").select(selected).orderBy("name");
+  if (role === "member") return all.where("name", "=", anyOf(teams.map((team) => team.organization))).execute();
   return (organization === null ? all : all.where("name", "=", organization)).execute();
 }
 
-export function createOrganization(store: Store, name: string): Promise<Organization> {
-  // The page of tokens is at /app/settings.
-  if (!/^[\w-]{1,90}$/.test(name) || name === "settings")
-    throw new RequestError(
-      422,
-      'An organization\'s name has up to 90 letters, digits, "-" and "_", and is not "settings".',
-    );
-  return store.query.insertInto("organizations").values({ name }).returning(selected).executeTakeFirstOrThrow();
+/** With its default project and its team of owners. */
+export async function createOrganization(
+  store: Store,
+  name: string,
+  settings: Changes<OrganizationSettings> = {},
+): Promise<Organization> {
+  checkName(name);
+  const project = { id: newId("prj"), organization: name, name: "Default Project", isDefault: true };
+  const created = await store.query
+    .with("project", (query) => query.insertInto("projects").values(project))
+    .with("team", (query) => query.insertInto("teams").values({ id: newId("team"), organization: name, name: owners }))
+    .insertInto("organizations")
+    .values({ ...settings, name })
+    .returning(columns)
+    .executeTakeFirstOrThrow();
+  return { ...created, defaultProjectId: project.id };
+}
+
+export async function updateOrganization(
+  store: Store,
+  before: Organization,
+  changes: Changes<OrganizationSettings>,
+): Promise<Organization> {
+  const { name = before.name } = changes;
+  checkName(name);
+  const updated = await store.query
+    .updateTable("organizations")
+    .set({ ...changes, name })
+    .where("name", "=", before.name)
+    .returning(columns)
+    .executeTakeFirstOrThrow();
+  return { ...before, ...updated };
 }
 
 export async function deleteOrganization(store: Store, { name, workspaceCount }: Organization): Promise<void> {
@@ -41,19 +86,11 @@ export async function deleteOrganization(store: Store, { name, workspaceCount }:
   await store.query.deleteFrom("organizations").where("name", "=", name).execute();
 }
 
-export function listProjects(store: Store, organization: string): Promise<readonly Project[]> {
-  return store.query
-    .selectFrom("projects")
-    .select(["id", "name"])
-    .where("organization", "=", organization)
-    .orderBy("name")
-    .execute();
-}
-
-export function createProject(store: Store, organization: string, name: string): Promise<Project> {
-  return store.query
-    .insertInto("projects")
-    .values({ id: newId("prj"), organization, name })
-    .returning(["id", "name"])
-    .executeTakeFirstOrThrow();
+function checkName(name: string): void {
+  // The page of tokens is at /app/settings.
+  if (!/^[\w-]{1,90}$/.test(name) || name === "settings")
+    throw new RequestError(
+      422,
+      'An organization\'s name has up to 90 letters, digits, "-" and "_", and is not "settings".',
+    );
 }

@@ -1,10 +1,12 @@
 import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
 import type { RunAction } from "../database/schema.js";
 import type { Token } from "./tokens.js";
 
 /** One entry of a run's history. Entries are never changed. */
 export interface RunEvent {
   readonly id: number;
+  readonly runId: string;
   readonly action: RunAction;
   /** The name of the token, if one caused the event. */
   readonly actor: string | null;
@@ -19,21 +21,27 @@ export interface Cause {
   readonly comment?: string | undefined;
 }
 
-const selected = ["id", "action", "actor", "tokenId", "comment", "createdAt"] as const;
+const selected = ["id", "runId", "action", "actor", "tokenId", "comment", "createdAt"] as const;
 
-export async function recordEvent(
+export function recordEvent(
   store: Store,
   runId: string,
   action: RunAction,
   { actor, comment = "" }: Cause,
-): Promise<void> {
-  await store.query
+): Promise<RunEvent> {
+  return store.query
     .insertInto("runEvents")
     .values({ runId, action, actor: actor?.name, tokenId: actor?.id, comment })
-    .execute();
+    .returning(selected)
+    .executeTakeFirstOrThrow();
 }
 
 /** Oldest first. */
-export function listEvents(store: Store, runId: string): Promise<readonly RunEvent[]> {
-  return store.query.selectFrom("runEvents").select(selected).where("runId", "=", runId).orderBy("id").execute();
+export function listEvents(store: Store, ...runIds: readonly string[]): Promise<readonly RunEvent[]> {
+  return store.query
+    .selectFrom("runEvents")
+    .select(selected)
+    .where("runId", "=", anyOf(runIds))
+    .orderBy("id")
+    .execute();
 }

@@ -1,17 +1,23 @@
+import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { PlanSummary } from "landform";
 import { z } from "zod";
 import type { Store, Transaction } from "../database/database.js";
-import { anyOf } from "../database/expressions.js";
-import type { Cancellation, RunKind, RunStatus } from "../database/schema.js";
+import { anyOf, contains } from "../database/expressions.js";
+import type { Cancellation, RunKind, RunSource, RunStatus, Schema } from "../database/schema.js";
 import type { RunOptions } from "../job/protocol.js";
+import type { Holder } from "../security/access.js";
+import type { Changes } from "./changes.js";
+import { countRows } from "./count-rows.js";
 import { limitTo, type Page, type PageRequest } from "./pages.js";
-import type { Changes, Workspace } from "./workspaces.js";
+import { visibleTo } from "./workspace-list.js";
+import type { Workspace } from "./workspaces.js";
 
 export interface Run {
   readonly id: string;
   readonly workspaceId: string;
   readonly configurationId: string;
   readonly kind: RunKind;
+  readonly source: RunSource;
   readonly status: RunStatus;
   readonly options: RunOptions;
   readonly autoApply: boolean;
@@ -45,6 +51,7 @@ export type NewRun = Pick<
   | "workspaceId"
   | "configurationId"
   | "kind"
+  | "source"
   | "options"
   | "autoApply"
   | "message"
@@ -61,6 +68,7 @@ const selected = [
   "workspaceId",
   "configurationId",
   "kind",
+  "source",
   "status",
   "options",
   "autoApply",
@@ -94,27 +102,71 @@ export function runForUpdate(transaction: Transaction, id: string): Promise<Run 
   return selectRuns(transaction).where("id", "=", id).forNoKeyUpdate().executeTakeFirst();
 }
 
-/** Newest first. */
-export async function listRuns(store: Store, { id, runCount }: Workspace, page: PageRequest): Promise<Page<Run>> {
-  const runs = selectRuns(store).where("workspaceId", "=", id).orderBy("position", "desc");
-  return { ...page, items: await limitTo(runs, page).execute(), total: runCount };
+/** Each list that is not empty must have the run's value. */
+export interface RunFilter {
+  readonly statuses?: readonly string[];
+  readonly sources?: readonly string[];
+  readonly operations?: readonly RunOperation[];
+  readonly authorPart?: string | undefined;
+  /** A part of the ID, the message or the author. */
+  readonly part?: string | undefined;
 }
 
-/** Oldest first. */
+const eb = expressionBuilder<Schema, "runs">();
+const hasMode = (mode: RunOptions["mode"]): Expression<SqlBool> => sql`options ->> 'mode' = ${mode}`;
+
+export const runOperations = [
+  "plan_and_apply",
+  "plan_only",
+  "save_plan",
+  "refresh_only",
+  "destroy",
+  "empty_apply",
+] as const;
+type RunOperation = (typeof runOperations)[number];
+
+const operationConditions: Readonly<Record<RunOperation, Expression<SqlBool>>> = {
+  plan_and_apply: eb("kind", "=", "apply").and(hasMode("normal")),
+  plan_only: eb("kind", "in", ["speculative", "drift"]),
+  save_plan: eb("kind", "=", "saved"),
+  refresh_only: hasMode("refresh-only"),
+  destroy: hasMode("destroy"),
+  empty_apply: sql`options ->> 'allowsEmptyApply' = 'true'`,
+};
+
+/** Newest first. */
+export async function listRuns(
+  store: Store,
+  { id, runCount }: Workspace,
+  page: PageRequest,
+  { statuses = [], sources = [], operations = [], authorPart = "", part = "" }: RunFilter = {},
+): Promise<Page<Run>> {
+  const conditions = [
+    statuses.length > 0 && eb(eb.cast<string>("status", "text"), "=", anyOf(statuses)),
+    sources.length > 0 && eb(eb.cast<string>("source", "text"), "=", anyOf(sources)),
+    operations.length > 0 && eb.or(operations.map((operation) => operationConditions[operation])),
+    authorPart !== "" && contains(eb.ref("createdBy"), authorPart),
+    part !== "" && eb.or((["id", "message", "createdBy"] as const).map((column) => contains(eb.ref(column), part))),
+  ].filter((condition) => condition !== false);
+  const source = store.query.selectFrom("runs").where("workspaceId", "=", id).where(eb.and(conditions));
+  const items = await limitTo(source.select(selected).orderBy("position", "desc"), page).execute();
+  return { ...page, items, total: conditions.length > 0 ? await countRows(source) : runCount };
+}
+
+/** Those of one workspace, or of all that a token may see in an organization. Oldest first. */
 export function unfinishedRuns(
   store: Store,
-  { organization, workspaceId }: { readonly organization: string; readonly workspaceId: string | null },
+  place: Pick<Workspace, "id"> | { readonly organization: string; readonly holder: Holder },
   statuses: readonly RunStatus[],
 ): Promise<readonly Run[]> {
-  const runs = store.query
-    .selectFrom("runs")
-    .innerJoin("workspaces", "workspaces.id", "workspaceId")
-    .select(selected.map((column) => `runs.${column}` as const))
-    .where("endedAt", "is", null)
-    .where("status", "=", anyOf(statuses))
-    .where("organization", "=", organization)
-    .orderBy("position");
-  return (workspaceId === null ? runs : runs.where("workspaceId", "=", workspaceId)).execute();
+  const runs = selectRuns(store).where("endedAt", "is", null).where("status", "=", anyOf(statuses)).orderBy("position");
+  if ("id" in place) return runs.where("workspaceId", "=", place.id).execute();
+  const visible = store.query
+    .selectFrom("workspaces")
+    .select("id")
+    .where("organization", "=", place.organization)
+    .where((each) => each.and(visibleTo(place.holder, place.organization)));
+  return runs.where("workspaceId", "in", visible).execute();
 }
 
 export async function insertRun(store: Store, run: NewRun, variables: RunVariables): Promise<Run> {

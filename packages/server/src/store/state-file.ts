@@ -34,6 +34,13 @@ export function inspectState(content: Buffer): StateFacts {
   return { serial, lineage, isEncrypted, outputs: outputs ?? {}, resourceCount: isEncrypted ? 1 : objects.length };
 }
 
+/** The tool whose registry a state's providers come from, if they come from either. */
+export function toolOfState(content: Buffer | undefined): "terraform" | "tofu" | undefined {
+  const comesFrom = (host: string): boolean => content?.includes(`provider[\\"${host}/`) ?? false;
+  if (comesFrom("registry.opentofu.org")) return "tofu";
+  return comesFrom("registry.terraform.io") ? "terraform" : undefined;
+}
+
 /** Edits the text, because parsing would round large numbers. An encrypted state cannot be edited, and keeps its serial. */
 export function withSerial(content: Buffer, serial: number): Buffer {
   if (inspectState(content).isEncrypted) return content;

@@ -95,6 +95,7 @@ export function saveStateVersion(
     .onConflict((conflict) =>
       conflict.column("id").doUpdateSet((eb) => ({
         content: eb.ref("excluded.content"),
+        serial: eb.ref("excluded.serial"),
         lineage: eb.ref("excluded.lineage"),
         size: eb.ref("excluded.size"),
         resourceCount: eb.ref("excluded.resourceCount"),

@@ -1,28 +1,44 @@
 import { createHash, randomBytes } from "node:crypto";
+import { expressionBuilder, sql } from "kysely";
 import type { Store } from "../database/database.js";
-import { now } from "../database/expressions.js";
+import { anyOf, now, rowsOf } from "../database/expressions.js";
+import type { Schema } from "../database/schema.js";
 import { newId } from "../ids.js";
-import type { Grant } from "../security/access.js";
+import type { Grant, Holder } from "../security/access.js";
+import { owners } from "../security/permissions.js";
 
-export interface Token extends Grant {
+/** A token as lists show it. */
+export interface TokenRecord extends Grant {
   readonly id: string;
   /** The person or program, as runs and approvals record it. */
   readonly name: string;
   readonly description: string;
   /** Set for a copy that a holder has made of their own token. It is revoked with that one. */
   readonly parentId: string | null;
+  /** A token with the role `member` is that of a team, or of a person who has signed in. */
+  readonly teamId: string | null;
+  readonly personId: string | null;
+  /** The token of an organization or a team that the next such token replaces. */
+  readonly isPrimary: boolean;
+  /** The token that asked for this one. */
+  readonly creatorId: string | null;
   readonly createdAt: Date;
   readonly expiresAt: Date;
 }
 
-export interface TokenRequest extends Grant, Pick<Token, "name" | "expiresAt"> {
+/** The token of a request. */
+export interface Token extends TokenRecord, Holder {}
+
+export interface TokenRequest
+  extends Grant,
+    Pick<TokenRecord, "name" | "expiresAt">,
+    Partial<Pick<TokenRecord, "parentId" | "teamId" | "personId" | "isPrimary" | "creatorId">> {
   readonly description?: string | undefined;
-  readonly parentId?: string;
   readonly runId?: string;
 }
 
 /** The only time that the secret is known. */
-export interface IssuedToken extends Token {
+export interface IssuedToken extends TokenRecord {
   readonly secret: string;
 }
 
@@ -34,9 +50,32 @@ const selected = [
   "organization",
   "workspaceId",
   "parentId",
+  "teamId",
+  "personId",
+  "isPrimary",
+  "creatorId",
   "createdAt",
   "expiresAt",
 ] as const;
+
+const eb = expressionBuilder<Schema, "tokens">();
+
+const groups = eb.selectFrom("people").select("groups").whereRef("people.id", "=", "tokens.personId");
+
+const teams = eb
+  .selectFrom("teams")
+  .select(["teams.id", "teams.name", "teams.organization", "organizationAccess as rights"])
+  .where((each) =>
+    each("teams.id", "=", each.ref("tokens.teamId")).or(sql<boolean>`sso_group = any(${groups}::text[])`),
+  );
+
+const reader = eb
+  .selectFrom("runs")
+  .innerJoin("workspaces", "workspaces.id", "runs.workspaceId")
+  .select(sql<Holder["reader"]>`json_build_object('id', workspaces.id, 'project', project_id)`.as("reader"))
+  .whereRef("runs.id", "=", "tokens.runId");
+
+const withRights = [...selected, rowsOf(teams).as("teams"), reader.as("reader")] as const;
 
 export function expiryAfter(days = 90): Date {
   return new Date(Date.now() + days * 24 * 3600 * 1000);
@@ -52,40 +91,69 @@ export async function issueToken(store: Store, request: TokenRequest): Promise<I
   return { ...token, secret };
 }
 
-/** Another secret for the same holder and grant, which does not outlive `parent`. */
-export function copyToken(store: Store, parent: Token, description: string): Promise<IssuedToken> {
-  const { id, name, role, organization, workspaceId, expiresAt } = parent;
-  return issueToken(store, { name, description, role, organization, workspaceId, expiresAt, parentId: id });
+/**
+ * Another secret for the same holder and rights. It does not outlive `parent`, except for a person's: that lasts for as
+ * long as the identity provider confirms them.
+ */
+export function copyToken(store: Store, parent: TokenRecord, description: string, until?: Date): Promise<IssuedToken> {
+  const { id, name, role, organization, workspaceId, teamId, personId, expiresAt } = parent;
+  const lifetime =
+    personId === null
+      ? { parentId: id, expiresAt: until !== undefined && until < expiresAt ? until : expiresAt }
+      : { expiresAt: until ?? expiryAfter() };
+  const holder = { name, role, organization, workspaceId, teamId, personId };
+  return issueToken(store, { ...holder, ...lifetime, description, creatorId: id });
 }
 
 /** Like all lookups here, this finds no token that has expired or been revoked. */
 export function findToken(store: Store, id: string): Promise<Token | undefined> {
-  return validTokens(store).select(selected).where("id", "=", id).executeTakeFirst();
+  return validTokens(store).select(withRights).where("id", "=", id).executeTakeFirst();
 }
 
 export function findTokenBySecret(store: Store, secret: string): Promise<Token | undefined> {
-  return validTokens(store).select(selected).where("hash", "=", hashOf(secret)).executeTakeFirst();
+  return validTokens(store).select(withRights).where("hash", "=", hashOf(secret)).executeTakeFirst();
+}
+
+/** Also of a token that has ended. */
+export async function holderName(store: Store, id: string): Promise<string | undefined> {
+  return (await store.query.selectFrom("tokens").select("name").where("id", "=", id).executeTakeFirst())?.name;
 }
 
 /** The tokens that `viewer` may revoke. */
-export function listTokens(store: Store, viewer: Token): Promise<readonly Token[]> {
+export function listTokens(store: Store, viewer: Token): Promise<readonly TokenRecord[]> {
   return managedTokens(store, viewer).select(selected).orderBy("name").orderBy("createdAt").execute();
+}
+
+/** The tokens of an organization's teams, and the organization's own. */
+export function listSharedTokens(store: Store, organization: string): Promise<readonly TokenRecord[]> {
+  return validTokens(store)
+    .select(selected)
+    .where("organization", "=", organization)
+    .where(eb("teamId", "is not", null).or("isPrimary", "=", true))
+    .orderBy("createdAt")
+    .execute();
 }
 
 /** Revoke a token and its copies. False if `actor` may not, or there is no such token. */
 export async function revokeToken(store: Store, actor: Token, id: string): Promise<boolean> {
-  const { numUpdatedRows } = await store.query
+  if (!(await managedTokens(store, actor).select("id").where("id", "=", id).executeTakeFirst())) return false;
+  await revokeWithCopies(store, id);
+  return true;
+}
+
+export async function revokeWithCopies(store: Store, id: string): Promise<void> {
+  await store.query
     .withRecursive("family(id)", (query) =>
-      managedTokens(store, actor)
+      query
+        .selectFrom("tokens")
         .select("id")
         .where("id", "=", id)
         .union(query.selectFrom("tokens").innerJoin("family", "family.id", "tokens.parentId").select("tokens.id")),
     )
     .updateTable("tokens")
     .set({ revokedAt: now })
-    .where("id", "in", (eb) => eb.selectFrom("family").select("family.id"))
-    .executeTakeFirstOrThrow();
-  return numUpdatedRows > 0;
+    .where("id", "in", (each) => each.selectFrom("family").select("family.id"))
+    .execute();
 }
 
 export async function deleteRunTokens(store: Store, runId: string): Promise<void> {
@@ -96,10 +164,12 @@ function validTokens(store: Store) {
   return store.query.selectFrom("tokens").where("revokedAt", "is", null).where("expiresAt", ">", now);
 }
 
-/** An administrator manages the tokens in their scope, and everybody else their own. */
-function managedTokens(store: Store, { id, role, organization, workspaceId }: Token) {
+/** An administrator manages the tokens in their scope, owners those of their organization, and everybody their own. */
+function managedTokens(store: Store, { id, role, organization, workspaceId, personId, teams }: Token) {
   let tokens = validTokens(store).where("runId", "is", null);
-  if (role !== "admin") tokens = tokens.where((eb) => eb("id", "=", id).or("parentId", "=", id));
+  const owned = teams.filter(({ name }) => name === owners).map((team) => team.organization);
+  const isOwn = eb("id", "=", id).or("parentId", "=", id).or("personId", "=", personId);
+  if (role !== "admin") return tokens.where(isOwn.or("organization", "=", anyOf(owned)));
   if (organization !== null) tokens = tokens.where("organization", "=", organization);
   if (workspaceId !== null) tokens = tokens.where("workspaceId", "=", workspaceId);
   return tokens;

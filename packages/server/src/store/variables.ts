@@ -1,8 +1,11 @@
+import { parseConfig } from "@landform/hcl";
+import { sql } from "kysely";
 import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
 import type { VariableCategory } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
-import type { Changes } from "./workspaces.js";
+import { type Changes, withChanges } from "./changes.js";
 
 export interface VariableSettings {
   readonly category: VariableCategory;
@@ -15,35 +18,45 @@ export interface VariableSettings {
   readonly isSensitive: boolean;
 }
 
-export interface Variable extends VariableSettings {
+/** A variable belongs to a workspace or to a variable set. */
+export interface VariableOwner {
+  readonly workspaceId: string | null;
+  readonly setId: string | null;
+}
+
+export interface Variable extends VariableSettings, VariableOwner {
   readonly id: string;
+  /** Rises with each update, so that a client notices when a value that it cannot read has changed. */
+  readonly version: number;
 }
 
 type Row = Omit<Variable, "value"> & { readonly value: Buffer };
 
-const selected = ["id", "category", "key", "value", "description", "isHcl", "isSensitive"] as const;
-
-/** With the values of sensitive variables. */
-export async function listVariables(store: Store, workspaceId: string): Promise<readonly Variable[]> {
-  const rows = await store.query
-    .selectFrom("variables")
-    .select(selected)
-    .where("workspaceId", "=", workspaceId)
-    .orderBy("category", "desc")
-    .orderBy("key")
-    .execute();
-  const open = async (row: Row): Promise<Variable> => ({
-    ...row,
-    value: (await store.keys.open(`variable ${row.id}`, row.value)).toString(),
-  });
-  return Promise.all(rows.map(open));
+/** Like all lookups here, with the value of a sensitive variable. */
+export async function findVariable(store: Store, id: string): Promise<Variable | undefined> {
+  const row = await selectVariables(store).where("id", "=", id).executeTakeFirst();
+  return row && open(store, row);
 }
 
-export async function createVariable(store: Store, workspaceId: string, settings: VariableSettings): Promise<Variable> {
-  const variable = { id: newId("var"), ...settings };
+export async function listVariables(store: Store, workspaceId: string): Promise<readonly Variable[]> {
+  const rows = await selectVariables(store).where("workspaceId", "=", workspaceId).execute();
+  return Promise.all(rows.map((row) => open(store, row)));
+}
+
+export async function listSetVariables(store: Store, setIds: readonly string[]): Promise<readonly Variable[]> {
+  const rows = setIds.length === 0 ? [] : await selectVariables(store).where("setId", "=", anyOf(setIds)).execute();
+  return Promise.all(rows.map((row) => open(store, row)));
+}
+
+export async function createVariable(
+  store: Store,
+  owner: VariableOwner,
+  settings: VariableSettings,
+): Promise<Variable> {
+  const variable = { id: newId("var"), version: 1, ...owner, ...settings };
   await store.query
     .insertInto("variables")
-    .values({ workspaceId, ...(await rowOf(store, variable)) })
+    .values(await rowOf(store, variable))
     .execute();
   return variable;
 }
@@ -53,29 +66,47 @@ export async function updateVariable(
   before: Variable,
   changes: Changes<VariableSettings>,
 ): Promise<Variable> {
-  const given = Object.fromEntries(Object.entries(changes).filter(([, value]) => value !== undefined));
-  const variable = { ...before, ...given };
+  const variable = withChanges<Variable>(before, changes);
   if (before.isSensitive && !variable.isSensitive)
     throw new RequestError(422, `${before.key} is sensitive and stays so. Delete it, and create it again.`);
-  await store.query
+  const { version } = await store.query
     .updateTable("variables")
-    .set(await rowOf(store, variable))
+    .set({ ...(await rowOf(store, variable)), version: sql`version + 1` })
     .where("id", "=", before.id)
-    .execute();
-  return variable;
+    .returning("version")
+    .executeTakeFirstOrThrow();
+  return { ...variable, version };
 }
 
 export async function deleteVariable(store: Store, { id }: Variable): Promise<void> {
   await store.query.deleteFrom("variables").where("id", "=", id).execute();
 }
 
-export const variableName = /^[\p{L}_][\p{L}\p{N}_-]{0,127}$/u;
+export const variableName = /^[\p{L}\p{N}_][\p{L}\p{N}_-]{0,127}$/u;
+
+function selectVariables(store: Store) {
+  return store.query.selectFrom("variables").selectAll().orderBy("category", "desc").orderBy("key");
+}
+
+async function open(store: Store, row: Row): Promise<Variable> {
+  return { ...row, value: (await store.keys.open(`variable ${row.id}`, row.value)).toString() };
+}
 
 async function rowOf(store: Store, variable: Variable): Promise<Row> {
-  const { id, key, category, value } = variable;
+  const { id, key, category, value, isHcl } = variable;
   if (!variableName.test(key))
     throw new RequestError(422, `${JSON.stringify(key)} cannot name a variable. Use letters, digits, "_" and "-".`);
   if (category === "env" && value.includes("\0"))
     throw new RequestError(422, "An environment variable cannot contain a NUL character.");
+  if (category === "terraform" && isHcl) checkExpression(key, value);
   return { ...variable, value: await store.keys.seal(`variable ${id}`, value) };
+}
+
+/** A run reads the value as one line of a variables file. The message has no part of it, because it may be secret. */
+function checkExpression(key: string, value: string): void {
+  const { value: body, diagnostics } = parseConfig(`${key} = ${value}\n`, key);
+  const error = diagnostics.find(({ severity }) => severity === "error");
+  if (error === undefined && body.attributes.size === 1 && body.blocks.length === 0) return;
+  const reason = error === undefined ? "it is followed by more" : error.summary;
+  throw new RequestError(422, `The value of ${key} is not an HCL expression (${reason}). Correct it, or turn hcl off.`);
 }

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import type { Store } from "../database/database.js";
-import type { Trigger } from "../database/schema.js";
+import type { Trigger, WebhookFormat } from "../database/schema.js";
 import { newId } from "../ids.js";
+import type { Changes } from "./changes.js";
 
 /** The API calls it a notification configuration. */
 export interface Webhook {
@@ -11,6 +12,8 @@ export interface Webhook {
   readonly workspaceId: string | null;
   readonly name: string;
   readonly triggers: readonly Trigger[];
+  readonly format: WebhookFormat;
+  readonly isEnabled: boolean;
   /** The answer to the last attempt, or why there was none. */
   readonly lastDelivery: string | null;
 }
@@ -21,7 +24,16 @@ export type WebhookTarget = z.infer<typeof target>;
 
 type Owner = Pick<Webhook, "organization" | "workspaceId">;
 
-const selected = ["id", "organization", "workspaceId", "name", "triggers", "lastDelivery"] as const;
+const selected = [
+  "id",
+  "organization",
+  "workspaceId",
+  "name",
+  "triggers",
+  "format",
+  "isEnabled",
+  "lastDelivery",
+] as const;
 
 export function findWebhook(store: Store, id: string): Promise<Webhook | undefined> {
   return store.query.selectFrom("webhooks").select(selected).where("id", "=", id).executeTakeFirst();
@@ -46,6 +58,21 @@ export async function createWebhook(
   const id = newId("nc");
   const row = { id, ...settings, target: await store.keys.seal(`webhook ${id}`, JSON.stringify(to)) };
   return store.query.insertInto("webhooks").values(row).returning(selected).executeTakeFirstOrThrow();
+}
+
+export async function updateWebhook(
+  store: Store,
+  { id }: Webhook,
+  changes: Changes<Pick<Webhook, "name" | "triggers" | "isEnabled">>,
+  to: WebhookTarget,
+): Promise<Webhook> {
+  const row = { ...changes, target: await store.keys.seal(`webhook ${id}`, JSON.stringify(to)) };
+  return store.query
+    .updateTable("webhooks")
+    .set(row)
+    .where("id", "=", id)
+    .returning(selected)
+    .executeTakeFirstOrThrow();
 }
 
 export async function readWebhookTarget(store: Store, id: string): Promise<WebhookTarget | undefined> {

@@ -1,32 +1,45 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store, Transaction } from "../database/database.js";
-import type { Drift, ExecutionMode, Schema } from "../database/schema.js";
+import { anyOf, columnOf, rowsOf } from "../database/expressions.js";
+import type { Drift, ExecutionMode, Notes, Schema, Tags } from "../database/schema.js";
 import type { DialectName } from "../dialect-names.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
-import type { Grant } from "../security/access.js";
-import { countRows } from "./count-rows.js";
-import { listJournal } from "./journal.js";
-import { findOrganization } from "./organizations.js";
-import { limitTo, type Page, type PageRequest } from "./pages.js";
+import type { Access } from "../security/permissions.js";
+import type { Changes } from "./changes.js";
+import { findProject, type Project } from "./projects.js";
 
 /** What an administrator can change. */
 export interface WorkspaceSettings {
   readonly name: string;
-  readonly projectId: string | null;
+  readonly projectId: string;
   readonly description: string;
   readonly executionMode: ExecutionMode;
+  /** The mode is that of the project, and changes with it. */
+  readonly inheritsExecutionMode: boolean;
+  readonly allowsDestroy: boolean;
+  /** Runs that another workspace's apply starts need no approval. */
+  readonly autoAppliesTriggered: boolean;
+  /** Runs write their logs as JSON lines, from which clients render the plan. */
+  readonly hasStructuredLogs: boolean;
   /** For runs whose request does not say. The command lines always do. */
   readonly autoApply: boolean;
   readonly workingDirectory: string;
-  /** Clients compare their version with it before they edit the state. */
+  /** `latest`, a release or a constraint. Clients compare their version with it before they edit the state. */
   readonly terraformVersion: string;
+  /** Runs behave like `terraformVersion`. False only if an earlier release of the server stored it, which did not. */
+  readonly pinsRelease: boolean;
   /** `auto`: the product of the last apply, in the release of the client that starts a run. */
   readonly dialect: DialectName | "auto";
   /** Runs of other workspaces in the organization may read the state. */
   readonly sharesState: boolean;
-  /** A tag without a value has the empty string. */
-  readonly tags: Readonly<Record<string, string>>;
+  /** The same for those in its project. */
+  readonly sharesStateInProject: boolean;
+  /** The API calls these tag bindings. */
+  readonly tags: Tags;
+  /** Tags without a value. */
+  readonly tagNames: readonly string[];
+  readonly notes: Notes;
   /** 0: no scheduled checks. */
   readonly driftIntervalSeconds: number;
 }
@@ -34,6 +47,9 @@ export interface WorkspaceSettings {
 export interface Workspace extends WorkspaceSettings {
   readonly id: string;
   readonly organization: string;
+  /** The workspaces whose runs may read the state, however it is shared otherwise. */
+  readonly stateReaders: readonly string[];
+  readonly access: readonly Access[];
   /** The name of the token or the ID of the run that holds the lock. Null if there is no lock. */
   readonly lockHolder: string | null;
   readonly lockTokenId: string | null;
@@ -50,15 +66,22 @@ export interface Workspace extends WorkspaceSettings {
   readonly createdAt: Date;
 }
 
-export type Changes<Row> = { readonly [Member in keyof Row]?: Row[Member] | undefined };
+export type WorkspaceChanges = Changes<Omit<Workspace, "access" | "stateReaders"> & { nextDriftAt: Date | null }>;
 
-export interface WorkspaceFilter {
-  readonly namePart?: string | undefined;
-  readonly projectId?: string | undefined;
-  readonly tagNames?: readonly string[];
-  readonly tagValues?: Readonly<Record<string, string>>;
-  readonly isDrifted?: boolean;
-}
+const eb = expressionBuilder<Schema, "workspaces">();
+
+const access = eb
+  .selectFrom("teamAccess")
+  .select(["teamId as team", "level", "rights", "teamAccess.projectId as project"])
+  .where((each) =>
+    each("workspaceId", "=", each.ref("workspaces.id")).or(
+      "teamAccess.projectId",
+      "=",
+      each.ref("workspaces.projectId"),
+    ),
+  );
+
+const readers = eb.selectFrom("stateReaders").select("readerId").whereRef("workspaceId", "=", "workspaces.id");
 
 const selected = [
   "id",
@@ -67,12 +90,20 @@ const selected = [
   "projectId",
   "description",
   "executionMode",
+  "inheritsExecutionMode",
+  "allowsDestroy",
+  "autoAppliesTriggered",
+  "hasStructuredLogs",
   "autoApply",
   "workingDirectory",
   "terraformVersion",
   "dialect",
   "sharesState",
+  "sharesStateInProject",
+  "pinsRelease",
   "tags",
+  "tagNames",
+  "notes",
   "driftIntervalSeconds",
   "lockHolder",
   "lockTokenId",
@@ -85,9 +116,9 @@ const selected = [
   "runCount",
   "drift",
   "createdAt",
+  rowsOf(access).as("access"),
+  columnOf(readers).as("stateReaders"),
 ] as const;
-
-const eb = expressionBuilder<Schema, "workspaces">();
 
 /** Matches the condition of a partial index. */
 export const hasDrifted: Expression<SqlBool> = eb(
@@ -111,56 +142,30 @@ export async function workspaceForUpdate(transaction: Transaction, id: string): 
   return workspace;
 }
 
-/** The workspaces that `grant` may see, by name. */
-export async function listWorkspaces(
-  store: Store,
-  { organization, grant }: { readonly organization: string; readonly grant: Grant },
-  filter: WorkspaceFilter,
-  page: PageRequest,
-): Promise<Page<Workspace>> {
-  const conditions = conditionsOf(grant, filter);
-  const source = store.query
-    .selectFrom("workspaces")
-    .where("organization", "=", organization)
-    .where(eb.and(conditions));
-  // The index alone can skip the earlier pages, if no other column is asked for.
-  const names = limitTo(source.select("name").orderBy("name"), page);
-  const items = await selectWorkspaces(store)
-    .where("organization", "=", organization)
-    .where("name", "=", eb.fn.any(sql<string[]>`array ${names}`))
-    .orderBy("name")
-    .execute();
-  if (page.number === 1 && items.length < page.size) return { ...page, items, total: items.length };
-  const total =
-    conditions.length > 0 ? await countRows(source) : (await findOrganization(store, organization))?.workspaceCount;
-  return { ...page, items, total: total ?? 0 };
+/** By name. */
+export function findWorkspaces(store: Store, ids: readonly string[]): Promise<readonly Workspace[]> {
+  return selectWorkspaces(store).where("id", "=", anyOf(ids)).orderBy("name").execute();
 }
 
-function selectWorkspaces(store: Store) {
+export function selectWorkspaces(store: Store) {
   return store.query.selectFrom("workspaces").select(selected);
 }
 
-function conditionsOf({ workspaceId, role }: Grant, filter: WorkspaceFilter): readonly Expression<SqlBool>[] {
-  const { namePart = "", projectId = "", tagNames = [], tagValues = {}, isDrifted = false } = filter;
-  return [
-    workspaceId !== null && eb("id", "=", workspaceId),
-    role === "state" && eb("sharesState", "=", true),
-    namePart !== "" && eb("nameTrigrams", "@>", eb.fn<string[]>("trigrams", [eb.val(namePart)])),
-    namePart !== "" && eb(eb.fn("strpos", [eb.fn("lower", ["name"]), eb.fn("lower", [eb.val(namePart)])]), ">", 0),
-    projectId !== "" && eb("projectId", "=", projectId),
-    tagNames.length > 0 && sql<SqlBool>`${eb.ref("tags")} ?& ${tagNames}`,
-    Object.keys(tagValues).length > 0 && eb("tags", "@>", eb.val(tagValues)),
-    isDrifted && hasDrifted,
-  ].filter((condition) => condition !== false);
-}
-
-export async function createWorkspace(
+export function createWorkspace(
   store: Store,
-  organization: string,
+  project: Project,
   settings: Changes<WorkspaceSettings> & Pick<WorkspaceSettings, "name">,
 ): Promise<Workspace> {
-  await checkProject(store, organization, settings);
-  const row = { id: newId("ws"), organization, ...settings, nextDriftAt: firstDriftCheck(settings) };
+  const { executionMode, inheritsExecutionMode = executionMode === undefined } = settings;
+  const row = {
+    ...settings,
+    id: newId("ws"),
+    organization: project.organization,
+    projectId: project.id,
+    inheritsExecutionMode,
+    executionMode: inheritsExecutionMode ? project.effectiveExecutionMode : executionMode,
+    nextDriftAt: firstDriftCheck(settings),
+  };
   return store.query.insertInto("workspaces").values(row).returning(selected).executeTakeFirstOrThrow();
 }
 
@@ -169,19 +174,22 @@ export async function configureWorkspace(
   workspace: Workspace,
   settings: Changes<WorkspaceSettings>,
 ): Promise<Workspace> {
-  await checkProject(store, workspace.organization, settings);
+  const { projectId = workspace.projectId, inheritsExecutionMode = workspace.inheritsExecutionMode } = settings;
   const isRescheduled = settings.driftIntervalSeconds !== workspace.driftIntervalSeconds;
   return updateWorkspace(store, workspace, {
     ...settings,
+    ...(inheritsExecutionMode && { executionMode: (await findProject(store, projectId))?.effectiveExecutionMode }),
     ...(isRescheduled && { nextDriftAt: firstDriftCheck(settings) }),
   });
 }
 
-export function updateWorkspace(
-  store: Store,
-  { id }: Workspace,
-  changes: Changes<Workspace & { nextDriftAt: Date | null }>,
-): Promise<Workspace> {
+export async function setStateReaders(store: Store, { id }: Workspace, readerIds: readonly string[]): Promise<void> {
+  await store.query.deleteFrom("stateReaders").where("workspaceId", "=", id).execute();
+  const rows = [...new Set(readerIds)].map((readerId) => ({ workspaceId: id, readerId }));
+  if (rows.length > 0) await store.query.insertInto("stateReaders").values(rows).execute();
+}
+
+export function updateWorkspace(store: Store, { id }: Workspace, changes: WorkspaceChanges): Promise<Workspace> {
   // Setting the ID keeps the statement valid when nothing changes.
   return store.query
     .updateTable("workspaces")
@@ -191,34 +199,8 @@ export function updateWorkspace(
     .executeTakeFirstOrThrow();
 }
 
-/** Without `force`, a workspace that is locked or still manages objects stays. */
-export async function deleteWorkspace(transaction: Transaction, id: string, force: boolean): Promise<void> {
-  const { lockRunId, lockHolder, resourceCount } = await workspaceForUpdate(transaction, id);
-  if (lockRunId !== null || (!force && lockHolder !== null))
-    throw new RequestError(409, `The workspace is locked by ${lockHolder}.`);
-  // A run that was interrupted too often, or killed for its time, leaves its objects in the journal.
-  if (!force && (resourceCount > 0 || (await listJournal(transaction, id)).length > 0))
-    throw new RequestError(409, "The workspace still manages objects. Destroy them first.");
-  await transaction.query.deleteFrom("workspaces").where("id", "=", id).execute();
-}
-
 /** A random moment of the first interval, so that workspaces that are set up together are not checked together. */
 function firstDriftCheck({ driftIntervalSeconds: seconds }: Changes<WorkspaceSettings>): Date | null | undefined {
   if (seconds === undefined) return undefined;
   return seconds === 0 ? null : new Date(Date.now() + Math.random() * seconds * 1000);
-}
-
-async function checkProject(
-  store: Store,
-  organization: string,
-  { projectId }: Changes<WorkspaceSettings>,
-): Promise<void> {
-  if (typeof projectId !== "string") return;
-  const project = await store.query
-    .selectFrom("projects")
-    .select("id")
-    .where("id", "=", projectId)
-    .where("organization", "=", organization)
-    .executeTakeFirst();
-  if (project === undefined) throw new RequestError(422, `${organization} has no project with the ID ${projectId}.`);
 }

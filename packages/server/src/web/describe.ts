@@ -2,6 +2,7 @@ import { html } from "hono/html";
 import type { RunStatus } from "../database/schema.js";
 import { runPath } from "../runs/notify.js";
 import type { Run } from "../store/runs.js";
+import type { Variable } from "../store/variables.js";
 import type { Workspace } from "../store/workspaces.js";
 import { badge, type Html, type Link, type Tone, time } from "./layout.js";
 
@@ -69,5 +70,13 @@ export function trailTo(workspace: Workspace): readonly Link[] {
   return [
     { text: organization, href: `/app/${organization}` },
     { text: name, href: workspacePath(workspace) },
+  ];
+}
+
+export function variableCells({ key, value, category, isHcl, isSensitive }: Variable): readonly unknown[] {
+  return [
+    html`<code>${key}</code>`,
+    isSensitive ? badge("neutral", "Sensitive") : html`<code class="value">${value}</code>`,
+    category === "env" ? "Environment" : isHcl ? "Expression" : "String",
   ];
 }

@@ -2,14 +2,20 @@ import { STATUS_CODES } from "node:http";
 import { html } from "hono/html";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import type { IncomingRequest, Route } from "../http/route.js";
+import { connectionPages } from "./connection-pages.js";
 import { sendPage } from "./layout.js";
+import { loginPages, loginTokenRoute } from "./login-pages.js";
 import { organizationPages } from "./organization-pages.js";
+import { projectPages } from "./project-pages.js";
 import { runPages } from "./run-pages.js";
 import { settingsPages } from "./settings-pages.js";
 import { signInPage, signInPages } from "./sign-in-pages.js";
+import { singleSignOnPages } from "./single-sign-on-pages.js";
 import { styles } from "./styles.js";
+import { teamPages } from "./team-pages.js";
 import { tokenPages } from "./token-pages.js";
-import { workspacePages } from "./workspace-pages.js";
+import { variableSetPages } from "./variable-set-pages.js";
+import { aliasPages, workspacePages } from "./workspace-pages.js";
 
 /** The build replaces the call by the bundled script (scripts/browser-scripts.mjs). */
 declare function inlineBrowserScript(entry: string): string;
@@ -17,6 +23,8 @@ declare function inlineBrowserScript(entry: string): string;
 /** These need no session. */
 export const openPages: readonly Route<IncomingRequest>[] = [
   ...signInPages,
+  ...singleSignOnPages,
+  loginTokenRoute,
   { endpoint: "GET /", answer: ({ http }) => http.redirect("/app") },
   { endpoint: "GET /assets/style.css", answer: ({ http }) => http.body(styles, 200, { "Content-Type": "text/css" }) },
   {
@@ -26,13 +34,19 @@ export const openPages: readonly Route<IncomingRequest>[] = [
   },
 ];
 
-/** These take the session's cookie. The tokens' path would also match a workspace's, so it comes first. */
+/** These take the session's cookie. The first paths would also match a workspace's, and the last those of its tabs. */
 export const pages: readonly Route[] = [
   ...tokenPages,
+  ...loginPages,
   ...organizationPages,
+  ...projectPages,
+  ...teamPages,
+  ...variableSetPages,
   ...workspacePages,
   ...settingsPages,
+  ...connectionPages,
   ...runPages,
+  ...aliasPages,
 ];
 
 export function errorPage(
@@ -40,8 +54,8 @@ export function errorPage(
   status: ContentfulStatusCode,
   message: string,
 ): Response | Promise<Response> {
-  const { method, path } = request.http.req;
-  if (status === 401) return signInPage(request, method === "GET" ? path : "/app");
+  const { method, path, url } = request.http.req;
+  if (status === 401) return signInPage(request, method === "GET" ? path + new URL(url).search : "/app");
   const title = STATUS_CODES[status] ?? "Error";
   const body = html`<div class="card narrow" role="alert"><h1>${title}</h1><p>${message}</p><a href="/app">Workspaces</a></div>`;
   return sendPage(request, { title, body }, status);

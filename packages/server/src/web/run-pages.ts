@@ -124,6 +124,7 @@ const eventTexts: ReadonlyMap<string, string> = new Map([
   ...Object.entries(statuses).map(([status, [, text]]) => [status, text] as const),
   ["pending", "Created"],
   ["interrupted", "Interrupted"],
+  ["commented", "Comment"],
   ["cancel_requested", "Cancellation requested"],
   ["force_cancel_requested", "Kill requested"],
 ]);

@@ -19,6 +19,7 @@ body { margin: 0; background: var(--page); color: var(--text); font: 14px/1.5 sy
 a { color: var(--accent); text-decoration: none; }
 a:hover { text-decoration: underline; }
 h1 { margin: 0; font-size: 22px; overflow-wrap: anywhere; }
+main > h1 { margin-bottom: 12px; }
 h1 .muted { font-weight: 400; }
 h2 { margin: 24px 0 8px; font-size: 15px; }
 code, pre, textarea { font: 12.5px/1.5 var(--mono); }
@@ -62,6 +63,7 @@ input, select, textarea, button { padding: 6px 10px; border: 1px solid var(--lin
 input, select, button { font: inherit; }
 button { padding: 6px 14px; background: var(--panel); cursor: pointer; white-space: nowrap; }
 button.primary { border-color: var(--accent); background: var(--accent); color: var(--page); font-weight: 600; }
+a.button { padding: 6px 14px; border-radius: 6px; background: var(--accent); color: var(--page); font-weight: 600; text-align: center; }
 button.quiet { padding: 0; border: 0; background: none; color: var(--accent); }
 fieldset:disabled button { display: none; }
 label { display: flex; flex-direction: column; gap: 3px; font-weight: 600; }

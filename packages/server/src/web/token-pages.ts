@@ -14,7 +14,7 @@ import {
   issueToken,
   listTokens,
   revokeToken,
-  type Token,
+  type TokenRecord,
 } from "../store/tokens.js";
 import { findWorkspace, findWorkspaceByName } from "../store/workspaces.js";
 import { badge, type Html, postButton, select, sendPage, table, time } from "./layout.js";
@@ -60,20 +60,22 @@ async function showTokens(request: AuthenticatedRequest, issued?: IssuedToken): 
   const secret = html`<div class="card" role="status"><h2>The token for ${issued?.name}</h2>
     <p>Copy it now. The server keeps only its hash.</p><code class="secret">${issued?.secret}</code></div>`;
   const body = html`<div class="heading">
-      <div><h1>Tokens</h1><p class="muted">A token for login has your role, and ends with the one that you signed in with.</p></div>
+      <div><h1>Tokens</h1><p class="muted">A token for login has your rights, and ends when they do.</p></div>
       ${postButton(`${path}/copy`, "Create a token for login")}
     </div>
     ${issued && secret} ${table(["Holder", "Role", "For", "Expires", ""], rows, "")} ${token.role === "admin" && issueForm(organizations)}`;
   return sendPage(request, { title: "Tokens", body });
 }
 
-async function rowOf({ database, token }: AuthenticatedRequest, listed: Token): Promise<readonly unknown[]> {
+async function rowOf({ database, token }: AuthenticatedRequest, listed: TokenRecord): Promise<readonly unknown[]> {
   const { id, name, description, role, organization, workspaceId, expiresAt } = listed;
   const workspace = workspaceId === null ? undefined : await findWorkspace(database, workspaceId);
   return [
     html`${name} <span class="muted">${description}</span> ${id === token.id && badge("neutral", "Signed in")}`,
     role,
-    workspace ? `${organization}/${workspace.name}` : (organization ?? "The whole server"),
+    workspace
+      ? `${organization}/${workspace.name}`
+      : (organization ?? (role === "member" ? "Your teams" : "The whole server")),
     time(expiresAt),
     html`<div class="row end">${postButton(`${path}/${id}/revoke`, "Revoke", `Revoke this token of ${name}?`)}</div>`,
   ];

@@ -8,7 +8,16 @@ import { type Html, postButton, sendPage } from "./layout.js";
 
 export type WorkspacePageRequest = AuthenticatedRequest & InWorkspace;
 
-const tabs = { Runs: "", States: "/states", Variables: "/variables", Settings: "/settings" } as const;
+/** The path of each, and the permission that it needs. */
+const tabs = {
+  Runs: ["", "read"],
+  States: ["/states", "read-state-history"],
+  Variables: ["/variables", "read-variables"],
+  Settings: ["/settings", "read"],
+  Access: ["/access", "admin"],
+  Triggers: ["/triggers", "admin"],
+  Notifications: ["/notifications", "admin"],
+} as const;
 
 /** One tab of a workspace, below its name, drift and lock. */
 export function sendTab(
@@ -19,20 +28,21 @@ export function sendTab(
   const { workspace, token } = request;
   const { name, description, resourceCount, appliedRunId } = workspace;
   const path = workspacePath(workspace);
+  const shown = Object.entries(tabs).filter(([, [, permission]]) => may(token, permission, { workspace }));
   const canCheck = appliedRunId !== null && resourceCount > 0 && may(token, "plan", { workspace });
   const body = html`<div class="heading">
       <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${resourceCount} ${resourceCount === 1 ? "object" : "objects"}</p></div>
       <div class="row"><span>${driftBadge(workspace)}</span>${canCheck && postButton(`${path}/check-drift`, "Check for drift")}</div>
     </div>
     ${lockNotice(request)}
-    <nav class="tabs">${Object.entries(tabs).map(([text, suffix]) => html`<a href="${path}${suffix}" aria-current="${text === tab ? "page" : "false"}">${text}</a>`)}</nav>
+    <nav class="tabs">${shown.map(([text, [suffix]]) => html`<a href="${path}${suffix}" aria-current="${text === tab ? "page" : "false"}">${text}</a>`)}</nav>
     ${content}`;
   return sendPage(request, { title: name, trail: trailTo(workspace), body });
 }
 
 /** After a form has been handled. */
 export function backTo({ http, workspace }: WorkspacePageRequest, tab: keyof typeof tabs): Response {
-  return http.redirect(workspacePath(workspace) + tabs[tab], 303);
+  return http.redirect(workspacePath(workspace) + tabs[tab][0], 303);
 }
 
 function lockNotice({ workspace, token }: WorkspacePageRequest): Html | false {

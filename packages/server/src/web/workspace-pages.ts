@@ -1,6 +1,6 @@
 import { html } from "hono/html";
 import { sendState } from "../api/state-routes.js";
-import { inStateVersion, inWorkspace } from "../http/finders.js";
+import { inRun, inStateVersion, inWorkspace } from "../http/finders.js";
 import { pageRequest } from "../http/input.js";
 import { type Route, route } from "../http/route.js";
 import { startDriftCheck } from "../runs/drift.js";
@@ -32,7 +32,7 @@ export const workspacePages: readonly Route[] = [
     );
     return backTo(request, "Runs");
   }),
-  route(`GET ${base}/states`, "read", inWorkspace, async (request) => {
+  route(`GET ${base}/states`, "read-state-history", inWorkspace, async (request) => {
     const page = await listStateVersions(request.database, request.workspace.id, pageRequest(request));
     const rows = page.items.map((version) => versionRow(request, version));
     const headings = ["Serial", "Stored", "By", "Objects", ""];
@@ -42,17 +42,25 @@ export const workspacePages: readonly Route[] = [
       html`${table(headings, rows, "The workspace has no state yet.")}${pager(request, page)}`,
     );
   }),
-  route(`GET ${base}/states/:version`, "read", inStateVersion, (request) => {
+  route(`GET ${base}/states/:version`, "read-state-history", inStateVersion, (request) => {
     request.http.header(
       "Content-Disposition",
       `attachment; filename="${request.workspace.name}.${request.version.serial}.tfstate"`,
     );
     return sendState(request, request.version);
   }),
-  route(`POST ${base}/states/:version/restore`, "apply", inStateVersion, async (request) => {
+  route(`POST ${base}/states/:version/restore`, "write-state", inStateVersion, async (request) => {
     await restoreState(request.database, request.token, request.version);
     return backTo(request, "States");
   }),
+];
+
+/** Clients print links in the form that HCP Terraform has. */
+export const aliasPages: readonly Route[] = [
+  route("GET /app/:organization/workspaces/:workspace", "read", inWorkspace, (request) => backTo(request, "Runs")),
+  route("GET /app/:organization/workspaces/:workspace/runs/:run", "read", inRun, ({ http, workspace, run }) =>
+    http.redirect(runPath(workspace, run.id)),
+  ),
 ];
 
 async function showRuns(request: WorkspacePageRequest): Promise<Response> {
@@ -79,7 +87,7 @@ function versionRow({ workspace, token }: WorkspacePageRequest, version: StateVe
   const isCurrent = id === workspace.stateVersionId;
   const question = `Make serial ${serial} the current state? No object changes, and objects that were created since are forgotten.`;
   const restore =
-    !isCurrent && may(token, "apply", { workspace }) && postButton(`${path}/restore`, "Restore", question);
+    !isCurrent && may(token, "write-state", { workspace }) && postButton(`${path}/restore`, "Restore", question);
   return [
     html`${serial} ${isCurrent && badge("good", "Current")} ${restoredFrom !== null && badge("neutral", "Restored")}`,
     time(createdAt),

@@ -1,23 +1,26 @@
 import type { Store } from "../database/database.js";
 import type { Task, TaskVariable } from "../job/protocol.js";
 import type { Claim } from "../runs/claim.js";
+import { effectiveVariables } from "../runs/effective-variables.js";
 import { listPolicies } from "../store/policies.js";
 import { readRunVariables } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
 import { issueToken } from "../store/tokens.js";
-import { listVariables, type Variable } from "../store/variables.js";
+import type { Variable } from "../store/variables.js";
 import type { WorkerSettings } from "./settings.js";
 
 /** Collect what a job needs. An apply gets the environment variables and policies of its own time, not of the plan's. */
 export async function buildTask(store: Store, claim: Claim, settings: WorkerSettings): Promise<Task> {
   const { action, run, workspace } = claim;
-  const own = await listVariables(store, workspace.id);
-  const variables = [
-    ...own
-      .filter(({ category }) => category === "terraform")
-      .map(({ key, value, isHcl }): TaskVariable => ({ source: "workspace", key, value, isHcl })),
-    ...(await readRunVariables(store, run.id)).map((each): TaskVariable => ({ source: "run", ...each, isHcl: true })),
-  ];
+  const own = await effectiveVariables(store, workspace);
+  const stored = (source: "workspace" | "priority"): readonly TaskVariable[] =>
+    own
+      .filter(({ category, hasPriority }) => category === "terraform" && hasPriority === (source === "priority"))
+      .map(({ key, value, isHcl }) => ({ source, key, value, isHcl }));
+  const ofRun = (await readRunVariables(store, run.id)).map(
+    (each): TaskVariable => ({ source: "run", ...each, isHcl: true }),
+  );
+  const variables = [...stored("workspace"), ...ofRun, ...stored("priority")];
   const env = own.filter(({ category }) => category === "env").map(({ key, value }) => [key, value] as const);
   const token = await issueRunToken(store, claim, settings);
   return {

@@ -1,27 +1,14 @@
 import type { Database } from "../database/database.js";
 import { secondsAgo } from "../database/expressions.js";
+import { archiveUnused } from "../store/configurations.js";
 
 const daySeconds = 24 * 3600;
 
 /** Delete what is no longer needed. Runs, their logs and state versions stay for as long as their workspace. */
 export async function cleanUp(database: Database): Promise<void> {
   const { query } = database;
-  await query
-    .updateTable("configurations")
-    .set({ status: "archived", archive: null })
-    .where("status", "=", "uploaded")
+  await archiveUnused(database)
     .where("createdAt", "<", secondsAgo(7 * daySeconds))
-    .where(({ not, exists, selectFrom }) =>
-      not(
-        exists(
-          selectFrom("runs")
-            .innerJoin("workspaces", "workspaces.id", "runs.workspaceId")
-            .select("runs.id")
-            .whereRef("configurationId", "=", "configurations.id")
-            .where((eb) => eb("endedAt", "is", null).or("runs.id", "=", eb.ref("appliedRunId"))),
-        ),
-      ),
-    )
     .execute();
   await query
     .deleteFrom("stateVersions")

@@ -1,0 +1,18 @@
+import type { Configuration } from "../store/configurations.js";
+import { link, type Resource } from "./resource.js";
+
+export function configurationResource(configuration: Configuration, uploadUrl?: string): Resource {
+  return {
+    type: "configuration-versions",
+    id: configuration.id,
+    attributes: {
+      status: configuration.status,
+      source: "tfe-api",
+      speculative: configuration.isSpeculative,
+      provisional: configuration.isProvisional,
+      "auto-queue-runs": configuration.queuesRun,
+      "upload-url": uploadUrl,
+    },
+    relationships: { "ingress-attributes": link("ingress-attributes", null) },
+  };
+}

@@ -1,0 +1,52 @@
+import { may } from "../security/access.js";
+import type { Permission } from "../security/permissions.js";
+import type { Organization } from "../store/organizations.js";
+import type { Project } from "../store/projects.js";
+import type { Token } from "../store/tokens.js";
+import { link, type Resource } from "./resource.js";
+import { effectiveBindingResources } from "./tags.js";
+
+export function organizationResource(record: Organization, token: Token): Resource {
+  const can = (permission: Permission): boolean => may(token, permission, { organization: record.name });
+  const attributes = {
+    "speculative-plan-management-enabled": true,
+    ...record.notes,
+    name: record.name,
+    "external-id": record.id,
+    "created-at": record.createdAt,
+    "default-execution-mode": record.executionMode,
+    "allow-force-delete-workspaces": record.allowsForceDelete,
+    "collaborator-auth-policy": "password",
+    "user-tokens-enabled": true,
+    "cost-estimation-enabled": false,
+    "stacks-enabled": false,
+    permissions: {
+      "can-traverse": true,
+      "can-create-workspace": can("create-workspaces"),
+      "can-create-project": can("create-projects"),
+      "can-create-team": can("manage-teams"),
+      "can-update": can("own"),
+      "can-update-api-token": can("own"),
+      "can-destroy": can("own"),
+    },
+  };
+  const relationships = { "default-project": link("projects", record.defaultProjectId) };
+  return { type: "organizations", id: record.name, attributes, relationships };
+}
+
+export function projectResource(project: Project): Resource {
+  const { id, name, description, tags } = project;
+  const hasOwnMode = project.executionMode !== null;
+  return {
+    type: "projects",
+    id,
+    attributes: {
+      name,
+      description,
+      "default-execution-mode": project.effectiveExecutionMode,
+      "setting-overwrites": { "default-execution-mode": hasOwnMode, "default-agent-pool": hasOwnMode },
+    },
+    relationships: { organization: link("organizations", project.organization) },
+    onRequest: { "effective-tag-bindings": async () => effectiveBindingResources(id, tags) },
+  };
+}

@@ -1,0 +1,56 @@
+import { z } from "zod";
+import { RequestError } from "../errors.js";
+import { inWorkspace, withWorkspace } from "../http/finders.js";
+import { validated } from "../http/input.js";
+import { type AuthenticatedRequest, existing, param, type Route, route } from "../http/route.js";
+import { may } from "../security/access.js";
+import {
+  createRunTrigger,
+  deleteRunTrigger,
+  findRunTrigger,
+  listRunTriggers,
+  type RunTrigger,
+} from "../store/run-triggers.js";
+import { linkedId, readResource } from "./read-document.js";
+import { link, type Resource } from "./resource.js";
+import { send, sendList, sendNothing } from "./send.js";
+
+const filter = "filter[run-trigger][type]";
+const query = z.object({ [filter]: z.enum(["inbound", "outbound"]) });
+
+async function inTrigger(request: AuthenticatedRequest) {
+  const trigger = await findRunTrigger(request.database, param(request, "trigger"));
+  return trigger && withWorkspace(request, trigger.workspaceId, { trigger });
+}
+
+export const runTriggerRoutes: readonly Route[] = [
+  route(`GET /workspaces/:workspace/run-triggers?${filter}`, "read", inWorkspace, async (request) => {
+    const column = validated(query, request.http.req.query())[filter] === "inbound" ? "workspaceId" : "sourceId";
+    return sendList(request, await listRunTriggers(request.database, column, request.workspace.id), triggerResource);
+  }),
+  route("POST /workspaces/:workspace/run-triggers", "admin", inWorkspace, async (request) => {
+    const { database, token, workspace } = request;
+    const { sourceable = "" } = await readResource(request, {
+      attributes: {},
+      relationships: { sourceable: linkedId },
+    });
+    const source = await withWorkspace(request, sourceable, {});
+    if (source?.workspace.organization !== workspace.organization || !may(token, "read", source))
+      throw new RequestError(422, "The organization has no such workspace, or your token may not read its runs.");
+    const id = await createRunTrigger(database, workspace.id, sourceable);
+    return send(request, triggerResource(existing(await findRunTrigger(database, id))), 201);
+  }),
+  route("GET /run-triggers/:trigger", "read", inTrigger, (request) => send(request, triggerResource(request.trigger))),
+  route("DELETE /run-triggers/:trigger", "admin", inTrigger, (request) =>
+    deleteRunTrigger(request.database, request.trigger).then(() => sendNothing(request)),
+  ),
+];
+
+function triggerResource({ id, workspaceId, workspaceName, sourceId, sourceName, createdAt }: RunTrigger): Resource {
+  return {
+    type: "run-triggers",
+    id,
+    attributes: { "workspace-name": workspaceName, "sourceable-name": sourceName, "created-at": createdAt },
+    relationships: { workspace: link("workspaces", workspaceId), sourceable: link("workspaces", sourceId) },
+  };
+}

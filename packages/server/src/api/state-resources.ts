@@ -1,0 +1,62 @@
+import type { AuthenticatedRequest } from "../http/route.js";
+import { signedUrl } from "../http/signed-urls.js";
+import { withPrefix } from "../ids.js";
+import { inspectState, type StateOutput } from "../store/state-file.js";
+import { readState, type StateVersion } from "../store/state-versions.js";
+import { link, type Resource } from "./resource.js";
+
+export function versionResource(request: AuthenticatedRequest, version: StateVersion): Resource {
+  const { id, serial, size, createdAt, createdBy, runId, restoredFrom } = version;
+  const urls =
+    size > 0
+      ? { "hosted-state-download-url": signedUrl(request, "states", id) }
+      : {
+          "hosted-state-upload-url": signedUrl(request, "state-uploads", id),
+          "hosted-json-state-upload-url": signedUrl(request, "json-uploads", id),
+        };
+  return {
+    type: "state-versions",
+    id,
+    attributes: {
+      status: size > 0 ? "finalized" : "pending",
+      "resources-processed": size > 0,
+      serial,
+      size,
+      "created-at": createdAt,
+      "created-by": createdBy,
+      ...urls,
+    },
+    relationships: {
+      workspace: link("workspaces", version.workspaceId),
+      run: link("runs", runId),
+      "rollback-state-version": link("state-versions", restoredFrom),
+    },
+    onRequest: { outputs: () => outputResources(request, id, { hidesSecrets: false }) },
+  };
+}
+
+/** A client reads a hidden value by the output's ID. In a workspace's document, outputs have another type. */
+export async function outputResources(
+  { database }: AuthenticatedRequest,
+  versionId: string | null,
+  { hidesSecrets, type = "state-version-outputs" }: { readonly hidesSecrets: boolean; readonly type?: string },
+): Promise<readonly Resource[]> {
+  const content = await readState(database, versionId);
+  if (content === undefined || versionId === null) return [];
+  return Object.entries(inspectState(content).outputs).map(([name, output]) => ({
+    type,
+    id: `${withPrefix("wsout", versionId)}-${Buffer.from(name).toString("hex")}`,
+    attributes: {
+      name,
+      value: hidesSecrets && output.sensitive ? null : output.value,
+      sensitive: output.sensitive,
+      type: kindOf(output),
+      "output-type": kindOf(output),
+      "detailed-type": output.type,
+    },
+  }));
+}
+
+function kindOf({ value }: StateOutput): string {
+  return Array.isArray(value) ? "array" : typeof value;
+}

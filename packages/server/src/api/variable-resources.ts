@@ -1,0 +1,60 @@
+import { z } from "zod";
+import type { AuthenticatedRequest } from "../http/route.js";
+import { createVariable, updateVariable, type Variable, type VariableOwner } from "../store/variables.js";
+import { readResource, switchable } from "./read-document.js";
+import { link, type Resource } from "./resource.js";
+
+export const variableAttributes = {
+  key: z.string(),
+  value: z.string().default(""),
+  category: z.enum(["terraform", "env"]).default("terraform"),
+  description: z.string().max(1000).default(""),
+  hcl: z.boolean().default(false),
+  sensitive: z.boolean().default(false),
+};
+
+const changedAttributes = {
+  key: variableAttributes.key.optional(),
+  value: variableAttributes.value.unwrap().optional(),
+  category: variableAttributes.category.unwrap().optional(),
+  description: variableAttributes.description.unwrap().optional(),
+  hcl: switchable,
+  sensitive: switchable,
+};
+
+export async function createRequestedVariable(request: AuthenticatedRequest, owner: VariableOwner): Promise<Resource> {
+  const { hcl, sensitive, ...rest } = await readResource(request, {
+    attributes: variableAttributes,
+    relationships: {},
+  });
+  return variableResource(
+    await createVariable(request.database, owner, { ...rest, isHcl: hcl, isSensitive: sensitive }),
+  );
+}
+
+export async function updateRequestedVariable(request: AuthenticatedRequest, before: Variable): Promise<Resource> {
+  const { hcl, sensitive, ...rest } = await readResource(request, { attributes: changedAttributes, relationships: {} });
+  return variableResource(
+    await updateVariable(request.database, before, { ...rest, isHcl: hcl, isSensitive: sensitive }),
+  );
+}
+
+export function variableResource(variable: Variable): Resource {
+  const { id, key, value, category, description, isHcl, isSensitive, version, workspaceId, setId } = variable;
+  const shown = isSensitive ? null : value;
+  return {
+    type: "vars",
+    id,
+    attributes: {
+      key,
+      value: shown,
+      category,
+      description,
+      hcl: isHcl,
+      sensitive: isSensitive,
+      "version-id": `${id}-${version}`,
+    },
+    relationships:
+      setId === null ? { configurable: link("workspaces", workspaceId) } : { varset: link("varsets", setId) },
+  };
+}

@@ -1,0 +1,120 @@
+import { type AuthenticatedRequest, demand, existing } from "../http/route.js";
+import { may } from "../security/access.js";
+import type { Permission } from "../security/permissions.js";
+import { findProject } from "../store/projects.js";
+import { type WorkspaceDetails, workspaceDetails } from "../store/workspace-details.js";
+import type { Workspace } from "../store/workspaces.js";
+import { link, links, type Resource } from "./resource.js";
+import { outputResources } from "./state-resources.js";
+import { effectiveBindingResources } from "./tags.js";
+
+export async function workspaceResource(request: AuthenticatedRequest, workspace: Workspace): Promise<Resource> {
+  return existing((await workspaceResources(request, [workspace]))[0]);
+}
+
+export async function workspaceResources(
+  request: AuthenticatedRequest,
+  workspaces: readonly Workspace[],
+): Promise<readonly Resource[]> {
+  const details = await workspaceDetails(request.database, workspaces);
+  return workspaces.map((workspace) => resourceOf(request, workspace, details.get(workspace.id)));
+}
+
+export async function effectiveBindings(
+  { database }: AuthenticatedRequest,
+  { id, tags, projectId }: Workspace,
+): Promise<readonly Resource[]> {
+  return effectiveBindingResources(id, tags, await findProject(database, projectId));
+}
+
+function resourceOf(request: AuthenticatedRequest, workspace: Workspace, details?: WorkspaceDetails): Resource {
+  const { id, name, organization, lockRunId, lockTokenId, latestRunId, stateVersionId } = workspace;
+  const can = (permission: Permission): boolean => may(request.token, permission, { workspace });
+  return {
+    type: "workspaces",
+    id,
+    attributes: { ...attributesOf(workspace), permissions: permissionsOf(can), actions: { "is-destroyable": true } },
+    relationships: {
+      organization: link("organizations", organization),
+      project: link("projects", workspace.projectId),
+      // Clients report a manual lock when the workspace is locked and its current run is pending.
+      "current-run": link("runs", lockRunId ?? latestRunId),
+      "current-state-version": link("state-versions", stateVersionId),
+      "current-configuration-version": link("configuration-versions", details?.configurationId),
+      "locked-by": lockRunId === null ? link("users", lockTokenId) : link("runs", lockRunId),
+      vars: links("vars", can("read-variables") ? (details?.variableIds ?? []) : []),
+    },
+    links: {
+      self: `/api/v2/organizations/${organization}/workspaces/${name}`,
+      "self-html": `/app/${organization}/workspaces/${name}`,
+    },
+    onRequest: {
+      "effective-tag-bindings": () => effectiveBindings(request, workspace),
+      outputs() {
+        demand(request, "read-outputs", { workspace });
+        return outputResources(request, stateVersionId, { hidesSecrets: true, type: "workspace-outputs" });
+      },
+    },
+  };
+}
+
+function attributesOf(workspace: Workspace): object {
+  const { drift, lockHolder } = workspace;
+  const hasOwnMode = !workspace.inheritsExecutionMode;
+  return {
+    "file-triggers-enabled": true,
+    "speculative-enabled": true,
+    "queue-all-runs": false,
+    ...workspace.notes,
+    name: workspace.name,
+    description: workspace.description,
+    source: "tfe-api",
+    "execution-mode": workspace.executionMode,
+    "setting-overwrites": { "execution-mode": hasOwnMode, "agent-pool": hasOwnMode },
+    operations: workspace.executionMode === "remote",
+    "auto-apply": workspace.autoApply,
+    "auto-apply-run-trigger": workspace.autoAppliesTriggered,
+    "allow-destroy-plan": workspace.allowsDestroy,
+    "working-directory": workspace.workingDirectory,
+    "terraform-version": workspace.terraformVersion,
+    dialect: workspace.dialect,
+    "global-remote-state": workspace.sharesState,
+    "project-remote-state": workspace.sharesStateInProject,
+    "assessments-enabled": workspace.driftIntervalSeconds > 0,
+    "drift-interval-seconds": workspace.driftIntervalSeconds,
+    drift: drift && {
+      status: drift.status,
+      "checked-at": drift.checkedAt,
+      "run-id": drift.runId,
+      addresses: drift.addresses,
+    },
+    "tag-names": workspace.tagNames,
+    "resource-count": workspace.resourceCount,
+    "workspace-kpis-runs-count": workspace.runCount,
+    "structured-run-output-enabled": workspace.hasStructuredLogs,
+    "inherits-project-auto-destroy": true,
+    locked: lockHolder !== null,
+    "locked-by": lockHolder,
+    "locked-reason": workspace.lockReason,
+    "created-at": workspace.createdAt,
+  };
+}
+
+function permissionsOf(can: (permission: Permission) => boolean): object {
+  return {
+    "can-read-settings": can("read"),
+    "can-read-variable": can("read-variables"),
+    "can-read-state-versions": can("read-state"),
+    "can-read-state-outputs": can("read-outputs"),
+    "can-queue-run": can("plan"),
+    "can-queue-apply": can("apply"),
+    "can-queue-destroy": can("apply"),
+    "can-lock": can("lock"),
+    "can-unlock": can("lock"),
+    "can-update": can("admin"),
+    "can-update-variable": can("write-variables"),
+    "can-force-unlock": can("admin"),
+    "can-destroy": can("delete"),
+    "can-force-delete": can("delete"),
+  };
+}

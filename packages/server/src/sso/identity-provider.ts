@@ -1,0 +1,149 @@
+import process from "node:process";
+import { messageOf } from "@landform/diagnostics";
+import { HttpClient, isHttpProblem, readBytes } from "@landform/http";
+import { dialects } from "landform/dialects";
+import * as oidc from "openid-client";
+import { RequestError } from "../errors.js";
+import type { Identity } from "../store/people.js";
+
+export interface SingleSignOnSettings {
+  readonly issuer: URL;
+  readonly clientId: string;
+  /** Empty for a public client. */
+  readonly clientSecret: string;
+  readonly scopes: string;
+  readonly groupsClaim: string;
+  /** A person's rights are never used for longer than this without asking the provider again. */
+  readonly recheckSeconds: number;
+}
+
+/** What a sign-in must remember until the provider sends the browser back. */
+export interface Attempt {
+  readonly state: string;
+  readonly nonce: string;
+  readonly verifier: string;
+}
+
+type Tokens = oidc.TokenEndpointResponse & oidc.TokenEndpointResponseHelpers;
+
+/** A recheck makes up to three requests inside a transaction, which may be idle for ten seconds. */
+const timeoutMs = 3000;
+
+/** The OpenID Connect provider that people sign in with. */
+export class IdentityProvider {
+  readonly settings: SingleSignOnSettings;
+  readonly #redirectUrl: string;
+  #configuration: oidc.Configuration | undefined;
+
+  constructor(settings: SingleSignOnSettings, redirectUrl: string) {
+    this.settings = settings;
+    this.#redirectUrl = redirectUrl;
+  }
+
+  async beginSignIn(): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
+    const attempt = { state: oidc.randomState(), nonce: oidc.randomNonce(), verifier: oidc.randomPKCECodeVerifier() };
+    const { scopes } = this.settings;
+    const url = oidc.buildAuthorizationUrl(await this.#discover(), {
+      redirect_uri: this.#redirectUrl,
+      scope: scopes,
+      state: attempt.state,
+      nonce: attempt.nonce,
+      code_challenge: await oidc.calculatePKCECodeChallenge(attempt.verifier),
+      code_challenge_method: "S256",
+      // The standard grants a refresh token only with consent.
+      ...(scopes.split(" ").includes("offline_access") && { prompt: "consent" }),
+    });
+    return { url, attempt };
+  }
+
+  async finishSignIn(query: string, { state, nonce, verifier }: Attempt): Promise<Identity> {
+    const configuration = await this.#discover();
+    try {
+      const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier };
+      const tokens = await oidc.authorizationCodeGrant(configuration, new URL(this.#redirectUrl + query), checks);
+      return await this.#identityOf(tokens, tokens.claims()?.sub ?? "");
+    } catch (error) {
+      throw new RequestError(403, `The identity provider did not sign you in: ${reasonOf(error)}.`);
+    }
+  }
+
+  /** Undefined if the provider no longer confirms the person. Throws if it cannot be asked. */
+  async recheck({ issuer, subject, refreshToken }: Identity): Promise<Identity | undefined> {
+    const configuration = await this.#discover();
+    if (refreshToken === undefined || issuer !== configuration.serverMetadata().issuer) return undefined;
+    try {
+      const identity = await this.#identityOf(await oidc.refreshTokenGrant(configuration, refreshToken), subject);
+      return { ...identity, refreshToken: identity.refreshToken ?? refreshToken };
+    } catch (error) {
+      if (error instanceof oidc.ResponseBodyError && error.error === "invalid_grant") return undefined;
+      throw unavailable(error);
+    }
+  }
+
+  /** Some providers put the groups only into the ID token, and others only into the user's information. */
+  async #identityOf(tokens: Tokens, subject: string): Promise<Identity> {
+    const configuration = await this.#discover();
+    const { issuer, userinfo_endpoint: endpoint } = configuration.serverMetadata();
+    const { groupsClaim } = this.settings;
+    const signed = tokens.claims();
+    if (signed !== undefined && signed.sub !== subject) throw new Error("the ID token is that of somebody else");
+    const asks = signed?.[groupsClaim] === undefined && endpoint !== undefined;
+    const claims = {
+      ...signed,
+      ...(asks ? await oidc.fetchUserInfo(configuration, tokens.access_token, subject) : {}),
+    };
+    const name = [claims.email, claims.preferred_username].find((each) => typeof each === "string") ?? subject;
+    const groups = [claims[groupsClaim]].flat().filter((group) => typeof group === "string");
+    return {
+      issuer,
+      subject,
+      name: name.replace(/\p{C}/gu, "").slice(0, 90),
+      groups,
+      refreshToken: tokens.refresh_token,
+    };
+  }
+
+  async #discover(): Promise<oidc.Configuration> {
+    const { issuer, clientId, clientSecret } = this.settings;
+    const authentication = clientSecret === "" ? oidc.None() : oidc.ClientSecretBasic(clientSecret);
+    const options = {
+      [oidc.customFetch]: send,
+      execute: issuer.protocol === "http:" ? [oidc.allowInsecureRequests] : [],
+    };
+    this.#configuration ??= await oidc
+      .discovery(issuer, clientId, undefined, authentication, options)
+      .catch((error: unknown) => {
+        throw unavailable(error);
+      });
+    return this.#configuration;
+  }
+}
+
+/** Our client knows the proxies and certificates of the environment. */
+const send: oidc.CustomFetch = async (url, { method, headers, body }) => {
+  const client = new HttpClient({ dialect: dialects.terraform, env: process.env });
+  const content = body instanceof URLSearchParams ? { body: body.toString() } : {};
+  const answer = await client.send({
+    url: new URL(url),
+    method,
+    headers,
+    ...content,
+    redirects: 0,
+    retries: 0,
+    timeoutMs,
+  });
+  const bytes = isHttpProblem(answer) ? answer : await readBytes(answer, 1024 * 1024);
+  if (isHttpProblem(answer) || isHttpProblem(bytes))
+    throw new Error(isHttpProblem(bytes) ? bytes.message : "no answer");
+  const type = answer.headers.get("content-type") ?? "";
+  return new Response(new Uint8Array(bytes), { status: answer.status, headers: { "Content-Type": type } });
+};
+
+function unavailable(error: unknown): RequestError {
+  return new RequestError(503, `The identity provider cannot be asked: ${reasonOf(error)}. Try again in a moment.`);
+}
+
+function reasonOf(error: unknown): string {
+  if (error instanceof oidc.ResponseBodyError || error instanceof oidc.AuthorizationResponseError) return error.error;
+  return messageOf(error instanceof Error && error.cause instanceof Error ? error.cause : error);
+}

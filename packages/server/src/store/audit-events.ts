@@ -1,0 +1,50 @@
+import type { Store } from "../database/database.js";
+import { limitTo, type PageRequest } from "./pages.js";
+
+/** One request that was allowed to change something. It holds no value, because values can be secret. */
+export interface AuditEvent {
+  readonly id: number;
+  /** Null for the whole server, and after the organization has been deleted. */
+  readonly organization: string | null;
+  readonly actor: string;
+  readonly tokenId: string;
+  /** The method and the path. */
+  readonly request: string;
+  /** The name of the workspace, and the ID of what the answer was about. */
+  readonly subject: string;
+  /** The names of the attributes and relationships in the request. */
+  readonly members: readonly string[];
+  /** Null if the server ended before it had answered, so that the change may or may not have been made. */
+  readonly status: number | null;
+  readonly createdAt: Date;
+}
+
+/** Called before the change, so that none can be made without its entry. Resolves to the entry's ID. */
+export async function beginAuditEvent(
+  store: Store,
+  event: Pick<AuditEvent, "organization" | "actor" | "tokenId" | "request" | "subject">,
+): Promise<number> {
+  return (await store.query.insertInto("auditEvents").values(event).returning("id").executeTakeFirstOrThrow()).id;
+}
+
+export async function endAuditEvent(
+  store: Store,
+  id: number,
+  result: Pick<AuditEvent, "status" | "subject" | "members">,
+): Promise<void> {
+  await store.query.updateTable("auditEvents").set(result).where("id", "=", id).execute();
+}
+
+/** Newest first. The log is never counted, so `hasMore` says whether another page follows. */
+export async function listAuditEvents(
+  store: Store,
+  organization: string | undefined,
+  page: PageRequest,
+): Promise<{ readonly items: readonly AuditEvent[]; readonly hasMore: boolean }> {
+  const all = store.query.selectFrom("auditEvents").selectAll().orderBy("id", "desc");
+  const source = organization === undefined ? all : all.where("organization", "=", organization);
+  const rows = await limitTo(source, page)
+    .limit(page.size + 1)
+    .execute();
+  return { items: rows.slice(0, page.size), hasMore: rows.length > page.size };
+}

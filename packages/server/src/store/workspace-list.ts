@@ -1,0 +1,129 @@
+import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
+import type { Store } from "../database/database.js";
+import { anyOf, contains } from "../database/expressions.js";
+import type { Schema, Tags } from "../database/schema.js";
+import { type Holder, may } from "../security/access.js";
+import { countRows } from "./count-rows.js";
+import { findOrganization } from "./organizations.js";
+import { limitTo, type Page, type PageRequest } from "./pages.js";
+import { listProjects, type Project } from "./projects.js";
+import { hasDrifted, selectWorkspaces, type Workspace } from "./workspaces.js";
+
+export interface WorkspaceFilter {
+  readonly namePart?: string | undefined;
+  /** `*` stands for any text. */
+  readonly namePattern?: string | undefined;
+  readonly projectId?: string | undefined;
+  /** Each is the name of a tag or the key of a binding. */
+  readonly tagNames?: readonly string[];
+  readonly excludedTagNames?: readonly string[];
+  readonly tagValues?: Tags;
+  readonly runStatuses?: readonly string[];
+  readonly isDrifted?: boolean;
+  readonly order?: keyof typeof orders | undefined;
+}
+
+const eb = expressionBuilder<Schema, "workspaces">();
+
+const currentRun = eb
+  .selectFrom("runs")
+  .where("runs.id", "=", eb.fn.coalesce("workspaces.lockRunId", "workspaces.latestRunId"));
+
+const runCreation = currentRun.select("runs.createdAt");
+
+const orders = {
+  name: sql`name`,
+  "-name": sql`name DESC`,
+  "current-run.created-at": sql`${runCreation}, name`,
+  "-current-run.created-at": sql`${runCreation} DESC NULLS LAST, name`,
+} as const;
+
+export const workspaceOrders = ["name", "-name", "current-run.created-at", "-current-run.created-at"] as const;
+
+/** The workspaces that `holder` may see. */
+export async function listWorkspaces(
+  store: Store,
+  { organization, holder }: { readonly organization: string; readonly holder: Holder },
+  filter: WorkspaceFilter,
+  page: PageRequest,
+): Promise<Page<Workspace>> {
+  const conditions = [
+    ...visibleTo(holder, organization),
+    ...conditionsOf(filter),
+    ...(await tagConditions(store, organization, filter)),
+  ];
+  const order = orders[filter.order ?? "name"];
+  const source = store.query
+    .selectFrom("workspaces")
+    .where("organization", "=", organization)
+    .where(eb.and(conditions));
+  // The index alone can skip the earlier pages, if no other column is asked for.
+  const names = limitTo(source.select("name").orderBy(order), page);
+  const items = await selectWorkspaces(store)
+    .where("organization", "=", organization)
+    .where("name", "=", eb.fn.any(sql<string[]>`array ${names}`))
+    .orderBy(order)
+    .execute();
+  if (page.number === 1 && items.length < page.size) return { ...page, items, total: items.length };
+  const total =
+    conditions.length > 0 ? await countRows(source) : (await findOrganization(store, organization))?.workspaceCount;
+  return { ...page, items, total: total ?? 0 };
+}
+
+/** Conditions on the table of workspaces that agree with `decideAccess`. */
+export function visibleTo(holder: Holder, organization: string): readonly Expression<SqlBool>[] {
+  const { role, workspaceId, teams, reader } = holder;
+  if (workspaceId !== null) return [eb("workspaces.id", "=", workspaceId)];
+  if (role === "state") {
+    const shared = eb
+      .selectFrom("stateReaders")
+      .select("workspaceId")
+      .where("readerId", "=", reader?.id ?? null);
+    const isNeighbour = eb("sharesStateInProject", "=", true).and("projectId", "=", reader?.project ?? null);
+    const isOwn = eb("workspaces.id", "=", reader?.id ?? null);
+    return [eb.or([eb("sharesState", "=", true), isNeighbour, isOwn, eb("workspaces.id", "in", shared)])];
+  }
+  if (role !== "member" || may(holder, "see", { organization })) return [];
+  const granted = (column: "workspaceId" | "projectId") =>
+    sql<string[]>`array ${eb
+      .selectFrom("teamAccess")
+      .select(`teamAccess.${column}`)
+      .where("teamId", "=", anyOf(teams.map(({ id }) => id)))}`;
+  return [
+    eb("workspaces.id", "=", eb.fn.any(granted("workspaceId"))).or("projectId", "=", eb.fn.any(granted("projectId"))),
+  ];
+}
+
+function conditionsOf(filter: WorkspaceFilter): readonly Expression<SqlBool>[] {
+  const { namePart = "", namePattern = "", projectId = "", runStatuses = [], isDrifted = false } = filter;
+  const likePattern = namePattern.replace(/[\\%_]/g, "\\$&").replaceAll("*", "%");
+  return [
+    namePart !== "" && eb("nameTrigrams", "@>", eb.fn<string[]>("trigrams", [eb.val(namePart)])),
+    namePart !== "" && contains(eb.ref("name"), namePart),
+    namePattern !== "" && eb("name", "ilike", likePattern),
+    projectId !== "" && eb("projectId", "=", projectId),
+    runStatuses.length > 0 && sql<SqlBool>`${currentRun.select("status")} = ${anyOf(runStatuses)}`,
+    isDrifted && hasDrifted,
+  ].filter((condition) => condition !== false);
+}
+
+/** A workspace has its project's bindings, unless it binds the same key itself. */
+async function tagConditions(
+  store: Store,
+  organization: string,
+  { tagNames = [], excludedTagNames = [], tagValues = {} }: WorkspaceFilter,
+): Promise<readonly Expression<SqlBool>[]> {
+  const values = Object.entries(tagValues);
+  if (tagNames.length + excludedTagNames.length + values.length === 0) return [];
+  const projects = await listProjects(store, organization);
+  const inProjects = (test: (project: Project) => boolean): Expression<SqlBool> =>
+    eb.or(projects.filter(test).map(({ id }) => eb("projectId", "=", id)));
+  const binds = (key: string): Expression<SqlBool> => sql`${eb.ref("tags")} ? ${key}`;
+  const has = (key: string): Expression<SqlBool> =>
+    eb.or([eb("tagNames", "@>", eb.val([key])), binds(key), inProjects(({ tags }) => Object.hasOwn(tags, key))]);
+  const hasValue = ([key, value]: readonly [string, string]): Expression<SqlBool> =>
+    eb("tags", "@>", eb.val({ [key]: value })).or(
+      eb.and([inProjects(({ tags }) => tags[key] === value), eb.not(binds(key))]),
+    );
+  return [...tagNames.map(has), ...excludedTagNames.map((key) => eb.not(has(key))), ...values.map(hasValue)];
+}

@@ -1,0 +1,56 @@
+import { html } from "hono/html";
+import { triggers, webhookFormats } from "../database/schema.js";
+import { inWorkspace } from "../http/finders.js";
+import { type Route, route } from "../http/route.js";
+import { listRunTriggers } from "../store/run-triggers.js";
+import { listWebhooks } from "../store/webhooks.js";
+import { findWorkspaces } from "../store/workspaces.js";
+import { accessSection } from "./access-section.js";
+import { apiForm, choiceField, deleteButton, fixedLink, itemField, textField, workspaceField } from "./api-forms.js";
+import { badge, table } from "./layout.js";
+import { sendTab } from "./workspace-frame.js";
+
+const base = "/app/:organization/:workspace";
+
+/** The tabs that connect a workspace to teams, other workspaces and other services. */
+export const connectionPages: readonly Route[] = [
+  route(`GET ${base}/access`, "admin", inWorkspace, async (request) => {
+    const { database, workspace } = request;
+    const path = `/workspaces/${workspace.id}/relationships/remote-state-consumers` as const;
+    const rows = (await findWorkspaces(database, workspace.stateReaders)).map(({ id, name }) => [
+      name,
+      deleteButton(request, path, name, fixedLink(id)),
+    ]);
+    const body = html`${await accessSection(request, "workspace", workspace)}
+      <h2>Workspaces that may read the state</h2>${table(["Name", ""], rows, workspace.sharesState ? "All of them." : "None is named.")}
+      ${apiForm(request, `POST ${path}`, { heading: "Share the state", button: "Add" }, workspaceField(workspace.organization))}`;
+    return sendTab(request, "Access", body);
+  }),
+  route(`GET ${base}/triggers`, "admin", inWorkspace, async (request) => {
+    const { id, organization } = request.workspace;
+    const rows = (await listRunTriggers(request.database, "workspaceId", id)).map((trigger) => [
+      html`<a href="/app/${organization}/${trigger.sourceName}">${trigger.sourceName}</a>`,
+      deleteButton(request, `/run-triggers/${trigger.id}`, "this trigger"),
+    ]);
+    const form = { heading: "Start a run after each apply of another workspace", button: "Add" };
+    const body = html`${table(["Source", ""], rows, "No other workspace starts runs here.")}
+      ${apiForm(request, `POST /workspaces/${id}/run-triggers`, form, workspaceField(organization, "sourceable"))}`;
+    return sendTab(request, "Triggers", body);
+  }),
+  route(`GET ${base}/notifications`, "admin", inWorkspace, async (request) => {
+    const { id, organization } = request.workspace;
+    const rows = (await listWebhooks(request.database, { organization, workspaceId: id })).map((webhook) => [
+      html`${webhook.name} ${!webhook.isEnabled && badge("neutral", "Off")}`,
+      webhook.triggers.join(", "),
+      webhook.lastDelivery,
+      webhook.workspaceId === null
+        ? "Of the organization"
+        : deleteButton(request, `/notification-configurations/${webhook.id}`, webhook.name),
+    ]);
+    const fields = html`<div class="row">${textField("Name", "name")}${choiceField("Format", "destination-type", webhookFormats)}</div>
+      ${textField("URL", "url")}<div class="row">${triggers.map((trigger) => itemField("triggers", trigger))}</div>`;
+    const body = html`${table(["Name", "Events", "Last delivery", ""], rows, "Nobody is notified.")}
+      ${apiForm(request, `POST /workspaces/${id}/notification-configurations`, { heading: "New notification", button: "Create" }, fields)}`;
+    return sendTab(request, "Notifications", body);
+  }),
+];

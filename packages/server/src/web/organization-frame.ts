@@ -1,0 +1,37 @@
+import { html } from "hono/html";
+import type { AuthenticatedRequest } from "../http/route.js";
+import { may } from "../security/access.js";
+import { type Html, sendPage } from "./layout.js";
+
+export type OrganizationPageRequest = AuthenticatedRequest & { readonly organization: string };
+
+/** No workspace's name has an `@`. */
+const tabs = {
+  Workspaces: "",
+  Projects: "/@projects",
+  "Variable sets": "/@variable-sets",
+  Teams: "/@teams",
+  "Audit log": "/@audit",
+} as const;
+
+export function tabPath(organization: string, tab: keyof typeof tabs): string {
+  return `/app/${organization}${tabs[tab]}`;
+}
+
+export function sendOrganizationTab(
+  request: OrganizationPageRequest,
+  tab: keyof typeof tabs,
+  content: Html,
+): Response | Promise<Response> {
+  const { organization, token } = request;
+  const shown = Object.entries(tabs).filter(([text]) => text !== "Audit log" || may(token, "own", { organization }));
+  const links = shown.map(
+    ([text, suffix]) =>
+      html`<a href="/app/${organization}${suffix}" aria-current="${text === tab ? "page" : "false"}">${text}</a>`,
+  );
+  return sendPage(request, {
+    title: organization,
+    trail: [{ text: organization, href: tabPath(organization, "Workspaces") }],
+    body: html`<nav class="tabs">${links}</nav>${content}`,
+  });
+}

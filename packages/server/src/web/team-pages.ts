@@ -1,0 +1,71 @@
+import { html } from "hono/html";
+import { inTeam, maySeeTeam, organizationMember } from "../http/finders.js";
+import { type AuthenticatedRequest, type Route, route } from "../http/route.js";
+import { may } from "../security/access.js";
+import { organizationRights, owners } from "../security/permissions.js";
+import { listTeams, type Team } from "../store/teams.js";
+import { listSharedTokens } from "../store/tokens.js";
+import { apiForm, deleteButton, switchField, textField } from "./api-forms.js";
+import { type Html, table, time } from "./layout.js";
+import { sendOrganizationTab, tabPath } from "./organization-frame.js";
+
+const base = "/app/:organization/@teams";
+const groupLabel = "Group of the identity provider";
+
+export const teamPages: readonly Route[] = [
+  route(`GET ${base}`, "read", organizationMember, async (request) => {
+    const { database, organization, token } = request;
+    const isManager = may(token, "manage-teams", { organization });
+    const rows = (await listTeams(database, organization))
+      .filter((team) => maySeeTeam(token, team))
+      .map(({ id, name, ssoGroup, organizationAccess }) => [
+        html`<a class="name" href="${tabPath(organization, "Teams")}/${id}">${name}</a>`,
+        ssoGroup,
+        name === owners ? "Everything" : organizationAccess.join(", "),
+        isManager && name !== owners && deleteButton(request, `/teams/${id}`, name),
+      ]);
+    const fields = html`<div class="row">${textField("Name", "name")}${textField(groupLabel, "sso-team-id")}</div>`;
+    const form = apiForm(
+      request,
+      `POST /organizations/${organization}/teams`,
+      { heading: "New team", button: "Create" },
+      fields,
+    );
+    const list = table(["Name", "Group", "In the whole organization", ""], rows, "You can see no team.");
+    return sendOrganizationTab(request, "Teams", html`${list}${isManager && form}`);
+  }),
+  route(`GET ${base}/:team`, "read", inTeam, async (request) => {
+    const { team, token, organization } = request;
+    const isManager = may(token, "manage-teams", { organization });
+    const hasTokens = isManager || (team.membersManageTokens && token.teams.some(({ id }) => id === team.id));
+    const body = html`<h1>${team.name}</h1>${isManager && settingsForm(request, team)}${hasTokens && (await tokenSection(request, team))}`;
+    return sendOrganizationTab(request, "Teams", body);
+  }),
+];
+
+function settingsForm(request: AuthenticatedRequest, { id, name, ssoGroup, organizationAccess }: Team): Html {
+  const rights = Object.entries(organizationRights)
+    .filter(([, permissions]) => permissions.length > 0 && name !== owners)
+    .map(([right]) =>
+      switchField(
+        right,
+        `organization-access.${right}`,
+        organizationAccess.some((each) => each === right),
+      ),
+    );
+  const fields = html`${textField(groupLabel, "sso-team-id", ssoGroup ?? "")}<div class="row">${rights}</div>`;
+  return apiForm(request, `PATCH /teams/${id}`, { heading: "Members and rights", button: "Save" }, fields);
+}
+
+async function tokenSection(request: AuthenticatedRequest, { id, organization }: Team): Promise<Html> {
+  const rows = (await listSharedTokens(request.database, organization))
+    .filter(({ teamId }) => teamId === id)
+    .map((each) => [
+      each.description,
+      time(each.expiresAt),
+      deleteButton(request, `/authentication-tokens/${each.id}`, "this token"),
+    ]);
+  const form = { heading: "New token", button: "Create" };
+  return html`<h2>Tokens</h2>${table(["Description", "Expires", ""], rows, "The team has no token.")}
+    ${apiForm(request, `POST /teams/${id}/authentication-tokens`, form, textField("Description", "description"))}`;
+}

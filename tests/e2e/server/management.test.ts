@@ -1,0 +1,188 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { havePostgres } from "../../support/postgres-server.js";
+import { archiveOf, resource, until, useRunServer, withoutPostgres } from "../../support/run-server.js";
+
+const idList = (...ids: string[]) => ({ data: ids.map((id) => ({ id })) });
+
+describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres})`, () => {
+  const server = useRunServer();
+  const create = async (route: string, attributes = {}, links = {}): Promise<string> =>
+    (await server.api("POST", route, resource(attributes, links))).id;
+  const outputsOf = async (workspace) =>
+    Object.fromEntries(
+      Object.entries((await server.state(workspace)).outputs).map(([name, { value }]) => [name, value]),
+    );
+  const upload = async (workspace, main: string, attributes = {}) => {
+    const route = `/workspaces/${workspace.id}/configuration-versions`;
+    const created = await server.api("POST", route, resource({ "auto-queue-runs": false, ...attributes }));
+    await server.send("PUT", created.attributes["upload-url"], { body: await archiveOf({ "main.tf": main }) });
+    return created.id;
+  };
+
+  it.each([
+    ["PATCH", "WS", { "made-up-guard": false }, "does not support made-up-guard"],
+    ["PATCH", "WS", { "auto-destroy-at": "2030-01-01T00:00:00Z" }, "does not support auto-destroy-at"],
+    ["PATCH", "WS", { "vcs-repo": { identifier: "acme/infra" } }, "does not support vcs-repo"],
+    ["PATCH", "WS", { "execution-mode": "agent" }, "execution-mode"],
+    ["PATCH", "/organizations/default", { "user-tokens-enabled": false }, "user-tokens-enabled"],
+    ["PATCH", "/organizations/default", { "session-timeout": 5 }, "does not support session-timeout"],
+    ["POST", "WS/vars", { key: "a", value: "[1, secret", hcl: true }, "not an HCL expression"],
+    ["POST", "WS/vars", { key: "a", value: "1\nsecret = 2", hcl: true }, "not an HCL expression"],
+    ["POST", "WS/notification-configurations", { name: "a", "destination-type": "email" }, "destination-type"],
+    ["GET", "WS?include=readme", undefined, "include parameter readme"],
+    ["GET", "WS/runs?filter[timeframe]=2025", undefined, "does not support filter[timeframe]"],
+    ["GET", "/organizations/default/workspaces?sort=size", undefined, "sort"],
+  ])("refuses %s %s %j by name", async (method, route, attributes, message) => {
+    const target = route.replace("WS", `/workspaces/${(await server.workspace()).id}`);
+    const { status, text } = await server.send(method, `/api/v2${target}`, {
+      token: server.token,
+      body: attributes && resource(attributes),
+    });
+    expect([status, text]).toEqual([422, expect.stringContaining(message)]);
+    expect(text).not.toContain("secret");
+  });
+
+  it("gives a run the variables of its sets, in their order of precedence", async () => {
+    const project = await create("/organizations/default/projects", { name: "ordered" });
+    const workspace = { id: await create("/organizations/default/workspaces", { name: "ordered" }, { project }) };
+    const addSet = async (name: string, attributes: object, keys: string, use?: [string, string]) => {
+      const set = await create("/organizations/default/varsets", { name, ...attributes });
+      onTestFinished(() => server.api("DELETE", `/varsets/${set}`));
+      for (const key of keys) await create(`/varsets/${set}/relationships/vars`, { key, value: name });
+      if (use) await server.api("POST", `/varsets/${set}/relationships/${use[0]}`, idList(use[1]));
+    };
+    await addSet("global", { global: true }, "abcdefg");
+    await addSet("project", {}, "bcdefg", ["projects", project]);
+    await addSet("y-workspace", {}, "cdefg", ["workspaces", workspace.id]);
+    await addSet("z-workspace", {}, "cdefg", ["workspaces", workspace.id]);
+    await addSet("unused", { priority: true }, "abcdefg");
+    await addSet("narrow-priority", { priority: true }, "fg", ["workspaces", workspace.id]);
+    await addSet("wide-priority", { priority: true }, "g", ["projects", project]);
+    for (const key of "defg") await create(`/workspaces/${workspace.id}/vars`, { key, value: "own" });
+    const main = [..."abcdefg"].map((key) => `variable "${key}" {}\noutput "${key}" { value = var.${key} }`).join("\n");
+    await server.apply(workspace, main, { variables: [..."efg"].map((key) => ({ key, value: '"run"' })) });
+    const expected = ["global", "project", "y-workspace", "own", "run", "narrow-priority", "wide-priority"];
+    expect(Object.values(await outputsOf(workspace))).toEqual(expected);
+  });
+
+  it("triggers a run of the newest upload, which reads a state that is shared by name, and tells a chat", async () => {
+    const [source, follower, outsider] = [
+      await server.workspace(),
+      await server.workspace({ "auto-apply-run-trigger": true }),
+      await server.workspace(),
+    ];
+    const messages = [];
+    const chat = createServer(
+      (request, response) => void json(request).then((body) => response.end(`${messages.push(body)}`)),
+    );
+    await once(chat.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void chat.close());
+    const hook = {
+      url: `http://127.0.0.1:${chat.address().port}`,
+      triggers: ["run:completed"],
+      "destination-type": "slack",
+    };
+    await create(`/workspaces/${source.id}/notification-configurations`, { name: "on", ...hook });
+    await create(`/workspaces/${source.id}/notification-configurations`, { name: "off", enabled: false, ...hook });
+    await create(`/workspaces/${follower.id}/run-triggers`, {}, { sourceable: source.id });
+    await expect(create(`/workspaces/${source.id}/run-triggers`, {}, { sourceable: follower.id })).rejects.toThrow(
+      "without end",
+    );
+    await server.api("POST", `/workspaces/${source.id}/relationships/remote-state-consumers`, idList(follower.id));
+    const reader = `data "terraform_remote_state" "a" {
+        backend = "remote"
+        config  = { hostname = "${server.env.TF_CLOUD_HOSTNAME}", organization = "default", workspaces = { name = "${source.name}" } }
+      }
+      output "seen" { value = data.terraform_remote_state.a.outputs.made }`;
+    await upload(follower, "older");
+    await upload(follower, reader);
+    await upload(follower, "speculative", { speculative: true });
+    await upload(follower, "provisional", { provisional: true });
+
+    await server.apply(source, 'output "made" { value = "here" }', { message: "<!channel>" });
+    const [triggered] = await server.api("GET", `/workspaces/${follower.id}/runs?filter[source]=tfe-run-trigger`);
+    const refused = await server.startRun(outsider, reader);
+    expect(await server.settled(triggered.id)).toMatchObject({ status: "applied" });
+    expect(await outputsOf(follower)).toEqual({ seen: "here" });
+    expect(await server.settled(refused)).toMatchObject({ status: "errored" });
+    await until(() => messages.length > 0);
+    expect(messages).toHaveLength(1);
+    expect(messages[0].blocks[1].text).toEqual({ type: "plain_text", text: "<!channel>" });
+
+    const { json: included } = await server.send(
+      "GET",
+      `/api/v2/workspaces/${source.id}?include=outputs,current_run.plan`,
+      { token: server.token },
+    );
+    expect(included.included.map(({ type, attributes }) => [type, attributes.value])).toEqual([
+      ["workspace-outputs", "here"],
+      ["runs", undefined],
+      ["plans", undefined],
+    ]);
+  });
+
+  it("runs as the release that terraform-version pins, and keeps the guard against destroying", async () => {
+    const workspace = await server.workspace({ "terraform-version": "~> 1.9.0" });
+    await server.apply(workspace, 'resource "terraform_data" "a" {}');
+    expect((await server.state(workspace)).terraform_version).toBe("1.9.8");
+    const waiting = await server.startRun(workspace, "", { "is-destroy": true });
+    await server.settled(waiting);
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ "allow-destroy-plan": false }));
+    await expect(server.api("POST", `/runs/${waiting}/actions/apply`)).rejects.toThrow("allow-destroy-plan");
+    await expect(server.startRun(workspace, "", { "is-destroy": true })).rejects.toThrow("allow-destroy-plan");
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ "terraform-version": "0.12.31" }));
+    await expect(server.startRun(workspace, "")).rejects.toThrow("terraform-version");
+  });
+
+  it("passes an execution mode and tags down, until a workspace has its own", async () => {
+    await create("/organizations", { name: "first", "default-execution-mode": "local" });
+    const { data } = resource({ name: "tagged" });
+    data.relationships["tag-bindings"] = { data: [{ attributes: { key: "env", value: "prod" } }] };
+    const { id: project } = await server.api("POST", "/organizations/first/projects", { data });
+    await create("/organizations/first/workspaces", { name: "heir" }, { project });
+    const own = await create(
+      "/organizations/first/workspaces",
+      { name: "own", "execution-mode": "local" },
+      { project },
+    );
+    await server.api("PATCH", `/workspaces/${own}/tag-bindings`, {
+      data: [{ attributes: { key: "env", value: "test" } }],
+    });
+    await server.api("PATCH", "/organizations/first", resource({ name: "second", "default-execution-mode": "remote" }));
+    const list = async (query: string) =>
+      (await server.api("GET", `/organizations/second/workspaces${query}`)).map(
+        ({ attributes }) => `${attributes.name} ${attributes["execution-mode"]}`,
+      );
+    expect(await list("")).toEqual(["heir remote", "own local"]);
+    expect(await list("?filter[tagged][0][key]=env&filter[tagged][0][value]=prod")).toEqual(["heir remote"]);
+  });
+
+  it("gives a custom access only its rights, and records who changed what, without values", async () => {
+    const workspace = await server.workspace();
+    const team = await create("/organizations/default/teams", { name: "auditors" });
+    const rights = { access: "custom", variables: "write", "state-versions": "read-outputs" };
+    await create("/team-workspaces", rights, { team, workspace: workspace.id });
+    const { token } = (await server.api("POST", `/teams/${team}/authentication-token`)).attributes;
+    const ask = (method: string, route: string, body?: object) =>
+      server.api(method, `/workspaces/${workspace.id}${route}`, body, token);
+    const variable = await ask("POST", "/vars", resource({ key: "password", value: "hunter2" }));
+    expect(await ask("GET", "/current-state-version-outputs")).toEqual([]);
+    await expect(ask("GET", "/current-state-version")).rejects.toThrow("403");
+    await expect(ask("POST", "/actions/lock")).rejects.toThrow("403");
+
+    const [{ attributes }] = await server.api("GET", "/organizations/default/audit-events");
+    expect(attributes).toMatchObject({
+      actor: "auditors",
+      request: `POST /api/v2/workspaces/${workspace.id}/vars`,
+      subject: `${workspace.name} ${variable.id}`,
+      members: ["key", "value"],
+      status: 201,
+    });
+    expect(server.sql("SELECT audit_events FROM audit_events")).not.toMatch(/hunter2|\/signed\/\w+\/[\w-]+\//);
+    await server.api("DELETE", `/teams/${team}`);
+    await expect(ask("GET", "")).rejects.toThrow("401");
+  });
+});
