@@ -63,7 +63,7 @@ export const folderLayers = {
       ["database"],
       ["store"],
       ["sso"],
-      ["runs", "http", "create-token.ts"],
+      ["runs", "http", "create-token.ts", "retire-keys.ts"],
       ["api", "worker"],
       ["web"],
       ["create-app.ts"],

@@ -25,7 +25,15 @@ export async function dialectForCommand(
 }
 
 /** These work whatever release the files here ask for. */
-const withoutRootModule: ReadonlySet<string> = new Set(["fmt", "login", "logout", "server", "worker", "worker-job"]);
+const withoutRootModule: ReadonlySet<string> = new Set([
+  "fmt",
+  "login",
+  "logout",
+  "migrate",
+  "server",
+  "worker",
+  "worker-job",
+]);
 
 const opensState = /^(apply|console|destroy|graph|import|output|plan|query|refresh|show|state|taint|untaint|why)$/;
 

@@ -124,6 +124,7 @@ const withoutState: ReadonlySet<string> = new Set([
   "logout",
   "version",
   "metadata_functions",
+  "migrate",
   "server",
   "worker",
 ]);

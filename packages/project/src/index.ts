@@ -6,6 +6,7 @@ export { checkLocalRun } from "./backend/check-local-run.js";
 export { cloudNames } from "./backend/cloud-messages.js";
 export { openBackend, settingsInUse } from "./backend/open-backend.js";
 export { selectWorkspace } from "./backend/select-workspace.js";
+export { createServiceFinder } from "./backend/service-finder.js";
 export { operationCanceled, unlessAborted } from "./cancellation.js";
 export { currentWorkspace, isWorkspaceName } from "./current-workspace.js";
 export { type ChooseDialectOptions, chooseDialect, type DialectChoice } from "./dialect-choice/choose-dialect.js";

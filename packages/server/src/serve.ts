@@ -7,7 +7,7 @@ import { createApp } from "./create-app.js";
 import type { Database } from "./database/database.js";
 import { type Log, SetupError } from "./errors.js";
 import type { SingleSignOnSettings } from "./sso/identity-provider.js";
-import { publishUrl } from "./store/settings.js";
+import { publishSetting } from "./store/settings.js";
 
 /** As PEM. */
 export interface Certificate {
@@ -24,6 +24,8 @@ export interface ServerSettings {
   /** Undefined: plain HTTP, behind a proxy that ends TLS. */
   readonly tls: Certificate | undefined;
   readonly requestsPerSecond: number;
+  /** Runs are deleted this long after their end. By default, and with 0, they stay. */
+  readonly keptRunDays?: number;
   readonly singleSignOn?: SingleSignOnSettings | undefined;
 }
 
@@ -52,7 +54,8 @@ export async function serve(database: Database, settings: ServerSettings, log: L
   const url = (settings.url ?? new URL(`https://${authority}:${typeof address === "object" ? address?.port : port}`))
     .origin;
   server.on("request", getRequestListener(createApp(database, { ...settings, url }, log).fetch));
-  await publishUrl(database, url);
+  await publishSetting(database, "url", url);
+  await publishSetting(database, "kept-run-days", String(settings.keptRunDays ?? 0));
   return {
     url,
     async stop() {

@@ -1,3 +1,4 @@
+export { inspectSource } from "./inspect-source.js";
 export { createLoader, type Loader, type LoaderOptions, type LoadOptions, realPathOf } from "./loader.js";
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { LocatedError } from "./modules/imported-names.js";

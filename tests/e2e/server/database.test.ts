@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openDatabase } from "../../../packages/server/src/database/open-database.js";
+import { sealedColumns } from "../../../packages/server/src/retire-keys.js";
 import { createOrganization } from "../../../packages/server/src/store/organizations.js";
 import { listProjects } from "../../../packages/server/src/store/projects.js";
+import { publishSetting } from "../../../packages/server/src/store/settings.js";
 import { createWorkspace } from "../../../packages/server/src/store/workspaces.js";
 import { cleanUp } from "../../../packages/server/src/worker/clean-up.js";
 import { havePostgres, type PostgresServer, startPostgres } from "../../support/postgres-server.js";
@@ -88,5 +90,22 @@ ${tables.join("")}}
       "announced stored\n",
       "alive dead\n",
     ]);
+
+    server.query("UPDATE runs SET ended_at = now() - interval '31 days' WHERE ended_at IS NOT NULL");
+    for (const [days, runs] of [
+      ["0", "applied ended waiting\n"],
+      ["32", "applied ended waiting\n"],
+      ["30", "applied waiting\n"],
+    ]) {
+      await publishSetting(database, "kept-run-days", days);
+      await cleanUp(database);
+      expect(server.query("SELECT string_agg(id, ' ' ORDER BY id) FROM runs")).toBe(runs);
+    }
+  });
+
+  it("knows every encrypted column when it retires a key", () => {
+    const columns = server.query(`SELECT table_name || '.' || column_name FROM information_schema.columns
+      WHERE table_schema = 'public' AND udt_name = 'bytea' AND column_name <> 'hash'`);
+    expect(columns.trim().split("\n").sort()).toEqual(Object.keys(sealedColumns).sort());
   });
 });

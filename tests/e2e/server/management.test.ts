@@ -45,6 +45,21 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     expect(text).not.toContain("secret");
   });
 
+  it.each([
+    ["export default {{", "not valid TypeScript"],
+    ['import lodash from "lodash";\nexport default { check: lodash.noop };', 'imports \\"lodash\\"'],
+    ["const a = 1;", "defines no policy"],
+  ])("refuses to save the policy %j", async (source, message) => {
+    await expect(server.api("PUT", "/organizations/default/policies/a", source)).rejects.toThrow(message);
+  });
+
+  it("does not run a policy to check it", async () => {
+    const source = 'import type { A } from "a";\nimport "node:fs";\nprocess.exit(1);\nexport const check: A = 1;';
+    await server.api("PUT", "/organizations/default/policies/a", source);
+    expect(await server.api("GET", "/organizations/default/policies")).toHaveLength(1);
+    await server.api("DELETE", "/organizations/default/policies/a");
+  });
+
   it("gives a run the variables of its sets, in their order of precedence", async () => {
     const project = await create("/organizations/default/projects", { name: "ordered" });
     const workspace = { id: await create("/organizations/default/workspaces", { name: "ordered" }, { project }) };

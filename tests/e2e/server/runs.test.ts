@@ -99,12 +99,12 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
     expect(await server.log(run, "plan")).toContain("Warning: Value for undeclared variable");
   });
 
-  it("shows the syntax error in a variable's expression", async () => {
+  it("shows the error in a variable's expression", async () => {
     const workspace = await server.workspace();
-    await setVariable(workspace, { key: "zones", value: '["a", ', hcl: true });
+    await setVariable(workspace, { key: "zones", value: "[a]", hcl: true });
     const run = await server.startRun(workspace, 'variable "zones" {}');
     await server.settled(run);
-    expect(await server.log(run, "plan")).toMatch(/Error: Missing expression.*workspace.zones.tfvars/s);
+    expect(await server.log(run, "plan")).toMatch(/Error: Variables not allowed.*workspace.zones.tfvars/s);
   });
 
   it("repeats a job whose directory another worker has taken", async () => {
@@ -359,7 +359,7 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
         "422 The upload was refused: it is not a gzipped tar archive (Invalid tar header. Maybe the tar is corrupted or it needs to be gunzipped?).",
         "400 The request's body is not JSON.",
         "413 The request's body is larger than the limit of 1 MiB.",
-        "422 This server does not support allow-config-generation.",
+        "422 allow-config-generation: This server supports only false.",
         "422 That name is already in use.",
         "422 name: Use up to 90 letters, digits, "-" and "_".",
         "422 working-directory: Use a path inside the upload.",

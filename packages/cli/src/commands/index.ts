@@ -68,6 +68,10 @@ export const commands: CommandTable = {
   "force-unlock": entry("Remove a state lock that a failed run left behind", async () => (await manage()).forceUnlock),
   get: entry("Install or upgrade modules of this configuration", async () => (await manage()).get),
   graph: entry("Print the dependency graph in DOT format", async () => (await manage()).graph),
+  migrate: entry(
+    "Copy an organization to a landform server",
+    async () => (await import("../groups/migrate.js")).migrate,
+  ),
   login: entry("Get and store an API token for a host", async () => (await account()).login),
   logout: entry("Delete the stored API token for a host", async () => (await account()).logout),
   metadata: {

@@ -2,6 +2,7 @@ import path from "node:path";
 import {
   createAdminToken,
   openDatabase,
+  retireKeys,
   type ServerSettings,
   SetupError,
   serve,
@@ -23,6 +24,8 @@ const serverFlags = {
   dev: flag.bool(),
   listen: flag.string("127.0.0.1:8443"),
   organization: flag.optionalString(),
+  "keep-runs": flag.integer(0),
+  "retire-keys": flag.bool(),
   "rate-limit": flag.integer(100),
   "tls-cert": flag.string(),
   "tls-key": flag.string(),
@@ -50,7 +53,15 @@ export const server: Command = {
       },
       { flag: "-tls-key=path", text: "The certificate's key, as PEM." },
       { flag: "-rate-limit=100", text: "Requests a second for each token." },
+      {
+        flag: "-keep-runs=DAYS",
+        text: "Delete runs and their logs this long after they end. The server that starts last sets it for all.",
+      },
       ...signOnOptions,
+      {
+        flag: "-retire-keys",
+        text: "Encrypt all data with the first key, so that the others can be dropped, and exit.",
+      },
       { flag: "-create-token=NAME", text: "Print an administrator's token for this holder, and exit." },
       { flag: "-organization=NAME", text: "Limit that token to an organization, which is created if necessary." },
     ],
@@ -66,6 +77,7 @@ export const server: Command = {
       .map(({ name, value }) => `-${name}=${value}`);
     return runService(context, (service) => {
       if (flags["create-token"] !== "") return printToken(service, flags);
+      if (flags["retire-keys"]) return retireOldKeys(service);
       return flags.dev ? serveForDevelopment(service, flags, workerArguments) : serveAlone(service, flags);
     });
   },
@@ -73,13 +85,21 @@ export const server: Command = {
 
 function misplacedFlag(name: string, flags: Flags): string | undefined {
   if ((name === "data" || name in workerFlags) && !flags.dev) return `-${name} needs -dev.`;
-  if (/^(tls-|create-token)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
+  if (/^(tls-|create-token|retire-keys)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
   if (name.startsWith("oidc-") && flags["oidc-issuer"] === "") return `-${name} needs -oidc-issuer.`;
   return name === "organization" && flags["create-token"] === "" ? "-organization needs -create-token." : undefined;
 }
 
 async function printToken(service: Service, { "create-token": name, organization }: Flags): Promise<number> {
   service.terminal.out(`${await createAdminToken(databaseSettings(service), { name, organization }, service.note)}\n`);
+  return 0;
+}
+
+async function retireOldKeys(service: Service): Promise<number> {
+  const count = await retireKeys(databaseSettings(service), service.note);
+  service.terminal.out(
+    `${count} values were encrypted again. Only the first key is needed now, and the others for older backups.\n`,
+  );
   return 0;
 }
 
@@ -140,7 +160,12 @@ function defaultDataDirectory(): string {
   return path.join(home, ".landform-server");
 }
 
-function addressOf({ listen, url, "rate-limit": requestsPerSecond }: Flags): Omit<ServerSettings, "tls"> {
+function addressOf({
+  listen,
+  url,
+  "rate-limit": requestsPerSecond,
+  "keep-runs": keptRunDays,
+}: Flags): Omit<ServerSettings, "tls"> {
   const [, host, port] = /^\[?([^\s/\]]*)]?:(\d{1,5})$/.exec(listen) ?? [];
   if (host === undefined || Number(port) > 65_535)
     throw new SetupError("Invalid -listen", `${JSON.stringify(listen)} is not an address such as 127.0.0.1:8443.`);
@@ -152,7 +177,8 @@ function addressOf({ listen, url, "rate-limit": requestsPerSecond }: Flags): Omi
       "The server listens on every interface, so say where clients reach it, as in -url=https://landform.example.com.",
     );
   if (requestsPerSecond < 1) throw new SetupError("Invalid -rate-limit", "Use 1 or more.");
-  return { host, port: Number(port), url: url === "" ? undefined : new URL(url), requestsPerSecond };
+  if (keptRunDays < 0) throw new SetupError("Invalid -keep-runs", "Use a number of days, or 0 to keep all runs.");
+  return { keptRunDays, host, port: Number(port), url: url === "" ? undefined : new URL(url), requestsPerSecond };
 }
 
 async function certificateOf({ "tls-cert": certificate, "tls-key": key, url }: Flags): Promise<ServerSettings["tls"]> {

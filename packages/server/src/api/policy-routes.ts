@@ -1,4 +1,6 @@
+import { isBuiltin } from "node:module";
 import { decodeText } from "@landform/system";
+import { RequestError } from "../errors.js";
 import { organizationMember, wholeOrganization } from "../http/finders.js";
 import { readBody } from "../http/input.js";
 import { notFound, param, type Route, route } from "../http/route.js";
@@ -25,6 +27,7 @@ export const policyRoutes: readonly Route[] = [
       source: decodeText(await readBody(request)),
       updatedBy: request.token.name,
     };
+    await checkPolicy(policy);
     await savePolicy(request.database, request.organization, policy);
     return sendNothing(request);
   }),
@@ -33,3 +36,16 @@ export const policyRoutes: readonly Route[] = [
     return sendNothing(request);
   }),
 ];
+
+/** A policy that does not load would fail every run. The server holds the keys, so it only reads the code. */
+async function checkPolicy({ name, source }: { readonly name: string; readonly source: string }): Promise<void> {
+  const { inspectSource } = await import("@landform/typescript");
+  const { syntaxError, imports } = await inspectSource(`/${name}.ts`, source);
+  const foreign = imports.find((each) => each !== "landform/policy" && !isBuiltin(each));
+  const refusal = (reason: string): RequestError => new RequestError(422, `The policy was not saved: ${reason}.`);
+  if (syntaxError !== undefined) throw refusal(`it is not valid TypeScript (${syntaxError})`);
+  if (foreign !== undefined)
+    throw refusal(`it imports ${JSON.stringify(foreign)}, but has only "landform/policy" and Node's modules`);
+  if (!/\bcheck\b/.test(source) || !/\b(definePolicy|export|exports)\b/.test(source))
+    throw refusal("it defines no policy. Export the result of definePolicy({ name, check })");
+}

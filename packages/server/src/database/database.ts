@@ -4,7 +4,7 @@ import { codeOf, messageOf } from "@landform/diagnostics";
 import type { Pool, PoolClient } from "pg";
 import type { Keyring } from "../security/keyring.js";
 import { connectQueries, type Queries } from "./queries.js";
-import { application, queueOf, topics, type Workflows } from "./workflows.js";
+import { application, idleTransactionMs, queueOf, topics, type Workflows } from "./workflows.js";
 
 /** Queries, inside or outside of a transaction, with the keys for the values that are stored encrypted. */
 export interface Store {
@@ -50,7 +50,8 @@ export class Database implements Store {
   async transaction<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
     const client = await this.#pool.connect();
     try {
-      await client.query("BEGIN");
+      // Not a parameter of the connection, which PgBouncer would refuse.
+      await client.query(`BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${idleTransactionMs}`);
       const result = await work(this.#transactionOf(client));
       await client.query("COMMIT");
       return result;

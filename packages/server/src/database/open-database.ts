@@ -28,7 +28,7 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
       "Invalid database URL",
       "LANDFORM_DATABASE_URL must look like postgres://USER:PASSWORD@HOST/DATABASE.",
     );
-  const pool = createPool(url, 10);
+  const pool = createPool(url, keys, 10);
   try {
     await migrate(pool, url);
     await checkKeys(connectQueries(pool), keys);
@@ -39,7 +39,7 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
       applicationName: application.name,
       logger: dbosLogger(log),
     });
-    return new Database(pool, createPool(url, 1), workflows, keys);
+    return new Database(pool, createPool(url, keys, 1), workflows, keys);
   } catch (error) {
     await pool.end();
     if (error instanceof SetupError) throw error;
@@ -49,7 +49,12 @@ export async function openDatabase({ url, keys: keyText }: DatabaseSettings, log
   }
 }
 
-function createPool(url: string, max: number): pg.Pool {
+/** Each process keeps one connection with this name open, which shows the key that it encrypts with. */
+export function applicationName(keyId: string): string {
+  return `landform key ${keyId}`;
+}
+
+function createPool(url: string, { ids: [keyId = ""] }: Keyring, max: number): pg.Pool {
   const types = new pg.TypeOverrides();
   types.setTypeParser(pg.types.builtins.INT8, Number);
   const pool = new pg.Pool({
@@ -58,7 +63,8 @@ function createPool(url: string, max: number): pg.Pool {
     types,
     keepAlive: true,
     connectionTimeoutMillis: 10_000,
-    idle_in_transaction_session_timeout: idleTransactionMs,
+    min: 1,
+    application_name: applicationName(keyId),
   });
   // A broken connection fails its next query, and the pool replaces it.
   const ignore = (): void => undefined;

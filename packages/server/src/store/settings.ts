@@ -1,15 +1,22 @@
 import type { Store } from "../database/database.js";
 
-/** Servers publish their URL for the workers, which put it into logs and webhooks. */
-export async function publishUrl(store: Store, url: string): Promise<void> {
+type SettingName = "url" | "kept-run-days";
+
+/** Servers publish their settings for the workers. */
+export async function publishSetting(store: Store, name: SettingName, value: string): Promise<void> {
   await store.query
     .insertInto("settings")
-    .values({ name: "url", value: url })
-    .onConflict((conflict) => conflict.column("name").doUpdateSet({ value: url }))
+    .values({ name, value })
+    .onConflict((conflict) => conflict.column("name").doUpdateSet({ value }))
     .execute();
 }
 
-export async function publishedUrl(store: Store): Promise<string> {
-  const row = await store.query.selectFrom("settings").select("value").where("name", "=", "url").executeTakeFirst();
+/** Empty if no server has started yet. */
+export async function publishedSetting(store: Store, name: SettingName): Promise<string> {
+  const row = await store.query.selectFrom("settings").select("value").where("name", "=", name).executeTakeFirst();
   return row?.value ?? "";
+}
+
+export function publishedUrl(store: Store): Promise<string> {
+  return publishedSetting(store, "url");
 }

@@ -1,12 +1,15 @@
 import type { Database } from "../database/database.js";
-import { secondsAgo } from "../database/expressions.js";
+import { anyOf, secondsAgo } from "../database/expressions.js";
 import { archiveUnused } from "../store/configurations.js";
+import { publishedSetting } from "../store/settings.js";
 
 const daySeconds = 24 * 3600;
 
-/** Delete what is no longer needed. Runs, their logs and state versions stay for as long as their workspace. */
+/** Delete what is no longer needed. State versions stay for as long as their workspace. */
 export async function cleanUp(database: Database): Promise<void> {
   const { query } = database;
+  const keptDays = Number(await publishedSetting(database, "kept-run-days"));
+  if (keptDays > 0) while ((await deleteOldRuns(database, keptDays)) > 0);
   await archiveUnused(database)
     .where("createdAt", "<", secondsAgo(7 * daySeconds))
     .execute();
@@ -32,4 +35,29 @@ export async function cleanUp(database: Database): Promise<void> {
     if (ended.length === 0) return;
     await database.workflows.deleteWorkflows(ended.map(({ workflowID }) => workflowID));
   }
+}
+
+/** Deletes one batch with its logs and plans, and resolves to its size. The runs that a workspace points to stay. */
+function deleteOldRuns(database: Database, days: number): Promise<number> {
+  return database.retryTransaction(async ({ query }) => {
+    const old = await query
+      .selectFrom("runs")
+      .innerJoin("workspaces", "workspaces.id", "workspaceId")
+      .select(["runs.id", "workspaceId"])
+      .where("endedAt", "<", secondsAgo(days * daySeconds))
+      .where("kind", "<>", "drift")
+      .whereRef("runs.id", "is distinct from", "appliedRunId")
+      .whereRef("runs.id", "is distinct from", "latestRunId")
+      .limit(200)
+      .execute();
+    const ids = anyOf(old.map(({ id }) => id));
+    await query
+      .updateTable("stateVersions")
+      .set({ runId: null })
+      .where("workspaceId", "=", anyOf(old.map(({ workspaceId }) => workspaceId)))
+      .where("runId", "=", ids)
+      .execute();
+    await query.deleteFrom("runs").where("id", "=", ids).execute();
+    return old.length;
+  });
 }

@@ -1,0 +1,111 @@
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { chmodSync, mkdirSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { codeBlocks } from "../../manual/repository.js";
+import { freePort } from "../../support/free-ports.js";
+import { isOnPath } from "../../support/loopback-service.js";
+import { havePostgres, startPostgres } from "../../support/postgres-server.js";
+import { RunServer, resource, until } from "../../support/run-server.js";
+import { cleanEnvironment, landform, sandbox } from "../../support/sandbox.js";
+
+const bouncer = ["pgbouncer", "/usr/sbin/pgbouncer"].find((name) => spawnSync(name, ["--version"]).status === 0);
+
+it.skipIf(!havePostgres || bouncer === undefined || !isOnPath("openssl"))(
+  "the production guide works behind PgBouncer with a private CA (needs PostgreSQL, PgBouncer and OpenSSL)",
+  async () => {
+    const postgres = await startPostgres();
+    onTestFinished(() => postgres.close());
+    const [pooled, port] = [await freePort(), await freePort()];
+    const box = sandbox({
+      "runs.tfrc": "",
+      users: '"tester" "PASSWORD"',
+      "pool.ini": `[databases]\n* = host=127.0.0.1 port=${new URL(postgres.url).port}\n[pgbouncer]
+listen_addr = 127.0.0.1\nlisten_port = ${pooled}\nunix_socket_dir =\npool_mode = session\ndefault_pool_size = 60
+auth_type = scram-sha-256\nauth_file = users
+client_tls_sslmode = require\nclient_tls_cert_file = tls.crt\nclient_tls_key_file = key.pem\n`,
+    });
+    mkdirSync(path.join(box.directory, "bin"));
+    symlinkSync(landform, path.join(box.directory, "bin", "landform"));
+    const env = cleanEnvironment({ PATH: `${box.directory}/bin:${process.env.PATH}` });
+    const running: ChildProcess[] = [];
+    let output = "";
+    const start = (line: string) => {
+      const child = spawn("sh", ["-c", `exec ${line}`], { cwd: box.directory, env });
+      for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk) => (output += chunk));
+      running.push(child);
+    };
+    const stop = (children: ChildProcess[]) =>
+      Promise.all(children.filter((child) => child.kill()).map((child) => once(child, "exit")));
+    onTestFinished(async () => void (await stop(running)));
+    const run = async (script: string, code = 0) => {
+      const result = await box.run(["-ec", script], { program: "sh", env });
+      expect(result.code, result.stderr + output).toBe(code);
+      return code === 0 ? result.stdout.trim() : result.stderr;
+    };
+    const guide = (start: string) =>
+      (codeBlocks("docs/server.md", "sh").find((block) => block.startsWith(start)) ?? "false")
+        .replace("landform:PASSWORD@db.example.com", `tester:PASSWORD@localhost:${pooled}`)
+        .replace(":443 -url=https://landform.example.com", `127.0.0.1:${port}`)
+        .replace(/\/etc\/landform\/ca.pem|chain.pem/, `${box.directory}/tls.crt`)
+        .replace("/etc/landform/runs.tfrc", "runs.tfrc -run-as=self -drain=0s")
+        .trim()
+        .split("\n");
+
+    await run(`openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out tls.crt \
+      -subj /CN=localhost -addext subjectAltName=DNS:localhost,IP:127.0.0.1; chmod a+r *.*`);
+    chmodSync(box.directory, 0o755);
+    postgres.query("CREATE DATABASE landform");
+    start(`${bouncer} ${process.getuid?.() === 0 ? "-u postgres" : ""} pool.ini`);
+    await until(() => output.includes("process up"), "PgBouncer");
+    const settings = await run(
+      `${guide("export LANDFORM_DATABASE_URL").join("\n")}\necho "$LANDFORM_DATABASE_URL $LANDFORM_SERVER_KEYS"`,
+    );
+    [env.LANDFORM_DATABASE_URL, env.LANDFORM_SERVER_KEYS] = settings.split(" ");
+
+    const [createToken, serve, work] = guide("landform server -create-token");
+    const client = new RunServer();
+    Object.assign(client, {
+      directory: box.directory,
+      url: `https://127.0.0.1:${port}`,
+      token: await run(createToken),
+    });
+    const startAll = async () => {
+      start(serve);
+      start(work);
+      await until(
+        async () => (await client.send("GET", "/readyz").catch(() => undefined))?.status === 200,
+        "the server",
+      );
+    };
+    await startAll();
+    const workspace = await client.workspace({}, "acme");
+    await client.api("POST", `/workspaces/${workspace.id}/vars`, resource({ key: "a", value: "kept" }));
+    const hook = { name: "hook", url: "http://127.0.0.1:1/kept" };
+    await client.api("POST", `/workspaces/${workspace.id}/notification-configurations`, resource(hook));
+    const main = 'variable "a" {}\noutput "a" { value = var.a }';
+    const waiting = await client.startRun(workspace, main);
+    expect(await client.settled(waiting)).toMatchObject({ status: "planned" });
+
+    const [newKey, [retire]] = ["b".repeat(64), guide("landform server -retire-keys")];
+    env.LANDFORM_SERVER_KEYS = `${newKey},${env.LANDFORM_SERVER_KEYS}`;
+    expect(await run(retire, 1)).toContain("An old key is still in use");
+    await stop(running.splice(1));
+    expect(await run(retire)).toMatch(/^\d+ values were encrypted again/);
+    env.LANDFORM_SERVER_KEYS = newKey;
+
+    const [dump, restore] = guide("pg_dump");
+    await run(dump);
+    postgres.query("CREATE DATABASE restored");
+    env.LANDFORM_DATABASE_URL = env.LANDFORM_DATABASE_URL.replace("/landform?", "/restored?");
+    await run(restore);
+    await startAll();
+    await client.api("POST", `/runs/${waiting}/actions/apply`);
+    await until(async () => (await client.run(waiting)).status === "applied");
+    expect((await client.state(workspace)).outputs.a.value).toBe("kept");
+    expect(await client.log(waiting, "plan")).toContain("kept");
+    const [{ attributes }] = await client.api("GET", `/workspaces/${workspace.id}/notification-configurations`);
+    expect(attributes.url).toBe(hook.url);
+  },
+);
