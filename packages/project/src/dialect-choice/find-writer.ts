@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Backend } from "@landform/backends";
 import { isRecord } from "@landform/diagnostics";
@@ -33,7 +33,7 @@ export interface WriterSearch {
 export interface FoundWriter extends StateWriter {
   /** `record`: no state has told, so this is who last ran `init` here. */
   readonly source: "state" | "record";
-  /** Reading the remote state failed. */
+  /** Reading the state failed. */
   readonly isUnread?: boolean;
 }
 
@@ -59,7 +59,7 @@ export async function findWriter(search: WriterSearch): Promise<FoundWriter | un
   const record: unknown = attempt(() => JSON.parse(recordText).backend);
   const isLocal = !isRecord(record) || record.type === "local";
   const read = isLocal
-    ? { text: readLocal(directory, isRecord(record) && isRecord(record.config) ? record.config : {}, workspace) }
+    ? readLocal(directory, isRecord(record) && isRecord(record.config) ? record.config : {}, workspace)
     : access && (await (await remote()).readFromRecord({ ...search, workspace }));
   if (read?.text !== undefined) return ofState(read.text);
   const initializer = writerOf(recordText);
@@ -90,20 +90,22 @@ function mayHaveBackend(directory: string): boolean {
     );
 }
 
-/** A workspace without a state follows the default one. */
+/** A workspace without a state follows the default one. Undefined if a file cannot be read, as under a lock on Windows. */
 function readLocal(
   directory: string,
   config: Readonly<Record<string, unknown>>,
   workspace: string,
-): string | undefined {
+): { readonly text: string | undefined } | undefined {
   const setting = (name: string, usual: string): string => (typeof config[name] === "string" ? config[name] : usual);
   const own = path.join(setting("workspace_dir", "terraform.tfstate.d"), workspace, "terraform.tfstate");
   for (const name of [...(workspace === "default" ? [] : [own]), setting("path", "terraform.tfstate")]) {
     const file = path.resolve(directory, name);
     const start = readStart(file);
     // Outputs come first, and may be large.
-    if (start.length === startBytes && !namesProviders(start)) return attempt(() => readFileSync(file, "latin1"));
-    if (start !== "") return start;
+    if (start.length === startBytes && !namesProviders(start))
+      return { text: attempt(() => readFileSync(file, "latin1")) };
+    if (start !== "") return { text: start };
+    if (attempt(() => statSync(file).size)) return undefined;
   }
-  return undefined;
+  return { text: undefined };
 }
