@@ -55,7 +55,22 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
     await expect(copied("network")).rejects.toThrow("404");
     const first = await migrate(0);
     expect(first).toBe(rehearsed.replaceAll("Would copy", "Copied"));
-    expect(first).toMatchInlineSnapshot();
+    expect(first).toMatchInlineSnapshot(`
+      "Copied organization new
+      Copied project shop
+      Copied workspace app
+      Copied workspace network
+      Copied variable set cloud
+      Copied workspace network: terraform variable zones
+      Copied workspace network: 2 state versions
+
+      Left for you:
+        - variable set cloud: set the sensitive env variable KEY
+        - workspace app: it stays locked until its variables are complete and you repeat the copy, or unlock it
+
+      Teams, policies, notifications, run triggers, runs and uploads are not copied.
+      "
+    `);
     const [newNetwork, newApp] = [await copied("network"), await copied("app")];
     expect(newNetwork.attributes).toMatchObject({ locked: false, "allow-destroy-plan": false });
     expect(newApp.attributes.locked).toBe(true);

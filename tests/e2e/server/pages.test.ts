@@ -119,7 +119,7 @@ describe.skipIf(!havePostgres || !haveBrowser)("the server's pages (skipped with
     await field("value").fill("hunter2");
     await field("sensitive").check();
     await follow("button.primary");
-    expect(await shown("tbody tr")).toBe(`passwordSensitiveStringDelete region${hostile}StringDelete`);
+    expect(await shown("tbody tr")).toBe(`passwordSensitiveString Delete region${hostile}String Delete`);
     await screenshot("variables");
 
     await follow("a[href$=settings]");
