@@ -36,8 +36,11 @@ const layers = [
 ];
 const layerOf = new Map(layers.flatMap((names, index) => names.map((name) => [name, index])));
 
-/** The server reaches the engine only through the library. It takes the masker from `plan`; the others are the edges. */
-const serverImports = new Set(["landform", "plan", "diagnostics", "system", "http"]);
+/**
+ * The server reaches the engine only through the library. It takes the masker from `plan`, and only parsers from `addrs`,
+ * `hcl` and `typescript`, to refuse bad input when it is saved. The others are the edges.
+ */
+const serverImports = new Set(["landform", "plan", "addrs", "hcl", "typescript", "diagnostics", "system", "http"]);
 
 function checkFolderImport(own, file, { imported, typeOnly }) {
   const { order, typeImports = [] } = folderLayers[own];
