@@ -128,6 +128,7 @@ export {
   reviewPlan,
   type Verdict,
 } from "./run/review-plan.js";
+export { runImport } from "./run/run-import.js";
 export { runPlan } from "./run/run-plan.js";
 export {
   applyPlan,

@@ -9,7 +9,7 @@ import {
 import { DiagnosticList, hasErrors, SourceText } from "@landform/diagnostics";
 import { commandOf, type Dialect, hasFeature } from "@landform/dialect";
 import { parseTraversal } from "@landform/hcl";
-import { importIntoState, importTargetProblem, operationCanceled, type Project } from "@landform/project";
+import { importTargetProblem, operationCanceled, type Project, runImport } from "@landform/project";
 import { flag, type OrderedFlag, parseFlags } from "../arguments/flags.js";
 import {
   parallelismFlag,
@@ -87,7 +87,7 @@ export const importObject: Command = withJsonOption({
         onEvent: showImport(context),
       };
       return await closingSession(context, session, async () => {
-        const result = await interrupts.unlessForced(importIntoState(project, session, address, id, options));
+        const result = await interrupts.unlessForced(runImport(project, session, address, id, options));
         if (result === "abandoned") {
           report(context, [operationCanceled]);
           return 1;

@@ -1,6 +1,6 @@
 import { parseAbsResourceInstance } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import { importIntoState, importTargetProblem, outputsOf, type PlainObject, validateProject } from "@landform/project";
+import { importTargetProblem, outputsOf, type PlainObject, runImport, validateProject } from "@landform/project";
 import {
   type ApplySettings,
   applyKeys,
@@ -122,7 +122,7 @@ export class LandformProject {
           if (!isReady(session.manager.state)) return undefined;
           const problem = importTargetProblem(project.root, target);
           if (problem !== undefined) call.check([problem.diagnostic]);
-          const imported = await importIntoState(project, session, target, id, {
+          const imported = await runImport(project, session, target, id, {
             ...runOptions(call, project, options),
             variables,
           });

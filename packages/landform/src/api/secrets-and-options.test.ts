@@ -85,6 +85,18 @@ describe("copies of secrets in messages", () => {
     expect(JSON.stringify(seen)).not.toContain("hunter");
   });
 
+  it("an import", async () => {
+    const seen = [];
+    const text = `${secret}locals { n = tonumber(nonsensitive(var.s)) }\nresource "terraform_data" "b" {}`;
+    const failing = await inMemory(text);
+    await failing.import("terraform_data.b", "id").catch((error) => seen.push(error.diagnostics));
+    const passing = await inMemory(secret, { onEvent: (event) => seen.push(event) });
+    await passing.import("terraform_data.a", "db-hunter2");
+    expect(seen[0][0].detail).toContain("(sensitive value)");
+    expect(seen).toContainEqual(expect.objectContaining({ id: "db-(sensitive value)" }));
+    expect(JSON.stringify(seen)).not.toContain("hunter");
+  });
+
   it("masks the secrets option in values, and not in the words around them", async () => {
     let printed = "";
     const text =
