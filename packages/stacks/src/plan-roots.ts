@@ -12,6 +12,7 @@ import {
 import { withPolicyResult } from "./check-roots.js";
 import { withDeferringProviders } from "./deferring-providers.js";
 import { type Foresight, foreseeReads } from "./foresee-reads.js";
+import { withKeptObjectsChecked } from "./kept-objects.js";
 import { staleNotes, survivorNotes } from "./left-out-roots.js";
 import type { LinkedRoot } from "./link-roots.js";
 import { changesObjects, replacesObjects } from "./lookups.js";
@@ -93,7 +94,9 @@ export async function planRoots(set: SelectedRoots, options: PlanRootsOptions, r
   );
   if (applied.length === 0) warnOfSharedPrograms(plans, run);
   const removed = applied.length === 0 ? (set.removed ?? []) : [];
-  return { mode, roots: withoutSharedFiles(plans, run), ...(removed.length > 0 && { removed }) };
+  const checked =
+    mode === "destroy" ? withKeptObjectsChecked(plans, { ...run, options: merged }) : withoutSharedFiles(plans, run);
+  return { mode, roots: checked, ...(removed.length > 0 && { removed }) };
 }
 
 /** Dependencies through roots that are not selected still determine the order. */

@@ -1,6 +1,6 @@
 import { matchesPattern, parsePattern } from "@landform/addrs";
 import type { Diagnostic } from "@landform/diagnostics";
-import type { PlanningOptions, ProjectPlan } from "@landform/project";
+import { addressProblems, type PlanningOptions, type Project, type ProjectPlan } from "@landform/project";
 import { matchesRoot } from "./path-patterns.js";
 import { type Root, type RootSet, rootError } from "./root.js";
 import type { RootPlan } from "./roots-plan.js";
@@ -15,7 +15,7 @@ export function splitRootAddress(text: string): { readonly root: string | undefi
 }
 
 /** Errors for the addresses that name no root. A root in which to target or replace something must also be `selected`. */
-export function addressProblems(
+export function rootNameProblems(
   { roots }: RootSet,
   selected: ReadonlySet<string>,
   { targets = [], excludes = [], replace = [] }: Addressed = {},
@@ -36,6 +36,14 @@ export function addressProblems(
       `${text} would have no effect. Select its root too, or remove the address.`,
     );
   });
+}
+
+/** Errors for the addresses in `root` that a run of that root alone would refuse. */
+export function ownAddressProblems(
+  root: Root & { readonly project: Project },
+  options: Addressed = {},
+): readonly Diagnostic[] {
+  return addressProblems(ownAddresses(root, options, []), root.project.dialect);
 }
 
 /** With targets, only the roots that have one are selected. */

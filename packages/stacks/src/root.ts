@@ -80,6 +80,8 @@ export interface RootsRun {
   readonly lockTimeoutMs: number;
   /** The options of each root's run. Callers refuse those that are declared with `needsOneRoot`. */
   readonly options?: RequestOptions;
+  /** A `TF_VAR_` variable that differs from a saved plan is a warning even where the dialect makes it an error. */
+  readonly onlyWarnsOfEnvironment?: boolean;
   /** @deprecated Use `options.parallelism`. */
   readonly parallelism?: number | undefined;
   /** The maximum number of concurrent roots, which also bounds the number of provider processes. */

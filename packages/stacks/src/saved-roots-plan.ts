@@ -12,6 +12,7 @@ import {
   openPlanFile,
   type PlanToReview,
 } from "@landform/project";
+import type { Environment } from "@landform/system";
 import { withDeferringProviders } from "./deferring-providers.js";
 import { sharedVariableNames } from "./load-root.js";
 import { withOtherStates } from "./other-states.js";
@@ -27,6 +28,12 @@ interface SavedRoot extends Pick<RootPlan, "name" | "status" | "dependsOn" | "li
   readonly plan?: string | undefined;
   /** Absent if it is the same as `plan`. */
   readonly shown?: string | undefined;
+}
+
+/** What the user has set for a run: the names of the variables given for all roots, and the environment. */
+interface GivenVariables {
+  readonly explicit: ReadonlySet<string>;
+  readonly env: Environment;
 }
 
 /** The content of a saved plan of many roots: a JSON document. */
@@ -73,7 +80,10 @@ export async function openRootsPlan(
   const limiter = new Limiter(run.rootParallelism);
   const opened = document.roots.map(async (saved) => {
     const root = set.roots.get(saved.name);
-    return root && limiter.run(async () => openRoot(saved, await forSavedPlan(root, saved), use, explicit, run));
+    if (root === undefined) return undefined;
+    // Once a unit is prepared, its environment also holds its inputs.
+    const given = { explicit, env: root.options.env ?? {} };
+    return limiter.run(async () => openRoot(saved, await forSavedPlan(root, saved), use, given, run));
   });
   const roots = (await Promise.all(opened)).filter((root) => root !== undefined);
   return roots.length === opened.length ? { ...document, roots } : undefined;
@@ -87,7 +97,7 @@ async function openRoot(
   saved: SavedRoot,
   root: Root,
   use: "show" | "apply",
-  explicit: ReadonlySet<string>,
+  given: GivenVariables,
   run: RootsRun,
 ): Promise<RootPlan | undefined> {
   const { unit } = root;
@@ -97,7 +107,7 @@ async function openRoot(
   const open = async (text: string | undefined, toApply: boolean) => {
     if (text === undefined) return undefined;
     const { value, diagnostics } = await openPlanFile(Buffer.from(text, "base64"), { ...root.options, toApply });
-    const inputs = value && toApply ? await inputsToApply(value, root, explicit) : undefined;
+    const inputs = value && toApply ? await inputsToApply(value, root, given, run) : undefined;
     const misplaced = value && toApply ? workspaceProblems(value.plan, root) : [];
     const problems = [...diagnostics, ...misplaced, ...(inputs?.diagnostics ?? [])];
     run.report(root.name, problems, value?.project.lookup);
@@ -125,13 +135,14 @@ function workspaceProblems({ backend }: PlanToReview["plan"], { options: { works
 }
 
 /**
- * No plan stores ephemeral variables, so they are read again. The others that are in `explicit` must match the plan, and
- * those from the environment should.
+ * No plan stores ephemeral variables, so they are read again. The others that are in `explicit` must match the plan. For
+ * those from the environment, the root's dialect decides between an error and a warning.
  */
 async function inputsToApply(
   { project, plan }: PlanToReview,
-  { options, settings, unit }: Root,
-  explicit: ReadonlySet<string>,
+  { options, settings }: Root,
+  { explicit, env: ownEnv }: GivenVariables,
+  { onlyWarnsOfEnvironment = false }: RootsRun,
 ) {
   const { directory, env } = project;
   const collected = await collectInputs({ directory, env, options: options.variables ?? [], sources: new Map() });
@@ -148,10 +159,12 @@ async function inputsToApply(
     return { value, diagnostics: [...diags.items, ...diagnostics] };
   };
   const { value, diagnostics } = check(({ name }) => explicit.has(name));
-  // A unit's environment also holds its inputs.
-  const withEnv = check(
-    ({ name }) => explicit.has(name) || (!unit && collected.value.get(name)?.source === "environment"),
-  );
+  const isFromEnvironment = (name: string): boolean =>
+    ownEnv[`TF_VAR_${name}`] !== undefined && collected.value.get(name)?.source === "environment";
+  const withEnv = check(({ name }) => explicit.has(name) || isFromEnvironment(name));
+  // The dialect's own warning shows the planned value, which may be another root's secret.
+  const errors = onlyWarnsOfEnvironment ? [] : withEnv.diagnostics.filter(({ severity }) => severity === "error");
+  if (errors.length > 0) return { value, diagnostics: [...collected.diagnostics, ...errors] };
   const warnings = withEnv.diagnostics.length > diagnostics.length ? [ignoredEnvironment] : [];
   return { value, diagnostics: [...collected.diagnostics, ...diagnostics, ...warnings] };
 }

@@ -5,7 +5,7 @@ import { type LinkedRoot, type LinkedRoots, linkRoots } from "./link-roots.js";
 import type { Purpose } from "./load-root.js";
 import { isAtOrBelow, matchesRoot } from "./path-patterns.js";
 import { type RootSet, type RootsRun, rootError } from "./root.js";
-import { addressProblems, isTargeted } from "./root-addresses.js";
+import { isTargeted, ownAddressProblems, rootNameProblems } from "./root-addresses.js";
 import { conflictsIn, inDependencyOrder } from "./root-conflicts.js";
 import { withPreparedUnits } from "./units/unit-runs.js";
 
@@ -55,12 +55,15 @@ export async function selectRoots(
     hasFailed ||= purpose === "run" && hasErrors(found);
     run.report(root, purpose === "run" ? found : found.map((each) => ({ ...each, severity: "warning" })), sources);
   };
-  for (const { name, diagnostics, project } of roots.values())
-    if (chosen.has(name)) report(name, diagnostics, withFallback(project.lookup, set.sources));
+  for (const root of roots.values()) {
+    if (!chosen.has(root.name)) continue;
+    const found = [...root.diagnostics, ...ownAddressProblems(root, run.options)];
+    report(root.name, found, withFallback(root.project.lookup, set.sources));
+  }
   report(undefined, [
     ...ignoredWarnings([...roots.values()].filter(({ name }) => !chosen.has(name))),
     ...conflictsIn(linked, chosen),
-    ...addressProblems(set, chosen, run.options),
+    ...rootNameProblems(set, chosen, run.options),
   ]);
   const selected = inDependencyOrder(linked).filter((name) => chosen.has(name));
   return hasFailed ? undefined : { ...linked, selected, removed };

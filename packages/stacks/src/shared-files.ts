@@ -26,7 +26,7 @@ interface WrittenFile {
 export function withoutSharedFiles(plans: readonly RootPlan[], run: RootsRun): readonly RootPlan[] {
   const written = new Map<string, WrittenFile & { readonly root: string }>();
   return plans.map((root) => {
-    if (root.content?.project.instance === undefined || root.content.plan.mode === "destroy") return root;
+    if (root.content?.project.instance === undefined) return root;
     const errors = filesWritten(root.content).flatMap((own) => {
       const other = written.get(own.file);
       if (other === undefined) written.set(own.file, { ...own, root: root.name });

@@ -82,3 +82,22 @@ it("plans and applies addresses in their roots, and shows the progress of roots"
   ])
     expect(await apply(...flags)).toMatchObject({ code: 1, stderr: expect.stringContaining(summary) });
 });
+
+it.each([
+  ["root", "tofu", {}, "Error: Mismatch between input and plan variable value"],
+  ["unit", "tofu", { "a/terragrunt.hcl": 'inputs = { other = "x" }' }, "Error: Mismatch between input and plan"],
+  ["unit", "terraform", { "a/terragrunt.hcl": 'inputs = { other = "x" }' }, "Warning: Ignoring variable when applying"],
+])("checks a TF_VAR_ against the saved plan of a %s in %s", { timeout: 120_000 }, (_, dialect, files, want) => {
+  const { directory } = rootsDirectory({
+    "a/main.tf": 'variable "size" {}\nvariable "other" { default = "" }\noutput "size" { value = var.size }',
+    ...files,
+  });
+  const run = (size, ...args) => {
+    const env = cleanEnvironment({ NO_COLOR: "1", LANDFORM_DIALECT: dialect, TF_VAR_size: size });
+    return spawnSync(process.execPath, [landform, ...args], { cwd: directory, env, encoding: "utf8" });
+  };
+  expect(run("1", "plan", "-all", "-out=all.plan").status).toBe(0);
+  const { status, stdout, stderr } = run("2", "apply", "-all", "all.plan");
+  expect(stdout + stderr).toContain(want);
+  expect(status).toBe(dialect === "tofu" ? 1 : 0);
+});

@@ -34,6 +34,24 @@ describe("openAll", { timeout: 120_000 }, () => {
     for (const each of [plan, await plan.bytes()]) await expect(other.apply(each)).rejects.toThrow("another workspace");
   });
 
+  it.each(["a:module.m", "a:data.x.y"])("refuses to replace %s, as one root does", async (address) => {
+    const { roots } = await setUp({ "a/main.tf": item('"one"') });
+    await expect(roots.plan({ replace: [address] })).rejects.toThrow("Invalid force-replace address");
+  });
+
+  it("does not destroy the roots above an excluded object", async () => {
+    const { roots } = await setUp(chain);
+    await roots.apply();
+    const destroy = (options) => roots.plan({ mode: "destroy", ...options });
+    await expect(roots.destroy({ excludes: ["c:terraform_data.x", "b:*"] })).rejects.toThrow(
+      /In a: The objects that are excluded in b, c/,
+    );
+    expect((await destroy({ excludes: ["b:terraform_data.x", "a:*"] })).summary.destroy).toBe(1);
+    expect((await destroy({ excludes: ["c:terraform_data.absent"] })).summary.destroy).toBe(3);
+    const targeted = await destroy({ targets: ["a:terraform_data.x", "c:terraform_data.absent"] });
+    expect(await targeted.summaryText()).toContain("These dependents keep objects that may use its own: c.");
+  });
+
   it("gives a plan its warnings", async () => {
     const { roots } = await setUp({ "a/main.tf": item('"one"') });
     const plan = await roots.plan({ targets: ["a:terraform_data.x"] });

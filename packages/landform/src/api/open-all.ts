@@ -304,6 +304,7 @@ export class LandformRoots {
         lock: true,
         lockTimeoutMs,
         options: declaredOptions(options),
+        onlyWarnsOfEnvironment: true,
         rootParallelism,
       });
     });

@@ -61,7 +61,7 @@ export function checkPlanInputs(
   return { value: all, diagnostics: diags.items };
 }
 
-/** A warning in every dialect, because a server applies an approved plan with the environment of its own time. */
+/** The library gives this warning in every dialect, because a server applies an approved plan with the environment of its own time. */
 export const ignoredEnvironment: Diagnostic = {
   severity: "warning",
   summary: "Ignoring variable when applying a saved plan",
