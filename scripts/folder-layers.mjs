@@ -58,7 +58,7 @@ export const folderLayers = {
   server: {
     order: [
       ["*"],
-      ["archive", "security"],
+      ["archive", "environment", "security"],
       ["job"],
       ["database"],
       ["store"],

@@ -161,6 +161,12 @@ export class RunServer {
     return { id: created.id, name: created.attributes.name };
   }
 
+  /** Set variables of the category `env`. */
+  async setEnvironment({ id }, variables: Record<string, string>, attributes = {}) {
+    for (const [key, value] of Object.entries(variables))
+      await this.api("POST", `/workspaces/${id}/vars`, resource({ key, value, category: "env", ...attributes }));
+  }
+
   /** `scope` is the path of an organization or a workspace. */
   async createToken(role: string, scope = "/organizations/default", name = role): Promise<string> {
     return (await this.api("POST", `${scope}/tokens`, resource({ name, role }))).attributes.token;

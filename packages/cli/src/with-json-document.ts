@@ -1,8 +1,8 @@
 import { hasFeature } from "@landform/dialect";
 import { type DiagnosticDocument, diagnosticDocument, formatJson } from "@landform/json-output";
+import type { JsonLog } from "@landform/project";
 import { takeSwitch } from "./arguments/view-flags.js";
 import type { Command } from "./command.js";
-import type { JsonLog } from "./views/json-log.js";
 
 /**
  * Add the `-json` of Terraform 1.16 to a command: one document with its result and its diagnostics. `empty` is the result

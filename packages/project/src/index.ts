@@ -161,10 +161,12 @@ export {
 export { openLoader, timeLimitMs } from "./typescript-loader.js";
 export { unitFileIn } from "./unit-file.js";
 export type { AskVariable, VariableOption } from "./variable-option.js";
+export { appliedSummary } from "./views/applied-summary.js";
 export { causeSteps } from "./views/cause-steps.js";
 export { formatValue } from "./views/format-value.js";
+export { createJsonLog, type JsonLog } from "./views/json-log.js";
 export { maskResource, maskState } from "./views/mask-state.js";
-export { outputLines } from "./views/output-lines.js";
+export { hiddenOutputs, outputLines } from "./views/output-lines.js";
 export { planText } from "./views/plan-text.js";
 export { actionInProgress, formatSeconds, progressText } from "./views/progress-text.js";
 export { redactedDocument } from "./views/redacted-document.js";

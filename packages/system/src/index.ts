@@ -15,6 +15,7 @@ export { ignoreHangup } from "./programs/hangup.js";
 export type { ProgramExit } from "./programs/program-exit.js";
 export { runHelper } from "./programs/run-helper.js";
 export { type FinishedProgram, type RunOptions, runProgram } from "./programs/run-program.js";
+export { splitWords } from "./programs/split-words.js";
 export { type DetachedProcess, startDetached } from "./programs/start-detached.js";
 export type { NotStarted } from "./programs/start-failure.js";
 export { type ProcessUser, type RunningProgram, startProgram } from "./programs/start-program.js";

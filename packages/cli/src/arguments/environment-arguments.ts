@@ -1,4 +1,4 @@
-import { splitWords } from "./split-words.js";
+import { splitWords } from "@landform/system";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

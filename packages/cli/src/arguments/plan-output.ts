@@ -1,6 +1,6 @@
 import path from "node:path";
+import { splitWords } from "@landform/system";
 import { takeFlags } from "./flags.js";
-import { splitWords } from "./split-words.js";
 
 /**
  * The file that a `plan` command line is meant to write, relative to the directory that the program was started in.

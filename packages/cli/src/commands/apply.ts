@@ -5,6 +5,7 @@ import { changeSummaryLine, outputsLine } from "@landform/json-output";
 import { type Plan, stateSecrets } from "@landform/plan";
 import {
   type AppliedRun,
+  appliedSummary,
   currentWorkspace,
   openPlanFile,
   outputLines,
@@ -26,7 +27,6 @@ import { approvalPrompt } from "../operations/approval.js";
 import { loadPolicies, policyFlag, policyOption } from "../operations/load-policies.js";
 import { type RunJob, runJob, runWithNewPlan } from "../operations/run-command.js";
 import { projectOptions } from "../project-options.js";
-import { appliedSummary } from "../views/apply-result.js";
 import { warnOfDevOverrides } from "../views/dev-overrides.js";
 import { showsText } from "../views/output-mode.js";
 import { report, reportError } from "../views/report.js";

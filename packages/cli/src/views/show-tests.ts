@@ -27,10 +27,10 @@ import {
   testSummaryLine,
   testSummaryStart,
 } from "@landform/json-output";
+import type { JsonLog } from "@landform/project";
 import { leftoverStateFile, type SchemaCatalog } from "@landform/project";
 import type { ProviderSchemas } from "@landform/provider-protocol";
 import { followTests, showAbandoned } from "./abandoned-tests.js";
-import type { JsonLog } from "./json-log.js";
 import { listOfObjects, objectsIn } from "./leftover-objects.js";
 import { both, showsText } from "./output-mode.js";
 import { report } from "./report.js";

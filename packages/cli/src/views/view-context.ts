@@ -1,9 +1,8 @@
 import type { Diagnostic, TextStyle } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
-import type { ProjectPlan } from "@landform/project";
+import type { JsonLog, ProjectPlan } from "@landform/project";
 import type { DeprecationLevel } from "../arguments/view-flags.js";
 import type { Terminal } from "../terminal.js";
-import type { JsonLog } from "./json-log.js";
 
 /** Where and how a command shows its output. */
 export interface ViewContext {

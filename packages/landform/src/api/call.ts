@@ -15,12 +15,21 @@ import {
   type WithDiagnostics,
   withoutRepeats,
 } from "@landform/diagnostics";
+import type { Dialect } from "@landform/dialect";
 import { createSecretMasker, maskDiagnostic, type SecretMasker } from "@landform/plan";
-import { guardListener, operationCanceled, type SavedState, variablesFile } from "@landform/project";
+import {
+  createJsonLog,
+  guardListener,
+  type JsonLog,
+  operationCanceled,
+  type SavedState,
+  variablesFile,
+} from "@landform/project";
 import { joinablePath } from "@landform/system";
 import { optionProblems } from "./check-options.js";
 import { errorDiagnostic, LandformError } from "./error.js";
 import type { ProjectEvent } from "./events.js";
+import { maskedDiagnosticLine } from "./json-lines.js";
 import type { CallOptions, OpenOptions } from "./options.js";
 
 /** The lines of a rendered diagnostic that quote a file. */
@@ -32,14 +41,18 @@ class CallFailed extends Error {}
 /** The project that a call belongs to. */
 interface CallOwner extends Pick<OpenOptions, "onEvent" | "onOutput" | "secrets"> {
   readonly directory: string;
+  /** Set if the output is a JSON log. */
+  readonly jsonDialect?: Dialect | undefined;
 }
 
 /** One call of the public API. It collects diagnostics, sends events, and ends with a value or a `LandformError`. */
 export class Call {
   /** The texts of the files that diagnostics point into. */
   sources: SourceLookup | undefined;
-  /** Undefined if nobody reads the output, which then need not be formatted. */
+  /** Undefined if nobody reads the output as text, which then need not be formatted. */
   readonly print: ((text: string) => void) | undefined;
+  /** Takes the place of `print` if the output is JSON. */
+  readonly jsonLog: JsonLog | undefined;
   /** Masked in the values and messages that are printed, reported or thrown. */
   readonly secrets: readonly string[];
   readonly #directory: string;
@@ -51,9 +64,11 @@ export class Call {
   #printedDiagnostics = 0;
   #unsavedState: string | undefined;
 
-  private constructor({ directory, onEvent, onOutput, secrets = [] }: CallOwner, options: CallOptions) {
+  private constructor({ directory, onEvent, onOutput, jsonDialect, secrets = [] }: CallOwner, options: CallOptions) {
     const listeners = [onEvent, options.onEvent];
-    this.print = onOutput && guardListener(onOutput, this.#listenerErrors);
+    const write = onOutput && guardListener(onOutput, this.#listenerErrors);
+    this.print = jsonDialect ? undefined : write;
+    this.jsonLog = write && jsonDialect && createJsonLog(write, jsonDialect);
     this.secrets = secrets;
     this.#masker = secrets.length === 0 ? undefined : createSecretMasker(secrets);
     this.#directory = directory;
@@ -119,10 +134,13 @@ export class Call {
 
   /** Print the diagnostics that have not been printed yet. */
   printDiagnostics(): void {
-    if (this.print === undefined) return;
+    if (this.print === undefined && this.jsonLog === undefined) return;
     const sources = fromDirectory(this.sources ?? { source: () => undefined }, this.#directory);
     const fresh = sortDiagnostics(this.#diagnostics.slice(this.#printedDiagnostics));
     this.#printedDiagnostics = this.#diagnostics.length;
+    for (const diagnostic of withoutRepeats(fresh))
+      this.jsonLog?.line(maskedDiagnosticLine(diagnostic, sources, this.masker));
+    if (this.print === undefined) return;
     for (const diagnostic of withoutRepeats(consolidate(fresh, ["warning"]))) {
       const text = renderDiagnostic(diagnostic, { sources, style: plain, width: 78 });
       this.print(this.masker ? text.replace(sourceLines, this.masker.maskMessage) : text);

@@ -99,6 +99,10 @@ function isLimit(limit: unknown): boolean {
   });
 }
 
+function isVariableSource(source: unknown): boolean {
+  return isString(source) || (isRecord(source) && ["name", "text"].every((key) => isString(Reflect.get(source, key))));
+}
+
 /** The rules for the declared options of a run, by their type. */
 const typeRules: Readonly<Record<OptionDeclaration["type"], Rule>> = {
   boolean,
@@ -128,7 +132,9 @@ const table: readonly (readonly [names: readonly string[], Rule])[] = [
       accepts: (value) => isString(value) || (isRecord(value) && isString(Reflect.get(value, "version"))),
     },
   ],
-  [["variableFiles", "filter", "backendConfig", "pluginDirectories", "secrets", "roots"], strings],
+  [["variableFiles"], { ...strings, accepts: (value) => Array.isArray(value) && value.every(isVariableSource) }],
+  [["outputFormat"], oneOf("text", "json")],
+  [["filter", "backendConfig", "pluginDirectories", "secrets", "roots"], strings],
   [["policies"], array],
   [["variables", "env", "providers"], { expected: "an object with a property for each name", accepts: isRecord }],
   [

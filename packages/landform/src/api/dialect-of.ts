@@ -8,6 +8,7 @@ import type { Environment } from "@landform/system";
 import type { Call } from "./call.js";
 import type { MemoryFiles } from "./memory-files.js";
 import type { OpenOptions } from "./options.js";
+import { variableOptionOf } from "./variable-sources.js";
 
 interface Place {
   readonly directory: string;
@@ -25,7 +26,7 @@ export async function dialectOf(call: Call, options: OpenOptions, place: Place):
   if (typeof asked === "object") return asked;
   const { directory, base, env, workspace, memory, backend } = place;
   const variables: readonly VariableOption[] = [
-    ...variableFiles.map((file) => ({ kind: "file" as const, path: path.resolve(directory, file) })),
+    ...variableFiles.map((file) => variableOptionOf(file, directory)),
     ...(values === undefined ? [] : [variablesOption(values, new DiagnosticList())]),
   ];
   const backendConfig =

@@ -14,7 +14,6 @@ import {
   type PlainObject,
   type PlanningOptions,
   type Policies,
-  type VariableOption,
   type Verdict,
   variablesOption,
 } from "@landform/project";
@@ -44,6 +43,7 @@ import { fromEngineEvent, type ProjectEvent } from "./events.js";
 import { providersOf } from "./open.js";
 import { keysOf, type OpenOptions } from "./options.js";
 import { contentOfRoots, LandformRootsPlan, publicPlan } from "./roots-plan.js";
+import { variableOptionOf } from "./variable-sources.js";
 
 const sharedKeys = [
   "directory",
@@ -315,7 +315,7 @@ export class LandformRoots {
 async function openSet(call: Call, directory: string, options: OpenAllOptions, command: string): Promise<RootSet> {
   const { dialect, log, variables = {}, variableFiles = [] } = options;
   const diags = new DiagnosticList();
-  const files = variableFiles.map((file): VariableOption => ({ kind: "file", path: path.resolve(directory, file) }));
+  const files = variableFiles.map((file) => variableOptionOf(file, directory));
   const print = (_: unknown, text: string): void => log?.info?.(text);
   const opened = await openRoots({
     directory,

@@ -38,8 +38,10 @@ const openKeys: readonly (keyof OpenOptions)[] = [
   "init",
   "lockTimeoutMs",
   "onOutput",
+  "outputFormat",
   "secrets",
   "log",
+  "pluginLog",
   "tracer",
 ];
 
@@ -114,6 +116,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     ...(backend && { backend }),
     ...(program && { program }),
     ...(log && { log }),
+    ...(options.pluginLog && { pluginLog: options.pluginLog }),
   };
   return { options, project, memory, isTemporary, base };
 }

@@ -1,7 +1,7 @@
 import type { Backend } from "@landform/backends";
 import type { Log, Tracer } from "@landform/diagnostics";
 import type { Dialect, DialectName } from "@landform/dialect";
-import type { Variables } from "@landform/project";
+import type { ProjectOptions, Variables } from "@landform/project";
 import {
   type ApplyingOptions,
   type InitOptions,
@@ -37,7 +37,7 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
   /** Values for root variables in every operation. An operation's own values override them. */
   readonly variables?: Variables | undefined;
   /** Variables files for every operation, relative to `directory`. */
-  readonly variableFiles?: readonly string[] | undefined;
+  readonly variableFiles?: readonly VariableSource[] | undefined;
   /** Added to the environment of this process. `undefined` removes a variable. */
   readonly env?: Readonly<Record<string, string | undefined>> | undefined;
   /** In-process providers by source address, such as `{ "acme/notes": notes }`. */
@@ -52,13 +52,20 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
   readonly lockTimeoutMs?: number | undefined;
   /** Receives what the command line would print, without colours: progress, plans, diagnostics and results. */
   readonly onOutput?: ((text: string) => void) | undefined;
+  /** With `"json"`, `onOutput` receives the lines of the command line's `-json` instead of text. */
+  readonly outputFormat?: "text" | "json" | undefined;
   /** Texts to mask in events, diagnostics and all that `onOutput` receives, although the configuration does not mark them. */
   readonly secrets?: readonly string[] | undefined;
   /** Receives the debug log. */
   readonly log?: Log | undefined;
+  /** Receives the debug log of the providers that are programs. */
+  readonly pluginLog?: ProjectOptions["pluginLog"];
   /** An OpenTelemetry tracer, which receives a span for each step of an operation. */
   readonly tracer?: Tracer | undefined;
 }
+
+/** The path of a variables file, or what `-var name=text` would set in its place. Later ones override earlier ones. */
+export type VariableSource = string | { readonly name: string; readonly text: string };
 
 /** The options of `landform init`. Paths are relative to the project's directory. */
 export type InitSettings = Pick<
@@ -89,7 +96,7 @@ export interface CallOptions {
 export interface EvaluateOptions extends CallOptions, LimitOptions {
   readonly variables?: Variables | undefined;
   /** Relative to the project's directory. `variables` override them. */
-  readonly variableFiles?: readonly string[] | undefined;
+  readonly variableFiles?: readonly VariableSource[] | undefined;
 }
 
 /** The options of `project.plan`. */

@@ -43,6 +43,7 @@ import type { State } from "@landform/state";
 import type { Call } from "./call.js";
 import { errorDiagnostic } from "./error.js";
 import { fromEngineEvent } from "./events.js";
+import { maskedPlanLines, maskedResultLines } from "./json-lines.js";
 import type { ApplySettings, EvaluateOptions, PlanSettings, PolicyOptions } from "./options.js";
 import { LandformPlan, type PlanContent, type PlanSummary } from "./plan.js";
 import type { Runner } from "./runner.js";
@@ -109,6 +110,7 @@ function progressListener(call: Call, { dialect }: Pick<Project, "dialect">): No
     const event = call.masker ? maskEvent(given, call.masker) : given;
     const line = call.print && progressText(event, dialect, plain);
     if (line) call.print?.(line);
+    call.jsonLog?.event(event);
     call.emit(fromEngineEvent(event));
   };
 }
@@ -137,8 +139,9 @@ function runFromStart(runner: Runner, call: Call, goal: PlanRequest["goal"], opt
   return withProject(runner, call, options, async (loaded, acceptsState) => {
     call.check(addressProblems(options, loaded.project.dialect));
     const showPlan: RunHooks["showPlan"] = async (planned) => {
-      if (call.print && !planned.plan.errored)
-        call.print(new LandformPlan(await contentFor(planned), []).text({ secrets: call.secrets }));
+      if (planned.plan.errored) return;
+      call.print?.(new LandformPlan(await contentFor(planned), []).text({ secrets: call.secrets }));
+      if (call.jsonLog) for (const line of maskedPlanLines(planned, call.secrets)) call.jsonLog.line(line);
     };
     const result = await run(runner, call, { ...loaded, goal }, options, { acceptsState, showPlan });
     return result.plan && { project: loaded.project, plan: result.plan, result };
@@ -243,6 +246,7 @@ function outcomeOf(call: Call, result: RunResult): ApplyOutcome {
     call.fail("Plan not approved", "A reviewer declined the plan, so nothing was changed.");
   call.printDiagnostics();
   call.print?.(resultText(result, call.secrets));
+  if (call.jsonLog) for (const line of maskedResultLines(result, call.secrets)) call.jsonLog.line(line);
   const { added, changed, destroyed, imported, forgotten } = result.counts;
   const summary = { add: added, change: changed, destroy: destroyed, import: imported, forget: forgotten };
   return { outputs: outputsOf(result.state), summary, warnings: call.warnings };

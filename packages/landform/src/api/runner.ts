@@ -4,6 +4,7 @@ import path from "node:path";
 import { isAutoVariablesFile, type ModuleNode } from "@landform/config";
 import { DiagnosticList } from "@landform/diagnostics";
 import { providerRequirements } from "@landform/installer";
+import { versionLine } from "@landform/json-output";
 import {
   editProblems,
   initProject,
@@ -23,6 +24,7 @@ import { Call } from "./call.js";
 import { installListeners } from "./events.js";
 import type { MemoryFiles } from "./memory-files.js";
 import type { CallOptions, EvaluateOptions, OpenOptions } from "./options.js";
+import { variableOptionOf } from "./variable-sources.js";
 
 /** What `open` has resolved. */
 export interface RunnerSettings {
@@ -47,6 +49,7 @@ export class Runner {
   #queue: Promise<unknown> = Promise.resolve();
   readonly #running = new Set<Promise<unknown>>();
   #isClosed = false;
+  #hasBeenCalled = false;
   #hasInitialized = false;
 
   constructor(settings: RunnerSettings) {
@@ -56,9 +59,12 @@ export class Runner {
 
   /** Run `work` now. `keys` are the options that it takes. */
   call<T>(options: CallOptions, keys: readonly string[], work: (call: Call) => Promise<T>): Promise<T> {
-    const { onEvent, onOutput, secrets } = this.settings.options;
-    const owner = { directory: this.settings.project.directory, onEvent, onOutput, secrets };
+    const { onEvent, onOutput, outputFormat, secrets } = this.settings.options;
+    const { directory, dialect } = this.settings.project;
+    const owner = { directory, onEvent, onOutput, secrets, jsonDialect: outputFormat === "json" ? dialect : undefined };
     const result = Call.run(owner, options, keys, (call) => {
+      if (!this.#hasBeenCalled) call.jsonLog?.line(versionLine(dialect));
+      this.#hasBeenCalled = true;
       if (this.#isClosed) call.fail("Project is closed", "Open the project again to use it.");
       call.checkSignal();
       return work(call);
@@ -118,11 +124,8 @@ export class Runner {
   }
 
   givenVariables(call: Call, { variables, variableFiles = [] }: EvaluateOptions): readonly VariableOption[] {
-    const files = variableFiles.map((name): VariableOption => {
-      const file = path.resolve(this.settings.project.directory, name);
-      const content = this.settings.memory?.contents.get(file);
-      return { kind: "file", path: file, ...(content && { content }) };
-    });
+    const { project, memory } = this.settings;
+    const files = variableFiles.map((source) => variableOptionOf(source, project.directory, memory?.contents));
     const diags = new DiagnosticList();
     const values = variables === undefined ? [] : [variablesOption(variables, diags)];
     call.check(diags.items);

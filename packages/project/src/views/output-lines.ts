@@ -14,16 +14,24 @@ export interface OutputLinesOptions {
  */
 export function outputLines(
   outputs: ReadonlyMap<string, OutputState>,
-  { showSensitive, showCopies = false }: OutputLinesOptions,
+  options: OutputLinesOptions,
   secrets: readonly string[] = [],
 ): string {
-  const isMarked = ({ sensitive, concealed }: OutputState): boolean => sensitive || concealed === true;
-  const own = [...outputs.values()].filter(isMarked).map(({ value }) => textOf(value));
-  const masker = createSecretMasker(showCopies ? [] : [...own, ...secrets]);
-  const isHidden = (output: OutputState): boolean =>
-    !showSensitive && (isMarked(output) || showsSecret(output.value, masker));
+  const isHidden = hiddenOutputs(outputs, options, secrets);
   return [...outputs]
     .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
     .map(([name, output]) => `${name} = ${isHidden(output) ? "<sensitive>" : formatValue(output.value)}\n`)
     .join("");
+}
+
+/** A test for those of `outputs` that are sensitive or contain a secret. */
+export function hiddenOutputs(
+  outputs: ReadonlyMap<string, OutputState>,
+  { showSensitive, showCopies = false }: OutputLinesOptions,
+  secrets: readonly string[],
+): (output: OutputState) => boolean {
+  const isMarked = ({ sensitive, concealed }: OutputState): boolean => sensitive || concealed === true;
+  const own = [...outputs.values()].filter(isMarked).map(({ value }) => textOf(value));
+  const masker = createSecretMasker(showCopies ? [] : [...own, ...secrets]);
+  return (output) => !showSensitive && (isMarked(output) || showsSecret(output.value, masker));
 }

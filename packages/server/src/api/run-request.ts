@@ -86,5 +86,11 @@ function optionsOf({ given, http: { req } }: RunCall): RunOptions {
     release: given["terraform-version"],
     allowsEmptyApply: given["allow-empty-apply"],
     dialect: dialectOfClient(req.header("User-Agent"), req.header("Terraform-Version")),
+    needsTextLog: needsTextLog(req.header("Terraform-Version"), req.header("X-Terraform-Integration")),
   };
+}
+
+/** The `remote` backend prints a log as it is, and so does the `cloud` block before Terraform 1.4. */
+function needsTextLog(version: string | undefined, integration: string | undefined): boolean {
+  return version !== undefined && (integration !== "cloud" || /^1\.[0-3]\./.test(version));
 }

@@ -39,7 +39,7 @@ export const workspaceAttributes = {
   "setting-overwrites": members({ "execution-mode": switchable, "agent-pool": switchable }).optional(),
   "allow-destroy-plan": switchable,
   "auto-apply-run-trigger": switchable,
-  "structured-run-output-enabled": only(false),
+  "structured-run-output-enabled": switchable,
   "project-remote-state": switchable,
   "hyok-enabled": only(false),
   // No project has a time to destroy, so there is nothing to inherit.

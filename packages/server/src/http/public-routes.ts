@@ -1,3 +1,4 @@
+import { identityDiscovery, identityKeySet } from "../store/identity-key.js";
 import type { Metrics } from "./metrics.js";
 import type { IncomingRequest, Route } from "./route.js";
 
@@ -11,6 +12,9 @@ const login = {
   token: "/oauth/token",
   ports: [10_000, 10_010],
 };
+
+/** The `cloud` block shows the plan after a JSON log only if the server is at least this release of Terraform Enterprise. */
+const rendersPlans = { "X-TFE-Version": "v202302-1" };
 
 /** Routes for programs that need no token. */
 export function publicRoutes({ registry }: Metrics): readonly Route<IncomingRequest>[] {
@@ -26,7 +30,19 @@ export function publicRoutes({ registry }: Metrics): readonly Route<IncomingRequ
           "login.v1": identityProvider && login,
         }),
     },
-    { endpoint: "GET /api/v2/ping", answer: ({ http }) => http.body(null, 204) },
+    {
+      endpoint: "GET /.well-known/openid-configuration",
+      answer: async ({ http, database }) => http.json(await identityDiscovery(database)),
+    },
+    {
+      endpoint: "GET /.well-known/jwks",
+      answer: async ({ http, database }) => http.json(await identityKeySet(database)),
+    },
+    {
+      endpoint: "GET /api/v2/ping",
+      answer: ({ http }) =>
+        http.body(null, 204, http.req.header("X-Terraform-Integration") === "cloud" ? rendersPlans : {}),
+    },
     { endpoint: "GET /healthz", answer: ({ http }) => http.text("ok\n") },
     {
       endpoint: "GET /readyz",

@@ -1,5 +1,6 @@
 import { maskPlanJson } from "@landform/plan";
 import { type LandformPlan, type LandformProject, type OpenOptions, open } from "landform";
+import { withCloudCredentials } from "./cloud-credentials.js";
 import {
   openOperations,
   replacedObjects,
@@ -7,6 +8,7 @@ import {
   unapprovedChanges,
   unknownOutcomes,
 } from "./continuation.js";
+import { debugLogs } from "./debug-logs.js";
 import { packWork, prepareDirectory } from "./job-directory.js";
 import type { ArtifactName, Outcome, RunOptions, Task } from "./protocol.js";
 import { workerBackend } from "./worker-backend.js";
@@ -24,18 +26,39 @@ const mostAddresses = 100;
 
 /** Plan or apply in the empty directory `root`. The library's errors are in the log when this rejects. */
 export async function executeTask(root: string, task: Task, channel: WorkerChannel): Promise<Outcome> {
-  const signal = channel.stopSignal;
   const options: OpenOptions = {
     ...(await prepareDirectory(root, task, channel)),
     workspace: task.workspace,
     backend: workerBackend(channel, task),
     secrets: task.secrets,
     onOutput: channel.log,
+    outputFormat: task.outputFormat,
   };
-  // Before anything is installed, which can fail.
+  // Before anything else that can fail.
   const recovery = task.action === "continue" || task.action === "recover" ? await recover(options) : [];
   if (task.action === "recover") return { kind: "stopped" };
-  const job = { root, task, channel, signal, project: await open({ ...options, init: {}, signal }) };
+  if (task.problems.length > 0) throw new Error(task.problems.join("\n\n"));
+  return withCloudCredentials(root, task, channel, async (credentials) => {
+    const signal = channel.stopSignal;
+    const secrets = [...task.secrets, ...credentials.secrets];
+    const project = await open({
+      ...options,
+      ...debugLogs(task.env, secrets, channel.log),
+      env: { ...options.env, ...credentials.env },
+      secrets,
+      init: task.cliArguments.init ?? {},
+      signal,
+    });
+    return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
+  });
+}
+
+async function execute(
+  job: Job,
+  variableFiles: OpenOptions["variableFiles"],
+  recovery: LandformPlan["warnings"],
+): Promise<Outcome> {
+  const { task, channel, signal } = job;
   if (task.action === "plan") {
     const plan = await createPlan(job, task.options);
     const unknown = openOperations(plan.warnings);
@@ -44,7 +67,7 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
   const approved = await channel.request({ kind: "readArtifact", name: "plan" });
   if (task.action === "continue") return continueApply(job, await job.project.loadPlan(approved), recovery);
   // The saved plan lacks the ephemeral variables.
-  await job.project.apply(approved, { signal, variableFiles: options.variableFiles });
+  await job.project.apply(approved, { signal, variableFiles, parallelism: task.cliArguments.parallelism });
   return { kind: "applied" };
 }
 
@@ -52,10 +75,11 @@ async function recover(options: OpenOptions): Promise<LandformPlan["warnings"]> 
   return (await open({ ...options, init: false })).state.recover();
 }
 
-function createPlan({ project, signal }: Job, options: RunOptions): Promise<LandformPlan> {
+function createPlan({ project, signal, task }: Job, options: RunOptions): Promise<LandformPlan> {
   const { dialect: _dialect, isDialectFallback: _fallback, release: _release, ...rest } = options;
-  const { allowsEmptyApply: _empty, targets, ...planning } = rest;
-  return project.plan({ ...planning, signal, targets: targets.length > 0 ? targets : undefined });
+  const { allowsEmptyApply: _empty, needsTextLog: _text, targets, ...planning } = rest;
+  const { parallelism } = task.cliArguments;
+  return project.plan({ ...planning, signal, parallelism, targets: targets.length > 0 ? targets : undefined });
 }
 
 /** Plan what is left, and apply it if the approval covers it and no outcome is unknown. */
@@ -78,7 +102,7 @@ async function continueApply(
     unknownOutcomes(openOperations([...recovery, ...plan.warnings]), rest) ?? unapprovedChanges(approved, rest);
   if (holdReason !== undefined) return keepPlan(job, plan, holdReason);
   job.channel.log("\nThe approval covers everything that is left. Continuing...\n\n");
-  await job.project.apply(plan, { signal: job.signal });
+  await job.project.apply(plan, { signal: job.signal, parallelism: job.task.cliArguments.parallelism });
   return { kind: "applied" };
 }
 

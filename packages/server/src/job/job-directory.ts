@@ -12,19 +12,20 @@ import type { WorkerChannel } from "./worker-channel.js";
 
 // A job's directory has the same path on every worker, because plans can contain absolute paths:
 //
-//   home/, tmp/, policies/              new in each job
+//   home/, tmp/, policies/, identity/   new in each job
 //   work/                               passed from the plan to the apply, with the files that the plan has generated
 //     configuration/, variables/, inputs.json
 
 /** What the apply must repeat from the plan. */
 interface Inputs {
-  readonly version: 1;
+  readonly version: 1 | 2;
   /** Undefined if the state decides. */
   readonly dialect: DialectName | undefined;
   /** Nobody asked for the dialect. */
   readonly isInferred?: boolean;
   readonly workingDirectory: string;
-  readonly variableFiles: readonly string[];
+  /** Paths start at `work`. Version 1 has only paths. */
+  readonly variableFiles: NonNullable<OpenOptions["variableFiles"]>;
 }
 
 export type PreparedProject = Pick<OpenOptions, "directory" | "dialect" | "variableFiles" | "policies" | "env">;
@@ -43,7 +44,7 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   return {
     directory: path.join(work, "configuration", inputs.workingDirectory),
     dialect: inferred ? { ...inferred, isInferred: true } : inputs.dialect,
-    variableFiles: inputs.variableFiles.map((file) => path.join(work, file)),
+    variableFiles: inputs.variableFiles.map((each) => (typeof each === "string" ? path.resolve(work, each) : each)),
     policies: await Promise.all(policies),
     env: { ...task.env, ...recoverySettings },
   };
@@ -64,7 +65,7 @@ const recoverySettings = {
 
 async function prepareWork(
   work: string,
-  { workingDirectory, variables, options }: Task,
+  { workingDirectory, variables, options, cliArguments }: Task,
   archive: Buffer,
 ): Promise<void> {
   const directory = path.join(work, "configuration", workingDirectory);
@@ -72,10 +73,15 @@ async function prepareWork(
   if (!existsSync(directory))
     throw new Error(`The upload lacks the workspace's working directory, ${workingDirectory}.`);
   await mkdir(path.join(work, "variables"));
-  const files = variables.map(variableFile);
-  for (const { name, text } of files) await writeBelow(work, name, text);
+  for (const { name, text } of variables.map(variableFile)) await writeBelow(work, name, text);
+  const filesOf = (source: TaskVariable["source"]): readonly string[] =>
+    variables.filter((each) => each.source === source).map((each) => variableFile(each).name);
+  const flags = (cliArguments.variables ?? []).map((each) =>
+    typeof each === "string" ? path.resolve(directory, each) : each,
+  );
+  const variableFiles = [...filesOf("workspace"), ...flags, ...filesOf("run"), ...filesOf("priority")];
   const dialect = withRelease(await dialectOfRun(options, directory, path.join(work, "configuration")), options);
-  const inputs: Inputs = { version: 1, ...dialect, workingDirectory, variableFiles: files.map(({ name }) => name) };
+  const inputs: Inputs = { version: 2, ...dialect, workingDirectory, variableFiles };
   await writeBelow(work, "inputs.json", JSON.stringify(inputs));
 }
 
@@ -116,7 +122,7 @@ function withRelease<Choice extends Pick<Inputs, "dialect">>(choice: Choice, { r
   );
 }
 
-async function writeBelow(directory: string, name: string, text: string): Promise<string> {
+export async function writeBelow(directory: string, name: string, text: string): Promise<string> {
   const file = path.join(directory, name);
   await writeInPlace(file, text);
   return file;

@@ -1,5 +1,7 @@
 import type { PlanningOptions, PlanSummary } from "landform";
 import type { DialectName } from "../dialect-names.js";
+import type { CliArguments } from "../environment/cli-arguments.js";
+import type { IdentityRequest } from "../environment/identity-variables.js";
 
 // A job executes its author's code, so it has no access to the database. It asks its worker, over standard input and
 // output, for exactly the data of its own run. The worker trusts nothing that it says.
@@ -17,6 +19,8 @@ export interface RunOptions extends PlanningOptions {
   readonly isDialectFallback?: boolean;
   /** A version or a constraint. It sets the release, whatever chooses the tool. */
   readonly release?: string | undefined;
+  /** The client cannot render a JSON log. */
+  readonly needsTextLog?: boolean;
 }
 
 export interface TaskVariable {
@@ -24,6 +28,11 @@ export interface TaskVariable {
   readonly key: string;
   readonly value: string;
   readonly isHcl: boolean;
+}
+
+export interface Identity extends IdentityRequest {
+  /** A signed JWT. */
+  readonly token: string;
 }
 
 export interface Task {
@@ -36,7 +45,13 @@ export interface Task {
   readonly workspace: string;
   readonly workingDirectory: string;
   readonly options: RunOptions;
-  /** Later ones override earlier ones. */
+  /** What the workspace's variables add to this step's command line. */
+  readonly cliArguments: CliArguments;
+  /** Why the workspace's variables cannot be honoured. */
+  readonly problems: readonly string[];
+  readonly identities: readonly Identity[];
+  readonly outputFormat: "text" | "json";
+  /** In rising precedence: those of the workspace, of `cliArguments`, of the run, and with priority. */
   readonly variables: readonly TaskVariable[];
   readonly env: Readonly<Record<string, string>>;
   /** The values of sensitive variables. */

@@ -3,6 +3,7 @@ import { sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
 import type { VariableCategory } from "../database/schema.js";
+import { variableProblem } from "../environment/special-variables.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import { type Changes, withChanges } from "./changes.js";
@@ -98,6 +99,8 @@ async function rowOf(store: Store, variable: Variable): Promise<Row> {
     throw new RequestError(422, `${JSON.stringify(key)} cannot name a variable. Use letters, digits, "_" and "-".`);
   if (category === "env" && value.includes("\0"))
     throw new RequestError(422, "An environment variable cannot contain a NUL character.");
+  const problem = category === "env" ? variableProblem(key, value) : undefined;
+  if (problem !== undefined) throw new RequestError(422, problem);
   if (category === "terraform" && isHcl) checkExpression(key, value);
   return { ...variable, value: await store.keys.seal(`variable ${id}`, value) };
 }

@@ -13,6 +13,7 @@ import { readLog } from "../store/run-logs.js";
 import type { Run } from "../store/runs.js";
 import { changeCounts, runTitle, statusBadge, statuses, trailTo } from "./describe.js";
 import { type Html, sendPage, table, time } from "./layout.js";
+import { logAsText } from "./log-text.js";
 import type { WorkspacePageRequest } from "./workspace-frame.js";
 
 type RunPageRequest = WorkspacePageRequest & { readonly run: Run };
@@ -32,8 +33,9 @@ export const runPages: readonly Route[] = [
   route(`GET ${base}/log`, "read", inRun, async ({ http, database, run }) => {
     const query = z.object({ phase: z.enum(["plan", "apply"]), offset: wholeNumber.default(0) });
     const { phase, offset } = validated(query, http.req.query());
-    const text = await readLog(database, { runId: run.id, phase }, offset, 2 * limits.logBytes);
-    return http.body(new Uint8Array(text), 200, {
+    const stored = await readLog(database, { runId: run.id, phase }, offset, 2 * limits.logBytes);
+    return http.body(logAsText(stored.toString()), 200, {
+      "X-Log-Offset": String(offset + stored.length),
       "Content-Type": "text/plain; charset=utf-8",
       "X-Run-Revision": revisionOf(run),
     });

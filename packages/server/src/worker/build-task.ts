@@ -1,12 +1,17 @@
+import { invariant } from "@landform/diagnostics";
 import type { Store } from "../database/database.js";
-import type { Task, TaskVariable } from "../job/protocol.js";
+import { type CliArguments, readCliArguments } from "../environment/cli-arguments.js";
+import { runVariables, variableProblem } from "../environment/special-variables.js";
+import type { RunOptions, Task, TaskVariable } from "../job/protocol.js";
 import type { Claim } from "../runs/claim.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
 import { listPolicies } from "../store/policies.js";
+import { findProject } from "../store/projects.js";
 import { readRunVariables } from "../store/runs.js";
 import { publishedUrl } from "../store/settings.js";
 import { issueToken } from "../store/tokens.js";
 import type { Variable } from "../store/variables.js";
+import { issueIdentities } from "./issue-identities.js";
 import type { WorkerSettings } from "./settings.js";
 
 /** Collect what a job needs. An apply gets the environment variables and policies of its own time, not of the plan's. */
@@ -21,21 +26,50 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     (each): TaskVariable => ({ source: "run", ...each, isHcl: true }),
   );
   const variables = [...stored("workspace"), ...ofRun, ...stored("priority")];
-  const env = own.filter(({ category }) => category === "env").map(({ key, value }) => [key, value] as const);
+  const env = Object.fromEntries(
+    own.filter(({ category }) => category === "env").map(({ key, value }) => [key, value]),
+  );
   const token = await issueRunToken(store, claim, settings);
+  const { host } = new URL(await publishedUrl(store));
+  const project = await findProject(store, workspace.projectId);
+  invariant(project !== undefined, "a workspace has a project");
+  const { identities, problems } = await issueIdentities(store, { ...claim, project }, env, settings.jobTimeoutMs);
+  const refused = Object.entries(env).flatMap(([key, value]) => variableProblem(key, value) ?? []);
+  const planArguments = readCliArguments(env, "plan");
+  // A client could not render the second plan that the log of an interrupted apply has.
+  const isStructured = workspace.hasStructuredLogs && !run.options.needsTextLog && ["plan", "apply"].includes(action);
   return {
     action,
     isUnlocked: workspace.lockRunId !== run.id,
     keepsPlan: run.kind === "apply" || run.kind === "saved",
     workspace: workspace.name,
     workingDirectory: workspace.workingDirectory,
-    options: run.options,
+    options: withArguments(claim, planArguments),
+    cliArguments: action === "plan" ? planArguments : readCliArguments(env, "apply"),
+    problems: refused.length > 0 ? refused : problems,
+    identities,
+    outputFormat: isStructured ? "json" : "text",
     variables,
-    env: { TFC_RUN_ID: run.id, TFC_WORKSPACE_NAME: workspace.name, ...Object.fromEntries(env) },
-    secrets: [token, ...own.filter(({ isSensitive }) => isSensitive).flatMap(secretsIn)],
+    env: { TFE_HOSTNAME: host, ...env, ...runVariables({ run, workspace, project }) },
+    secrets: [
+      token,
+      ...identities.map((each) => each.token),
+      ...own.filter(({ isSensitive }) => isSensitive).flatMap(secretsIn),
+    ],
     policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
     cliConfig: settings.cliConfig,
-    credentials: { [new URL(await publishedUrl(store)).host]: { token } },
+    credentials: { [host]: { token } },
+  };
+}
+
+/** A drift check must refresh, and a requested replacement is no drift. */
+function withArguments({ run: { kind, options } }: Claim, added: CliArguments): RunOptions {
+  const { targets = [], excludes = [], replace = [], refresh = true } = added;
+  return {
+    ...options,
+    targets: [...options.targets, ...targets],
+    ...(excludes.length > 0 && { excludes: [...(options.excludes ?? []), ...excludes] }),
+    ...(kind !== "drift" && { replace: [...options.replace, ...replace], refresh: options.refresh && refresh }),
   };
 }
 
@@ -51,10 +85,12 @@ async function issueRunToken(
   return secret;
 }
 
-/** A plan shows the strings of an expression one by one. */
-function secretsIn({ value, isHcl }: Variable): readonly string[] {
-  return [
-    value,
-    ...(isHcl ? Array.from(value.matchAll(/"((?:[^"\\]|\\.)*)"(?!\s*[:=])/g), ([, text = ""]) => text) : []),
-  ];
+/** A plan shows the values of `-var` flags, and the strings of an expression, one by one. */
+function secretsIn({ key, value, isHcl }: Variable): readonly string[] {
+  const { variables = [] } = readCliArguments({ [key]: value }, "plan");
+  const assigned = variables.flatMap((each) => (typeof each === "string" ? [] : [each.text]));
+  const strings = [...assigned, ...(isHcl ? [value] : [])].flatMap((expression) =>
+    Array.from(expression.matchAll(/"((?:[^"\\]|\\.)*)"(?!\s*[:=])/g), ([, text = ""]) => text),
+  );
+  return [value, ...assigned, ...strings];
 }

@@ -1,4 +1,4 @@
-import { escapeMessage, unreachable } from "@landform/diagnostics";
+import { unreachable } from "@landform/diagnostics";
 import { createSecretMasker } from "@landform/plan";
 import { z } from "zod";
 import type { Database, Transaction } from "../database/database.js";
@@ -16,6 +16,7 @@ import { appendLog, logLength } from "../store/run-logs.js";
 import { runForUpdate } from "../store/runs.js";
 import { readState, sealState } from "../store/state-versions.js";
 import { findWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
+import { escapeLog } from "./escape-log.js";
 
 const count = z.number().int().nonnegative();
 
@@ -121,7 +122,7 @@ export class JobSession {
   #append(text: string): Promise<void> {
     const { run } = this.#claim;
     const [address, id] = [{ runId: run.id, phase: currentPhase(run) }, newId("log")];
-    const shown = escapeMessage(text);
+    const shown = escapeLog(text);
     return this.#fenced(async (transaction) => {
       const room = limits.logBytes - (await logLength(transaction, address));
       const notice = `\n[The log ends here, at its limit of ${formatSize(limits.logBytes)}. The run continues.]\n`;

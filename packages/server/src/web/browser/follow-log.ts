@@ -9,15 +9,14 @@ const pollingIntervalMs = 1000;
 
 /** Show the log that `pane` names, and reload the page when the run changes. `revision` is empty if the run has ended. */
 export async function followLog(pane: HTMLElement, revision: string): Promise<void> {
-  const decoder = new TextDecoder();
   for (let offset = 0; ; await new Promise((resolve) => setTimeout(resolve, pollingIntervalMs))) {
     try {
       const response = await fetch(`${pane.dataset.log}&offset=${offset}`);
       if (response.status === 401 || response.status === 404) return location.reload();
       if (!response.ok) continue;
-      const bytes = await response.arrayBuffer();
-      offset += bytes.byteLength;
-      if (bytes.byteLength > 0) append(pane, decoder.decode(bytes, { stream: true }));
+      const text = await response.text();
+      offset = Number(response.headers.get("X-Log-Offset"));
+      if (text !== "") append(pane, text);
       if (revision === "") return;
       if (response.headers.get("X-Run-Revision") !== revision) return location.reload();
     } catch {

@@ -1,6 +1,6 @@
 import { type Dialect, hasFeature } from "@landform/dialect";
 import type { ChangeSummaryDocument } from "@landform/json-output";
-import type { AppliedCounts } from "@landform/project";
+import type { AppliedCounts } from "../run/apply-counts.js";
 
 /** The counts in the format of the JSON log. */
 export function appliedSummary(
