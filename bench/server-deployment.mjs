@@ -52,7 +52,7 @@ export class Deployment {
   /** Resolves to the child process, with the worker's `id`. */
   async startWorker(...flags) {
     const place = [`-work-dir=${this.directory}/runs`, ...(isRoot ? [] : ["-run-as=self"])];
-    const worker = this.#landform("worker", ...place, ...flags);
+    const worker = this.#landform("worker", "-confine=off", ...place, ...flags);
     [, worker.id] = await lineOf(worker, /^\S+ (\S+) is ready/);
     return worker;
   }

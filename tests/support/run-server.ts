@@ -14,6 +14,9 @@ import { cleanEnvironment, landform } from "./sandbox.js";
 
 export const withoutPostgres = "skipped without PostgreSQL";
 
+/** Many tests steer their runs through files. A later flag overrides this one. */
+const unconfined = "-confine=off";
+
 /** Resolves to the first truthy result. */
 export async function until(check, what = String(check)) {
   for (const deadline = Date.now() + 120_000; Date.now() < deadline; await setTimeout(100)) {
@@ -84,7 +87,7 @@ export class RunServer {
   async start() {
     this.directory ||= mkdtempSync(path.join(tmpdir(), "landform-server-"));
     const listen = `-listen=${this.env.TF_CLOUD_HOSTNAME ?? "127.0.0.1:0"}`;
-    const argv = ["server", "-dev", `-data=${this.directory}`, listen, "-rate-limit=5000", ...this.#flags];
+    const argv = ["server", "-dev", `-data=${this.directory}`, listen, "-rate-limit=5000", unconfined, ...this.#flags];
     rmSync(path.join(this.directory, "client.env"), { force: true });
     this.#child = this.#spawn(argv, this.#env);
     await until(() => this.#child.exitCode !== null || existsSync(path.join(this.directory, "client.env")));
@@ -109,7 +112,7 @@ export class RunServer {
   /** Another worker on the same database. The caller stops it. */
   async startWorker(...flags: string[]) {
     const before = this.output.length;
-    const worker = this.#spawn(["worker", "-run-as=self", ...flags], this.readEnvironment("server.env"));
+    const worker = this.#spawn(["worker", "-run-as=self", unconfined, ...flags], this.readEnvironment("server.env"));
     await until(() => / \S+ is ready\n/.test(this.output.slice(before)));
     return worker;
   }

@@ -42,7 +42,10 @@ resource "terraform_data" "alone" {
   count = 2
   provisioner "local-exec" { command = "mkdir busy && sleep 0.3 && rmdir busy && echo at $TFE_HOSTNAME" }
 }
-output "all" { value = [var.list, ${names.map((name) => `var.${name}`).join(", ")}] }`;
+output "all" {
+  value      = [var.list, ${names.map((name) => `var.${name}`).join(", ")}]
+  depends_on = [terraform_data.alone]
+}`;
     const files = { "main.tf": main, "prod.tfvars": 'size = "large"\nzone = "file"' };
     const run = await server.apply(workspace, files, { variables: [{ key: "zone", value: '"run"' }] });
     expect(await outputsOf(workspace)).toEqual({
@@ -87,12 +90,15 @@ output "list" { value = ["one"] }`;
       expect(applied).toMatch(/x will be created.*Plan: 1 to add.*x: Creating.*Resources: 1 added.*"one"/s);
       for (const hidden of ["\x1b", "@level", "s3cr3t"]) expect(applied).not.toContain(hidden);
 
+      if (name === "landform") expect(await run("plan -json")).toContain('"type":"change_summary"');
+
       box.write({ "broken.tf": 'output "x" { value = tonumber("a") }' });
       const failed = await run("plan");
       expect(failed).toMatch(/Invalid function argument.*on broken.tf line 1/s);
       expect(failed).toContain("\x1b[31m");
 
-      const [plan, apply] = await server.api("GET", `/workspaces/${workspace.id}/runs`);
+      const runs = await server.api("GET", `/workspaces/${workspace.id}/runs`);
+      const [plan, apply] = [runs[0], runs.at(-1)];
       expect(await server.log(apply.id, "apply")).toContain('"type":"apply_complete"');
       const headers = { Cookie: await server.signIn(server.token) };
       const page = async ({ id }, phase) =>

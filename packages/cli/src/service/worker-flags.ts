@@ -1,4 +1,4 @@
-import { realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
@@ -12,9 +12,15 @@ import type { CommandContext } from "../command.js";
 import { report } from "../views/report.js";
 import { readFlagFile } from "./run-service.js";
 
+const [defaultDiskMib, defaultMemoryMib] = [4096, 4096];
+
 export const workerFlags = {
   "cli-config": flag.string(),
   concurrency: flag.integer(4),
+  confine: flag.string("auto"),
+  "disk-limit": flag.integer(0),
+  expose: flag.list(),
+  "memory-limit": flag.integer(0),
   "job-timeout": flag.duration(12 * 3600_000),
   lease: flag.duration(15_000),
   "pass-env": flag.list(),
@@ -28,8 +34,18 @@ export const workerOptions: readonly OptionHelp[] = [
     flag: "-concurrency=4",
     text: "Plans and applies at once on each worker. The worker that starts last sets it for all.",
   },
+  {
+    flag: "-confine=auto",
+    text: "Give each run its own processes and files with bubblewrap: on, off, or auto for wherever that works.",
+  },
+  {
+    flag: "-disk-limit=MIB",
+    text: `The size of a confined run's directory, and of its /tmp (default ${defaultDiskMib}).`,
+  },
+  { flag: "-expose=path", text: "Let confined runs read this file or directory. Can be repeated." },
   { flag: "-job-timeout=12h", text: "Stop a plan or an apply after this time." },
   { flag: "-lease=15s", text: "Take over from a worker that has been silent this long. Use one value on all workers." },
+  { flag: "-memory-limit=MIB", text: `Kill a confined run that uses more memory (default ${defaultMemoryMib}).` },
   { flag: "-pass-env=NAME", text: "Give every run this environment variable. NAME may end in *. Can be repeated." },
   {
     flag: "-run-as=USERS",
@@ -52,24 +68,65 @@ export async function workerSettings(
   for (const name of ["lease", "job-timeout"] as const)
     if (flags[name] < 1000) throw new SetupError(`Invalid -${name}`, "Use 1s or more.");
   const names = flags["pass-env"].flatMap((list) => list.split(","));
+  const cliConfig = flags["cli-config"] ? await readCliConfig(flags["cli-config"], context) : undefined;
   return {
     jobCommand: ownCommand("worker-job"),
     concurrency: flags.concurrency,
     runAs: flags["run-as"],
     workDirectory: flags["work-dir"] || path.join(tmpdir(), `landform-runs-${process.getuid?.() ?? 0}`),
     jobEnv: passedEnvironment(context.env, names),
-    cliConfig: flags["cli-config"] && (await readCliConfigText(flags["cli-config"], context)),
+    cliConfig: cliConfig?.text ?? "",
+    confinement: confinementSettings(flags, cliConfig?.directories ?? []),
     jobTimeoutMs: flags["job-timeout"],
     leaseMs: flags.lease,
   };
 }
 
+function confinementSettings(
+  flags: FlagValues<typeof workerFlags>,
+  mirrors: readonly string[],
+): WorkerSettings["confinement"] {
+  const { confine, "disk-limit": diskMib, "memory-limit": memoryMib } = flags;
+  if (confine !== "auto" && confine !== "on" && confine !== "off")
+    throw new SetupError("Invalid -confine", "Use auto, on or off.");
+  for (const name of ["disk-limit", "memory-limit"] as const) {
+    if (flags[name] < 0) throw new SetupError(`Invalid -${name}`, "Use a positive number of mebibytes.");
+    if (flags[name] > 0 && confine === "off")
+      throw new SetupError(`Invalid -${name}`, "Only confined runs have this limit. Leave out -confine=off.");
+  }
+  const missing = flags.expose.find((each) => !existsSync(each));
+  if (missing !== undefined) throw new SetupError("Invalid -expose", `${missing} does not exist.`);
+  return {
+    // A limit that was asked for must hold.
+    mode: diskMib > 0 || memoryMib > 0 ? "on" : confine,
+    readablePaths: [...installedPaths(), ...mirrors, ...flags.expose].map((each) => path.resolve(each)),
+    diskBytes: (diskMib || defaultDiskMib) * 2 ** 20,
+    memoryBytes: (memoryMib || defaultMemoryMib) * 2 ** 20,
+  };
+}
+
+/** Node with its libraries, and this package with its dependencies. A checkout's other files are left out. */
+function installedPaths(): readonly string[] {
+  const [program, script = ""] = ownCommand("");
+  if (isSingleExecutable()) return [program];
+  const root = path.resolve(script, "..", "..");
+  const own = ["bin", "dist", "package.json", "node_modules"].map((name) => path.join(root, name));
+  const siblings = path.basename(path.dirname(root)) === "node_modules" ? [path.dirname(root)] : [];
+  return [program, path.resolve(program, "..", "..", "lib"), ...own, ...siblings];
+}
+
 /** A run would only warn about a mistake, and then download from the registries instead of the mirrors. */
-async function readCliConfigText(file: string, context: CommandContext): Promise<string> {
+async function readCliConfig(
+  file: string,
+  context: CommandContext,
+): Promise<{ readonly text: string; readonly directories: readonly string[] }> {
   const text = await readFlagFile("cli-config", file);
-  const { problems } = await loadCliConfig({ TF_CLI_CONFIG_FILE: file }, context.dialect);
+  const { value, problems } = await loadCliConfig({ TF_CLI_CONFIG_FILE: file }, context.dialect);
   const diagnostics = [...problems.file, ...problems.installation];
   report(context, diagnostics);
   if (hasErrors(diagnostics)) throw new SetupError("Invalid -cli-config", `Correct the errors in ${file}.`);
-  return text;
+  const mirrors = (value.methods ?? []).flatMap(({ source }) =>
+    source.kind === "filesystemMirror" ? source.directory : [],
+  );
+  return { text, directories: [...mirrors, ...[...value.devOverrides.values()].map(({ directory }) => directory)] };
 }

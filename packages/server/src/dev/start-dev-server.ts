@@ -113,7 +113,7 @@ async function usableRunAs(settings: DevSettings, log: Log): Promise<string> {
     return settings.runAs;
   } catch (error) {
     if (!(error instanceof IsolationError)) throw error;
-    log(`Warning: runs execute as this user, and can read the server's files. ${error.reason}`);
+    log(`Warning: runs execute as this user, and unless confined can read the server's files. ${error.reason}`);
     return "self";
   }
 }

@@ -1,5 +1,6 @@
 import { maskPlanJson } from "@landform/plan";
 import { type LandformPlan, type LandformProject, type OpenOptions, open } from "landform";
+import { withCachedProviders } from "./cached-providers.js";
 import { withCloudCredentials } from "./cloud-credentials.js";
 import {
   openOperations,
@@ -26,29 +27,28 @@ const mostAddresses = 100;
 
 /** Plan or apply in the empty directory `root`. The library's errors are in the log when this rejects. */
 export async function executeTask(root: string, task: Task, channel: WorkerChannel): Promise<Outcome> {
-  const options: OpenOptions = {
-    ...(await prepareDirectory(root, task, channel)),
-    workspace: task.workspace,
-    backend: workerBackend(channel, task),
-    secrets: task.secrets,
-    onOutput: channel.log,
-    outputFormat: task.outputFormat,
-  };
-  // Before anything else that can fail.
-  const recovery = task.action === "continue" || task.action === "recover" ? await recover(options) : [];
-  if (task.action === "recover") return { kind: "stopped" };
-  if (task.problems.length > 0) throw new Error(task.problems.join("\n\n"));
+  const prepared = await prepareDirectory(root, task, channel);
+  // Even a recovery may need the credentials, for the key of an encrypted state.
   return withCloudCredentials(root, task, channel, async (credentials) => {
-    const signal = channel.stopSignal;
     const secrets = [...task.secrets, ...credentials.secrets];
-    const project = await open({
-      ...options,
+    const options: OpenOptions = {
+      ...prepared,
       ...debugLogs(task.env, secrets, channel.log),
-      env: { ...options.env, ...credentials.env },
+      env: { ...prepared.env, ...credentials.env },
+      workspace: task.workspace,
+      backend: workerBackend(channel, task),
       secrets,
-      init: task.cliArguments.init ?? {},
-      signal,
-    });
+      onOutput: channel.log,
+      outputFormat: task.outputFormat,
+    };
+    // Before anything is refused or installed.
+    const recovery = task.action === "continue" || task.action === "recover" ? await recover(options) : [];
+    if (task.action === "recover") return { kind: "stopped" };
+    if (task.problems.length > 0) throw new Error(task.problems.join("\n\n"));
+    const signal = channel.stopSignal;
+    const project = await withCachedProviders(prepared.directory, task, channel, () =>
+      open({ ...options, init: task.cliArguments.init ?? {}, signal }),
+    );
     return execute({ root, task: { ...task, secrets }, channel, signal, project }, options.variableFiles, recovery);
   });
 }

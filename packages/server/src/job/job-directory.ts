@@ -28,7 +28,9 @@ interface Inputs {
   readonly variableFiles: NonNullable<OpenOptions["variableFiles"]>;
 }
 
-export type PreparedProject = Pick<OpenOptions, "directory" | "dialect" | "variableFiles" | "policies" | "env">;
+export type PreparedProject = Pick<OpenOptions, "dialect" | "variableFiles" | "policies" | "env"> & {
+  readonly directory: string;
+};
 
 /** Fill the empty directory `root`, and return the options that open the project in it. */
 export async function prepareDirectory(root: string, task: Task, channel: WorkerChannel): Promise<PreparedProject> {

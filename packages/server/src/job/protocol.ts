@@ -35,6 +35,12 @@ export interface Identity extends IdentityRequest {
   readonly token: string;
 }
 
+export interface ProviderRelease {
+  /** With its host. */
+  readonly source: string;
+  readonly version: string;
+}
+
 export interface Task {
   /** After an interrupted apply, `continue` recovers the state and applies the rest, and `recover` only recovers it. */
   readonly action: "plan" | "apply" | "continue" | "recover";
@@ -58,6 +64,8 @@ export interface Task {
   readonly secrets: readonly string[];
   readonly policies: readonly { readonly name: string; readonly source: string }[];
   readonly cliConfig: string;
+  /** The directory of the worker's provider cache, if it has one. */
+  readonly providerCache?: string | undefined;
   /** The run's token, by the server's host. */
   readonly credentials: Readonly<Record<string, { readonly token: string }>>;
 }
@@ -82,6 +90,7 @@ export type JobRequest =
   | { readonly kind: "log" | "readConfiguration" | "readState" | "writeState" | "confirmLock" | "listJournal" }
   | { readonly kind: "readJournal" | "writeJournal" | "deleteJournal"; readonly name: string }
   | { readonly kind: "readArtifact" | "writeArtifact"; readonly name: ArtifactName }
+  | { readonly kind: "keepProvider"; readonly release: ProviderRelease }
   | { readonly kind: "finish"; readonly outcome: Outcome };
 
 export interface JobMessage {

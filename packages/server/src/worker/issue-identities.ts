@@ -15,9 +15,9 @@ export async function issueIdentities(
   env: Task["env"],
   jobTimeoutMs: number,
 ): Promise<Pick<Task, "identities" | "problems">> {
-  const phase = action === "apply" || action === "continue" ? "apply" : "plan";
+  const phase = action === "plan" ? "plan" : "apply";
   const { requests, problems } = identityRequests(env, phase);
-  if (action === "recover" || requests.length === 0 || problems.length > 0) return { identities: [], problems };
+  if (requests.length === 0 || problems.length > 0) return { identities: [], problems };
   const names = { organization: workspace.organization, project: project.name, workspace: workspace.name };
   // A project named "a:workspace:b:run_phase:apply" would match the patterns that are meant for another workspace.
   const ambiguous = Object.entries(names).filter(([, name]) => /[:*?]/.test(name));

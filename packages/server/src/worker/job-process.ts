@@ -6,6 +6,7 @@ import { type ProcessUser, type ProgramExit, type RunningProgram, startProgram }
 import { readFrames, writeFrame } from "../job/frames.js";
 import type { Task, WorkerMessage } from "../job/protocol.js";
 import { ClaimLost, type JobSession, jobMessage } from "./job-session.js";
+import { memoryUse } from "./memory-use.js";
 import type { WorkerSettings } from "./settings.js";
 
 export type JobServices = Pick<JobSession, "answer" | "log">;
@@ -56,6 +57,11 @@ export class JobProcess {
   /** Let running changes finish, and start no others. */
   stop(): void {
     this.#send({ kind: "stop" });
+  }
+
+  /** In bytes, with all descendants. */
+  memoryUse(): Promise<number> {
+    return memoryUse(this.#child.pid);
   }
 
   kill(): void {

@@ -3,14 +3,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { messageOf } from "@landform/diagnostics";
 import type { Database } from "../database/database.js";
 import type { Log } from "../errors.js";
+import { formatSize } from "../limits.js";
 import { RunChange } from "../runs/change-run.js";
 import { type Claim, claimRun, isClaimCurrent } from "../runs/claim.js";
 import { concludeJob, type JobResult } from "../runs/conclude.js";
 import { findRun } from "../store/runs.js";
 import { buildTask } from "./build-task.js";
+import { type Confinement, confinedCommand } from "./confinement.js";
 import { JobProcess } from "./job-process.js";
 import { JobSession } from "./job-session.js";
 import type { JobUsers } from "./job-users.js";
+import type { ProviderCache } from "./provider-cache.js";
 import type { WorkerSettings } from "./settings.js";
 import { withJobDirectory } from "./work-directory.js";
 
@@ -19,6 +22,9 @@ export interface WorkerParts {
   readonly database: Database;
   readonly settings: WorkerSettings;
   readonly users: JobUsers;
+  readonly confinement: Confinement | undefined;
+  /** Undefined if jobs could write it. */
+  readonly providers: ProviderCache | undefined;
   readonly log: Log;
 }
 
@@ -71,26 +77,45 @@ export class JobRunner {
   }
 
   async #execute(claim: Claim): Promise<JobResult> {
-    const { database, settings, users } = this.#worker;
+    const { database, settings, users, confinement, providers } = this.#worker;
     const task = await database.retryTransaction((store) => buildTask(store, claim, settings));
-    const session = new JobSession(database, claim, task);
+    const session = new JobSession(database, claim, task, providers);
     const place = { directory: path.join(settings.workDirectory, claim.run.id), user: users() };
     const started = performance.now();
     const overtimeMs = (): number => performance.now() - started - settings.jobTimeoutMs;
+    const jobCommand = confinement
+      ? confinedCommand(confinement, place.directory, settings.jobCommand)
+      : settings.jobCommand;
+    let isOutOfMemory = false;
+    const limitMemory = async (job: JobProcess): Promise<void> => {
+      if (confinement === undefined || (await job.memoryUse()) <= confinement.memoryBytes) return;
+      isOutOfMemory = true;
+      job.kill();
+    };
     const { failure, hasDirectory } = await withJobDirectory(place.directory, place.user, async (isIntact) => {
-      const job = await JobProcess.start(settings, place, task, session);
-      const watch = setInterval(() => this.#supervise(job, claim, overtimeMs()), watchIntervalMs);
+      const job = await JobProcess.start(
+        { ...settings, jobCommand },
+        place,
+        { ...task, providerCache: providers?.directory },
+        session,
+      );
+      const watch = setInterval(
+        () => Promise.all([limitMemory(job), this.#supervise(job, claim, overtimeMs())]),
+        watchIntervalMs,
+      );
       return { ...(await job.ended.finally(() => clearInterval(watch))), hasDirectory: await isIntact() };
     });
     const { outcome } = session.result;
     // Without its files, a job's errors and plan mean nothing.
     if (!hasDirectory && outcome?.kind !== "applied") return { ...session.result, outcome: undefined };
-    if (overtimeMs() > 0 && (outcome === undefined || outcome.kind === "stopped")) {
-      await session.log(
-        `\nError: The run took too long\n\nThe worker's limit is ${settings.jobTimeoutMs / 1000} seconds.\n`,
-      );
+    const fail = async (summary: string, limit: string): Promise<JobResult> => {
+      await session.log(`\nError: ${summary}\n\nThe worker's limit is ${limit}.\n`);
       return { ...session.result, outcome: { kind: "failed" } };
-    }
+    };
+    if (isOutOfMemory && outcome === undefined)
+      return fail("The run used too much memory", formatSize(settings.confinement.memoryBytes));
+    if (overtimeMs() > 0 && (outcome === undefined || outcome.kind === "stopped"))
+      return fail("The run took too long", `${settings.jobTimeoutMs / 1000} seconds`);
     if (outcome === undefined)
       await session.log(`\nThe run's process ended without a result (${failure ?? "exit status 0"}).\n`);
     return session.result;

@@ -17,6 +17,7 @@ import { runForUpdate } from "../store/runs.js";
 import { readState, sealState } from "../store/state-versions.js";
 import { findWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { escapeLog } from "./escape-log.js";
+import type { ProviderCache } from "./provider-cache.js";
 
 const count = z.number().int().nonnegative();
 
@@ -30,6 +31,7 @@ export const jobMessage: z.ZodType<JobMessage> = z.object({
       name: z.string().regex(/^[a-z0-9-]{1,63}$/),
     }),
     z.object({ kind: z.enum(["readArtifact", "writeArtifact"]), name: z.enum(artifactNames) }),
+    z.object({ kind: z.literal("keepProvider"), release: z.object({ source: z.string(), version: z.string() }) }),
     z.object({
       kind: z.literal("finish"),
       outcome: z.union([
@@ -57,13 +59,15 @@ export class JobSession {
   readonly #database: Database;
   readonly #claim: Claim;
   readonly #task: Task;
+  readonly #providers: ProviderCache | undefined;
   readonly #mask: (text: string) => string;
   /** Stored together with the outcome, so that a plan and its views always match. */
   readonly #artifacts = new Map<string, SealedArtifact>();
   #outcome: Outcome | undefined;
   #stateId: string | null = null;
 
-  constructor(database: Database, claim: Claim, task: Task) {
+  constructor(database: Database, claim: Claim, task: Task, providers: ProviderCache | undefined) {
+    this.#providers = providers;
     this.#database = database;
     this.#claim = claim;
     this.#task = task;
@@ -105,6 +109,8 @@ export class JobSession {
         return database.retryTransaction((store) => readArtifact(store, run.id, request.name));
       case "writeArtifact":
         return void this.#artifacts.set(request.name, await sealArtifact(database.keys, run.id, request.name, body));
+      case "keepProvider":
+        return this.#providers?.keep(request.release);
       case "finish":
         this.#outcome ??= request.outcome;
         return;

@@ -47,7 +47,7 @@ export class IsolationError extends SetupError {
   constructor(reason: string) {
     super(
       "Runs cannot get a user of their own",
-      `${reason} With -run-as=self, runs share the worker's user, and can read its secrets.`,
+      `${reason} With -run-as=self, runs share the worker's user, and unless confined can read its secrets.`,
     );
     this.reason = reason;
   }

@@ -13,9 +13,21 @@ export interface WorkerSettings {
   readonly jobEnv: Environment;
   /** The text of a CLI configuration for the jobs. */
   readonly cliConfig: string;
+  readonly confinement: ConfinementSettings;
   readonly jobTimeoutMs: number;
   /** A worker that has been silent for this long is declared dead. */
   readonly leaseMs: number;
+}
+
+export interface ConfinementSettings {
+  /** `auto` confines jobs where that is possible, and warns elsewhere. */
+  readonly mode: "auto" | "on" | "off";
+  /** What jobs see besides the system's programs. It must include landform itself. */
+  readonly readablePaths: readonly string[];
+  /** For all processes of a job together. */
+  readonly memoryBytes: number;
+  /** For a job's directory, and again for its /tmp. */
+  readonly diskBytes: number;
 }
 
 const alwaysPassed = [

@@ -5,9 +5,11 @@ import { type DatabaseSettings, openDatabase } from "../database/open-database.j
 import { type Log, SetupError } from "../errors.js";
 import { newId } from "../ids.js";
 import { declareDead, registerWorker } from "../store/workers.js";
+import { openConfinement } from "./confinement.js";
 import { JobRunner } from "./job-runner.js";
 import { openJobUsers } from "./job-users.js";
 import { keepLease } from "./lease.js";
+import { ProviderCache } from "./provider-cache.js";
 import type { WorkerSettings } from "./settings.js";
 import { warmUp } from "./warm-up.js";
 import { openWorkDirectory, removeAbandonedDirectories } from "./work-directory.js";
@@ -33,14 +35,21 @@ export async function startWorker(
 ): Promise<RunningWorker> {
   const users = await openJobUsers(given);
   const settings = { ...given, workDirectory: await openWorkDirectory(given.workDirectory) };
+  const cache = new ProviderCache(settings, log);
+  const confinement = await openConfinement(settings, cache.directory, users, log);
   const database = await openDatabase(connection, log);
-  // A job of the worker's own user fills the cache itself. A failure only makes jobs slower.
-  if (settings.runAs !== "self") await warmUp(settings).catch(() => undefined);
-  const worker = { id: newId(hostname()), database, settings, users, log };
+  // Otherwise a job can write whatever the worker can: it fills the code cache itself, and could alter providers.
+  const isSeparate = settings.runAs !== "self" || confinement !== undefined;
+  // A failure only makes jobs slower.
+  if (isSeparate) await warmUp(settings).catch(() => undefined);
+  const providers = isSeparate ? cache : undefined;
+  await providers?.create();
+  const worker = { id: newId(hostname()), database, settings, users, confinement, providers, log };
   const jobs = new JobRunner(worker);
   await registerWorker(database, worker.id).catch(explainOutage);
   const expelled = keepLease(worker).then(() => jobs.drain("die"));
-  const sweep = (): void => void removeAbandonedDirectories(database, settings.workDirectory).catch(() => undefined);
+  const sweep = (): void =>
+    void Promise.allSettled([removeAbandonedDirectories(database, settings.workDirectory), providers?.removeUnused()]);
   sweep();
   setInterval(sweep, sweepIntervalMs).unref();
   await launchWorkflows(connection, worker, jobs).catch(explainOutage);
