@@ -38,9 +38,20 @@ const layerOf = new Map(layers.flatMap((names, index) => names.map((name) => [na
 
 /**
  * The server reaches the engine only through the library. It takes the masker from `plan`, and only parsers from `addrs`,
- * `hcl` and `typescript`, to refuse bad input when it is saved. The others are the edges.
+ * `hcl` and `typescript`, to refuse bad input when it is saved. Its provider cache reads lock files with `installer`.
+ * The others are the edges.
  */
-const serverImports = new Set(["landform", "plan", "addrs", "hcl", "typescript", "diagnostics", "system", "http"]);
+const serverImports = new Set([
+  "landform",
+  "plan",
+  "addrs",
+  "hcl",
+  "typescript",
+  "installer",
+  "diagnostics",
+  "system",
+  "http",
+]);
 
 function checkFolderImport(own, file, { imported, typeOnly }) {
   const { order, typeImports = [] } = folderLayers[own];
