@@ -4,6 +4,7 @@ export type { DrawnVertex } from "./drawing/drawn-vertex.js";
 export { resourceGraph } from "./drawing/resource-graph.js";
 export { rangeAtPath } from "./evaluate/range-at-path.js";
 export { createExplainer, type Explainer, type ExplainInput } from "./explanation/explain-plan.js";
+export { suggestsMoves } from "./explanation/suggests-moves.js";
 export { type FoundMoves, findMoves } from "./moves/find-moves.js";
 export type {
   ApplyRequest,

@@ -17,6 +17,8 @@ import type { LogLine } from "./log/log-line.js";
 export interface ExplanationsDocument {
   readonly format_version: "1.0";
   readonly explanations: readonly (ExplanationDocument | OutputExplanationDocument)[];
+  /** Sentences on how the plan was made, such as that no object was read. */
+  readonly notes?: readonly string[];
 }
 
 export interface ExplanationDocument {
@@ -56,13 +58,18 @@ export interface OriginDocument {
   readonly name: string;
   readonly range?: RangeDocument;
   readonly changed_outside?: boolean;
+  /** The value may not come from this origin: the trace could not tell. */
+  readonly uncertain?: boolean;
   /** The addresses of the planned changes that it is. */
   readonly changes?: readonly string[];
   readonly origins?: readonly OriginDocument[];
 }
 
-export function explanationsDocument(explanations: readonly (Explanation | OutputExplanation)[]): ExplanationsDocument {
-  return { format_version: "1.0", explanations: explanations.map(documentOf) };
+export function explanationsDocument(
+  explanations: readonly (Explanation | OutputExplanation)[],
+  notes: readonly string[] = [],
+): ExplanationsDocument {
+  return { format_version: "1.0", explanations: explanations.map(documentOf), ...(notes.length > 0 && { notes }) };
 }
 
 /** One message of `plan -explain -json`. */
@@ -145,10 +152,11 @@ function writtenMembers(written: Written | undefined): Pick<CauseDocument, "rang
   return { range: rangeDocument(range), ...(origins.length > 0 && { origins: origins.map(originDocument) }) };
 }
 
-function originDocument({ name, range, changes, changedOutside, from }: Origin): OriginDocument {
+function originDocument({ name, range, changes, changedOutside, isUncertain, from }: Origin): OriginDocument {
   return {
     name,
     ...(range && { range: rangeDocument(range) }),
+    ...(isUncertain && { uncertain: true }),
     ...(changedOutside && { changed_outside: true }),
     ...(changes.length > 0 && { changes: changes.map(addressOf) }),
     ...(from.length > 0 && { origins: from.map(originDocument) }),

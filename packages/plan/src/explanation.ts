@@ -86,6 +86,8 @@ export interface Origin {
   readonly mayBeSecret?: boolean;
   /** As in `Written`. */
   readonly hideStrings?: boolean;
+  /** The value may not come from this: the trace could not tell. Then all of `from` are uncertain too. */
+  readonly isUncertain?: boolean;
   /** Of a resource: no change is planned for it, but the refresh found another value. */
   readonly changedOutside?: boolean;
   /** Of a resource: those of its planned changes that matter. */

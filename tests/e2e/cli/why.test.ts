@@ -21,6 +21,17 @@ output "b" {
 `;
 
 describe("why", () => {
+  it("sets apart the origins that it is not certain of", async () => {
+    const box = sandbox({
+      "main.tf": `variable "a" { default = 1 }
+variable "b" { default = 2 }
+locals { l = [var.a, var.b] }
+output "o" { value = sort(local.l)[0] }`,
+    });
+    const { stdout } = await box.run(["why", "output.o"]);
+    expect(stdout).toMatch(/\n {6}local\.l\n.*\n {8}may come from:\n {10}var\.a\n.*\n {10}var\.b\n/);
+  });
+
   it("tells what a change comes from, line by line", async () => {
     const box = sandbox({ "main.tf": before });
     await box.run(["apply", "-auto-approve"]);

@@ -91,9 +91,17 @@ it("a plan that read nothing says so in the reviews and in why, also once it is 
   const { run } = project({ "main.tf": main });
   await run("apply -auto-approve");
   expect(await run("plan -refresh=false -out=saved")).toContain("Your infrastructure matches the configuration.");
-  for (const command of ["show -summary", "show -markdown", "show -html", "why *.x"])
+  for (const command of ["show -summary", "show -markdown", "show -html", "why *.x", "why -json *.x"])
     expect(await run(`${command} saved`)).toContain("No object was read");
   expect(await run("why *.x")).not.toContain("No object was read");
+});
+
+it("why -all names the roots of which nothing was read", async () => {
+  const { run } = project({ "a/main.tf": main });
+  await run("plan -all -refresh=false -out=saved");
+  for (const command of ["why -all -refresh=false", "why -all -json *.x saved"])
+    expect(await run(command)).toContain("a: No object was read");
+  expect(await run("why -all")).not.toContain("No object was read");
 });
 
 it("rules apply to TypeScript and to tests, and those of a called module warn", async () => {

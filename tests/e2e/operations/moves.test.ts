@@ -25,3 +25,20 @@ it("is suggested by a plan, names updates without their values, and appends in t
   expect(plan).toContain("0 to add, 1 to change, 0 to destroy");
   expect(plan).not.toContain("landform moves");
 });
+
+it("is not suggested for an object that would be replaced after its move", async () => {
+  const source = (name, version) =>
+    data("trigger", `input = ${version}`) + data(name, "lifecycle { replace_triggered_by = [terraform_data.trigger] }");
+  const here = sandbox({ "main.tf": source("a", 1) });
+  const isSuggested = async (version) => {
+    here.write({ "main.tf": source("b", version) });
+    const { stdout } = await here.run(["plan", "-no-color"]);
+    expect(stdout).toContain("1 to destroy");
+    return stdout.includes("landform moves");
+  };
+  await here.run(["apply", "-auto-approve"]);
+  expect(await isSuggested(1)).toBe(true);
+  expect(await isSuggested(2)).toBe(false);
+  await here.run(["taint", "terraform_data.a"]);
+  expect(await isSuggested(1)).toBe(false);
+});

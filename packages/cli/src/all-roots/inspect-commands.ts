@@ -1,6 +1,7 @@
 import path from "node:path";
 import { escapeLine } from "@landform/diagnostics";
 import { formatJson, outputsDocument } from "@landform/json-output";
+import { unreadNote } from "@landform/plan";
 import type { ProviderEvent } from "@landform/project";
 import { outputLines } from "@landform/project";
 import {
@@ -166,7 +167,13 @@ export const why = rootsCommand({
     const explanations = await explainRoots(plan, address);
     const text =
       explanationsText(explanations) || `No change is planned${address ? ` for ${escapeLine(address)}` : ""}.\n`;
-    context.terminal.out(flags.json ? `${formatJson({ format_version: "1.0", explanations })}\n` : text);
+    const notes = plan.roots.flatMap(({ name, shown }) => {
+      const note = shown && unreadNote(shown.plan);
+      return note === undefined ? [] : `${name}: ${note}`;
+    });
+    const document = { format_version: "1.0", explanations, ...(notes.length > 0 && { notes }) };
+    const footer = notes.length === 0 ? "" : `\n${notes.map((note) => escapeLine(note)).join("\n")}\n`;
+    context.terminal.out(flags.json ? `${formatJson(document)}\n` : text + footer);
     return 0;
   },
 });

@@ -119,12 +119,12 @@ async function showExplanation(
   const explanations =
     address.kind === "output" ? explainOutput(plan, address.name, explainer) : explainObjects(plan, address, explainer);
   if (explanations.length === 0) return report(context, [notPlanned(address, plan)]) ? 1 : 0;
+  const note = unreadNote(plan);
   if (!isJson) {
-    const note = unreadNote(plan);
     context.terminal.out(`${explanationText(explanations, project.lookup)}${note === undefined ? "" : `\n${note}\n`}`);
     return 0;
   }
-  await showAsJson(context, explanations);
+  await showAsJson(context, explanations, note === undefined ? [] : [note]);
   return 0;
 }
 
@@ -189,8 +189,9 @@ async function showAlreadyRead(context: CommandContext, target: AddressPattern, 
 async function showAsJson(
   context: CommandContext,
   explanations: readonly (Explanation | OutputExplanation)[],
+  notes: readonly string[] = [],
 ): Promise<void> {
-  context.terminal.out(formatDocument({ ...explanationsDocument(explanations) }));
+  context.terminal.out(formatDocument({ ...explanationsDocument(explanations, notes) }));
 }
 
 function notPlanned(subject: Subject, { mode }: Plan): Diagnostic {

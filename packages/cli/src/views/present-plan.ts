@@ -1,8 +1,7 @@
 import { type Diagnostic, hasErrors } from "@landform/diagnostics";
 import { explanationLine, planLines, savedPlanLines } from "@landform/json-output";
-import { hasLikelyMoves, likelyMovesNote } from "@landform/plan";
 import { rule } from "@landform/plan-view";
-import { explainPlan, SchemaCatalog } from "@landform/project";
+import { explainPlan, movesHint, SchemaCatalog } from "@landform/project";
 import { explanationText } from "./explanation.js";
 import { showsText, watchedScreen } from "./output-mode.js";
 import { type PlanOfProject, planText, reviewText } from "./show-plan.js";
@@ -27,7 +26,10 @@ export async function presentPlan(
     terminal.out(screen === undefined || isLong ? first : render(false));
     if (isLong) terminal.out(`\n${rule(terminal)}\n`);
     if (isSummary || isLong) terminal.out(await reviewText("summary", planned, context, { findings }));
-    else if (hasLikelyMoves(plan)) terminal.out(`\n${likelyMovesNote}\n`);
+    else {
+      const hint = movesHint(planned.project, plan);
+      if (hint !== undefined) terminal.out(`\n${hint}\n`);
+    }
   }
   if (jsonLog !== undefined) for (const line of planLines(plan, context.dialect)) jsonLog.line(line);
 }

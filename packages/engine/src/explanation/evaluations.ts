@@ -6,6 +6,20 @@ import { anyKey, type SelectorStep, stepOf } from "../evaluate/selector.js";
 /** The scopes in which the plan evaluated an expression: one, several inside a loop, or none in a branch not taken. */
 export type Evaluations = readonly Scope[];
 
+const guesses = new WeakSet<Scope>();
+
+/** The same evaluation, on a path that the plan may not have taken. */
+export function guessed(parent: Scope): Scope {
+  if (isGuess(parent)) return parent;
+  const scope = { parent, variables: new Map<string, Value>() };
+  guesses.add(scope);
+  return scope;
+}
+
+export function isGuess(scope: Scope | undefined): boolean {
+  return scope !== undefined && (guesses.has(scope) || isGuess(scope.parent));
+}
+
 /** A secret counts as unknown, because the path that it selects would give it away. */
 export type Outcome = Value | "unknown" | "error";
 
@@ -21,7 +35,7 @@ export function truthOf(outcome: Outcome): boolean | undefined {
   return isBool ? asBool(outcome) : undefined;
 }
 
-/** The evaluations in which `expression` may pass `test`, and those in which it may not. Without a verdict, both. */
+/** The evaluations in which `expression` may pass `test`, and those in which it may not. Without a verdict, both, as guesses. */
 export function split(
   evaluations: Evaluations,
   expression: Expression,
@@ -31,7 +45,11 @@ export function split(
     const outcome = outcomeOf(expression, scope);
     return outcome === "unknown" ? undefined : test(outcome);
   });
-  return [evaluations.filter((_, at) => verdicts[at] !== false), evaluations.filter((_, at) => verdicts[at] !== true)];
+  const having = (wanted: boolean) =>
+    evaluations.flatMap((scope, at) =>
+      verdicts[at] === undefined ? guessed(scope) : verdicts[at] === wanted ? scope : [],
+    );
+  return [having(true), having(false)];
 }
 
 export interface Iteration extends Scope {
@@ -39,7 +57,7 @@ export interface Iteration extends Scope {
   readonly step: SelectorStep;
 }
 
-/** More iterations are traced as one, in which the element is unknown. */
+/** More iterations are traced as one guess, in which the element is unknown. */
 const maxIterations = 200;
 
 /** An evaluation for each element of `collection` that `isWanted`. `bind` gets nothing if the elements are not known. */
@@ -53,8 +71,9 @@ export function iterate(
     const outcome = outcomeOf(collection, parent);
     const all = typeof outcome !== "string" && isIterable(outcome) ? [...elementsOf(outcome)] : undefined;
     const elements = all?.filter(([key], position) => isWanted(key, position, all.length));
-    if (elements === undefined || elements.length * evaluations.length > maxIterations)
-      return [{ parent, variables: bind(), step: anyKey }];
+    if (elements === undefined) return [{ parent, variables: bind(), step: anyKey }];
+    if (elements.length * evaluations.length > maxIterations)
+      return [{ parent: guessed(parent), variables: bind(), step: anyKey }];
     const isSet = typeof outcome !== "string" && outcome.type.kind === "set";
     return elements.map((each) => ({ parent, variables: bind(each), step: isSet ? anyKey : stepOf(each[0]) }));
   });

@@ -15,9 +15,10 @@ import { resourceConfig } from "../evaluate/resource-config.js";
 import { anyKey, existence, formatSelector, keyOf, matches, type Selector, selectorId } from "../evaluate/selector.js";
 import { resourceSchema, type SchemaSource } from "../providers/schemas.js";
 import type { Place, PlacedReference, ReferenceSources } from "../walk/relevance/reference-sources.js";
-import { type Use, type UseContext, useOf, usesIn } from "./find-uses.js";
+import { type UseContext, usesIn } from "./find-uses.js";
 import type { PlannedChanges } from "./planned-changes.js";
 import type { PlannedValues } from "./planned-values.js";
+import { isPartial, type Use, useOf } from "./use.js";
 import { namesInSchema, usesInBlocks } from "./uses-in-blocks.js";
 
 export interface OriginInput {
@@ -38,7 +39,7 @@ export function traceExpression(part: Part, place: Place, input: OriginInput): W
 
 export function traceUses(uses: readonly Use[], place: Place, input: OriginInput): readonly Origin[] {
   const trace = { ...input, seen: new Set<string>(), depth: 0 };
-  return uses.flatMap((use) => originsOf(use, place, trace));
+  return originsOfAll(uses, place, trace);
 }
 
 /** As `traceExpression`, for whole references. Calls that share `seen` do not repeat each other's origins. */
@@ -64,6 +65,8 @@ export function handlesSecret(expression: Expression): boolean {
 interface Trace extends OriginInput {
   readonly seen: Set<string>;
   readonly depth: number;
+  /** The trace could not be narrowed on its way here. */
+  readonly isUncertain?: boolean;
 }
 
 /** A longer chain of references is cut off: it would be unreadable, and could overflow the stack. */
@@ -74,9 +77,7 @@ function followAll(references: readonly PlacedReference[], trace: Trace): readon
 }
 
 function follow(part: Part, place: Place, trace: Trace): Written {
-  const origins = usesIn(part.expression, part.selector, contextAt(place, trace)).flatMap((use) =>
-    originsOf(use, place, trace),
-  );
+  const origins = originsOfAll(usesIn(part.expression, part.selector, contextAt(place, trace)), place, trace);
   const mayBeSecret = handlesSecret(part.expression);
   const hideStrings = trace.depth > 0 || part.selector.length > 0;
   return {
@@ -87,7 +88,23 @@ function follow(part: Part, place: Place, trace: Trace): Written {
   };
 }
 
-function originsOf({ reference: { subject }, selector }: Use, place: Place, outer: Trace): readonly Origin[] {
+/** Certain uses come first, so that an origin is listed as uncertain only if nothing here settles it. */
+function originsOfAll(uses: readonly Use[], place: Place, trace: Trace): readonly Origin[] {
+  const rank = ({ doubt }: Use): number => [undefined, "part", "subject"].indexOf(doubt);
+  return uses.toSorted((a, b) => rank(a) - rank(b)).flatMap((use) => originsOf(use, place, trace));
+}
+
+function originsOf(use: Use, place: Place, trace: Trace): readonly Origin[] {
+  const isUncertain = trace.isUncertain === true || use.doubt !== undefined;
+  const origins = subjectOrigins(use, place, { ...trace, isUncertain });
+  return trace.isUncertain === true || use.doubt === "subject" ? origins.map(asUncertain) : origins;
+}
+
+function asUncertain(origin: Origin): Origin {
+  return origin.isUncertain ? origin : { ...origin, isUncertain: true, from: origin.from.map(asUncertain) };
+}
+
+function subjectOrigins({ reference: { subject }, selector }: Use, place: Place, outer: Trace): readonly Origin[] {
   const name = originName(place, subject, selector);
   if (outer.depth === maxDepth) return [{ name, changes: [], from: [] }];
   const trace = { ...outer, depth: outer.depth + 1 };
@@ -142,12 +159,11 @@ function variableOrigins(name: string, selector: Selector, place: Place, trace: 
   const caller = trace.sources.callOf(place);
   const declaration = { name: fullName, range: variable.range, changes: [], from: [] };
   if (argument === undefined || caller === undefined) return [declaration];
-  const given = hiddenIfSecret(
-    variable,
-    definedBy(fullName, argument, upToSet(selector, variable.type), caller, trace),
-  );
+  const kept = upToSet(selector, variable.type);
+  const inner = isPartial(selector.slice(kept.length)) ? { ...trace, isUncertain: true } : trace;
+  const given = hiddenIfSecret(variable, definedBy(fullName, argument, kept, caller, inner));
   const mayBeDefault = variable.typeDefaults !== undefined && partAt(argument, selector).selector.length > 0;
-  return mayBeDefault ? [...given, declaration] : given;
+  return mayBeDefault ? [...given, asUncertain(declaration)] : given;
 }
 
 /** The elements of a set do not have the keys that they had before their conversion. */
@@ -170,7 +186,8 @@ function outputOrigins(name: string, selector: Selector, place: Place, trace: Tr
   const values = outputs.flatMap((output) => {
     const fullName = originName(place, { kind: "moduleCallOutput", name, key, output: output.name }, rest);
     if (!isFirst(`output ${fullName} ${selectorId(rest)}`, trace)) return [];
-    return hiddenIfSecret(output, definedBy(fullName, output.expression, rest, called, trace));
+    const origins = hiddenIfSecret(output, definedBy(fullName, output.expression, rest, called, trace));
+    return [selector[0], wanted].some((step) => typeof step === "object") ? origins.map(asUncertain) : origins;
   });
   if (key !== undefined && wanted !== existence && !comesOrGoes(called.module, trace)) return values;
   const callName = originName(place, { kind: "moduleCall", name });
@@ -186,9 +203,10 @@ function comesOrGoes(module: ModuleInstance, { changes }: Trace): boolean {
   return actions.length > 0 && (hasOnly("create", "read") || hasOnly("delete", "forget"));
 }
 
-function isFirst(id: string, { seen }: Trace): boolean {
-  if (seen.has(id)) return false;
-  seen.add(id);
+function isFirst(id: string, { seen, isUncertain }: Trace): boolean {
+  const own = isUncertain ? `uncertain ${id}` : id;
+  if (seen.has(id) || seen.has(own)) return false;
+  seen.add(own);
   return true;
 }
 
@@ -203,13 +221,14 @@ function resourceOrigins(resource: Resource, selector: Selector, place: Place, t
   const steps = key === undefined && isRepeated(block) ? selector : inner;
   const name = originName(place, { kind: "resourceInstance", resource, key }, steps);
   const changes = trace.changes.at({ module, resource, key }, inner);
-  if (changes.length > 0) return [{ name, changes, from: [] }];
+  const isAnyInstance = isRepeated(block) && key === undefined && typeof first === "object";
+  if (changes.length > 0) return [{ name, changes, from: [], ...(isAnyInstance && { isUncertain: true }) }];
   if (resource.mode === "data") {
     const inside = { node, module, block, key };
     const schema = resourceSchema(trace.schemas, block.provider, block)?.block;
     const uses =
-      schema === undefined ? [] : usesInBlocks(block.body, namesInSchema(schema), contextAt(inside, trace)).uses;
-    const from = uses.flatMap((use) => originsOf(use, inside, trace));
+      schema === undefined ? [] : usesInBlocks(block.body, namesInSchema(schema), contextAt(inside, trace), "all").uses;
+    const from = originsOfAll(uses, inside, trace);
     return [{ name, range: block.range, changes, from }];
   }
   const changedOutside = trace.changes.hasDrift({ module, resource, key }, inner);

@@ -1,5 +1,4 @@
-import type { Reference } from "@landform/addrs";
-import { asMap, dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
+import { dynamicUnknown, isWhollyKnown, type Value } from "@landform/cty";
 import { DiagnosticList, groupBy } from "@landform/diagnostics";
 import {
   type BinaryExpression,
@@ -14,7 +13,6 @@ import {
   staticList,
   staticMap,
   type TraversalExpression,
-  type TraversalStep,
   traversalsIn,
 } from "@landform/hcl";
 import { referencesIn } from "@landform/lang";
@@ -27,23 +25,23 @@ import {
   type Selector,
   type SelectorStep,
   selectorId,
-  selectorOf,
   stepOf,
 } from "../evaluate/selector.js";
-import { pathOf } from "../walk/relevance/relevant-attributes.js";
-import { type Evaluations, iterate, type Outcome, outcomeOf, sizeOf, split, truthOf } from "./evaluations.js";
+import { hasKey, isEmpty, mayOverride } from "./chosen-arguments.js";
+import {
+  type Evaluations,
+  guessed,
+  isGuess,
+  iterate,
+  type Outcome,
+  outcomeOf,
+  sizeOf,
+  split,
+  truthOf,
+} from "./evaluations.js";
 import { listIn, rearrangedParts } from "./rearranged-parts.js";
-import { elementsIn, mayGiveKey, relevantIterations, stepIn } from "./relevant-iterations.js";
-
-/** A reference, and the part of its subject that is used. */
-export interface Use {
-  readonly reference: Reference;
-  readonly selector: Selector;
-}
-
-export function useOf(reference: Reference, selector: Selector = []): Use {
-  return { reference, selector: after(reference.remaining, selector) };
-}
+import { elementsIn, givingKey, relevantIterations, stepIn } from "./relevant-iterations.js";
+import { after, isPartial, type Use, uncertainIf, useOf } from "./use.js";
 
 export interface UseContext {
   readonly evaluations: Evaluations;
@@ -70,11 +68,10 @@ interface Binding {
 
 /**
  * The references that contribute to a part of a value, on the path that the plan has evaluated. Where that is not known,
- * every path counts.
+ * every path counts, and its uses are uncertain.
  */
 export function usesIn(expression: Expression, selector: Selector, context: UseContext): readonly Use[] {
-  const [step, ...rest] = selector;
-  if (step === existence || context.evaluations.length === 0) return [];
+  if (selector[0] === existence || context.evaluations.length === 0) return [];
   switch (expression.kind) {
     case "traversal":
       return usesInTraversal(expression, selector, context);
@@ -98,7 +95,7 @@ export function usesIn(expression: Expression, selector: Selector, context: UseC
     case "object":
       return expression.items.flatMap((item) => usesInItem(item, selector, context));
     case "tuple":
-      return usesInAll(elementsAt(expression.elements, step), rest, context);
+      return usesInElements(expression.elements, selector, context);
     case "json":
       return usesInJson(expression, selector, context);
     case "for":
@@ -129,9 +126,12 @@ function usesInOperation(expression: BinaryExpression, context: UseContext): rea
   const settling = expression.operator === "||";
   const verdicts = context.evaluations.map((scope) => operands.map((operand) => truthOf(outcomeOf(operand, scope))));
   return operands.flatMap((operand, index) => {
-    const evaluations = context.evaluations.filter(
-      (_, at) => verdicts[at]?.[index] !== !settling || !verdicts[at].includes(settling),
-    );
+    const evaluations = context.evaluations.flatMap((scope, at) => {
+      const all = verdicts[at] ?? [];
+      if (all[index] === settling) return scope;
+      if (all.includes(settling)) return all[index] === undefined ? guessed(scope) : [];
+      return all.some((verdict, other) => verdict === undefined && other !== index) ? guessed(scope) : scope;
+    });
     return usesIn(operand, [], { ...context, evaluations });
   });
 }
@@ -150,9 +150,14 @@ function operandsOf(chain: BinaryExpression): readonly Expression[] {
   return [left, ...operands.reverse()];
 }
 
-function elementsAt(elements: readonly Expression[], step: SelectorStep | undefined): readonly Expression[] {
+function usesInElements(
+  elements: readonly Expression[],
+  [step, ...rest]: Selector,
+  context: UseContext,
+): readonly Use[] {
   const index = typeof step === "object" ? step.position % elements.length : step;
-  return typeof index === "number" ? elements.slice(index, index + 1) : elements;
+  if (typeof index === "number") return usesInAll(elements.slice(index, index + 1), rest, context);
+  return uncertainIf(typeof index === "string", usesInAll(elements, rest, context));
 }
 
 function usesInJson(expression: JsonExpression, selector: Selector, context: UseContext): readonly Use[] {
@@ -160,11 +165,10 @@ function usesInJson(expression: JsonExpression, selector: Selector, context: Use
   if (json.kind === "string") {
     return usesIn(parseTemplate(json.value, range.filename, range.start).value, selector, context);
   }
-  const [step, ...rest] = selector;
   const items = (staticMap(expression) ?? []).flatMap(({ key, value }) =>
     usesInItem({ key: { expression: key, range: key.range }, value }, selector, context),
   );
-  return [...items, ...usesInAll(elementsAt(staticList(expression) ?? [], step), rest, context)];
+  return [...items, ...usesInElements(staticList(expression) ?? [], selector, context)];
 }
 
 function usesInTraversal(
@@ -174,8 +178,10 @@ function usesInTraversal(
 ): readonly Use[] {
   const { root, steps } = expression.traversal;
   const binding = bindings.get(root);
-  if (binding !== undefined) return binding.uses(after(steps, selector), evaluations);
-  return referencesIn(expression, new DiagnosticList()).map((reference) => useOf(reference, selector));
+  if (binding !== undefined)
+    return uncertainIf(evaluations.some(isGuess), binding.uses(after(steps, selector), evaluations));
+  const uses = referencesIn(expression, new DiagnosticList()).map((reference) => useOf(reference, selector));
+  return uncertainIf(evaluations.every(isGuess), uses);
 }
 
 function usesInIndex(collection: Expression, key: Expression, selector: Selector, context: UseContext): readonly Use[] {
@@ -192,16 +198,18 @@ function keysIn(collection: Expression, key: Expression, context: UseContext): r
   if (step !== anyKey || scope === undefined) return [[step, context]];
   const groups = groupBy(context.evaluations, (each) => stepIn(key, each));
   const inner = groups.has(anyKey) ? undefined : forEachOf(groups.size, context);
-  if (inner === undefined || groups.size === sizeOf(outcomeOf(collection, scope))) return [[anyKey, context]];
+  if (!groups.has(anyKey) && groups.size === sizeOf(outcomeOf(collection, scope))) return [[anyKey, context]];
+  if (inner === undefined) return [[anyKey, { ...context, evaluations: context.evaluations.map(guessed) }]];
   return Array.from(groups, ([each, evaluations]) => [each, { ...inner, evaluations }]);
 }
 
 function usesInSplat(splat: SplatExpression, [index = anyKey, ...rest]: Selector, context: UseContext): readonly Use[] {
   const steps = splat.each.steps.flatMap((step) => (step.kind === "literal" ? [step.step] : []));
   if (steps.length === splat.each.steps.length) return usesIn(splat.source, [index, ...after(steps, rest)], context);
-  return traversalsIn(splat).flatMap((traversal) =>
+  const uses = traversalsIn(splat).flatMap((traversal) =>
     usesInTraversal({ kind: "traversal", traversal, range: traversal.range }, [], context),
   );
+  return uncertainIf(true, uses);
 }
 
 function usesInItem(
@@ -210,8 +218,9 @@ function usesInItem(
   context: UseContext,
 ): readonly Use[] {
   const name = key.literalName ?? staticKey(key.expression, context);
-  if (name !== anyKey) return matches(step, name) ? usesIn(value, rest, context) : [];
-  const evaluations = context.evaluations.filter((scope) => mayGiveKey(key.expression, scope, step));
+  if (name !== anyKey)
+    return matches(step, name) ? uncertainIf(typeof step === "object", usesIn(value, rest, context)) : [];
+  const evaluations = givingKey(key.expression, context.evaluations, step);
   return [...usesIn(key.expression, [], context), ...usesIn(value, rest, { ...context, evaluations })];
 }
 
@@ -236,14 +245,16 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
   const uses = (selector: Selector, evaluations: Evaluations) => {
     const some = narrow && elementsIn(evaluations, iterations);
     const inner = some && forEachOf(some.length, narrow);
-    if (some === undefined || inner === undefined) return follow([element, ...selector], narrow ?? outer);
-    return some.flatMap((each) => follow([each, ...selector], inner));
+    if (some && inner && !some.includes(anyKey)) return some.flatMap((each) => follow([each, ...selector], inner));
+    const isWider = (narrow ? some : elementsIn(evaluations, iterations)) !== undefined;
+    return uncertainIf(isWider, follow([element, ...selector], narrow ?? outer));
   };
   const bindings = new Map(outer.bindings).set(valueName, { step: anyKey, uses });
   if (keyName !== undefined) bindings.set(keyName, { step: elementKey, uses: () => [] });
-  const relevant = relevantIterations(expression, step, iterations);
+  const relevant = relevantIterations(expression, step, iterations, element !== anyKey);
+  const inValue = usesIn(value, grouping ? [] : rest, { ...outer, bindings, evaluations: relevant.value });
   const found = [
-    ...usesIn(value, grouping ? [] : rest, { ...outer, bindings, evaluations: relevant.value }),
+    ...uncertainIf(grouping && isPartial(rest), inValue),
     ...usesInAll([key], [], { ...outer, bindings, evaluations: relevant.key }),
     ...usesInAll([condition], [], { ...outer, bindings, evaluations: relevant.condition }),
   ];
@@ -255,9 +266,8 @@ function usesInFor(expression: ForExpression, [step = anyKey, ...rest]: Selector
 function usesInCall(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
   const { name, args, expandLast } = call;
   const [first, second, third] = args;
-  if (expandLast && name === "merge" && first !== undefined && second === undefined && selector.length > 0)
-    return usesIn(first, [anyKey, ...selector], context);
-  if (expandLast || first === undefined) return usesInAll(args, [], context);
+  if (name === "merge") return usesInMerge(call, selector, context);
+  if (expandLast || first === undefined) return usesInOpaque(call, selector, context);
   switch (name) {
     case "coalesce":
     case "coalescelist":
@@ -268,15 +278,14 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
       return usesUpToFirst(args, selector, context, (outcome) =>
         outcome === "error" ? false : isWhollyKnown(outcome) || undefined,
       ).flat();
-    case "merge":
-      return usesUpToFirst(args.toReversed(), selector, context, hasKey(selector[0])).toReversed().flat();
     case "tomap":
       return usesInAll(args, selector, context);
     case "concat":
       return usesInConcat(args, selector, context);
     case "element": {
       const position = second ? positionOf(staticKey(second, context)) : anyKey;
-      return [...usesIn(first, [position, ...selector], context), ...usesInAll([second], [], context)];
+      const inList = uncertainIf(position === anyKey, usesIn(first, [position, ...selector], context));
+      return [...inList, ...usesInAll([second], [], context)];
     }
     case "one":
       return usesIn(first, [anyKey, ...selector], context);
@@ -296,11 +305,39 @@ function usesInCall(call: FunctionCallExpression, selector: Selector, context: U
   }
 }
 
-function usesInArguments(
-  { name, args }: FunctionCallExpression,
+function usesInMerge(
+  { args, expandLast }: FunctionCallExpression,
   selector: Selector,
   context: UseContext,
 ): readonly Use[] {
+  const [step = anyKey] = selector;
+  if (!expandLast && keyOf(step) !== undefined)
+    return usesUpToFirst(args.toReversed(), selector, context, hasKey(step)).toReversed().flat();
+  const isList = (at: number): boolean => expandLast && at === args.length - 1;
+  const hasOverrides = context.evaluations.some((scope) => {
+    const outcomes = args.map((argument) => outcomeOf(argument, scope));
+    const maps = outcomes.flatMap((each, at): readonly Outcome[] =>
+      isList(at) ? (listIn(each) ?? ["unknown", "unknown"]) : [each],
+    );
+    return mayOverride(maps, step);
+  });
+  return args.flatMap((argument, at) => {
+    const uses = usesIn(argument, isList(at) && selector.length > 0 ? [anyKey, ...selector] : selector, context);
+    return uncertainIf(hasOverrides && (expandLast || at < args.length - 1), uses);
+  });
+}
+
+/** Which arguments give a part of the result is not known, unless there is only one, as in `toset(var.names)`. */
+function usesInOpaque(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
+  const uses = usesInAll(call.args, [], context);
+  if (!isPartial(selector) && call.name !== "slice") return uses;
+  const [only, other] = call.args;
+  const isSole = other === undefined && only?.kind === "traversal" && ["var", "local"].includes(only.traversal.root);
+  return isSole ? uses.map((use) => ({ doubt: "part", ...use })) : uncertainIf(true, uses);
+}
+
+function usesInArguments(call: FunctionCallExpression, selector: Selector, context: UseContext): readonly Use[] {
+  const { name, args } = call;
   const [scope, other] = context.evaluations;
   const inner = forEachOf(1, context);
   const argumentAt = (index: number): Outcome => {
@@ -308,8 +345,13 @@ function usesInArguments(
     return argument && scope && other === undefined && inner ? outcomeOf(argument, scope) : "unknown";
   };
   const parts = rearrangedParts(name, argumentAt, selector);
-  if (parts === undefined) return usesInAll(args, [], context);
-  return args.flatMap((argument, at) => (parts[at] ?? []).flatMap((part) => usesIn(argument, part, inner ?? context)));
+  if (parts === undefined) return usesInOpaque(call, selector, context);
+  const isShape = (part: Selector) => part.at(-1) === existence && selector.at(-1) !== existence;
+  const isWider = (part: Selector) =>
+    part[0] === anyKey && !isShape(part) && (selector[0] !== anyKey || name === "slice");
+  return args.flatMap((argument, at) =>
+    (parts[at] ?? []).flatMap((part) => uncertainIf(isWider(part), usesIn(argument, part, inner ?? context))),
+  );
 }
 
 /** The uses of each candidate up to the first that `isTaken`. An earlier one may have been the result before. */
@@ -327,21 +369,12 @@ function usesUpToFirst(
   });
 }
 
-function isEmpty(value: Value, name: string): boolean {
-  if (value.kind !== "known") return true;
-  return name === "coalesce" ? stepOf(value) === "" : listIn(value)?.length === 0;
-}
-
-function hasKey(step: SelectorStep | undefined): (outcome: Value | "error") => boolean | undefined {
-  return (outcome) => {
-    if (outcome === "error" || keyOf(step) === undefined) return undefined;
-    const isMap = outcome.kind === "known" && ["map", "object"].includes(outcome.type.kind);
-    return isMap && asMap(outcome).has(String(step));
-  };
-}
-
 /** An element comes from one list, and the lists before it count only by their lengths. */
-function usesInConcat(lists: readonly Expression[], [step, ...rest]: Selector, context: UseContext): readonly Use[] {
+function usesInConcat(
+  lists: readonly Expression[],
+  [step = anyKey, ...rest]: Selector,
+  context: UseContext,
+): readonly Use[] {
   const [scope, other] = context.evaluations;
   let index = typeof step === "number" && other === undefined ? step : undefined;
   return lists.flatMap((list) => {
@@ -349,7 +382,8 @@ function usesInConcat(lists: readonly Expression[], [step, ...rest]: Selector, c
     const length = index === undefined || scope === undefined ? undefined : listIn(outcomeOf(list, scope))?.length;
     const position = index;
     index = index === undefined || length === undefined ? undefined : index - length;
-    if (index === undefined || position === undefined) return usesIn(list, [anyKey, ...rest], context);
+    if (index === undefined || position === undefined)
+      return uncertainIf(step !== anyKey, usesIn(list, [anyKey, ...rest], context));
     return usesIn(list, index < 0 ? [position, ...rest] : [anyKey, existence], context);
   });
 }
@@ -361,8 +395,4 @@ function staticKey(expression: Expression, { evaluations, bindings }: UseContext
   const steps = evaluations.map((scope) => stepIn(expression, scope));
   const [first = anyKey] = steps;
   return steps.every((step) => step === first) ? first : anyKey;
-}
-
-function after(steps: readonly TraversalStep[], selector: Selector): Selector {
-  return [...selectorOf(pathOf(steps)), ...selector];
 }

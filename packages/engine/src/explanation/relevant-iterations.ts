@@ -1,6 +1,6 @@
 import type { Expression, ForExpression, Scope } from "@landform/hcl";
 import { anyKey, keyOf, matches, type SelectorStep, stepOf } from "../evaluate/selector.js";
-import { type Evaluations, type Iteration, outcomeOf, truthOf } from "./evaluations.js";
+import { type Evaluations, guessed, type Iteration, outcomeOf, truthOf } from "./evaluations.js";
 import { indexOf } from "./rearranged-parts.js";
 
 /** The iterations of a `for` expression in which each of its parts bears on an element of the result. */
@@ -12,43 +12,68 @@ export interface RelevantIterations {
   readonly isIndependent: boolean;
 }
 
+/** `isSelected`: `iterations` has only those that give the element at `step`. */
 export function relevantIterations(
   { key, condition, grouping }: ForExpression,
   step: SelectorStep,
   iterations: readonly Iteration[],
+  isSelected: boolean,
 ): RelevantIterations {
   const verdicts = iterations.map((scope) => condition === undefined || truthOf(outcomeOf(condition, scope)));
-  const kept = iterations.filter((_, at) => verdicts[at] !== false);
+  const kept = iterations.flatMap((scope, at) =>
+    verdicts[at] === undefined ? guessed(scope) : verdicts[at] ? scope : [],
+  );
   const all = { value: kept, key: kept, condition: iterations, isIndependent: false };
-  if (iterations.some(({ parent }) => parent !== iterations[0]?.parent)) return all;
+  if (step === anyKey) return all;
+  const isOneLoop = iterations.every(({ parent }) => parent === iterations[0]?.parent);
   if (key === undefined) {
-    const isCounted = !verdicts.includes(undefined) && iterations.every((each) => each.step !== anyKey);
-    const index = condition !== undefined && isCounted ? indexOf(step, kept.length) : undefined;
-    return index === undefined ? all : { ...all, value: kept.slice(index, index + 1) };
+    if (isSelected) return all;
+    const isCounted = isOneLoop && !verdicts.includes(undefined) && iterations.every((each) => each.step !== anyKey);
+    const giving = isCounted ? kept[indexOf(step, kept.length) ?? -1] : undefined;
+    if (giving === undefined)
+      return { ...all, value: kept.map(guessed), condition: isCounted ? iterations : iterations.map(guessed) };
+    // Later elements do not shift an index, but they do change where a position wraps around.
+    const scopes: Evaluations = iterations;
+    const end = typeof step === "number" ? scopes.indexOf(giving) + 1 : undefined;
+    return { ...all, value: [giving], condition: iterations.slice(0, end) };
   }
-  if (keyOf(step) === undefined) return all;
-  const value = kept.filter((scope) => mayGiveKey(key, scope, step));
+  const value = isSelected ? kept : givingKey(key, kept, step);
   // Two iterations cannot give the same key. If none does, any key or condition may be why.
-  const only = value.filter((scope) => stepIn(key, scope) !== anyKey && verdicts[iterations.indexOf(scope)] === true);
-  return grouping || only.length === 0
-    ? { ...all, value }
-    : { value: only, key: only, condition: only, isIndependent: true };
+  const only = iterations.filter(
+    (scope, at) => verdicts[at] === true && keyOf(step) !== undefined && givesKey(key, scope, step),
+  );
+  if (grouping || only.length === 0) return { ...all, value };
+  return isOneLoop
+    ? { value: only, key: only, condition: only, isIndependent: true }
+    : { ...all, value, key: [...only, ...kept.map(guessed)], condition: [...only, ...iterations.map(guessed)] };
 }
 
-/** The elements that `evaluations` are in the iterations of. Undefined if that may be all of them. */
+/** The elements that `evaluations` are in the iterations of, with `anyKey` for those of a set. Undefined for all. */
 export function elementsIn(
   evaluations: Evaluations,
   iterations: readonly Iteration[],
 ): readonly SelectorStep[] | undefined {
-  const elements = new Map<Scope, SelectorStep>(iterations.map((each) => [each, each.step]));
-  const elementOf = (scope: Scope | undefined): SelectorStep =>
-    scope === undefined ? anyKey : (elements.get(scope) ?? elementOf(scope.parent));
-  const used = new Set(evaluations.map(elementOf));
-  return used.has(anyKey) || iterations.every(({ step }) => used.has(step)) ? undefined : [...used];
+  const elements = new Map<Scope, Iteration>(iterations.map((each) => [each, each]));
+  const iterationOf = (scope: Scope | undefined): Iteration | undefined =>
+    scope && (elements.get(scope) ?? iterationOf(scope.parent));
+  const used = new Set(evaluations.map(iterationOf));
+  const steps = new Set(Array.from(used, (each) => each?.step ?? anyKey));
+  const isUsed = (each: Iteration) => (each.step === anyKey ? used.has(each) : steps.has(each.step));
+  return iterations.every(isUsed) ? undefined : [...steps];
 }
 
-export function mayGiveKey(expression: Expression, scope: Scope, step: SelectorStep): boolean {
-  return keyOf(step) === undefined || matches(stepIn(expression, scope), step);
+/** The evaluations in which `expression` may give the key that `step` selects. */
+export function givingKey(expression: Expression, evaluations: Evaluations, step: SelectorStep): Evaluations {
+  if (keyOf(step) === undefined) return step === anyKey ? evaluations : evaluations.map(guessed);
+  return evaluations.flatMap((scope) => {
+    const given = stepIn(expression, scope);
+    return given === anyKey ? guessed(scope) : matches(given, step) ? scope : [];
+  });
+}
+
+function givesKey(expression: Expression, scope: Scope, step: SelectorStep): boolean {
+  const given = stepIn(expression, scope);
+  return given !== anyKey && matches(given, step);
 }
 
 /** What `expression` selects as a key. */

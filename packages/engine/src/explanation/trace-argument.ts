@@ -78,7 +78,7 @@ function traceInBody(
   const context = contextAt(place, explaining);
   if (found.part !== undefined)
     return { written: traceExpression(found.part, place, explaining), isNull: isNull({ ...found.part, context }) };
-  const nested = usesInBlocks(body, names, context);
+  const nested = usesInBlocks(body, names, context, "some");
   const written = { range: found.range, origins: traceUses(nested.uses, place, explaining) };
   return { written, isNull: nested.arguments.every(isNull) };
 }

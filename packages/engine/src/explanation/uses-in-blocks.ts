@@ -3,8 +3,10 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { type Block, type Body, type Expression, partialContentOf, traversalOf } from "@landform/hcl";
 import type { BlockSchema } from "@landform/schema";
 import { anyKey, existence, type Selector } from "../evaluate/selector.js";
-import { iterate } from "./evaluations.js";
-import { type Use, type UseContext, usesIn } from "./find-uses.js";
+import { type Evaluations, iterate, outcomeOf, sizeOf } from "./evaluations.js";
+import { type UseContext, usesIn } from "./find-uses.js";
+import { elementsIn } from "./relevant-iterations.js";
+import { type Use, uncertainIf } from "./use.js";
 
 /** The names in a body that are of interest, as a tree. Nested blocks have no indexes in it. */
 export type Names = ReadonlyMap<string, Names>;
@@ -30,8 +32,11 @@ export function namesInSchema({ attributes, blockTypes }: BlockSchema): Names {
 
 const noNames: Names = new Map();
 
-/** The uses of the arguments with these `names`, in the blocks that the plan has expanded. */
-export function usesInBlocks(body: Body, names: Names, context: UseContext): NestedUses {
+/**
+ * The uses of the arguments with these `names`, in the blocks that the plan has expanded. If only `some` of the blocks of
+ * a type matter, the uses of several are uncertain, because blocks are not told apart.
+ */
+export function usesInBlocks(body: Body, names: Names, context: UseContext, wanted: "all" | "some"): NestedUses {
   const schema = {
     attributes: Array.from(names.keys(), (name) => ({ name })),
     blocks: [...Array.from(names.keys(), (type) => ({ type, labels: [] })), { type: "dynamic", labels: ["type"] }],
@@ -39,9 +44,14 @@ export function usesInBlocks(body: Body, names: Names, context: UseContext): Nes
   const { attributes, blocks } = partialContentOf(body, schema, new DiagnosticList()).content;
   const own = context.evaluations.length === 0 ? [] : [...attributes.values()];
   const nested = blocks.map((block) => {
-    const inner = names.get(block.type === "dynamic" ? (block.labels[0] ?? "") : block.type);
+    const inner = names.get(typeOf(block));
     if (inner === undefined) return { arguments: [], uses: [] };
-    return block.type === "dynamic" ? usesInDynamic(block, inner, context) : usesInBlocks(block.body, inner, context);
+    const found =
+      block.type === "dynamic"
+        ? usesInDynamic(block, inner, context, wanted)
+        : usesInBlocks(block.body, inner, context, wanted);
+    const hasSiblings = blocks.some((other) => other !== block && typeOf(other) === typeOf(block));
+    return { ...found, uses: uncertainIf(wanted === "some" && hasSiblings, found.uses) };
   });
   return {
     arguments: [...own.map(({ expression }) => ({ expression, context })), ...nested.flatMap((each) => each.arguments)],
@@ -49,12 +59,16 @@ export function usesInBlocks(body: Body, names: Names, context: UseContext): Nes
   };
 }
 
+function typeOf({ type, labels }: Block): string {
+  return type === "dynamic" ? (labels[0] ?? "") : type;
+}
+
 const dynamicSchema = {
   attributes: [{ name: "for_each" }, { name: "iterator" }],
   blocks: [{ type: "content", labels: [] }],
 };
 
-function usesInDynamic(block: Block, names: Names, outer: UseContext): NestedUses {
+function usesInDynamic(block: Block, names: Names, outer: UseContext, wanted: "all" | "some"): NestedUses {
   const { attributes, blocks } = partialContentOf(block.body, dynamicSchema, new DiagnosticList()).content;
   const [collection, renamed] = ["for_each", "iterator"].map((name) => attributes.get(name)?.expression);
   const [content] = blocks;
@@ -65,8 +79,18 @@ function usesInDynamic(block: Block, names: Names, outer: UseContext): NestedUse
     collection,
     ([key, value] = [dynamicUnknown, dynamicUnknown]) => new Map([[iterator, objectValue({ key, value })]]),
   );
-  const uses = ([member, ...rest]: Selector) => (member === "key" ? [] : usesIn(collection, [anyKey, ...rest], outer));
+  const uses = ([member, ...rest]: Selector, at: Evaluations) =>
+    member === "key"
+      ? []
+      : uncertainIf(elementsIn(at, evaluations) !== undefined, usesIn(collection, [anyKey, ...rest], outer));
   const bindings = new Map(outer.bindings).set(iterator, { step: anyKey, uses });
-  const inside = usesInBlocks(content.body, names, { evaluations, bindings });
-  return { ...inside, uses: [...usesIn(collection, [anyKey, existence], outer), ...inside.uses] };
+  const inside = usesInBlocks(content.body, names, { evaluations, bindings }, wanted);
+  const mayBeSeveral = outer.evaluations.some((scope) => (sizeOf(outcomeOf(collection, scope)) ?? 2) > 1);
+  return {
+    ...inside,
+    uses: [
+      ...usesIn(collection, [anyKey, existence], outer),
+      ...uncertainIf(wanted === "some" && mayBeSeveral, inside.uses),
+    ],
+  };
 }

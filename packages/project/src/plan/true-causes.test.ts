@@ -206,3 +206,54 @@ it("does not blame an input that only sets what a rule ignores", async () => {
   const [{ causes }] = (await project.plan({ variables: { ...variables, port: 3, note: "m" } })).explain();
   expect(causes.flatMap(({ origins = [] }) => origins.map(({ name }) => name))).toEqual(["var.port"]);
 });
+
+/** The root variables among `origins`, with `?` after the uncertain ones. */
+function variablesIn(origins = []) {
+  const names = origins.flatMap(({ name, uncertain, origins: below }) => [
+    ...(name.startsWith("var.") ? [`${name.slice(4)}${uncertain ? "?" : ""}`] : []),
+    ...variablesIn(below),
+  ]);
+  return [...new Set(names)].sort();
+}
+
+it.each([
+  ["jsondecode(jsonencode(local.m)).x", "a? b?"],
+  ["jsonencode(local.m)", "a b"],
+  ["[var.a, jsondecode(jsonencode(local.m)).x]", "a b?"],
+  ["[jsondecode(jsonencode(local.m)).x, local.m.x]", "a b?"],
+  ["jsondecode(var.a)[0]", "a"],
+  ["sort(local.l)[0]", "a? b?"],
+  ["flatten([var.a, [[var.b]]])[0]", "a? b?"],
+  ["merge([{ k = var.b }, { k = var.a }]...).k", "a? b?"],
+  ["merge([{ l = var.b }, { k = var.a }]...).k", "a"],
+  ["merge({ k = var.b }, { k = var.a })", "a b?"],
+  ["merge({ l = var.b }, { k = var.a })", "a b"],
+  ["[for i in range(201) : i < 0 ? var.b : var.a]", "a? b?"],
+  ["[for i in range(200) : i < 0 ? var.b : var.a]", "a"],
+  ['{ for i in range(201) : "k${i}" => local.l[i % 2] }.k0', "a? b?"],
+  ["[for v in local.m : v][0]", "a? b?"],
+  ['[for v in local.l : 1 if v != ""][0]', "a"],
+  ["{ for v in local.l : 0 => v... }[0][0]", "a? b?"],
+  ["slice(local.l, 0, 1)", "a? b?"],
+  ["element(concat([var.a], [var.b]), 0)", "a? b?"],
+  ["nonsensitive(sensitive(true) ? var.a : var.b)", "a? b?"],
+  ["nonsensitive(local.l[sensitive(0)])", "a? b?"],
+])("is only as certain as the trace of %s", async (value, want) => {
+  const main = `variable "a" {}\nvariable "b" {}\noutput "o" { value = ${value} }
+    locals {\nm = { x = var.a, y = var.b }\nl = [var.a, var.b]\n}`;
+  const project = await open({ files: { "main.tf": main } });
+  const [{ origins }] = (await project.plan({ variables: { a: "[1]", b: "[2]" } })).explain();
+  expect(variablesIn(origins).join(" ")).toBe(want);
+});
+
+it.each([
+  ["[var.port]", "port"],
+  ["[var.port, var.other]", "other? port?"],
+])("does not tell the dynamic blocks of %s apart", async (list, want) => {
+  const main = tagged.replace("[1]", list).replace("rule.value > 0 ? var.port : var.other", "rule.value");
+  const project = await open({ files: { "main.tf": main }, providers: { "example.com/a/demo": taggingProvider({}) } });
+  const variables = { owner: "red", team: "red", name: "a", zone: null, port: 1, note: "n", other: 3 };
+  await project.apply({ variables });
+  const [{ causes }] = (await project.plan({ variables: { ...variables, port: 2 } })).explain();
+  expect(variablesIn(causes.flatMap(({ origins = [] }) => origins)).join(" ")).toBe(want);
+});

@@ -112,10 +112,7 @@ function causeStep(cause: Cause, sources: SourceLookup): CauseStep {
     case "leftOver":
       return step("it is left over from an unfinished replacement");
     case "readLater":
-      return step(
-        reasonWords[cause.reason],
-        cause.waitsFor.map((origin) => originStep(origin, sources)),
-      );
+      return step(reasonWords[cause.reason], originSteps(cause.waitsFor, sources));
     case "destroyAll":
       return step("the plan destroys everything");
   }
@@ -174,16 +171,20 @@ const reasonWords: Readonly<Record<ActionReason, string>> = {
 function writtenSteps(written: Written | undefined, lookup: SourceLookup): readonly CauseStep[] {
   if (written === undefined) return [];
   const sources = written.mayBeSecret ? noSources : lookup;
-  return [
-    sourceStep(written.range, sources, written.hideStrings),
-    ...written.origins.map((origin) => originStep(origin, sources)),
-  ];
+  return [sourceStep(written.range, sources, written.hideStrings), ...originSteps(written.origins, sources)];
+}
+
+/** Uncertain origins stand under one heading, which also covers everything below them. */
+function originSteps(origins: readonly Origin[], sources: SourceLookup): readonly CauseStep[] {
+  const certain = origins.filter(({ isUncertain }) => !isUncertain).map((origin) => originStep(origin, sources));
+  const uncertain = origins.filter(({ isUncertain }) => isUncertain).map((origin) => originStep(origin, sources));
+  return uncertain.length === 0 ? certain : [...certain, step("may come from:", uncertain)];
 }
 
 const maxListedChanges = 10;
 
 function originStep(
-  { name, range, changes, from, mayBeSecret, hideStrings, changedOutside }: Origin,
+  { name, range, changes, from, mayBeSecret, hideStrings, changedOutside, isUncertain }: Origin,
   lookup: SourceLookup,
 ): CauseStep {
   const sources = mayBeSecret ? noSources : lookup;
@@ -191,7 +192,7 @@ function originStep(
     ...(range === undefined ? [] : [sourceStep(range, sources, hideStrings)]),
     ...changes.slice(0, maxListedChanges).map(changeStep),
     ...(changes.length > maxListedChanges ? [step(`and ${changes.length - maxListedChanges} more`)] : []),
-    ...from.map((origin) => originStep(origin, sources)),
+    ...(isUncertain ? from.map((origin) => originStep(origin, sources)) : originSteps(from, sources)),
   ]);
 }
 

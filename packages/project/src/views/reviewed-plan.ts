@@ -5,8 +5,6 @@ import {
   describeRules,
   type Explanation,
   hasEffect,
-  hasLikelyMoves,
-  likelyMovesNote,
   type OutputExplanation,
   type Plan,
   replacedSecrets,
@@ -14,6 +12,7 @@ import {
   unreadNote,
 } from "@landform/plan";
 import type { CauseStep, PlanDetails, ReviewedPlan } from "@landform/plan-view/review";
+import { movesHint } from "../moves/moves-hint.js";
 import { planExplainer } from "../plan/explain-plan.js";
 import { knownAddresses } from "../plan/known-addresses.js";
 import { planSchemas } from "../plan/plan-schemas.js";
@@ -45,12 +44,13 @@ export async function reviewedPlan(
   const document = shownDocument(planned.plan, schemas);
   const given = [...secrets, ...replacedSecrets(document, secrets)];
   const masker = planMasker(planned, schemas, given);
+  const hint = movesHint(planned.project, planned.plan);
   const reviewed = {
     name,
     notes: [
       ...planNotes(planned.plan),
       ...describeRules(planned.plan).map((line) => masker.maskMessage(line)),
-      ...(hasLikelyMoves(planned.plan) ? [likelyMovesNote] : []),
+      ...(hint === undefined ? [] : [hint]),
       ...notes,
     ],
     findings: findings.map((finding) => ({ ...finding, detail: masker.maskMessage(finding.detail) })),
