@@ -104,6 +104,7 @@ async function run(
     env,
     forProjects: { providers, pluginLog },
     originalDirectory,
+    typedArguments: parseGlobalOptions(argv).rest.slice(1),
     log,
     compactWarnings: view.compactWarnings,
     ...shown,

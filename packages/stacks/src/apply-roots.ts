@@ -16,7 +16,10 @@ import { rootHooks, rootSettings } from "./run-root.js";
 import { secretKeys } from "./secret-keys.js";
 import { copiedSecrets, redactingRun, secretsOf } from "./secrets.js";
 import { createTurns } from "./shared-programs.js";
+import type { OutputsOfRoot } from "./units/root-unit.js";
+import { plannedOutputs } from "./units/unit-runs.js";
 import { walkRoots } from "./walk-roots.js";
+import { usesWholeOutputs } from "./whole-outputs.js";
 
 export interface RootOutcome {
   readonly name: string;
@@ -112,6 +115,25 @@ const outdatedWarning: Diagnostic = {
     "Its files, run_cmd or missing outputs give other values now that its dependencies have been applied, so it waits for the next round.",
 };
 
+const lostOutputWarning: Diagnostic = {
+  severity: "warning",
+  summary: "Root is planned again",
+  detail:
+    "It uses the outputs of another root as a whole, and one that was unknown has turned out to be null. A state does not store that, so this root waits for the next round.",
+};
+
+/** The warning that says why the applies of a root's dependencies have outdated its plan, if they have. */
+async function whyOutdated(root: RootPlan, applied: OutputsOfRoot, planned: OutputsOfRoot) {
+  const lostOutput = root.links.some((link) => {
+    const stored = applied(link.root);
+    if (link.kind !== "remoteState" || stored === undefined) return false;
+    const isPutBack = (name: string): boolean => link.nullOutputs?.some((each) => each.name === name) === true;
+    return [...(planned(link.root)?.keys() ?? [])].some((name) => !stored.has(name) && !isPutBack(name));
+  });
+  if (lostOutput && root.content && usesWholeOutputs(root.content.project.root)) return lostOutputWarning;
+  return (await root.unit?.isOutdated(applied, planned)) ? outdatedWarning : undefined;
+}
+
 type Track = (name: string, outcome?: RootOutcome) => void;
 
 function trackProgress({ roots }: RootsPlan, { onProgress }: RootsReview): Track {
@@ -131,7 +153,7 @@ function trackProgress({ roots }: RootsPlan, { onProgress }: RootsReview): Track
 
 /**
  * Resume the paused runs in dependency order. Each holds only its own lock, so two applies cannot deadlock. `postponed`
- * receives the units whose plans this round has outdated, and their dependents.
+ * receives the roots whose plans this round has outdated, and their dependents.
  */
 async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>, run: RootsRun) {
   const acting = new Set<string>();
@@ -139,6 +161,7 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
   const isDestroy = plan.mode === "destroy";
   const dependents = (name: string) =>
     plan.roots.filter((each) => each.dependsOn.includes(name)).map((each) => each.name);
+  const planned = (name: string) => plannedOutputs(plan.roots.find((each) => each.name === name));
   return walkRoots<RootPlan, RootOutcome & { readonly secrets?: readonly string[] }>(
     isDestroy ? [...plan.roots].reverse() : plan.roots,
     (root) => (isDestroy ? dependents(root.name) : root.dependsOn),
@@ -154,12 +177,12 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
       }
       const followsAction = !isDestroy && before.some((each) => acting.has(each.name));
       if (followsAction || hasChanges(root) || root.unit?.described?.settings?.hooks.length) acting.add(name);
-      const isOutdated = followsAction && (await root.unit?.isOutdated(appliedOutputs(before)));
+      const outdated = followsAction && (await whyOutdated(root, appliedOutputs(before), planned));
       const { paused } = root;
       const waiting: RootOutcome = { name, status: "waiting", counts: [] };
       if (paused === undefined) return waiting;
-      if (isOutdated || before.some((each) => postponed.has(each.name))) {
-        if (isOutdated) run.report(name, [outdatedWarning]);
+      if (outdated || before.some((each) => postponed.has(each.name))) {
+        if (outdated) run.report(name, [outdated]);
         postponed.add(name);
         track(name, waiting);
         return waiting;

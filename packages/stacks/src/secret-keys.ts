@@ -9,10 +9,23 @@ import { createKeyMask, type KeyBlocks, type KeyMask, quotedKey } from "./secret
 
 // Terraform drops sensitivity between states, so it accepts another root's secret as a `for_each` key.
 
-/** The blocks of a configuration whose keys come from the secrets that `links` carry. */
+/** The blocks whose keys come from the secrets that `links` carry, and the removed ones, of which nothing can tell. */
 export function keyBlocksOf(root: ModuleNode, links: readonly RootLink[], withReceivedKeys = false): KeyBlocks {
   const received = receivedSecrets(links);
-  return received ? secretKeyBlocks(root, received, withReceivedKeys) : new Set();
+  if (received === undefined) return undefined;
+  const [traced, declared] = [secretKeyBlocks(root, received, withReceivedKeys), new Set(blocksIn(root))];
+  return (block) => traced.has(block) || (mayBeBlock.test(block) && !declared.has(block));
+}
+
+/** Texts also hold references such as `var.name["key"]`, whose first name is no resource type. */
+const mayBeBlock = /^(?:module|[^.]+_[^.]+)\./;
+
+function blocksIn({ module, children }: ModuleNode): readonly string[] {
+  const resources = [...module.managedResources.values(), ...module.dataResources.values()];
+  return [
+    ...resources.map(({ type, name }) => `${type}.${name}`),
+    ...[...children].flatMap(([name, child]) => [`module.${name}`, ...blocksIn(child)]),
+  ];
 }
 
 /** The instance keys in a root's plan that hold secrets of other roots, with the other keys of the same blocks. */
@@ -29,9 +42,16 @@ export function secretKeys(root: RootPlan): readonly string[] {
 
 /** The instance keys in a plan that `maskKey` replaces, with the other keys of the same blocks. */
 export function maskedKeys({ changes, drift, deferred }: Plan, maskKey: KeyMask): readonly string[] {
-  const keys = [...changes, ...drift, ...deferred.map(({ change }) => change)].flatMap(({ address, previousAddress }) =>
+  const planned = [...changes, ...deferred.map(({ change }) => change)];
+  const kept = planned.flatMap(({ address, change }) =>
+    /^(?:delete|forget)$/.test(change.action) ? [] : keysIn(address),
+  );
+  // A key that stays in use is judged by the blocks that use it.
+  const inUse = new Set(kept.map(({ key }) => key));
+  const all = [...planned, ...drift].flatMap(({ address, previousAddress }) =>
     [address, previousAddress].flatMap(keysIn),
   );
+  const keys = [...kept, ...all.filter(({ key }) => !inUse.has(key))];
   // The key that a secret replaces was the previous secret.
   const blocks = new Set(keys.filter(({ key, name }) => maskKey(key, name) !== key).map(({ block }) => block));
   return [...new Set(keys.filter(({ block }) => blocks.has(block)).map(({ key }) => key))];

@@ -16,8 +16,8 @@ export function secretsOf(outputs: Outputs): readonly string[] {
   return [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? textsIn(value) : []));
 }
 
-/** Resources and module calls whose instance keys are all hidden. See `secretKeyBlocks`. */
-export type KeyBlocks = ReadonlySet<string>;
+/** Whether all instance keys of `TYPE.NAME` or `module.NAME` are hidden. Undefined stands for no block. */
+export type KeyBlocks = ((block: string) => boolean) | undefined;
 
 /** Gives the text to show for an instance key of `block`. */
 export type KeyMask = (key: string, block?: string) => string;
@@ -29,7 +29,7 @@ export function redactDiagnostics(
   config: ModuleNode | undefined,
   blocks?: KeyBlocks,
 ): readonly Diagnostic[] {
-  if ((secrets.size === 0 && !blocks?.size) || diagnostics.length === 0) return diagnostics;
+  if ((secrets.size === 0 && !blocks) || diagnostics.length === 0) return diagnostics;
   const masker = createSecretMasker(secrets, config && knownAddresses(config));
   const maskKey = createKeyMask([...secrets], blocks);
   return diagnostics.map((each) => ({
@@ -58,7 +58,7 @@ export function createKeyMask(secrets: readonly string[], blocks?: KeyBlocks): K
   const [{ hasSecret }, isPart] = [createSecretMasker(secrets), isPartOf(secrets)];
   const placeholders = new Map<string, string>();
   return (key, block = "") => {
-    if (!placeholders.has(key) && !isPlaceholder.test(key) && (blocks?.has(block) || hasSecret(key) || isPart(key)))
+    if (!placeholders.has(key) && !isPlaceholder.test(key) && (blocks?.(block) || hasSecret(key) || isPart(key)))
       placeholders.set(key, `(sensitive value ${placeholders.size + 1})`);
     return placeholders.get(key) ?? key;
   };
@@ -95,7 +95,7 @@ export function redactingRun(
   config: ModuleNode | undefined,
   blocks: Readonly<Partial<Record<"inEvents" | "inDiagnostics", KeyBlocks>>> = {},
 ): RootsRun {
-  if (secrets.size === 0 && !blocks.inEvents?.size) return run;
+  if (secrets.size === 0 && !blocks.inEvents) return run;
   const [masker, maskKey] = [createSecretMasker(secrets), createKeyMask([...secrets], blocks.inEvents)];
   return {
     ...run,

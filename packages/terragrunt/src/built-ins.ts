@@ -18,6 +18,9 @@ export const languageRelease = "terraform-1.12";
 
 const laterFunctions = /^(?:core::.*|convert|ephemeralasnull|issensitive|plantimestamp|templatestring)$/;
 
+/** Terragrunt adds these itself, so templates, which have only those of Terraform 0.15, lack them. */
+const addedFunctions = /^(?:endswith|startswith|strcontains|timecmp)$/;
+
 /** Why a call has no result in Terragrunt, if it has none. */
 type Check = (args: readonly Value[]) => FunctionError | undefined;
 
@@ -52,11 +55,16 @@ const checks: Readonly<Record<string, Check>> = {
 
 /** The functions that Terragrunt has from Terraform. A call fails where it does there, so that `try` agrees. */
 export function builtInFunctions(options: Omit<FunctionOptions, "dialect">): FunctionTable {
-  const table = functionTable({ ...options, dialect: languageRelease });
+  const inTemplates = (table: FunctionTable) => restricted(table, [laterFunctions, addedFunctions]);
+  return restricted(functionTable({ ...options, dialect: languageRelease, inTemplates }), [laterFunctions]);
+}
+
+function restricted(table: FunctionTable, missing: readonly RegExp[]): FunctionTable {
+  const isMissing = (name: string): boolean => missing.some((pattern) => pattern.test(name));
   return {
-    names: () => [...table.names()].filter((name) => !laterFunctions.test(name)),
+    names: () => [...table.names()].filter((name) => !isMissing(name)),
     get(name) {
-      const found = laterFunctions.test(name) ? undefined : table.get(name);
+      const found = isMissing(name) ? undefined : table.get(name);
       const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
       return found && check ? wrapped(found, (args) => check(args) ?? callFunction(found, args)) : found;
     },

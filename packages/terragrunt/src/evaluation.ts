@@ -11,7 +11,7 @@ export interface ReaderOptions {
   readonly env: Environment;
   /** Identifies our requests to AWS. */
   readonly dialect: Dialect;
-  /** The command that runs, such as `plan`, and the arguments after it. */
+  /** The command that runs, such as `plan`, and the arguments that were typed after it. */
   readonly command: string;
   readonly args: readonly string[];
   /** Where a command on many units has been started. */

@@ -18,8 +18,9 @@ import {
 } from "@landform/cty";
 import type { FunctionTable } from "@landform/hcl";
 import { callerIdentity } from "./aws-identity.js";
+import { commandLine, needInput } from "./command-line.js";
 import type { ConfigFile } from "./config-file.js";
-import type { Answer, ReaderOptions } from "./evaluation.js";
+import type { Answer } from "./evaluation.js";
 import { abspathFunction, notingUnknownPaths } from "./path-functions.js";
 import { decryptFile, runCommand } from "./program-functions.js";
 import type { UnitScope } from "./unit-scope.js";
@@ -35,8 +36,6 @@ type Result = Answer | readonly string[] | Value | undefined;
 
 /** The least and the greatest number of arguments, which are strings, and the implementation. */
 type Definition = readonly [number, number, (caller: Caller, ...args: string[]) => Result];
-
-const needInput = "apply import init plan refresh";
 
 const words = (list: string): Definition => [0, 0, () => list.split(" ")];
 const identity = (part: "Account" | "Arn" | "UserId"): Definition => [
@@ -61,7 +60,7 @@ const definitions: Readonly<Record<string, Definition>> = {
   get_terraform_command: [0, 0, ({ scope }) => scope.evaluation.command],
   get_terraform_cli_args: [0, 0, ({ scope }) => commandLine(scope.evaluation)],
   get_terraform_commands_that_need_vars: words("apply console destroy import plan push refresh"),
-  get_terraform_commands_that_need_input: words(needInput),
+  get_terraform_commands_that_need_input: [0, 0, () => needInput],
   get_terraform_commands_that_need_locking: words("apply destroy import plan refresh taint untaint"),
   get_terraform_commands_that_need_parallelism: words("apply plan destroy"),
   // TG_SOURCE is refused, so there never is one.
@@ -127,16 +126,6 @@ function readConfigFunction(scope: UnitScope): CtyFunction {
       return scope.read(file) ?? functionError(`${file} reads itself`);
     },
   };
-}
-
-/** `run --all` adds the options that keep a unit from asking. */
-function commandLine({ command, args, startDirectory }: ReaderOptions): readonly string[] {
-  if (startDirectory === undefined) return [command, ...args];
-  const added = [
-    ...(command === "apply" || command === "destroy" ? ["-auto-approve"] : []),
-    ...(needInput.split(" ").includes(command) ? ["-input=false"] : []),
-  ];
-  return [command, ...added, ...args.filter((each) => !added.includes(each))];
 }
 
 function findInParents({ scope }: Caller, name = "", fallback?: string): Result {

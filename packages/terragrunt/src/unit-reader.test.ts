@@ -93,6 +93,22 @@ describe("reading a unit", () => {
   });
 
   it.each([
+    ['upper("a")', "A"],
+    ['startswith("ab", "a")', "failed"],
+    ['strcontains("ab", "a")', "failed"],
+    ["issensitive(1)", "failed"],
+    ['core::upper("a")', "failed"],
+    ['nonsensitive("a")', "failed"],
+    ['get_env("PATH")', "failed"],
+  ])("evaluates %s in a template as Terragrunt does", async (expression, want) => {
+    const { inputs } = await read({
+      "u/t.tpl": `\${${expression}}`,
+      "u/terragrunt.hcl": 'inputs = { v = try(templatefile("t.tpl", {}), "failed") }',
+    });
+    expect(inputs).toEqual({ v: want });
+  });
+
+  it.each([
     ['[for name in dependency.a.outputs.names : file("a.txt")]', true],
     ['[for name in ["a"] : file("a.txt") if local.late]', true],
     ['"%{for name in local.late}${file("a.txt")}%{endfor}"', true],
@@ -150,6 +166,10 @@ describe("reading a unit", () => {
     ],
     ["\ninputs = { a = try(tostring(null), 1) }", "2: Error in function call"],
     ['dependency "a" { config_path = "../a" }\ninputs = try(dependency.a.inputs, {})', "Unsupported attribute"],
+    [
+      { "u/t.tpl": "${tostring(null)}", "u/terragrunt.hcl": 'inputs = { a = try(templatefile("t.tpl", {}), 1) }' },
+      "1: Error in function call",
+    ],
     ["skip = true", "1: Unsupported argument"],
     ["terraform {\n  sauce = 1\n}", "2: Unsupported argument"],
     ["\ninputs = try(deep_merge({}), {})", "2: Unsupported function"],

@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { open, openAll } from "../../../packages/landform/src/index.js";
 import { sandbox } from "../../support/sandbox.js";
@@ -104,7 +106,7 @@ describe("Terragrunt units in openAll", () => {
       "a/main.tf": 'variable "v" {}\noutput "v" {\nvalue = var.v\nsensitive = true\n}',
       "a/terragrunt.hcl": "",
       "b/main.tf": `variable "key" { ${forEach === "var.key" ? "type = any" : ""} }
-        resource "terraform_data" "r" {\nfor_each = ${forEach}\ninput = each.key\n}`,
+        resource "terraform_data" "r" {\nfor_each = ${forEach}\ninput = [each.key, base64encode(upper(each.key))]\n}`,
       "b/terragrunt.hcl": `dependency "a" { config_path = "../a" }\ninputs = { key = ${input} }`,
     });
     const events = [];
@@ -117,7 +119,36 @@ describe("Terragrunt units in openAll", () => {
     for (const text of views.map((view) => JSON.stringify(view))) {
       expect(text).toContain("(sensitive value 1)");
       expect(text).not.toMatch(/hunter2|2retnuh/);
+      for (const key of ["HUNTER2-OLD", "HUNTER2-NEW", "DLO-2RETNUH", "WEN-2RETNUH"])
+        expect(text).not.toContain(btoa(key));
     }
+    expect(() => own.redactedJsonText()).toThrow("Plan cannot be redacted");
+    expect(plan.roots[0].plan.redactedJsonText()).not.toContain("hunter2");
+  });
+
+  it("hides the keys of a removed block, unless another block has them", async () => {
+    const block = (name, key) => `resource "terraform_data" "${name}" { for_each = toset([${key}]) }\n`;
+    const kept = `variable "key" {}\n${block("kept", '"plain"')}`;
+    const box = sandbox({
+      "a/main.tf": 'output "v" {\nvalue = "hunter2-old"\nsensitive = true\n}',
+      "a/terragrunt.hcl": "",
+      "b/main.tf": kept + block("secret", "strrev(var.key)") + block("other", '"plain"'),
+      "b/terragrunt.hcl": 'dependency "a" { config_path = "../a" }\ninputs = { key = dependency.a.outputs.v }',
+    });
+    const { directory } = box;
+    await (await openAll({ directory })).apply();
+    writeFileSync(path.join(directory, "b/main.tf"), kept);
+    const { stdout } = await box.run(["-chdir=b", "plan"]);
+    const events = [];
+    const roots = await openAll({ directory, onEvent: (event) => events.push(event) });
+    const plan = await roots.plan();
+    await roots.apply(plan);
+    expect(plan.roots[1].plan.changes.map(({ address }) => address)).toEqual([
+      'terraform_data.other["plain"]',
+      'terraform_data.secret["(sensitive value 1)"]',
+    ]);
+    expect(stdout).toContain('terraform_data.secret["(sensitive value');
+    expect(JSON.stringify([stdout, events, await plan.markdown()])).not.toContain("2retnuh");
   });
 
   it("finds the units in hidden directories, but no copies of units", async () => {

@@ -137,3 +137,47 @@ it.each([
   const { stdout } = await box.run(args, { env: { TF_CLI_ARGS_plan: "-no-color -var v=preset" } });
   expect(stdout).toContain('v = "extra"');
 });
+
+it.each([
+  [["-chdir=u", "plan", "-no-color", "-lock=false"], "plan -lock=false -no-color"],
+  [["plan", "-all", "-root=u", "-no-color"], "plan -no-color -input=false"],
+])("get_terraform_cli_args gives what was typed in %j", async (args, want) => {
+  const box = sandbox(unit("u", 'inputs = { v = join(" ", get_terraform_cli_args()) }'));
+  const { stdout } = await box.run(args, { env: { TF_CLI_ARGS_plan: "-refresh=false" } });
+  expect(stdout).toContain(`v = "${want}"`);
+});
+
+describe("an unknown output that turns out to be null", () => {
+  const late =
+    'resource "terraform_data" "r" {}\noutput "late" { value = terraform_data.r.id == "" ? "set" : null }\noutput "now" { value = 1 }';
+  const reading = (name, value) => ({
+    [`${name}/main.tf`]: `data "terraform_remote_state" "a" {\nbackend = "local"\nconfig = { path = "../a/terraform.tfstate" }\n}
+      locals { outputs = data.terraform_remote_state.a.outputs }
+      output "v" { value = ${value} }`,
+  });
+  const taking = (name, value) =>
+    unit(name, `dependency "a" { config_path = "../a" }\ninputs = { v = ${value.replace("local", "dependency.a")} }`);
+
+  it.each([
+    ["root", { "a/main.tf": late }, reading],
+    ["unit", unit("a", "", late), taking],
+  ])("stops the saved plan of a %s only if that has counted on it", async (_, upstream, dependent) => {
+    const { directory } = sandbox({
+      ...upstream,
+      ...dependent("whole", 'join(",", keys(local.outputs))'),
+      ...dependent("guarded", 'try(local.outputs.late, "missing")'),
+      ...dependent("lookup", 'lookup(local.outputs, "late", "missing")'),
+    });
+    const saved = await (await (await openAll({ directory })).plan()).bytes();
+    const roots = await openAll({ directory });
+    const { waiting, outputs } = await roots.apply(await roots.loadPlan(saved));
+    expect(waiting).toEqual(["whole"]);
+    expect(outputs).toMatchObject({ guarded: { v: "missing" }, lookup: { v: "missing" } });
+    expect((await (await openAll({ directory })).apply()).outputs.whole).toEqual({ v: "now" });
+  });
+
+  it("gives another round to a root that has counted on it", async () => {
+    const outputs = await applied({ "a/main.tf": late, ...reading("b", "length(local.outputs)") });
+    expect(outputs.b).toEqual({ v: 1 });
+  });
+});

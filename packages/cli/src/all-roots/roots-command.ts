@@ -129,7 +129,7 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         offline: name === "graph",
         units: {
           command: name === "why" ? "plan" : name,
-          args: argv,
+          args: context.typedArguments ?? argv,
           presetVariables: variableOptions(preset).options.length,
           print: (directory, text) =>
             (directory ? inRoot(context, path.relative(".", directory) || ".") : context).terminal.err(text),

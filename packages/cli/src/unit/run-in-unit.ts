@@ -32,7 +32,7 @@ export async function runInUnit(
   };
   const opening = await openUnit(file, needs, {
     command,
-    args: [...member, ...args],
+    args: context.typedArguments ?? [...member, ...args],
     env,
     dialect: context.dialect,
     askedDialect: dialectChooser.asked,

@@ -197,7 +197,7 @@ class ModuleTaints {
         return afterSteps(taint, steps.slice(1));
       }
       case "each":
-        if (name === "key") return this.#trace.keys !== undefined && this.#of(block?.forEach) === true;
+        if (name === "key") return this.#of(block?.forEach) === true;
         return name === "value" && afterSteps(memberOf(this.#of(block?.forEach), undefined), steps.slice(1));
       case "module":
         return this.#call(name, steps.slice(1));

@@ -33,7 +33,8 @@ export function evaluateForEach(
   }
   const values = plain.type.kind === "set" ? byText(plain) : asMap(plain);
   if (!value.marks.has("concealed")) return { kind: "forEach", values };
-  return { kind: "forEach", values: new Map([...values].map(([key, each]) => [key, withMark(each, "concealed")])) };
+  const concealed = new Map([...values].map(([key, each]) => [key, withMark(each, "concealed")]));
+  return { kind: "forEach", values: concealed, concealsKeys: true };
 }
 
 function byText(set: Value): ReadonlyMap<string, Value> {

@@ -7,7 +7,8 @@ export type Repetition =
   /** `enabled` is false. */
   | { readonly kind: "disabled" }
   | { readonly kind: "count"; readonly count: number }
-  | { readonly kind: "forEach"; readonly values: ReadonlyMap<string, Value> }
+  /** `concealsKeys`: the collection is concealed as a whole, and so is `each.key`. */
+  | { readonly kind: "forEach"; readonly values: ReadonlyMap<string, Value>; readonly concealsKeys?: true }
   /** Not evaluated, as when a configuration is only validated. Without `by`, at most one. */
   | { readonly kind: "unknown"; readonly by?: "count" | "forEach" };
 
@@ -64,7 +65,7 @@ export function repetitionOver(repetition: Repetition, keys: Iterable<InstanceKe
   if (repetition.kind !== "forEach") return repetition;
   const texts = [...keys].filter((key) => typeof key === "string");
   return {
-    kind: "forEach",
+    ...repetition,
     values: new Map(texts.map((key) => [key, repetition.values.get(key) ?? dynamicUnknown])),
   };
 }
@@ -74,6 +75,8 @@ export interface InstanceData {
   readonly countIndex?: Value;
   readonly eachKey?: Value;
   readonly eachValue?: Value;
+  /** `eachKey` has no marks, because addresses are made of it too. Expressions see it concealed if this is set. */
+  readonly concealsKey?: true;
 }
 
 export const noInstanceData: InstanceData = {};
@@ -95,7 +98,9 @@ export function instanceData(repetition: Repetition, key: InstanceKey): Instance
       return { countIndex: instanceKeyValue(key) };
     case "forEach": {
       const value = typeof key === "string" ? repetition.values.get(key) : undefined;
-      return value === undefined ? noInstanceData : { eachKey: instanceKeyValue(key), eachValue: value };
+      if (value === undefined) return noInstanceData;
+      const data = { eachKey: instanceKeyValue(key), eachValue: value };
+      return repetition.concealsKeys ? { ...data, concealsKey: true } : data;
     }
     case "unknown":
       return repetition.by === undefined ? noInstanceData : unknownInstanceData[repetition.by];

@@ -1,4 +1,4 @@
-import type { Value } from "@landform/cty";
+import { type Value, withMark } from "@landform/cty";
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import type { ResolvedReference, ScopeReference } from "@landform/hcl";
 import { errorAt } from "../diagnostics.js";
@@ -66,8 +66,6 @@ function noForEach(range: SourceRange) {
   return errorAt(range, 'Reference to "each" in context without for_each', detail);
 }
 
-/** The element of a set is its own key, which must be as concealed as it is. */
-function keyOf({ eachKey, eachValue }: InstanceData): Value | undefined {
-  const isSame = eachKey?.kind === "known" && eachValue?.kind === "known" && eachKey.raw === eachValue.raw;
-  return isSame && eachValue.marks.has("concealed") ? eachValue : eachKey;
+function keyOf({ eachKey, concealsKey }: InstanceData): Value | undefined {
+  return eachKey && concealsKey ? withMark(eachKey, "concealed") : eachKey;
 }

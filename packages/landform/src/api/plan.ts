@@ -30,7 +30,7 @@ import {
   type SchemaCatalog,
   writePlanBytes,
 } from "@landform/project";
-import { LandformError } from "./error.js";
+import { errorDiagnostic, LandformError } from "./error.js";
 
 /** The numbers of a plan's last line. A replacement counts in both `add` and `destroy`. */
 export interface PlanSummary {
@@ -154,6 +154,7 @@ export class LandformPlan {
   /** The changes and their schemas with placeholders for sensitive values: what a server gives Terraform to render. */
   redactedJsonText({ secrets = [] }: Pick<ReviewOptions, "secrets"> = {}): string {
     const { plan, schemas, project } = this.#content;
+    if (hasHiddenKeys(this.#content)) throw new LandformError([secretInAddress]);
     const all = [...planSecrets(plan, project.root, schemas), ...secrets];
     return maskPlanJson(formatJson(redactedDocument(plan, schemas, project.dialect, all)), all);
   }
@@ -200,6 +201,19 @@ export class LandformPlan {
     const diagnostics = await writePlanBytes(await this.bytes(), file);
     if (hasErrors(diagnostics)) throw new LandformError(diagnostics);
   }
+}
+
+const secretInAddress = errorDiagnostic(
+  "Plan cannot be redacted",
+  "An instance key comes from another root's secret, and this document must keep its addresses whole. Use text(), markdown() or html(), which replace such keys.",
+);
+
+function hasHiddenKeys({ plan, hideKeys }: PlanContent): boolean {
+  if (hideKeys === undefined) return false;
+  return [...plan.changes, ...plan.drift]
+    .flatMap(({ address, previousAddress }) => [address, previousAddress])
+    .map((address) => formatAbsResourceInstance(address))
+    .some((address) => hideKeys.inText(address) !== address);
 }
 
 function succeeded<T>({ value, diagnostics }: WithDiagnostics<T | undefined>): T {

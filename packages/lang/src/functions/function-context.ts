@@ -26,6 +26,8 @@ export interface FunctionOptions {
   readonly isConsole?: boolean;
   /** How deep `templatefile` may be called inside templates; 1024 by default. */
   readonly maxTemplateDepth?: number;
+  /** Gives the functions that templates can call, if those are not all of the table. */
+  readonly inTemplates?: (table: FunctionTable) => FunctionTable;
 }
 
 export interface FunctionContext extends FunctionOptions {

@@ -43,7 +43,7 @@ export function functionTable(options: FunctionOptions): FunctionTable {
     },
     explainMissing: (name) => explainMissingFunction(name, dialect),
   };
-  const context: FunctionContext = { ...options, functions: table };
+  const context: FunctionContext = { ...options, functions: options.inTemplates?.(table) ?? table };
   return table;
 }
 

@@ -19,6 +19,8 @@ export interface UnitCommand {
   readonly signal?: AbortSignal | undefined;
 }
 
+export type OutputsOfRoot = (root: string) => Outputs | undefined;
+
 /** What a root that is a Terragrunt unit does besides the steps of any root. Its directory is the unit's working directory. */
 export interface RootUnit {
   /** As it is read without the outputs of other units. Undefined after errors. */
@@ -54,9 +56,10 @@ export interface RootUnit {
   ) => Promise<UnitPlan | "waiting" | undefined>;
   /**
    * After its dependencies have acted: whether it has other values than in `startPlan`, because of its files or `run_cmd`,
-   * or because an unknown output has turned out to be null, and so is missing from those `applied`.
+   * or because an unknown output has turned out to be null, and so is missing from those `applied`. After a saved plan only
+   * that counts, and `planned` gives the outputs that it was made with.
    */
-  readonly isOutdated: (applied: (root: string) => Outputs | undefined) => Promise<boolean>;
+  readonly isOutdated: (applied: OutputsOfRoot, planned: OutputsOfRoot) => Promise<boolean>;
   /** Evaluate it with the outputs that have been applied, and call `apply` between its hooks. Undefined if that was not called. */
   readonly apply: <T>(
     planned: PlanToReview,

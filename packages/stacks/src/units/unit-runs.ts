@@ -65,7 +65,7 @@ function waitingPlan(name: string, before: readonly RootPlan[]): Planned {
 }
 
 /** Outputs that are hidden in the shown plan count as sensitive. */
-function plannedOutputs(root: RootPlan | undefined): Outputs | undefined {
+export function plannedOutputs(root: RootPlan | undefined): Outputs | undefined {
   const plan = root?.content?.plan;
   if (plan === undefined) return undefined;
   const hidden = new Set(root?.shown?.plan.outputChanges.flatMap(({ name, sensitive }) => (sensitive ? name : [])));

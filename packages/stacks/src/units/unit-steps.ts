@@ -43,6 +43,22 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
   const prepare = (unit: Unit | undefined, diags: DiagnosticList) =>
     unit?.settings && runner.prepare(unit, unit.settings, command, diags);
 
+  /** Whether the unit differs if only the `current` outputs exist. An input that was unknown gets its value in the apply. */
+  const differsWithout = async (sources: OutputSources, current: (other: string) => Outputs | undefined) => {
+    let isAnyMissing = false;
+    const noting = (other: string): Outputs | undefined => {
+      const found = current(other);
+      isAnyMissing ||= found?.size !== sources.current?.(other)?.size;
+      return found;
+    };
+    const now = await outputs.resolve(file, { ...sources, current: noting }, new DiagnosticList());
+    if (!isAnyMissing) return false;
+    const then = await outputs.resolve(file, sources, new DiagnosticList());
+    const known = (unit: Unit | undefined) =>
+      [...(unit?.inputs ?? [])].filter(([name]) => then?.inputs?.get(name)?.kind !== "unknown");
+    return !isDeepStrictEqual([known(then), then?.settings], [known(now), now?.settings]);
+  };
+
   const withVariables = (extra: readonly VariableOption[]) => tree.variables.toSpliced(presetVariables, 0, ...extra);
 
   const open = async (root: Root, unit: Unit | undefined, diags: DiagnosticList) => {
@@ -155,16 +171,20 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       };
     },
 
-    async isOutdated(applied) {
+    async isOutdated(applied, planned) {
       if (lastPlanned === undefined && isFixed) return false;
       isFixed = false;
       runner.reader.forgetCommands(file);
-      if (lastPlanned === undefined) return false;
-      const { unit, sources } = lastPlanned;
-      const current = (other: string): Outputs | undefined => {
-        const [planned, stored] = [sources.current?.(other), applied(nameOf(other))];
-        return planned && stored ? new Map([...planned].filter(([name]) => stored.has(name))) : planned;
+      const sources = lastPlanned?.sources ?? {
+        current: (other: string) => planned(nameOf(other)),
+        allowsMocks: false,
       };
+      const current = (other: string): Outputs | undefined => {
+        const [expected, stored] = [sources.current?.(other), applied(nameOf(other))];
+        return expected && stored ? new Map([...expected].filter(([name]) => stored.has(name))) : expected;
+      };
+      if (lastPlanned === undefined) return differsWithout(sources, current);
+      const { unit } = lastPlanned;
       const now = await outputs.resolve(file, { ...sources, current }, new DiagnosticList());
       return !isDeepStrictEqual([unit.inputs, unit.settings], [now?.inputs, now?.settings]);
     },
