@@ -31,6 +31,7 @@ const layers = [
   ["project"],
   ["stacks", "authoring"],
   ["landform"],
+  ["forge"],
   ["server"],
   ["cli"],
 ];
@@ -43,6 +44,7 @@ const layerOf = new Map(layers.flatMap((names, index) => names.map((name) => [na
  */
 const serverImports = new Set([
   "landform",
+  "forge",
   "plan",
   "addrs",
   "hcl",

@@ -1,0 +1,97 @@
+import { createHash, createHmac, timingSafeEqual } from "node:crypto";
+import { isRecord } from "@landform/diagnostics";
+import type { ForgeKind } from "../forge.js";
+
+/** Only a hint, because a delivery may be repeated or late: ask the forge what is true now. */
+export type WebhookEvent =
+  | { readonly type: "push"; readonly branch: string }
+  | { readonly type: "pull"; readonly number: number }
+  | { readonly type: "other" };
+
+/** `Headers` and a map by lower-case name both fit. */
+export interface WebhookHeaders {
+  get(name: string): string | null | undefined;
+}
+
+/** Authenticate and decode a delivery. Undefined if it does not prove that its sender knows `secret`. */
+export function readWebhook(
+  kind: ForgeKind,
+  headers: WebhookHeaders,
+  body: Uint8Array,
+  secret: string,
+): WebhookEvent | undefined {
+  const protocol = protocols[kind];
+  if (secret === "" || !isSameText(headers.get(protocol.proofHeader) ?? "", protocol.proof(body, secret)))
+    return undefined;
+  const event = headers.get(protocol.eventHeader);
+  const payload = parsePayload(headers, body);
+  if (event === protocol.pushEvent && typeof payload.ref === "string" && payload.ref.startsWith(branchPrefix))
+    return { type: "push", branch: payload.ref.slice(branchPrefix.length) };
+  const number = event === protocol.pullEvent ? protocol.pullNumber(payload) : undefined;
+  return typeof number === "number" && Number.isSafeInteger(number) && number > 0
+    ? { type: "pull", number }
+    : { type: "other" };
+}
+
+type Payload = Readonly<Record<string, unknown>>;
+
+interface Protocol {
+  readonly proofHeader: string;
+  readonly proof: (body: Uint8Array, secret: string) => string;
+  readonly eventHeader: string;
+  readonly pushEvent: string;
+  readonly pullEvent: string;
+  readonly pullNumber: (payload: Payload) => unknown;
+}
+
+const branchPrefix = "refs/heads/";
+
+const protocols: Readonly<Record<ForgeKind, Protocol>> = {
+  github: {
+    proofHeader: "x-hub-signature-256",
+    proof: (body, secret) => `sha256=${signature(body, secret)}`,
+    eventHeader: "x-github-event",
+    pushEvent: "push",
+    pullEvent: "pull_request",
+    pullNumber: (payload) => payload.number,
+  },
+  // GitLab sends the secret itself, so its webhooks need HTTPS.
+  gitlab: {
+    proofHeader: "x-gitlab-token",
+    proof: (_, secret) => secret,
+    eventHeader: "x-gitlab-event",
+    pushEvent: "Push Hook",
+    pullEvent: "Merge Request Hook",
+    pullNumber: ({ object_attributes: attributes }) => (isRecord(attributes) ? attributes.iid : undefined),
+  },
+  gitea: {
+    proofHeader: "x-gitea-signature",
+    proof: signature,
+    eventHeader: "x-gitea-event",
+    pushEvent: "push",
+    pullEvent: "pull_request",
+    pullNumber: (payload) => payload.number,
+  },
+};
+
+function signature(body: Uint8Array, secret: string): string {
+  return createHmac("sha256", secret).update(body).digest("hex");
+}
+
+/** Compares digests, so that the time reveals neither the content nor the length. */
+function isSameText(left: string, right: string): boolean {
+  const digest = (text: string) => createHash("sha256").update(text).digest();
+  return timingSafeEqual(digest(left), digest(right));
+}
+
+/** A webhook that somebody added by hand may send its JSON as a form field, which is GitHub's default. */
+function parsePayload(headers: WebhookHeaders, body: Uint8Array): Payload {
+  const text = new TextDecoder().decode(body);
+  const isForm = headers.get("content-type")?.startsWith("application/x-www-form-urlencoded");
+  try {
+    const json: unknown = JSON.parse(isForm ? (new URLSearchParams(text).get("payload") ?? "") : text);
+    return isRecord(json) ? json : {};
+  } catch {
+    return {};
+  }
+}
