@@ -5,7 +5,8 @@ import { commandDifferences } from "./differences/command.js";
 import { configurationDifferences } from "./differences/configuration.js";
 import { engineDifferences } from "./differences/engine.js";
 import { serviceDifferences } from "./differences/service.js";
-import { acceptanceRows } from "./later-syntax.js";
+import { languageFeatures } from "./language-features.js";
+import { acceptanceRows, languageAcceptanceRows } from "./later-syntax.js";
 
 describe("hasFeature", () => {
   it.each([
@@ -20,7 +21,8 @@ describe("hasFeature", () => {
 });
 
 it("accepts later syntax only by rows of the table", () => {
-  expect([...acceptanceRows].filter((name) => !(name in featureReleases))).toEqual([]);
+  expect(acceptanceRows.filter((name) => !(name in featureReleases))).toEqual([]);
+  expect(acceptanceRows.filter((name) => name in languageFeatures)).toEqual(languageAcceptanceRows);
 });
 
 describe("the differences between the products", () => {

@@ -7,7 +7,7 @@ import { serviceDifferences } from "./differences/service.js";
 import { always, before, type FeatureReleases, isAmong } from "./feature-releases.js";
 import { doubtAbout } from "./guessed-release.js";
 import { languageFeatures } from "./language-features.js";
-import { type Release, releaseFor } from "./later-syntax.js";
+import { acceptanceRows, type Release, releaseFor } from "./later-syntax.js";
 
 /**
  * What not every dialect has: the standing differences between the products, then what came with a release, in
@@ -144,7 +144,7 @@ export type Feature = keyof typeof featureReleases;
 
 /** Whether the release that `dialect` stands for has `feature`. */
 export function hasFeature(dialect: Release, feature: Feature): boolean {
-  return isAmong(releaseFor(dialect, feature), featureReleases[feature]);
+  return isAmong(releaseFor(dialect, feature, acceptanceRows), featureReleases[feature]);
 }
 
 /** Why a result that depends on `feature` must be refused, without a full stop. Undefined if the release leaves no doubt. */

@@ -2,7 +2,7 @@ import type { Dialect, Language } from "./dialect.js";
 import { dialectNamed, dialects, toolOf } from "./dialects.js";
 import { always, before, type FeatureReleases, isAmong } from "./feature-releases.js";
 import { doubtAbout } from "./guessed-release.js";
-import { releaseFor } from "./later-syntax.js";
+import { languageAcceptanceRows, releaseFor } from "./later-syntax.js";
 
 /** The rows about expressions and functions. They are apart so that the language's bundle needs no other rows. */
 export const languageFeatures = {
@@ -55,7 +55,7 @@ export type LanguageFeature = keyof typeof languageFeatures;
 
 /** Whether the release that `language` names has `feature`. */
 export function languageHas(language: Language, feature: LanguageFeature): boolean {
-  return isAmong(releaseFor(dialectOfLanguage(language), feature), languageFeatures[feature]);
+  return isAmong(releaseFor(dialectOfLanguage(language), feature, languageAcceptanceRows), languageFeatures[feature]);
 }
 
 /** `releaseDoubt` for the release that `language` names. */

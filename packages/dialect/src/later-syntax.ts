@@ -2,11 +2,23 @@ import type { Dialect } from "./dialect.js";
 import { dialects } from "./dialects.js";
 import { compareReleases } from "./releases.js";
 
+/** The `acceptanceRows` that expressions look up. They stand apart, so that a bundle of the language holds no others. */
+export const languageAcceptanceRows: readonly string[] = [
+  "convertFunction",
+  "formatUntypedNull",
+  "longUnicodeClassNames",
+  "markedDynamicForEach",
+  "negativeElements",
+  "negativeTupleElements",
+  "redundantNonsensitiveErrors",
+  "shortCircuitOperators",
+];
+
 /**
  * The rows by which a later release accepts a configuration or a command line that an earlier one rejects, and those
  * that say what the new syntax does. A row that ends, such as `redundantNonsensitiveErrors`, is a dropped error.
  */
-export const acceptanceRows: ReadonlySet<string> = new Set([
+export const acceptanceRows: readonly string[] = /* @__PURE__ */ languageAcceptanceRows.concat([
   "actions",
   "backendVariables",
   "commandAliases",
@@ -14,7 +26,6 @@ export const acceptanceRows: ReadonlySet<string> = new Set([
   "constMayBeConfidential",
   "constModuleSources",
   "constVariables",
-  "convertFunction",
   "deprecatedRootOutputs",
   "deprecation",
   "destroyFlagInState",
@@ -24,29 +35,22 @@ export const acceptanceRows: ReadonlySet<string> = new Set([
   "ephemeralOverrides",
   "forgetsBeforeCreating",
   "forgettingIgnoresCreateFirst",
-  "formatUntypedNull",
   "ignoreNestedDeprecations",
   "importKeyExpressions",
   "jsonInto",
   "languageBlock",
   "lifecycleDestroy",
-  "longUnicodeClassNames",
-  "markedDynamicForEach",
   "mirrorOptions",
   "mockFunctions",
   "moduleSourceVariables",
-  "negativeElements",
-  "negativeTupleElements",
   "ociRegistries",
   "outputTypes",
   "preventDestroyExpressions",
   "providerForEach",
   "providerInstanceKeys",
   "queries",
-  "redundantNonsensitiveErrors",
   "registryProtocolsBlock",
   "rootConfigurationAliases",
-  "shortCircuitOperators",
   "showSensitiveOption",
   "showTargetOptions",
   "testEphemeralOutputs",
@@ -59,8 +63,8 @@ export const acceptanceRows: ReadonlySet<string> = new Set([
 export type Release = Pick<Dialect, "name" | "version" | "isLowerBound">;
 
 /** The release whose row counts. A lower bound accepts what the next of the named `dialects` accepts. */
-export function releaseFor(dialect: Release, feature: string): Release {
-  if (dialect.isLowerBound !== true || !acceptanceRows.has(feature)) return dialect;
+export function releaseFor(dialect: Release, feature: string, rows: readonly string[]): Release {
+  if (dialect.isLowerBound !== true || !rows.includes(feature)) return dialect;
   const isNext = ({ name, version }: Dialect): boolean =>
     name === dialect.name && compareReleases(version, dialect.version) >= 0;
   return Object.values(dialects).find(isNext) ?? dialect;
