@@ -89,6 +89,17 @@ it("starts nothing new once another run has its lock, and leaves that lock alone
   expect(server.locks.get("/s")).toBe(theirs);
 });
 
+it("leaves a lock open that someone has forced open, while its last change goes on", async () => {
+  const slow = `resource "terraform_data" "slow" {
+  provisioner "local-exec" { command = "touch started; until [ -e unlocked ]; do sleep 0.1; done" }
+}`;
+  const box = await checkout(chain("until [ -e started ]; do sleep 0.1; done; touch reached") + slow);
+  server.before.set("LOCK", async () => existsSync(path.join(box.directory, "reached")) && server.locks.clear());
+  server.before.set("UNLOCK", async () => box.write({ unlocked: "" }));
+  expect((await box.run(apply)).stderr).toContain("State lock lost");
+  expect(server.locks.size).toBe(0);
+});
+
 it("says that the backend does not answer, gives up and starts no change", async () => {
   const box = await checkout(chain("true"));
   server.before.set("POST", () => new Promise(() => {}));

@@ -54,8 +54,8 @@ export class HttpStateStore implements StateStore {
   #held: LockInfo | undefined;
   /** The server has refused a repeated request for the held lock, so granting one means that the lock was gone. */
   #refusesHolder = false;
-  /** Another run has the lock now. Many servers ignore the ID in an unlock request, and would release it. */
-  #isTaken = false;
+  /** The lock is no longer this run's. Many servers ignore the ID in an unlock request, and would release another run's. */
+  #isGone = false;
 
   constructor(settings: HttpStateSettings, { dialect, env, log, patience }: BackendContext) {
     this.#settings = { ...settings, retries: { ...settings.retries, patience } };
@@ -104,7 +104,7 @@ export class HttpStateStore implements StateStore {
     const isOwn = attempt.kind === "locked" || (attempt.kind === "held" && attempt.holder?.id === info.id);
     if (!isOwn) return attempt;
     this.#held = info;
-    this.#isTaken = false;
+    this.#isGone = false;
     return { kind: "locked", id: info.id, diagnostics: [] };
   }
 
@@ -113,11 +113,16 @@ export class HttpStateStore implements StateStore {
     const held = this.#held;
     if (held === undefined) return "unknown";
     const attempt = await this.#requestLock(call, held);
-    if (attempt.kind === "locked") return this.#refusesHolder ? "lost" : "unknown";
+    if (attempt.kind === "locked") {
+      if (!this.#refusesHolder) return "unknown";
+      // Someone has forced the lock open, and the question must not close it again.
+      this.#isGone = (await this.#unlock(held.id)).kind === "unlocked";
+      return "lost";
+    }
     if (attempt.kind === "failed" || !attempt.holder?.id) return "unknown";
-    this.#isTaken = attempt.holder.id !== held.id;
+    this.#isGone = attempt.holder.id !== held.id;
     this.#refusesHolder = true;
-    return this.#isTaken ? "lost" : "held";
+    return this.#isGone ? "lost" : "held";
   }
 
   async #requestLock(call: HttpCall, info: LockInfo): Promise<LockAttempt> {
@@ -132,7 +137,7 @@ export class HttpStateStore implements StateStore {
   async #unlock(id: string): Promise<UnlockResult> {
     const { unlock } = this.#settings;
     const held = this.#held;
-    if (unlock === undefined || this.#isTaken) return { kind: "unlocked" };
+    if (unlock === undefined || this.#isGone) return { kind: "unlocked" };
     if (held !== undefined && held.id !== id)
       return { kind: "failed", message: `lock id "${id}" does not match existing lock`, holder: held };
     const body = formatLockInfoJson(held ?? { ...nobody, id });
