@@ -7,6 +7,7 @@ const { values } = parseArgs({
   options: {
     workspaces: { type: "string", default: "10000" },
     runs: { type: "string", default: "100000" },
+    teams: { type: "string", default: "200" },
     requests: { type: "string", default: "200" },
   },
 });
@@ -15,7 +16,8 @@ const mostRatio = 2;
 const executingRuns = 12;
 
 const sites = [];
-for (const share of [0.1, 1]) sites.push(await createSite(values.workspaces * share, values.runs * share));
+for (const share of [0.1, 1])
+  sites.push(await createSite(values.workspaces * share, values.runs * share, values.teams * share));
 console.log(`median ms with ${sites.map(({ size }) => size).join(" and with ")}`);
 const ratios = [];
 for (const name of Object.keys(sites[0].urls)) {
@@ -30,14 +32,15 @@ for (const name of Object.keys(sites[0].urls)) {
 }
 process.exit(Math.max(...ratios) <= mostRatio ? 0 : 1);
 
-async function timeRequest({ deployment, cookie, urls }, name) {
+async function timeRequest({ deployment, cookie, memberToken, urls }, name) {
+  const headers = name.startsWith("as a team") ? { Authorization: `Bearer ${memberToken}` } : { Cookie: cookie };
   const startedAt = performance.now();
-  const { content } = await deployment.request(urls[name], { headers: { Cookie: cookie } });
+  const { content } = await deployment.request(urls[name], { headers });
   if (content === "" || content.startsWith('{"data":[]')) throw new Error(`${name}: the answer is empty`);
   return performance.now() - startedAt;
 }
 
-async function createSite(workspaces, runs) {
+async function createSite(workspaces, runs, teams) {
   const deployment = await Deployment.start();
   const worker = await deployment.startWorker();
   const original = await deployment.createWorkspace("original", deployment.pack(smallConfiguration));
@@ -45,6 +48,10 @@ async function createSite(workspaces, runs) {
   await deployment.allApplied();
   await stop(worker, "SIGTERM");
   await seed(deployment, workspaces, runs);
+  await seedTeams(deployment, teams);
+  await deployment.rows("VACUUM ANALYZE");
+  await deployment.rows("CHECKPOINT");
+  const memberToken = (await deployment.api("/teams/team-7/authentication-token", {})).attributes.token;
   const [{ id, name }] = await deployment.rows("SELECT id, name FROM workspaces WHERE id = 'ws-7'");
   const list = `/api/v2/organizations/${organization}/workspaces`;
   const urls = {
@@ -62,8 +69,16 @@ async function createSite(workspaces, runs) {
     "web page of workspaces": `/app/${organization}`,
     "run queue": `/api/v2/organizations/${organization}/runs/queue`,
     metrics: "/metrics",
+    teams: `/api/v2/organizations/${organization}/teams?page[size]=20`,
+    projects: `/api/v2/organizations/${organization}/projects?page[size]=20`,
+    "a workspace's teams": `/api/v2/team-workspaces?filter[workspace][id]=${id}`,
+    "as a team: workspaces": list,
+    "as a team: name search": `${list}?search[name]=${name.slice(-12)}`,
+    "as a team: tag": `${list}?filter[tagged][0][key]=env&filter[tagged][0][value]=development`,
+    "as a team: projects": `/api/v2/organizations/${organization}/projects?page[size]=20`,
   };
-  return { deployment, urls, cookie: await deployment.signIn(), size: `${workspaces} workspaces, ${runs} runs` };
+  const size = `${workspaces} workspaces, ${runs} runs, ${teams} teams`;
+  return { deployment, urls, cookie: await deployment.signIn(), memberToken, size };
 }
 
 /** One workspace in 20 has drifted, and one in 20 has a run that waits for approval. */
@@ -105,6 +120,18 @@ async function seed(deployment, workspaces, runs) {
       WHERE random() < 0.05;
     UPDATE runs SET status = 'planned', ended_at = NULL WHERE position > ${runs - workspaces} AND position % 20 = 0;
     UPDATE runs SET status = 'applying', ended_at = NULL WHERE position > ${runs + 1 - executingRuns}`);
-  await deployment.rows("VACUUM ANALYZE");
-  await deployment.rows("CHECKPOINT");
+}
+
+/** Each team writes in a project of its own, and each workspace can also be read by one other team. */
+async function seedTeams(deployment, teams) {
+  const teamOf = (offset) => `(substr(id, 4)::int + ${offset}) % ${teams}`;
+  const series = `generate_series(0, ${teams - 1}) n`;
+  await deployment.rows(`
+    INSERT INTO teams (id, organization, name) SELECT 'team-' || n, '${organization}', 'team-' || n FROM ${series};
+    INSERT INTO projects (id, organization, name) SELECT 'prj-' || n, '${organization}', 'project-' || n FROM ${series};
+    INSERT INTO team_access (id, team_id, project_id, level, rights)
+      SELECT 'tprj-' || n, 'team-' || n, 'prj-' || n, 'write', '{"runs": "apply"}' FROM ${series};
+    UPDATE workspaces SET project_id = 'prj-' || ${teamOf(0)} WHERE name <> 'original';
+    INSERT INTO team_access (id, team_id, workspace_id, level, rights)
+      SELECT 'tws-' || id, 'team-' || ${teamOf(1)}, id, 'read', '{"runs": "read"}' FROM workspaces WHERE name <> 'original'`);
 }
