@@ -1,7 +1,9 @@
 // The views for reviewing plans. They are a separate entry so that a plain `plan` does not load them.
 
 export { renderHtml } from "./html/render-html.js";
+export { code as markdownCode, prose as markdownProse } from "./markdown/markdown-text.js";
 export { type MarkdownOptions, renderMarkdown } from "./markdown/render-markdown.js";
 export type { CauseStep } from "./review/cause-step.js";
 export type { PlanDetails, ReviewedPlan } from "./review/review.js";
+export { counted, hasChanges, totalsOf } from "./review/totals.js";
 export { renderSummary, type SummaryOptions } from "./summary/render-summary.js";

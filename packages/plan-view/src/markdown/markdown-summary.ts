@@ -1,6 +1,7 @@
 import { formatCount } from "@landform/diagnostics";
 import { type ItemKind, isDestructive, itemKinds } from "../review/item-kinds.js";
 import type { ReviewedPlan } from "../review/review.js";
+import { reviewItems } from "../review/review-items.js";
 import { titleOf, totalsOf } from "../review/totals.js";
 import type { ChangeGroup } from "../summary/group-changes.js";
 import { firstFew, groupName, type Summary, summarize } from "../summary/summarize.js";
@@ -14,11 +15,29 @@ export interface SummaryPart {
 
 const ranks = { total: 0, headline: 1, title: 2, error: 3, destructive: 4, warning: 5, other: 6 };
 
-export function summaryParts(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
+export function summaryParts(plans: readonly ReviewedPlan[], leadsWithDestructions: boolean): readonly SummaryPart[] {
   const total = { text: `### ${prose(titleOf(plans))}: ${totalsOf(plans)}`, rank: ranks.total };
   const headline = (plan: ReviewedPlan): readonly SummaryPart[] =>
     plans.length === 1 ? [] : [{ text: `\n#### ${code(titleOf([plan]))}: ${totalsOf([plan])}`, rank: ranks.headline }];
-  return [total, ...plans.flatMap((plan) => [...headline(plan), ...planParts(plan)])];
+  const lead = leadsWithDestructions && plans.length > 1 ? destructions(plans) : [];
+  return [total, ...lead, ...plans.flatMap((plan) => [...headline(plan), ...planParts(plan)])];
+}
+
+const mostDestructions = 20;
+
+function destructions(plans: readonly ReviewedPlan[]): readonly SummaryPart[] {
+  const all = plans.flatMap(({ name, details }) =>
+    (details ? reviewItems(details) : []).flatMap((item) => (isDestructive(item.kind) ? { name, item } : [])),
+  );
+  if (all.length === 0) return [];
+  const lines = [
+    `\n**Destructive changes (${formatCount(all.length)})**\n`,
+    ...all
+      .slice(0, mostDestructions)
+      .map(({ name, item }) => `- ${itemKinds[item.kind].title} ${code(item.address)} in ${code(name)}`),
+    ...(all.length > mostDestructions ? [`- and ${formatCount(all.length - mostDestructions)} more`] : []),
+  ];
+  return lines.map((text) => ({ text, rank: ranks.total }));
 }
 
 function planParts(plan: ReviewedPlan): readonly SummaryPart[] {

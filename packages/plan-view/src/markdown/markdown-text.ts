@@ -9,6 +9,8 @@ export function code(text: string): string {
 }
 
 const ordinaryWord = /^[\p{L}\p{N}]+(?:[',-][\p{L}\p{N}]+)*$/u;
+/** Code hosts link `GH-12`, the keys of issue trackers and the IDs of commits. */
+const reference = /[A-Z]-\d|^gh-\d|^[\da-f]{7,}$/;
 
 /** `text` as one line of prose. Anything but an ordinary word becomes a code span: escapes would not stop an `@mention`. */
 export function prose(text: string): string {
@@ -17,7 +19,9 @@ export function prose(text: string): string {
     .split(/\s+/)
     .map((token) => {
       const [, opening = "", word = "", closing = ""] = /^(\(?)(.*?)([).,;:]{0,3})$/s.exec(token) ?? [];
-      return word === "" || ordinaryWord.test(word) ? token : `${opening}${code(word)}${closing}`;
+      return word === "" || (ordinaryWord.test(word) && !reference.test(word))
+        ? token
+        : `${opening}${code(word)}${closing}`;
     })
     .join(" ");
 }

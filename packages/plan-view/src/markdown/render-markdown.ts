@@ -11,6 +11,8 @@ import { abridged, collapsedDiff, diffSyntax } from "./markdown-text.js";
 export interface MarkdownOptions {
   /** The result has fewer characters than this, which must be at least 2,000. The default suits a GitHub comment. */
   readonly maxLength?: number;
+  /** With several plans, start with one list of what they all destroy. */
+  readonly leadsWithDestructions?: boolean;
 }
 
 /** Kept free for the closing note about what was left out. */
@@ -21,9 +23,10 @@ const smallestDiff = 300;
 const largestShare = 0.5;
 
 /** The summary, then a collapsed diff for each group of changes, then a note about what did not fit. */
-export function renderMarkdown(plans: readonly ReviewedPlan[], { maxLength = 65_000 }: MarkdownOptions = {}): string {
+export function renderMarkdown(plans: readonly ReviewedPlan[], options: MarkdownOptions = {}): string {
+  const { maxLength = 65_000, leadsWithDestructions = false } = options;
   const room = maxLength - noteLength;
-  const parts = summaryParts(plans);
+  const parts = summaryParts(plans, leadsWithDestructions);
   const kept = partsThatFit(parts, room);
   const summary = kept.map(({ text }) => text).join("\n");
   const groups = plans.flatMap(({ name, details }) =>

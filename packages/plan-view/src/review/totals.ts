@@ -32,6 +32,7 @@ export function counted(count: number, noun: string): string {
   return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-function hasChanges(details: PlanDetails): boolean {
+/** Drift alone is no change, except in a refresh-only plan. */
+export function hasChanges(details: PlanDetails): boolean {
   return reviewItems(details).some(({ kind }) => kind !== "drift" || details.mode === "refresh-only");
 }
