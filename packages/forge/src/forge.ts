@@ -101,13 +101,13 @@ export interface Forge {
 
   /**
    * The paths that changed from the merge base of both commits to `to`, as in `git diff FROM...TO`, with both names of a
-   * rename. It may also name a path whose change was undone. Undefined if the forge cannot list them all.
+   * rename. Gitea names every path that one of the commits touches. Undefined if the forge cannot list them all.
    */
   changedFiles(from: string, to: string): Promise<string[] | undefined>;
   branchHead(branch: string): Promise<string>;
   defaultBranch(): Promise<string>;
   commit(id: string): Promise<Commit>;
-  /** A tar.gz file with one top directory. */
+  /** A tar.gz file with one top directory. Like `git archive`, it lacks submodules and files marked `export-ignore`. */
   archive(commit: string): Promise<Uint8Array>;
 
   /** Oldest first, without the forge's own notes and without comments on lines. */
@@ -118,7 +118,7 @@ export interface Forge {
   deleteComment(pull: number, id: number): Promise<void>;
   /**
    * Whether an account other than its author made the last edit of the comment. Also true if the comment no longer has
-   * this body. Undefined if the forge cannot tell.
+   * this body. Undefined if the forge cannot tell, as Gitea never can.
    */
   editedByOthers(pull: number, comment: Comment): Promise<boolean | undefined>;
 

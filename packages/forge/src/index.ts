@@ -1,3 +1,4 @@
+export { connectForge } from "./connect-forge.js";
 export { type ForgeEnvironment, type ForgeFlags, forgeFromEnvironment } from "./environment.js";
 export {
   type Comment,

@@ -1,0 +1,176 @@
+import { escapeLine, isRecord, sleepUnlessEnded } from "@landform/diagnostics";
+import { dialects } from "@landform/dialect";
+import { HttpClient, type HttpProblem, isHttpProblem, readBytes } from "@landform/http";
+import type { ForgeOptions } from "../forge.js";
+import { ForgeError } from "../forge-error.js";
+import { rateLimitWaitMs } from "./rate-limit.js";
+
+export interface ConnectionSettings {
+  /** The token is sent only to the origin of this address. */
+  readonly apiUrl: string;
+  readonly token: string;
+  readonly authentication: Readonly<Record<string, string>>;
+  /** A sentence that names the rights that a token needs. */
+  readonly rightsAdvice: string;
+}
+
+export interface ApiRequest {
+  readonly method: string;
+  readonly url: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** JSON text. */
+  readonly body?: string | undefined;
+  /** Sending it twice does no harm. By default that holds for every method except POST. */
+  readonly isRepeatable?: boolean;
+  /** A file, which may be large and may come from another host. */
+  readonly isDownload?: boolean;
+}
+
+export interface ApiAnswer {
+  readonly status: number;
+  /** By lower-case name. */
+  readonly headers: ReadonlyMap<string, string>;
+  readonly body: Buffer;
+}
+
+export const maximumAttempts = 4;
+const maximumRedirects = 5;
+const longestRateLimitWaitMs = 5 * 60_000;
+const downloadLimitBytes = 512 * 1024 * 1024;
+
+/** Sends the requests of all clients. It alone knows the token, and it owns redirects, retries and errors. */
+export class Connection {
+  readonly #settings: ConnectionSettings;
+  readonly #options: ForgeOptions;
+  readonly #http: HttpClient;
+
+  constructor(settings: ConnectionSettings, options: ForgeOptions) {
+    this.#settings = settings;
+    this.#options = options;
+    this.#http = new HttpClient({ dialect: dialects.terraform, env: options.env, signal: options.signal });
+  }
+
+  /** Resolves only to a successful answer. */
+  async send(request: ApiRequest): Promise<ApiAnswer> {
+    const { isRepeatable = request.method !== "POST" } = request;
+    let failures = 0;
+    let waitedMs = 0;
+    for (;;) {
+      const outcome = await this.#follow(request);
+      // A request that a rate limit has refused had no effect, so it is always safe to repeat.
+      const waitMs = isHttpProblem(outcome) ? undefined : rateLimitWaitMs(outcome);
+      if (waitMs !== undefined) {
+        waitedMs += waitMs;
+        if (waitedMs > longestRateLimitWaitMs) throw rateLimitError(request, waitMs);
+        await this.#pause(waitMs);
+        continue;
+      }
+      if (!isHttpProblem(outcome) && outcome.status < 300) return outcome;
+      const isTemporary = isHttpProblem(outcome) ? outcome.isTemporary : outcome.status >= 500;
+      if (!isTemporary || !isRepeatable || ++failures === maximumAttempts) throw this.#error(request, outcome);
+      await this.backOff(failures);
+    }
+  }
+
+  backOff(failures: number): Promise<void> {
+    return this.#pause(1000 * 2 ** (failures - 1));
+  }
+
+  async #pause(ms: number): Promise<void> {
+    const { pause, signal } = this.#options;
+    await (pause?.(ms) ?? sleepUnlessEnded(ms, signal));
+    if (signal?.aborted) throw new ForgeError("unavailable", "The request was cancelled.");
+  }
+
+  /** `HttpClient` would turn a redirected write into a GET, and would pass GitLab's `JOB-TOKEN` header to other hosts. */
+  async #follow(request: ApiRequest): Promise<ApiAnswer | HttpProblem> {
+    let url = new URL(request.url);
+    for (let redirects = 0; redirects <= maximumRedirects; redirects++) {
+      const answer = await this.#exchange(request, url);
+      if (isHttpProblem(answer)) return answer;
+      const location = answer.headers.get("location");
+      if (![301, 302, 307, 308].includes(answer.status) || location === undefined || !URL.canParse(location, url.href))
+        return answer;
+      url = new URL(location, url);
+    }
+    throw new ForgeError("invalid", `${describe(request)} was redirected too often. Check the address of the forge.`);
+  }
+
+  async #exchange(request: ApiRequest, url: URL): Promise<ApiAnswer | HttpProblem> {
+    const { method, body, isDownload = false } = request;
+    const api = new URL(this.#settings.apiUrl);
+    const isForge = url.origin === api.origin || (url.protocol === "https:" && url.host === api.host);
+    if (!isForge && !(isDownload && (url.protocol === "https:" || url.protocol === api.protocol)))
+      throw new ForgeError(
+        "invalid",
+        `${api.origin} referred a request to ${url.origin}, which does not get the token. If the forge has moved there, use that address.`,
+      );
+    const answer = await this.#http.send({
+      url,
+      method,
+      headers: {
+        ...request.headers,
+        "User-Agent": "landform",
+        ...(body !== undefined && { "content-type": "application/json" }),
+        ...(isForge && this.#settings.authentication),
+      },
+      ...(body !== undefined && { body }),
+      redirects: 0,
+      timeoutMs: isDownload ? 600_000 : 60_000,
+    });
+    if (isHttpProblem(answer)) return answer;
+    const bytes = await readBytes(answer, isDownload ? downloadLimitBytes : undefined);
+    return isHttpProblem(bytes) ? bytes : { status: answer.status, headers: answer.headers, body: bytes };
+  }
+
+  #error(request: ApiRequest, outcome: ApiAnswer | HttpProblem): ForgeError {
+    if (isHttpProblem(outcome)) {
+      // The address of a download may hold a signature.
+      const cause = this.quote(outcome.message.replace(/^\w+ "[^"]*": /, ""));
+      return new ForgeError("unavailable", `${describe(request)} failed: ${cause}.`);
+    }
+    const { status } = outcome;
+    const message = this.quote(messageIn(outcome));
+    const fact = `${describe(request)} was answered with ${status}${message === "" ? "" : ` (${message})`}.`;
+    if (status === 401) return new ForgeError("forbidden", `${fact} The token is wrong or has expired.`, status);
+    if (status === 403) return new ForgeError("forbidden", `${fact} ${this.#settings.rightsAdvice}`, status);
+    if (status === 404 || status === 410)
+      return new ForgeError("not-found", `${fact} Either it does not exist, or the token may not see it.`, status);
+    return status >= 500
+      ? new ForgeError("unavailable", `${fact} Try again later.`, status)
+      : new ForgeError("invalid", fact, status);
+  }
+
+  /** Make the forge's text fit for one line of a message. */
+  quote(text: string): string {
+    return escapeLine(text.replaceAll(this.#settings.token, "***").trim().slice(0, 300));
+  }
+}
+
+/** Undefined if the body is not JSON. */
+export function jsonOf({ body }: ApiAnswer): unknown {
+  try {
+    return JSON.parse(body.toString());
+  } catch {
+    return undefined;
+  }
+}
+
+function messageIn(answer: ApiAnswer): string {
+  const json = jsonOf(answer);
+  if (!isRecord(json)) return "";
+  return [json.message, json.error, json.error_description, json.errors]
+    .filter(Boolean)
+    .map((part) => (typeof part === "string" ? part : JSON.stringify(part)))
+    .join(": ");
+}
+
+function describe({ method, url }: ApiRequest): string {
+  const { origin, pathname } = new URL(url);
+  return `${method} ${origin}${pathname}`;
+}
+
+function rateLimitError(request: ApiRequest, waitMs: number): ForgeError {
+  const advice = `Try again in ${Math.ceil(waitMs / 60_000)} min, or use the token of another account.`;
+  return new ForgeError("rate-limited", `${describe(request)} was refused. ${advice}`);
+}

@@ -1,0 +1,87 @@
+import type { Comment, Forge, Issue } from "../forge.js";
+import { ForgeError } from "../forge-error.js";
+import { isSameBody, unlessMissing } from "./answers.js";
+import type { Connection } from "./connection.js";
+import { createOnce } from "./create-once.js";
+
+export interface Webhook {
+  readonly id: number;
+  readonly url: string;
+}
+
+/** The plain calls of one forge's API. Its `create` methods send one request, and do not retry. */
+export interface ForgeClient extends Omit<Forge, "ownIssues" | "ensureWebhook" | "deleteWebhook"> {
+  readonly connection: Connection;
+  /** May include the open issues of other accounts. */
+  openIssues(account: string): Promise<Issue[]>;
+  webhooks(): Promise<Webhook[]>;
+  createWebhook(url: string, secret: string): Promise<Webhook>;
+  /** Undefined if the forge cannot change a webhook's secret. */
+  readonly updateWebhook: ((webhook: Webhook, secret: string) => Promise<unknown>) | undefined;
+  deleteWebhook(id: number): Promise<unknown>;
+}
+
+/** Add the behaviour that all forges share. */
+export function forgeOf(client: ForgeClient): Forge {
+  const { connection, openIssues, webhooks, createWebhook, updateWebhook, ...calls } = client;
+  let knownAccount: string | undefined;
+  const forge: Forge = {
+    ...calls,
+    async account() {
+      knownAccount ??= await client.account();
+      return knownAccount;
+    },
+    async createComment(pull, body) {
+      const account = await forge.account();
+      return createOnce<Comment>(connection, {
+        create: () => client.createComment(pull, body),
+        findEqual: async () =>
+          (await client.comments(pull)).filter((other) => other.author === account && isSameBody(other.body, body)),
+        idOf: ({ id }) => id,
+        discard: ({ id }) => forge.deleteComment(pull, id),
+      });
+    },
+    async deleteComment(pull, id) {
+      await unlessMissing(client.deleteComment(pull, id));
+    },
+    setStatus: (commit, status) => client.setStatus(commit, { ...status, description: shortened(status.description) }),
+    async ownIssues() {
+      const account = await forge.account();
+      const issues = await openIssues(account);
+      return issues.filter(({ author }) => author === account).sort((left, right) => left.number - right.number);
+    },
+    createIssue: (title, body) =>
+      createOnce<Issue>(connection, {
+        create: () => client.createIssue(title, body),
+        findEqual: async () => (await forge.ownIssues()).filter((other) => isSameBody(other.body, body)),
+        idOf: ({ number }) => number,
+        discard: ({ number }) => client.updateIssue(number, { open: false }),
+      }),
+    ensureWebhook: (url, secret) => ensureWebhook(client, url, secret),
+    async deleteWebhook(id) {
+      if (!/^\d+$/.test(id)) throw new ForgeError("invalid", "The ID of a webhook must be a number.");
+      await unlessMissing(client.deleteWebhook(Number(id)));
+    },
+  };
+  return forge;
+}
+
+async function ensureWebhook(client: ForgeClient, url: string, secret: string): Promise<string> {
+  const findEqual = async () => (await client.webhooks()).filter((webhook) => webhook.url === url);
+  const discard = ({ id }: Webhook) => unlessMissing(client.deleteWebhook(id));
+  const existing = await findEqual();
+  let [kept] = existing;
+  if (kept !== undefined && client.updateWebhook !== undefined) await client.updateWebhook(kept, secret);
+  else {
+    const create = () => client.createWebhook(url, secret);
+    kept = await createOnce<Webhook>(client.connection, { create, findEqual, idOf: ({ id }) => id, discard });
+  }
+  for (const webhook of existing) if (webhook.id !== kept.id) await discard(webhook);
+  return String(kept.id);
+}
+
+/** GitHub refuses a longer description, and one with a character outside the Basic Multilingual Plane. */
+function shortened(description: string): string {
+  const text = description.replaceAll(/[^\0-\uffff]/gu, "\ufffd");
+  return text.length <= 140 ? text : `${text.slice(0, 139)}…`;
+}

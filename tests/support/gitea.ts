@@ -1,0 +1,198 @@
+import { execFile } from "node:child_process";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { tmpdir, userInfo } from "node:os";
+import path from "node:path";
+import { promisify } from "node:util";
+import type { ForgeSettings } from "@landform/forge";
+import { vi } from "vitest";
+import { freePort } from "./free-ports.js";
+import { isOnPath, startProgram } from "./loopback-service.js";
+import { removeDirectory } from "./remove-directory.js";
+
+const run = promisify(execFile);
+
+export const haveGitea = isOnPath("gitea");
+
+export interface GiteaUser {
+  readonly name: string;
+  /** For signing in to the web pages. */
+  readonly password: string;
+  readonly token: string;
+  /** Call `/api/v1` + `route` as this user, and return the parsed answer. Rejects unless it is a success. */
+  api(method: string, route: string, json?: unknown): Promise<ReturnType<typeof JSON.parse>>;
+}
+
+/** Contents by path. Null deletes a file. */
+export type FileChanges = Readonly<Record<string, string | null>>;
+export type MergeStyle = "merge" | "squash" | "rebase" | "rebase-merge" | "fast-forward-only";
+export type Gitea = Awaited<ReturnType<typeof startGitea>>;
+export type GiteaRepository = ReturnType<typeof repositoryAt>;
+
+const password = "test-password-1";
+
+/** A real Gitea on loopback. Starting it is costly, so share one within a test file. */
+export async function startGitea({ subPath = "", pageSize = 50 } = {}) {
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-gitea-"));
+  const port = await freePort();
+  const url = `http://127.0.0.1:${port}${subPath}`;
+  const configuration = path.join(directory, "app.ini");
+  writeFileSync(configuration, configurationText(url, pageSize));
+  const env = { GITEA_WORK_DIR: directory, HOME: directory };
+  const command = (...argv: string[]) =>
+    run("gitea", ["-c", configuration, ...argv], { env: { ...process.env, ...env } });
+  const isReady = async () => (await fetch(`${url}/api/healthz`)).ok;
+  const stop = await startProgram(["gitea", "-c", configuration, "web"], isReady, env);
+  const close = () => {
+    stop();
+    removeDirectory(directory);
+  };
+  let admin: GiteaUser;
+  try {
+    const account = ["--username=root", `--password=${password}`, "--email=root@example.test"];
+    await command("admin", "user", "create", "--admin", ...account, "--must-change-password=false");
+    admin = await signIn(url, "root", ["all"]);
+  } catch (error) {
+    close();
+    throw error;
+  }
+
+  return {
+    url,
+    admin,
+    close,
+    /** The token has `scopes`, such as `read:repository`. */
+    async createUser(name: string, scopes: readonly string[] = ["all"]) {
+      const user = { username: name, email: `${name}@example.test`, password, must_change_password: false };
+      await admin.api("POST", "/admin/users", user);
+      return signIn(url, name, scopes);
+    },
+    /** A private repository whose branch `main` has a README and `files`. */
+    async createRepository(owner: GiteaUser, name: string, files: FileChanges = {}, { organization = "" } = {}) {
+      const route = organization === "" ? "/user/repos" : `/orgs/${organization}/repos`;
+      const created = await owner.api("POST", route, { name, private: true, auto_init: true, default_branch: "main" });
+      const repository = repositoryAt(url, owner, created.full_name);
+      if (Object.keys(files).length > 0) await repository.commit("main", files);
+      return repository;
+    },
+  };
+}
+
+/** Everything is done as `owner`, unless `as` names another user. */
+function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
+  const route = `/repos/${fullName}`;
+  const head = async (branch: string): Promise<string> =>
+    (await owner.api("GET", `${route}/git/refs/heads/${branch}`)).find(({ ref }) => ref === `refs/heads/${branch}`)
+      .object.sha;
+  return {
+    fullName,
+    /** The prefix of its routes for `api`. */
+    route,
+    head,
+    settings: ({ token }: GiteaUser = owner): ForgeSettings => ({ kind: "gitea", url, repository: fullName, token }),
+    /** An address for `git`, with credentials. */
+    cloneUrl: ({ name, token }: GiteaUser = owner) => `${url.replace("//", `//${name}:${token}@`)}/${fullName}.git`,
+    addCollaborator: ({ name }: GiteaUser, permission: "read" | "write" | "admin" = "write") =>
+      owner.api("PUT", `${route}/collaborators/${name}`, { permission }),
+    /** Commit to `branch`, which `from` creates. Returns the commit. */
+    async commit(branch: string, files: FileChanges, { from = "", message = "Change files", as = owner } = {}) {
+      const { tree } = await as.api("GET", `${route}/git/trees/${await head(from || branch)}?recursive=true`);
+      const changes = Object.entries(files).map(([file, content]) => {
+        const sha = tree.find((entry) => entry.path === file)?.sha;
+        if (content === null) return { operation: "delete", path: file, sha };
+        return {
+          operation: sha ? "update" : "create",
+          path: file,
+          sha,
+          content: Buffer.from(content).toString("base64"),
+        };
+      });
+      const branches = from === "" ? { branch } : { branch: from, new_branch: branch };
+      const { commit } = await as.api("POST", `${route}/contents`, { ...branches, message, files: changes });
+      return String(commit.sha);
+    },
+    /** `branch` is `USER:BRANCH` for a fork. Returns the number. */
+    async openPull(branch: string, { base = "main", title = `Merge ${branch}`, body = "", as = owner } = {}) {
+      return Number((await as.api("POST", `${route}/pulls`, { head: branch, base, title, body })).number);
+    },
+    /** Returns the new tip of the base branch. Rejects with Gitea's reason if branch protection refuses. */
+    async merge(pull: number, { style = "merge" as MergeStyle, deleteBranch = false, as = owner } = {}) {
+      const attempt = () =>
+        as
+          .api("POST", `${route}/pulls/${pull}/merge`, { Do: style, delete_branch_after_merge: deleteBranch })
+          .catch((error) => {
+            // Gitea tests in the background whether a pull request can be merged.
+            if (/try again later/i.test(error.message)) throw error;
+            return error;
+          });
+      const outcome = await vi.waitFor(attempt, { timeout: 120_000, interval: 250 });
+      if (outcome instanceof Error) throw outcome;
+      return String((await as.api("GET", `${route}/pulls/${pull}`)).merge_commit_sha);
+    },
+    /** Let nobody merge into `branch` until the statuses `contexts` have succeeded. Writers may still push. */
+    protect: (branch: string, contexts: readonly string[]) =>
+      owner.api("POST", `${route}/branch_protections`, {
+        rule_name: branch,
+        enable_push: true,
+        enable_status_check: true,
+        status_check_contexts: contexts,
+        block_admin_merge_override: true,
+      }),
+    /** `user` must be able to read the repository. */
+    fork: async (user: GiteaUser) => repositoryAt(url, user, (await user.api("POST", `${route}/forks`, {})).full_name),
+  };
+}
+
+async function signIn(url: string, name: string, scopes: readonly string[]): Promise<GiteaUser> {
+  const basic = apiWith(url, `Basic ${btoa(`${name}:${password}`)}`);
+  const { sha1: token } = await basic("POST", `/users/${name}/tokens`, { name: "tests", scopes });
+  return { name, password, token, api: apiWith(url, `token ${token}`) };
+}
+
+function apiWith(url: string, authorization: string): GiteaUser["api"] {
+  return async (method, route, json) => {
+    const headers = { authorization, "content-type": "application/json" };
+    const response = await fetch(`${url}/api/v1${route}`, { method, headers, body: JSON.stringify(json) });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${method} ${route}: ${response.status} ${text}`);
+    return text === "" ? undefined : JSON.parse(text);
+  };
+}
+
+function configurationText(url: string, pageSize: number): string {
+  const { port, pathname } = new URL(url);
+  return `RUN_USER = ${userInfo().username}
+I_AM_BEING_UNSAFE_RUNNING_AS_ROOT = true
+[server]
+HTTP_ADDR = 127.0.0.1
+HTTP_PORT = ${port}
+ROOT_URL = ${url}/
+LOCAL_ROOT_URL = ${url}/
+USE_SUB_URL_PATH = ${pathname !== "/"}
+DISABLE_SSH = true
+OFFLINE_MODE = true
+[database]
+DB_TYPE = sqlite3
+SQLITE_JOURNAL_MODE = WAL
+SQLITE_TIMEOUT = 60000
+[security]
+INSTALL_LOCK = true
+PASSWORD_HASH_ALGO = pbkdf2_v1
+[oauth2]
+ENABLED = false
+JWT_SIGNING_ALGORITHM = HS256
+[api]
+MAX_RESPONSE_ITEMS = ${pageSize}
+[indexer]
+ISSUE_INDEXER_TYPE = db
+[queue]
+TYPE = channel
+[webhook]
+ALLOWED_HOST_LIST = loopback
+[cron.update_checker]
+ENABLED = false
+[log]
+LEVEL = Error
+[log.console]
+STDERR = true
+`;
+}
