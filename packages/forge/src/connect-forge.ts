@@ -1,5 +1,5 @@
-import { forgeOf } from "./clients/forge-client.js";
-import type { Forge, ForgeOptions, ForgeSettings } from "./forge.js";
+import { type ForgeClient, forgeOf } from "./clients/forge-client.js";
+import type { Forge, ForgeKind, ForgeOptions, ForgeSettings } from "./forge.js";
 import { ForgeError } from "./forge-error.js";
 import { settingsProblem } from "./settings.js";
 
@@ -9,6 +9,13 @@ export async function connectForge(given: ForgeSettings, options: ForgeOptions):
   if (problem !== undefined) throw new ForgeError("invalid", problem);
   const { origin, pathname } = new URL(given.url);
   const settings = { ...given, url: `${origin}${pathname.replace(/\/+$/, "")}` };
-  if (settings.kind !== "gitea") throw new ForgeError("invalid", "Only Gitea is supported.");
-  return forgeOf((await import("./clients/gitea.js")).createGiteaClient(settings, options));
+  return forgeOf((await clients[settings.kind]())(settings, options));
 }
+
+const clients: Readonly<Record<ForgeKind, () => Promise<CreateClient>>> = {
+  github: async () => (await import("./clients/github.js")).createGitHubClient,
+  gitlab: async () => (await import("./clients/gitlab.js")).createGitLabClient,
+  gitea: async () => (await import("./clients/gitea.js")).createGiteaClient,
+};
+
+type CreateClient = (settings: ForgeSettings, options: ForgeOptions) => ForgeClient;

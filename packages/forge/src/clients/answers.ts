@@ -10,6 +10,8 @@ export function decode<Output>(schema: z.ZodMiniType<Output>, json: unknown): Ou
   throw new ForgeError("unavailable", `An answer of the forge ${fault}. Check its address and its kind.`);
 }
 
+export const listSchema = z.array(z.unknown());
+
 /** A text that the forge may leave out or set to null. */
 export const optionalText = z.pipe(
   z.nullish(z.string()),

@@ -12,6 +12,8 @@ export interface ConnectionSettings {
   readonly authentication: Readonly<Record<string, string>>;
   /** A sentence that names the rights that a token needs. */
   readonly rightsAdvice: string;
+  /** The forge answers a valid token of this kind with 401 on most routes. */
+  readonly isRestricted?: boolean;
 }
 
 export interface ApiRequest {
@@ -66,7 +68,10 @@ export class Connection {
         continue;
       }
       if (!isHttpProblem(outcome) && outcome.status < 300) return outcome;
-      const isTemporary = isHttpProblem(outcome) ? outcome.isTemporary : outcome.status >= 500;
+      // 409: another request is changing the same object.
+      const isTemporary = isHttpProblem(outcome)
+        ? outcome.isTemporary
+        : outcome.status >= 500 || outcome.status === 409;
       if (!isTemporary || !isRepeatable || ++failures === maximumAttempts) throw this.#error(request, outcome);
       await this.backOff(failures);
     }
@@ -84,6 +89,7 @@ export class Connection {
 
   /** `HttpClient` would turn a redirected write into a GET, and would pass GitLab's `JOB-TOKEN` header to other hosts. */
   async #follow(request: ApiRequest): Promise<ApiAnswer | HttpProblem> {
+    if (!URL.canParse(request.url)) throw new ForgeError("unavailable", "The forge linked to an invalid address.");
     let url = new URL(request.url);
     for (let redirects = 0; redirects <= maximumRedirects; redirects++) {
       const answer = await this.#exchange(request, url);
@@ -132,8 +138,10 @@ export class Connection {
     const { status } = outcome;
     const message = this.quote(messageIn(outcome));
     const fact = `${describe(request)} was answered with ${status}${message === "" ? "" : ` (${message})`}.`;
+    const { rightsAdvice, isRestricted } = this.#settings;
+    if (status === 403 || (status === 401 && isRestricted))
+      return new ForgeError("forbidden", `${fact} ${rightsAdvice}`, status);
     if (status === 401) return new ForgeError("forbidden", `${fact} The token is wrong or has expired.`, status);
-    if (status === 403) return new ForgeError("forbidden", `${fact} ${this.#settings.rightsAdvice}`, status);
     if (status === 404 || status === 410)
       return new ForgeError("not-found", `${fact} Either it does not exist, or the token may not see it.`, status);
     return status >= 500

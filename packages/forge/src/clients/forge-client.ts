@@ -31,6 +31,7 @@ export function forgeOf(client: ForgeClient): Forge {
       knownAccount ??= await client.account();
       return knownAccount;
     },
+    mayWrite: async (account) => account !== "" && client.mayWrite(account),
     async createComment(pull, body) {
       const account = await forge.account();
       return createOnce<Comment>(connection, {

@@ -1,9 +1,7 @@
 import * as z from "zod/mini";
-import type { Comment, Commit, Issue, PullRequest, Status } from "../forge.js";
+import type { Commit, PullRequest, Status } from "../forge.js";
 import { decode, optionalText, timestamp, utcTime } from "./answers.js";
-
-export const userSchema = z.object({ login: z.string() });
-const author = z.nullish(userSchema);
+import { author } from "./issue-answers.js";
 
 const branchSchema = z.object({ label: z.string(), sha: z.string(), repo_id: z.number() });
 const pullSchema = z.object({
@@ -35,26 +33,6 @@ export function decodePull(json: unknown): PullRequest {
     ...(pull.merged && pull.merged_at && { mergedAt: utcTime(pull.merged_at) }),
     fromFork: pull.head.repo_id !== pull.base.repo_id,
   };
-}
-
-const commentSchema = z.object({ id: z.number(), html_url: z.string(), body: z.string(), user: author });
-
-export function decodeComment(json: unknown): Comment {
-  const { id, html_url: url, body, user } = decode(commentSchema, json);
-  return { id, url, body, author: user?.login ?? "" };
-}
-
-const issueSchema = z.object({
-  number: z.number(),
-  html_url: z.string(),
-  body: optionalText,
-  user: author,
-  state: z.string(),
-});
-
-export function decodeIssue(json: unknown): Issue {
-  const { number, html_url: url, body, user, state } = decode(issueSchema, json);
-  return { number, url, body, author: user?.login ?? "", open: state === "open" };
 }
 
 const commitSchema = z.object({

@@ -1,10 +1,11 @@
 import * as z from "zod/mini";
 import type { ForgeOptions, ForgeSettings, PullRequest } from "../forge.js";
 import { ForgeError } from "../forge-error.js";
-import { decode, isForbidden, isSameBody, unlessMissing } from "./answers.js";
+import { decode, isForbidden, isSameBody, listSchema, unlessMissing } from "./answers.js";
 import { Connection, jsonOf } from "./connection.js";
 import type { ForgeClient } from "./forge-client.js";
-import { decodeComment, decodeCommit, decodeIssue, decodePull, decodeStatuses, userSchema } from "./gitea-answers.js";
+import { decodeCommit, decodePull, decodeStatuses } from "./gitea-answers.js";
+import { decodeComment, decodeIssue, userSchema } from "./issue-answers.js";
 
 export function createGiteaClient({ url, repository, token }: ForgeSettings, options: ForgeOptions): ForgeClient {
   const apiUrl = `${url}/api/v1`;
@@ -89,7 +90,6 @@ const rightsAdvice =
 
 const segment = encodeURIComponent;
 
-const listSchema = z.array(z.unknown());
 const branchSchema = z.object({ commit: z.object({ id: z.string() }) });
 const webhookSchema = z.object({ id: z.number(), config: z.object({ url: z.string() }) });
 const comparisonSchema = z.object({
@@ -144,7 +144,6 @@ async function withMergedHead(api: GiteaApi, pull: PullRequest): Promise<PullReq
 const writingLevels = ["write", "admin", "owner"];
 
 async function mayWrite(api: GiteaApi, account: string): Promise<boolean> {
-  if (account === "") return false;
   try {
     const json = await unlessMissing(api.get(`/collaborators/${segment(account)}/permission`));
     if (json === undefined) return false;

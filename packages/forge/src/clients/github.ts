@@ -1,0 +1,117 @@
+import { isRecord } from "@landform/diagnostics";
+import * as z from "zod/mini";
+import type { Comment, ForgeOptions, ForgeSettings } from "../forge.js";
+import { decode, isSameBody, unlessMissing } from "./answers.js";
+import type { ForgeClient } from "./forge-client.js";
+import { decodeChangedFiles, decodeCommit, decodePull, decodeStatus } from "./github-answers.js";
+import { GitHubApi } from "./github-api.js";
+import { decodeComment, decodeIssue, userSchema } from "./issue-answers.js";
+
+export function createGitHubClient(settings: ForgeSettings, options: ForgeOptions): ForgeClient {
+  const api = new GitHubApi(settings, options);
+  return {
+    kind: "github",
+    commentLimit: 65_536,
+    connection: api.connection,
+
+    // `GET /user` refuses the tokens of Actions and of other apps.
+    account: async () => decode(z.object({ viewer: userSchema }), await api.query("{ viewer { login } }")).viewer.login,
+    async mayWrite(username) {
+      const json = await unlessMissing(api.send(`GET ${repo}/collaborators/{username}/permission`, { username }));
+      return json !== undefined && ["admin", "write"].includes(decode(permissionSchema, json).permission);
+    },
+
+    pullRequest: async (pull_number) => decodePull(await api.send(`GET ${repo}/pulls/{pull_number}`, { pull_number })),
+    openPullRequests: async () =>
+      (await api.list(`GET ${repo}/pulls`, { state: "open", direction: "asc" })).map(decodePull),
+    mergedPullRequests: async (commit_sha) =>
+      (await api.list(`GET ${repo}/commits/{commit_sha}/pulls`, { commit_sha }))
+        .map(decodePull)
+        .filter(({ mergeCommit }) => mergeCommit === commit_sha),
+
+    // Pages divide the commits. The first has the files of the whole comparison.
+    changedFiles: async (from, to) =>
+      decodeChangedFiles(
+        await api.send(`GET ${repo}/compare/{basehead}`, { basehead: `${from}...${to}`, per_page: 1 }),
+      ),
+    branchHead: async (branch) =>
+      decode(branchSchema, await api.send(`GET ${repo}/branches/{branch}`, { branch })).commit.sha,
+    defaultBranch: async () => decode(repositorySchema, await api.send(`GET ${repo}`, {})).default_branch,
+    commit: async (commit_sha) => decodeCommit(await api.send(`GET ${repo}/git/commits/{commit_sha}`, { commit_sha })),
+    archive: (ref) => api.download(`GET ${repo}/tarball/{ref}`, { ref }),
+
+    comments: async (issue_number) =>
+      (await api.list(`GET ${repo}/issues/{issue_number}/comments`, { issue_number })).map(decodeComment),
+    createComment: async (issue_number, body) =>
+      decodeComment(await api.send(`POST ${repo}/issues/{issue_number}/comments`, { issue_number, body })),
+    updateComment: async (_, comment_id, body) =>
+      decodeComment(await api.send(`PATCH ${repo}/issues/comments/{comment_id}`, { comment_id, body })),
+    async deleteComment(_, comment_id) {
+      await api.send(`DELETE ${repo}/issues/comments/{comment_id}`, { comment_id });
+    },
+    editedByOthers: async (_, comment) => (await unlessMissing(editedByOthers(api, comment))) ?? true,
+
+    async setStatus(sha, { url, ...status }) {
+      const args = { ...status, sha, target_url: url ?? null };
+      await api.send(`POST ${repo}/statuses/{sha}`, args, { isRepeatable: true });
+    },
+    statuses: async (ref) => (await api.list(`GET ${repo}/commits/{ref}/statuses`, { ref })).map(decodeStatus),
+
+    openIssues: async () =>
+      (await api.list(`GET ${repo}/issues`, { state: "open", direction: "asc" }))
+        .filter((issue) => !(isRecord(issue) && issue.pull_request))
+        .map(decodeIssue),
+    createIssue: async (title, body) => decodeIssue(await api.send(`POST ${repo}/issues`, { title, body })),
+    updateIssue: async (issue_number, { body, open }) =>
+      decodeIssue(
+        await api.send(`PATCH ${repo}/issues/{issue_number}`, {
+          issue_number,
+          ...(body !== undefined && { body }),
+          ...(open !== undefined && { state: open ? "open" : "closed" }),
+        }),
+      ),
+
+    webhooks: async () =>
+      decode(z.array(webhookSchema), await api.list(`GET ${repo}/hooks`, {})).map(({ id, config }) => ({
+        id,
+        url: config.url ?? "",
+      })),
+    async createWebhook(url, secret) {
+      return { id: decode(webhookSchema, await api.send(`POST ${repo}/hooks`, webhook(url, secret))).id, url };
+    },
+    updateWebhook: ({ id, url }, secret) =>
+      api.send(`PATCH ${repo}/hooks/{hook_id}`, { hook_id: id, ...webhook(url, secret) }),
+    deleteWebhook: (hook_id) => api.send(`DELETE ${repo}/hooks/{hook_id}`, { hook_id }),
+  };
+}
+
+const repo = "/repos/{owner}/{repo}";
+
+const permissionSchema = z.object({ permission: z.string() });
+const branchSchema = z.object({ commit: z.object({ sha: z.string() }) });
+const repositorySchema = z.object({ default_branch: z.string() });
+const webhookSchema = z.object({ id: z.number(), config: z.object({ url: z.optional(z.string()) }) });
+
+function webhook(url: string, secret: string) {
+  const config = { url, secret, content_type: "json", insecure_ssl: "0" };
+  return { active: true, events: ["push", "pull_request"], config };
+}
+
+const editQuery = `query ($id: ID!) {
+  node(id: $id) { ... on IssueComment { body lastEditedAt author { resourcePath } editor { resourcePath } } }
+}`;
+
+/** A login would not do: here an app's lacks its "[bot]", so a user can have the same one. */
+const actorSchema = z.nullable(z.object({ resourcePath: z.string() }));
+const editSchema = z.object({
+  node: z.object({ body: z.string(), lastEditedAt: z.nullable(z.string()), author: actorSchema, editor: actorSchema }),
+});
+
+/** Only GraphQL names the editor. */
+async function editedByOthers(api: GitHubApi, comment: Comment): Promise<boolean> {
+  const json = await api.send(`GET ${repo}/issues/comments/{comment_id}`, { comment_id: comment.id });
+  const { node_id: id } = decode(z.object({ node_id: z.string() }), json);
+  const { body, lastEditedAt, author, editor } = decode(editSchema, await api.query(editQuery, { id })).node;
+  if (!isSameBody(body, comment.body)) return true;
+  return editor === null ? lastEditedAt !== null : editor.resourcePath !== author?.resourcePath;
+}

@@ -1,0 +1,133 @@
+import * as z from "zod/mini";
+import type { Comment, ForgeOptions, ForgeSettings } from "../forge.js";
+import { ForgeError } from "../forge-error.js";
+import { decode, isSameBody, listSchema, unlessMissing } from "./answers.js";
+import type { ForgeClient } from "./forge-client.js";
+import { author, decodeChangedFiles, decodeCommit, decodeIssue, decodePull, userSchema } from "./gitlab-answers.js";
+import { createGitLabApi, type GitLabApi, jobTokenAdvice } from "./gitlab-api.js";
+import { setStatus, statuses } from "./gitlab-statuses.js";
+import { queryGraph } from "./graphql.js";
+
+export function createGitLabClient(settings: ForgeSettings, options: ForgeOptions): ForgeClient {
+  const api = createGitLabApi(settings, options);
+  const { connection, project } = api;
+  const commentOn = (pull: number, json: unknown): Comment => {
+    const { id, body, author } = decode(noteSchema, json);
+    const url = `${settings.url}/${project}/-/merge_requests/${pull}#note_${id}`;
+    return { id, url, body, author: author?.username ?? "" };
+  };
+  return {
+    kind: "gitlab",
+    commentLimit: 1_000_000,
+    connection,
+
+    async account() {
+      // A job acts for whoever started it, and that person's comments must not count as ours.
+      if (settings.isGitLabJobToken) throw new ForgeError("forbidden", jobTokenAdvice);
+      return decode(userSchema, await api.users.showCurrentUser()).username;
+    },
+    mayWrite: (account) => mayWrite(api, account),
+
+    pullRequest: async (number) => decodePull(await api.mergeRequests.show(project, number)),
+    openPullRequests: async () =>
+      decode(listSchema, await api.mergeRequests.all({ projectId: project, state: "opened", ...oldestFirst })).map(
+        decodePull,
+      ),
+    mergedPullRequests: async (commit) =>
+      decode(listSchema, await api.commits.allMergeRequests(project, commit))
+        .map(decodePull)
+        .filter(({ mergeCommit }) => mergeCommit === commit),
+
+    changedFiles: async (from, to) => decodeChangedFiles(await api.repositories.compare(project, from, to)),
+    branchHead: async (branch) => decode(branchSchema, await api.branches.show(project, branch)).commit.id,
+    defaultBranch: async () => decode(projectSchema, await api.projects.show(project)).default_branch,
+    commit: async (id) => decodeCommit(await api.commits.show(project, id, { stats: false })),
+    async archive(sha) {
+      const path = `projects/${encodeURIComponent(project)}/repository/archive.tar.gz?${new URLSearchParams({ sha })}`;
+      return (await connection.send({ method: "GET", url: `${settings.url}/api/v4/${path}`, isDownload: true })).body;
+    },
+
+    comments: async (pull) =>
+      decode(z.array(noteSchema), await api.notes.all(project, pull, oldestFirst))
+        .filter(({ system, type }) => !system && type !== "DiffNote")
+        .map((note) => commentOn(pull, note)),
+    createComment: async (pull, body) => commentOn(pull, await api.notes.create(project, pull, body)),
+    updateComment: async (pull, id, body) => commentOn(pull, await api.notes.edit(project, pull, id, { body })),
+    async deleteComment(pull, id) {
+      await api.notes.remove(project, pull, id);
+    },
+    editedByOthers: (_, comment) => editedByOthers(api, `${settings.url}/api/graphql`, comment),
+
+    setStatus: (commit, status) => setStatus(api, commit, status),
+    statuses: (commit) => statuses(api, commit),
+
+    async openIssues(authorUsername) {
+      const json = await api.issues.all({ projectId: project, state: "opened", authorUsername, ...oldestFirst });
+      return decode(listSchema, json).map(decodeIssue);
+    },
+    createIssue: async (title, description) => decodeIssue(await api.issues.create(project, title, { description })),
+    updateIssue: async (number, { body, open }) =>
+      decodeIssue(
+        await api.issues.edit(project, number, {
+          ...(body !== undefined && { description: body }),
+          ...(open !== undefined && { stateEvent: open ? "reopen" : "close" }),
+        }),
+      ),
+
+    webhooks: async () => decode(z.array(webhookSchema), await api.hooks.all(project, { perPage: 100 })),
+    createWebhook: async (url, token) =>
+      decode(webhookSchema, await api.hooks.add(project, url, { token, ...webhook })),
+    updateWebhook: ({ id, url }, token) => api.hooks.edit(project, id, url, { token, ...webhook }),
+    deleteWebhook: (id) => api.hooks.remove(project, id),
+  };
+}
+
+const oldestFirst = { orderBy: "created_at", sort: "asc", perPage: 100 } as const;
+const webhook = { pushEvents: true, mergeRequestsEvents: true, enableSslVerification: true };
+
+const branchSchema = z.object({ commit: z.object({ id: z.string() }) });
+const projectSchema = z.object({ default_branch: z.string() });
+const webhookSchema = z.object({ id: z.number(), url: z.string() });
+const noteSchema = z.object({
+  id: z.number(),
+  body: z.string(),
+  author,
+  system: z.boolean(),
+  type: z.nullish(z.string()),
+});
+
+const developerLevel = 30;
+
+async function mayWrite(api: GitLabApi, username: string): Promise<boolean> {
+  const [user] = decode(z.array(z.object({ id: z.number() })), await api.users.all({ username }));
+  const json = user && (await unlessMissing(api.members.show(api.project, user.id, { includeInherited: true })));
+  if (json === undefined) return false;
+  const member = decode(z.object({ access_level: z.number(), state: z.string() }), json);
+  return member.state === "active" && member.access_level >= developerLevel;
+}
+
+const editQuery = `query ($id: NoteID!) {
+  note(id: $id) { body createdAt lastEditedAt lastEditedBy { username } }
+}`;
+
+const editSchema = z.object({
+  note: z.nullable(
+    z.object({ body: z.string(), createdAt: z.string(), lastEditedAt: z.nullable(z.string()), lastEditedBy: author }),
+  ),
+});
+
+/** Only GraphQL names the editor. */
+async function editedByOthers(api: GitLabApi, url: string, comment: Comment): Promise<boolean | undefined> {
+  const variables = { id: `gid://gitlab/Note/${comment.id}` };
+  const json = await queryGraph(api.connection, url, editQuery, variables).catch((error: unknown) => {
+    // Before version 15.9 the query does not exist.
+    if (error instanceof ForgeError && error.reason === "invalid") return undefined;
+    throw error;
+  });
+  if (json === undefined) return undefined;
+  const { note } = decode(editSchema, json);
+  if (note === null || !isSameBody(note.body, comment.body)) return true;
+  if (note.lastEditedBy) return note.lastEditedBy.username !== comment.author;
+  // A later time without an editor comes from a deleted account, or from a change other than to the text.
+  return note.lastEditedAt === null || note.lastEditedAt === note.createdAt ? false : undefined;
+}

@@ -1,0 +1,28 @@
+// Accounts, comments and issues, for which Gitea uses GitHub's format.
+import * as z from "zod/mini";
+import type { Comment, Issue } from "../forge.js";
+import { decode, optionalText } from "./answers.js";
+
+export const userSchema = z.object({ login: z.string() });
+/** Null once the account is deleted. */
+export const author = z.nullish(userSchema);
+
+const commentSchema = z.object({ id: z.number(), html_url: z.string(), body: optionalText, user: author });
+
+export function decodeComment(json: unknown): Comment {
+  const { id, html_url: url, body, user } = decode(commentSchema, json);
+  return { id, url, body, author: user?.login ?? "" };
+}
+
+const issueSchema = z.object({
+  number: z.number(),
+  html_url: z.string(),
+  body: optionalText,
+  user: author,
+  state: z.string(),
+});
+
+export function decodeIssue(json: unknown): Issue {
+  const { number, html_url: url, body, user, state } = decode(issueSchema, json);
+  return { number, url, body, author: user?.login ?? "", open: state === "open" };
+}
