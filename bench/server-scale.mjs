@@ -130,7 +130,7 @@ async function seedTeams(deployment, teams) {
     INSERT INTO teams (id, organization, name) SELECT 'team-' || n, '${organization}', 'team-' || n FROM ${series};
     INSERT INTO projects (id, organization, name) SELECT 'prj-' || n, '${organization}', 'project-' || n FROM ${series};
     INSERT INTO team_access (id, team_id, project_id, level, rights)
-      SELECT 'tprj-' || n, 'team-' || n, 'prj-' || n, 'write', '{"runs": "apply"}' FROM ${series};
+      SELECT 'tprj-' || n, 'team-' || n, 'prj-' || n, 'write', '{"runs": "apply", "settings": "read"}' FROM ${series};
     UPDATE workspaces SET project_id = 'prj-' || ${teamOf(0)} WHERE name <> 'original';
     INSERT INTO team_access (id, team_id, workspace_id, level, rights)
       SELECT 'tws-' || id, 'team-' || ${teamOf(1)}, id, 'read', '{"runs": "read"}' FROM workspaces WHERE name <> 'original'`);
