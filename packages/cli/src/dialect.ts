@@ -26,6 +26,7 @@ export async function dialectForCommand(
 
 /** These work whatever release the files here ask for. */
 const withoutRootModule: ReadonlySet<string> = new Set([
+  "ci",
   "fmt",
   "login",
   "logout",

@@ -55,6 +55,7 @@ export { replacedSecrets } from "./secrets/replaced-secrets.js";
 export { createSecretMasker, isPlainWord, type SecretMasker } from "./secrets/secret-masker.js";
 export {
   importSecrets,
+  markedParts,
   markedTexts,
   minDigits,
   resourceMatcher,

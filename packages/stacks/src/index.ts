@@ -16,7 +16,7 @@ export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } 
 export { encodeRootsPlan, openRootsPlan } from "./saved-roots-plan.js";
 export { keyMasker, maskedKeys, withoutSecretKeys } from "./secret-keys.js";
 export { createKeyMask, maskKeys } from "./secrets.js";
-export { type RootSelection, selectRoots } from "./select-roots.js";
+export { affectedRoots, type RootSelection, selectRoots } from "./select-roots.js";
 export { shownOutputs } from "./shown-outputs.js";
 export { hideTexts } from "./shown-plan.js";
 export { isSameLocation, stateLocation } from "./state-location.js";

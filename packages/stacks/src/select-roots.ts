@@ -13,6 +13,8 @@ import { withPreparedUnits } from "./units/unit-runs.js";
 export interface RootSelection {
   /** Paths or patterns, each of which selects the roots at or below it. `@NAME` at the end selects only that instance. */
   readonly roots?: readonly string[] | undefined;
+  /** Exactly these roots, in place of `changedSince`. */
+  readonly names?: readonly string[] | undefined;
   /** Keep only the roots that have changed since this Git revision. */
   readonly changedSince?: string | undefined;
   /** Add what the selected roots depend on. */
@@ -81,19 +83,39 @@ export async function selectNames(set: RootSet, selection: RootSelection, run: R
   return (await selectRoots(set, selection, { ...run, report }, "graph"))?.selected;
 }
 
+/**
+ * The roots that have changed since a revision, or all without one, with those of `also` that exist and with their
+ * dependents. Nothing is initialized or prepared for this. Undefined after errors, which have been reported.
+ */
+export async function affectedRoots(
+  set: RootSet,
+  changedSince: string | undefined,
+  also: readonly string[],
+  run: RootsRun,
+): Promise<ChangedRoots | undefined> {
+  const changed = await matchRoots(set, { changedSince }, run);
+  const start = [...(changed?.names ?? []), ...also.filter((name) => set.roots.has(name))];
+  if (changed === undefined || changedSince === undefined || start.length === 0) return changed;
+  const linked = await linkRoots(set, run, "graph");
+  if (linked === undefined) return undefined;
+  const names = [...new Set([...start, ...reachable(linked.graph, start, "dependents")])];
+  const matched = await matchRoots(set, { names }, run);
+  return matched && { ...matched, removed: changed.removed };
+}
+
 export function followsEdges({ withDependencies, withDependents }: RootSelection): boolean {
   return withDependencies === true || withDependents === true;
 }
 
 async function matchRoots(
   set: RootSet,
-  { roots: patterns = [], changedSince }: RootSelection,
+  { roots: patterns = [], names: only, changedSince }: RootSelection,
   run: RootsRun,
 ): Promise<ChangedRoots | undefined> {
   const names = [...set.roots.keys()];
   const changed =
     changedSince === undefined
-      ? { value: { names, removed: [] }, diagnostics: [] }
+      ? { value: { names: only ?? names, removed: [] }, diagnostics: [] }
       : await (await import("./changed-roots.js")).changedRoots(set, changedSince);
   const matches = (name: string, pattern: string): boolean => {
     const root = set.roots.get(name);

@@ -1,5 +1,6 @@
 import path from "node:path";
-import { escapeLine } from "@landform/diagnostics";
+import { escapeLine, type WithDiagnostics } from "@landform/diagnostics";
+import type { VariableOption } from "@landform/project";
 import type { RootSelection, RootSet, RootsRun } from "@landform/stacks";
 import { defaultRootParallelism, openRoots } from "@landform/stacks";
 import { mergeEnvironments } from "@landform/system";
@@ -36,7 +37,7 @@ export const selectionFlags: readonly string[] = ["root", "changed-since", "with
 
 const formatNames: readonly string[] = ["summary", "markdown", "html", "json"];
 
-const commonOptions: readonly OptionHelp[] = [
+export const commonOptions: readonly OptionHelp[] = [
   {
     flag: "-root=PATH",
     text: "Select the roots at or below this path, which may contain * and **, and end in @INSTANCE. Can be repeated.",
@@ -117,24 +118,10 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
         return reportError(context, "Invalid argument", "-changed-since needs a Git revision.");
       const preset: OrderedFlag[] = [];
       parseFlags(argv.slice(0, countPreset([name], context.env, argv)), specs, (one) => preset.push(one));
-      const { providers = [], log = context.log, pluginLog, onNotice } = await projectOptions(context);
-      const { value: set, diagnostics } = await openRoots({
-        directory: ".",
-        // Each root searches it for variables, which is slow in the environment of the process.
-        env: mergeEnvironments(context.env, {}),
-        dialect: context.dialectChooser.asked,
-        program: context.program,
-        launchDirectory: context.originalDirectory,
-        variables: variables.options,
-        offline: name === "graph",
-        units: {
-          command: name === "why" ? "plan" : name,
-          args: context.typedArguments ?? argv,
-          presetVariables: variableOptions(preset).options.length,
-          print: (directory, text) =>
-            (directory ? inRoot(context, path.relative(".", directory) || ".") : context).terminal.err(text),
-        },
-        project: () => ({ providers, log, ...(pluginLog && { pluginLog }), ...(onNotice && { onNotice }) }),
+      const { value: set, diagnostics } = await openRootsHere(context, variables.options, {
+        command: name === "why" ? "plan" : name,
+        args: context.typedArguments ?? argv,
+        presetVariables: variableOptions(preset).options.length,
       });
       if (report(context, diagnostics, { sources: set.sources })) return 1;
       const say = printsDocument ? context.terminal.err : context.terminal.out;
@@ -167,7 +154,33 @@ export function rootsCommand<Flags extends FlagSet>(definition: RootsCommand<Fla
   };
 }
 
-function valuesOf<Flags extends FlagSet>(specs: Flags, ordered: readonly OrderedFlag[]): FlagValues<Flags> {
+/** Find the roots below the working directory. `units` is the command that Terragrunt units take it for. */
+export async function openRootsHere(
+  context: CommandContext,
+  variables: readonly VariableOption[],
+  units: { readonly command: string; readonly args: readonly string[]; readonly presetVariables: number },
+): Promise<WithDiagnostics<RootSet>> {
+  const { providers = [], log = context.log, pluginLog, onNotice } = await projectOptions(context);
+  return openRoots({
+    directory: ".",
+    // Each root searches it for variables, which is slow in the environment of the process.
+    env: mergeEnvironments(context.env, {}),
+    dialect: context.dialectChooser.asked,
+    program: context.program,
+    launchDirectory: context.originalDirectory,
+    variables,
+    offline: units.command === "graph",
+    units: {
+      ...units,
+      print: (directory, text) =>
+        (directory ? inRoot(context, path.relative(".", directory) || ".") : context).terminal.err(text),
+    },
+    project: () => ({ providers, log, ...(pluginLog && { pluginLog }), ...(onNotice && { onNotice }) }),
+  });
+}
+
+/** The values of those of the `ordered` flags that `specs` has. */
+export function valuesOf<Flags extends FlagSet>(specs: Flags, ordered: readonly OrderedFlag[]): FlagValues<Flags> {
   const own = ordered.filter(({ name }) => Object.hasOwn(specs, name));
   return parseFlags(
     own.map(({ name, value }) => `-${name}=${value}`),
@@ -181,7 +194,8 @@ export function rootList(names: readonly string[]): string {
   return names.length === 0 ? count : `${count}: ${escapeLine(names.join(", "))}`;
 }
 
-function listeners(context: CommandContext): Pick<RootsRun, "report" | "onEvent" | "onUnsavedState"> {
+/** Shows what the roots of a run report. */
+export function listeners(context: CommandContext): Pick<RootsRun, "report" | "onEvent" | "onUnsavedState"> {
   const progress = new Map<string, ReturnType<typeof showProgress>>();
   return {
     report: (root, diagnostics, sources) =>

@@ -19,7 +19,7 @@ export const formatOptions: readonly OptionHelp[] = [
 ];
 
 export type PlanFormat = keyof typeof formatFlags | "text";
-type Job = Omit<RootsJob, "flags">;
+type Job = Pick<RootsJob, "context" | "run" | "say" | "args">;
 
 export function formatOf(flags: FlagValues<typeof formatFlags>): PlanFormat {
   return (["json", "html", "markdown", "summary"] as const).find((name) => flags[name]) ?? "text";

@@ -38,6 +38,7 @@ const manage = () => import("../groups/manage.js");
 const account = () => import("../groups/account.js");
 const author = () => import("../groups/author.js");
 const serve = () => import("../groups/serve.js");
+const ci = () => import("../groups/ci.js");
 const text = () => import("../groups/text.js");
 
 function entry(summary: string, load: () => Promise<Command>, primary = false): CommandEntry {
@@ -63,6 +64,15 @@ export const commands: CommandTable = {
   apply: entry("Create or update infrastructure", async () => (await operate()).apply, true),
   destroy: entry("Destroy previously-created infrastructure", async () => (await operate()).destroy, true),
 
+  ci: {
+    summary: "Plan pull requests, and apply what was reviewed",
+    description: "Commands for the pipeline of a repository on GitHub, GitLab or Gitea.",
+    members: {
+      apply: entry("Apply what has been merged, if it was reviewed", async () => (await ci()).ciApply),
+      drift: entry("Keep an issue open while anything has drifted", async () => (await ci()).ciDrift),
+      plan: entry("Plan a pull request, and comment on it", async () => (await ci()).ciPlan),
+    },
+  },
   console: entry("Try expressions at an interactive prompt", async () => (await manage()).console),
   fmt: entry("Reformat your configuration in the standard style", async () => (await text()).fmt),
   "force-unlock": entry("Remove a state lock that a failed run left behind", async () => (await manage()).forceUnlock),

@@ -1,0 +1,130 @@
+import process from "node:process";
+import { DiagnosticList, escapeLine } from "@landform/diagnostics";
+import { connectForge, forgeFromEnvironment } from "@landform/forge";
+import { type CiRequest, withoutCredentials } from "@landform/forge/review";
+import { defaultRootParallelism, type RootsRun } from "@landform/stacks";
+import { mergeEnvironments } from "@landform/system";
+import { environmentArguments } from "../arguments/environment-arguments.js";
+import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags, takeFlags } from "../arguments/flags.js";
+import type { OptionHelp, Usage } from "../arguments/help.js";
+import { variableOptions } from "../arguments/variable-options.js";
+import type { Command, CommandContext } from "../command.js";
+import { watchInterrupts } from "../interrupts.js";
+import { report, reportError } from "../views/report.js";
+import { usageError } from "../views/usage-error.js";
+import { commonOptions, listeners, openRootsHere, type RootsJob, valuesOf } from "./roots-command.js";
+import { showRootsPlan } from "./show-roots.js";
+
+const ciFlags = {
+  forge: flag.string(),
+  url: flag.string(),
+  repository: flag.string(),
+  name: flag.string(),
+  "root-parallelism": flag.integer(defaultRootParallelism),
+  parallelism: flag.integer(10),
+  var: flag.list(),
+  "var-file": flag.list(),
+  "lock-timeout": flag.duration(5 * 60_000),
+  // Pipelines set it for all commands. These never ask.
+  input: flag.bool(),
+};
+
+/** Only some of the commands accept these. */
+const optionalFlags = { pull: flag.string(), branch: flag.string(), policy: flag.list() };
+
+const ciOptions: readonly OptionHelp[] = [
+  {
+    flag: "-forge=KIND",
+    text: "github, gitlab or gitea. This and the next two default to what the CI system says. The token is LANDFORM_FORGE_TOKEN.",
+  },
+  { flag: "-url=URL", text: "The address of the forge." },
+  { flag: "-repository=OWNER/NAME", text: "The repository on the forge." },
+  {
+    flag: "-name=NAME",
+    text: "Tells the comments and statuses of several pipelines apart. Defaults to this directory's path in the repository.",
+  },
+  ...commonOptions.filter((option) => /^-(?:var|(?:root-)?parallelism)/.test(option.flag)),
+  { flag: "-lock-timeout=5m", text: "How long to retry if a state is locked." },
+];
+
+export interface CiCommand<Flags extends FlagSet> extends Usage {
+  readonly flags: Flags;
+  readonly takes: readonly (keyof typeof optionalFlags)[];
+  /** The command that Terragrunt's hooks and arguments see. */
+  readonly runs: "plan" | "apply";
+  readonly run: (
+    request: CiRequest,
+    flags: FlagValues<Flags>,
+    view: Pick<RootsJob, "context" | "run" | "say" | "args">,
+  ) => Promise<number>;
+}
+
+/** A command that parses the common flags, connects to the forge and handles interrupts before it calls `definition.run`. */
+export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): Command {
+  const { synopsis, summary, description, takes, runs } = definition;
+  const usage = { synopsis, summary, description, options: [...definition.options, ...ciOptions] };
+  const specs = {
+    ...ciFlags,
+    ...Object.fromEntries(takes.map((name) => [name, optionalFlags[name]])),
+    ...definition.flags,
+  };
+  return {
+    usage,
+    async run(outer, argv) {
+      const env = mergeEnvironments(outer.env, {});
+      const preset = presetFlags(runs, outer);
+      if (typeof preset === "string") return reportError(outer, "Invalid argument", preset);
+      const ordered = [...preset];
+      const parsed = parseFlags(argv, specs, (one) => ordered.push(one));
+      if (parsed.error !== undefined || parsed.args.length > 0)
+        return usageError(outer, usage, parsed.error ?? "This command takes no arguments.");
+      const flags = valuesOf({ ...ciFlags, ...optionalFlags }, ordered);
+      if (flags.parallelism < 1 || flags["root-parallelism"] < 1)
+        return reportError(outer, "Invalid argument", "-parallelism and -root-parallelism must be at least 1.");
+      const variables = variableOptions(ordered);
+      const diags = new DiagnosticList();
+      const found = forgeFromEnvironment(env, flags, diags);
+      if (report(outer, [...variables.diagnostics, ...diags.items]) || found === undefined) return 1;
+      const context = { ...outer, env: withoutCredentials(env, found.settings.token) };
+      // Policies and programs run in this process, and libraries start helpers with its environment.
+      for (const name of Object.keys(env)) if (context.env[name] !== env[name]) delete process.env[name];
+      const interrupts = watchInterrupts(context);
+      const run: RootsRun = {
+        ...listeners(context),
+        signal: interrupts.graceful,
+        abandon: interrupts.forced,
+        lock: true,
+        lockTimeoutMs: flags["lock-timeout"],
+        options: parsed.given.has("parallelism") ? { parallelism: flags.parallelism } : {},
+        rootParallelism: flags["root-parallelism"],
+      };
+      const view = { context, run, say: context.terminal.out, args: [] };
+      const units = { command: runs, args: [], presetVariables: variableOptions(preset).options.length };
+      try {
+        const request: CiRequest = {
+          ...found,
+          // An interrupted job still reports its result.
+          forge: await connectForge(found.settings, { env, signal: interrupts.forced }),
+          directory: ".",
+          env,
+          name: flags.name,
+          branch: flags.branch || undefined,
+          policies: flags.policy,
+          run,
+          openRoots: (own) => openRootsHere({ ...context, env: own }, variables.options, units),
+          showPlan: (plan) => showRootsPlan(view, plan, "text"),
+          say: (line) => view.say(`${escapeLine(line)}\n`),
+        };
+        return await definition.run(request, valuesOf(definition.flags, ordered), view);
+      } finally {
+        interrupts.dispose();
+      }
+    },
+  };
+}
+
+/** The policies and variables that `TF_CLI_ARGS_plan` or `TF_CLI_ARGS_apply` set for a whole pipeline, or why they are invalid. */
+function presetFlags(command: string, { env }: CommandContext): readonly OrderedFlag[] | string {
+  const added = environmentArguments([command], mergeEnvironments(env, { TF_CLI_ARGS: undefined }));
+  return "error" in added ? added.error : takeFlags(added.words, ["policy", "var", "var-file"]).taken;
+}

@@ -1,0 +1,88 @@
+import path from "node:path";
+import { type Diagnostic, fileProblem } from "@landform/diagnostics";
+import { applyMerged, planPull, reportDrift } from "@landform/forge/review";
+import { replaceFile } from "@landform/system";
+import { ciCommand } from "../all-roots/ci-command.js";
+import { showRootsProgress, showRootsResult } from "../all-roots/show-roots.js";
+import { flag } from "../arguments/flags.js";
+
+const policyOption = {
+  flag: "-policy=FILE_OR_DIR",
+  text: "Also check these policies, besides .landform/policies. Both are read from the base branch. Can be repeated.",
+};
+
+const branchOption = { flag: "-branch=NAME", text: "The branch that is applied, if it is not the default branch." };
+
+export const ciPlan = ciCommand({
+  synopsis: "ci plan [options]",
+  summary: "Plan a pull request, and comment on it",
+  description: [
+    "Initializes and plans the roots that the pull request affects, with their dependents, and checks the policies. Keeps one comment current, and sets the status landform/plan.",
+  ],
+  options: [
+    { flag: "-pull=N", text: "The pull request, if the CI system does not name it. Its head must be checked out." },
+    { flag: "-html=FILE", text: "Write the plan as an HTML page." },
+    policyOption,
+  ],
+  flags: { html: flag.string() },
+  takes: ["pull", "policy"],
+  runs: "plan",
+  async run(request, { html }) {
+    const savePage = html === "" ? undefined : (page: string) => writePage(html, page);
+    return (await planPull({ ...request, savePage })) ? 0 : 1;
+  },
+});
+
+export const ciApply = ciCommand({
+  synopsis: "ci apply [options]",
+  summary: "Apply what has been merged, if it was reviewed",
+  description: [
+    "Plans what has been merged since the last apply. If the changes are those that the pull requests showed, it applies them. Otherwise it applies nothing, and posts the difference with a code that approves the new plan.",
+  ],
+  options: [
+    { flag: "-approve=CODE", text: "Apply the plan that a refusal gave this code. Can be repeated." },
+    { flag: "-pull=N", text: "Fail unless this pull request has been merged into the checkout." },
+    branchOption,
+    policyOption,
+  ],
+  flags: { approve: flag.list() },
+  takes: ["pull", "branch", "policy"],
+  runs: "apply",
+  async run(request, { approve }, view) {
+    const isApplied = await applyMerged({
+      ...request,
+      approvals: approve,
+      onProgress: (progress) => showRootsProgress(view, progress),
+      showResult: (result) => showRootsResult(view, result, false),
+    });
+    return isApplied ? 0 : 1;
+  },
+});
+
+export const ciDrift = ciCommand({
+  synopsis: "ci drift [options]",
+  summary: "Keep an issue open while anything has drifted",
+  description: [
+    "Plans every root. One issue shows the changes and the roots that cannot be planned, and is closed when there are none.",
+  ],
+  options: [
+    { flag: "-detailed-exitcode", text: "Exit with 0 if nothing has drifted, 2 if something has, and 1 on error." },
+    branchOption,
+  ],
+  flags: { "detailed-exitcode": flag.bool() },
+  takes: ["branch"],
+  runs: "plan",
+  async run(request, flags) {
+    return { none: 0, drifted: flags["detailed-exitcode"] ? 2 : 0, failed: 1 }[await reportDrift(request)];
+  },
+});
+
+async function writePage(file: string, page: string): Promise<readonly Diagnostic[]> {
+  try {
+    await replaceFile(path.resolve(file), page);
+    return [];
+  } catch (error) {
+    const detail = `${file} cannot be written: ${fileProblem(error)}. Correct -html.`;
+    return [{ severity: "error", summary: "Failed to write the HTML page", detail }];
+  }
+}

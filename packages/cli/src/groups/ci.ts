@@ -1,0 +1,2 @@
+/** The commands for pull requests. */
+export { ciApply, ciDrift, ciPlan } from "../commands/ci.js";

@@ -1,0 +1,7 @@
+// The `ci` commands. They are a separate entry, so that the server does not load them. Start with review/plan-pull.ts.
+
+export { type ApplyMergedRequest, applyMerged } from "./review/apply-merged.js";
+export type { CiRequest } from "./review/ci-job.js";
+export { type PlanPullRequest, planPull } from "./review/plan-pull.js";
+export { type DriftResult, reportDrift } from "./review/report-drift.js";
+export { withoutCredentials } from "./review/review-key.js";

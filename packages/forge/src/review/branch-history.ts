@@ -1,0 +1,97 @@
+import type { PullRequest, Status } from "../forge.js";
+import { CiFailure } from "./ci-failure.js";
+import type { CiJob } from "./ci-job.js";
+import { readReview } from "./recorded-comment.js";
+
+// The apply statuses of a branch's commits say how far it has been applied. The forge is asked, so a shallow clone will do.
+
+/** How far back a branch is searched at most. */
+const mostCommits = 300;
+/** The search also ends after this many commits in a row that no job has seen. */
+const mostUnseen = 25;
+
+/** What has been merged since the last complete apply. */
+export interface Backlog {
+  /** The commit before that. Undefined if the backlog starts with the first commit. */
+  readonly since: string | undefined;
+  /** In the order of their merges. */
+  readonly pulls: readonly PullRequest[];
+}
+
+/** The latest apply status that our account has set on a commit. */
+export async function applyStatus({ forge, context }: CiJob, commit: string): Promise<Status | undefined> {
+  const account = await forge.account();
+  return (await forge.statuses(commit)).find((each) => each.context === `${context}/apply` && each.author === account);
+}
+
+/** The commits that `branch` has after the checkout, newest first. */
+export async function newerCommits(job: CiJob, branch: string): Promise<readonly string[]> {
+  const { forge, checkout } = job;
+  const newer: string[] = [];
+  for await (const commit of firstParents(job, await forge.branchHead(branch), mostCommits)) {
+    if (commit === checkout.head) return newer;
+    newer.push(commit);
+  }
+  const detail = `The checkout is at ${checkout.head}, which is not among the latest commits of ${branch}. Check out that branch, or name another with -branch.`;
+  throw new CiFailure("Commit is not on the branch", detail);
+}
+
+/** A newer commit whose job has begun to apply, or has ended. That job is responsible for all commits before it. */
+export async function supersedingCommit(job: CiJob, branch: string): Promise<string | undefined> {
+  for (const commit of await newerCommits(job, branch)) if (await applyStatus(job, commit)) return commit;
+  return undefined;
+}
+
+/** Where no commit has been applied yet, the backlog starts with the oldest that a job has seen, or with this push. */
+export async function readBacklog(job: CiJob, branch: string): Promise<Backlog> {
+  const { checkout, previousCommit } = job;
+  const commits: { readonly id: string; readonly pulls: readonly PullRequest[] }[] = [];
+  const upTo = (count: number, since: string | undefined): Backlog => ({
+    since,
+    pulls: commits
+      .slice(0, count)
+      .flatMap(({ pulls }) => pulls)
+      .reverse(),
+  });
+  let seen = 1;
+  for await (const id of firstParents(job, checkout.head, mostCommits)) {
+    const status = await applyStatus(job, id);
+    if (status?.state === "success") return upTo(commits.length, id);
+    if (id === previousCommit) seen = Math.max(seen, commits.length);
+    const pulls = await mergedInto(job, branch, id);
+    commits.push({ id, pulls });
+    const reviews = await Promise.all(pulls.map((pull) => readReview(job, pull)));
+    if (status || reviews.some(({ pull, hasComment }) => hasComment || pull.number === job.pull)) seen = commits.length;
+    if (commits.length >= seen + mostUnseen) break;
+  }
+  const hasMissedPush = previousCommit !== undefined && seen === 1 && !commits.some(({ id }) => id === previousCommit);
+  // A long push starts before the commits that were searched. After a forced push, its start is not on the branch.
+  return hasMissedPush && commits.length > mostUnseen
+    ? upTo(commits.length, previousCommit)
+    : upTo(seen, commits[seen]?.id);
+}
+
+/** The digests of the changes that the latest pull requests up to `commit` have applied. */
+export async function recentlyApplied(job: CiJob, branch: string, commit: string): Promise<ReadonlySet<string>> {
+  const digests = new Set<string>();
+  for await (const id of firstParents(job, commit, mostUnseen)) {
+    for (const pull of await mergedInto(job, branch, id)) {
+      const { record } = await readReview(job, pull);
+      const roots = record?.apply?.isComplete ? (record.reviewed ?? []) : [];
+      for (const [, digest] of roots.flatMap(({ changes = [] }) => changes)) digests.add(digest);
+    }
+  }
+  return digests;
+}
+
+async function mergedInto({ forge }: CiJob, branch: string, commit: string): Promise<readonly PullRequest[]> {
+  return (await forge.mergedPullRequests(commit)).filter(({ baseBranch }) => baseBranch === branch);
+}
+
+async function* firstParents({ forge }: CiJob, start: string, most: number): AsyncGenerator<string> {
+  let commit: string | undefined = start;
+  for (let count = 0; commit !== undefined && count < most; count++) {
+    yield commit;
+    [commit] = (await forge.commit(commit)).parents;
+  }
+}

@@ -1,0 +1,139 @@
+import { realpath } from "node:fs/promises";
+import path from "node:path";
+import { type Environment, type FinishedProgram, mergeEnvironments, runProgram } from "@landform/system";
+import type { ForgeSettings } from "../forge.js";
+import { CiFailure } from "./ci-failure.js";
+
+/** Tracked files that a run itself may rewrite. */
+const workingFiles = /(?:^|\/)(?:\.terraform\.lock\.hcl|[^/]*\.tfstate[^/]*)$/;
+
+/** The Git working tree of a job. Its methods reject with a `CiFailure`. */
+export class Checkout {
+  /** The real paths of the job's directory and of the top of its repository. */
+  readonly directory: string;
+  readonly top: string;
+  readonly head: string;
+  readonly #env: Environment;
+  readonly #settings: ForgeSettings;
+
+  private constructor(place: Pick<Checkout, "directory" | "top" | "head">, env: Environment, settings: ForgeSettings) {
+    ({ directory: this.directory, top: this.top, head: this.head } = place);
+    this.#env = env;
+    this.#settings = settings;
+  }
+
+  static async open(given: string, env: Environment, settings: ForgeSettings): Promise<Checkout> {
+    const directory = await realpath(given);
+    const output = outputOf(await git(directory, ["rev-parse", "HEAD", "--show-cdup"], env), "read the checkout");
+    const [head = "", up = ""] = output.split("\n");
+    return new Checkout({ directory, top: path.resolve(directory, up), head }, env, settings);
+  }
+
+  /** Also in a shallow clone, which hides them from `git log`. */
+  async parents(): Promise<readonly string[]> {
+    const [header = ""] = outputOf(await this.#git(["cat-file", "commit", this.head]), "read HEAD").split("\n\n");
+    return Array.from(header.matchAll(/^parent (\w+)$/gm), ([, id = ""]) => id);
+  }
+
+  /** The tracked files that differ from `commit`, from the top of the repository. */
+  async modifiedFiles(commit = this.head): Promise<readonly string[]> {
+    const listed = await this.#git(["diff", "--name-only", "--no-renames", "-z", "--end-of-options", commit, "--"]);
+    return outputOf(listed, "list the modified files")
+      .split("\0")
+      .filter((name) => name !== "" && !workingFiles.test(name));
+  }
+
+  /** Fetch `commit` unless it is here. A complete clone stays complete. */
+  async fetch(commit: string): Promise<void> {
+    if ((await this.#git(["cat-file", "-e", "--end-of-options", `${commit}^{commit}`])).exitCode === 0) return;
+    await this.#fetch((await this.#isShallow()) ? ["--depth=1"] : [], [commit]);
+  }
+
+  /** Run `work` while the working tree holds the merge of HEAD and `base`. Nothing is committed. */
+  async whileMerged<T>(base: string, work: () => Promise<T>): Promise<T> {
+    if ((await this.#mergeBase(base)) === base) return work();
+    const identity = ["-c", "user.name=landform", "-c", "user.email=landform@localhost"];
+    const merged = await this.#git([...identity, "merge", "--no-commit", "--no-ff", "--end-of-options", base]);
+    try {
+      if (merged.exitCode === 0) return await work();
+      const detail = `Its plan would not be that of the merged code. Update the branch. Git says: ${`${merged.stdout}\n${merged.stderr}`.trim()}`;
+      throw new CiFailure("Pull request cannot be merged with its base branch", detail);
+    } finally {
+      await this.#git(["merge", "--abort"]);
+    }
+  }
+
+  /** Write the files of `commit` below the empty directory `target`, and return their top. */
+  async export(commit: string, target: string): Promise<string> {
+    // An index of our own leaves the repository as it is.
+    const own = { GIT_INDEX_FILE: path.join(target, "index"), GIT_LFS_SKIP_SMUDGE: "1" };
+    const top = path.join(target, "tree");
+    outputOf(await this.#git(["read-tree", "--no-sparse-checkout", "--end-of-options", commit], own), "read a commit");
+    // The attributes of the pull request's files must not filter those of the commit.
+    const place = [`--work-tree=${target}`, "checkout-index", "--all", "--force", `--prefix=${top}/`];
+    outputOf(await this.#git(place, own), "export a commit");
+    return top;
+  }
+
+  /** Whether `commit` has a file or directory at this absolute path. */
+  async has(commit: string, file: string): Promise<boolean> {
+    const name = path.relative(this.top, file).replaceAll(path.sep, "/");
+    return (await this.#git(["cat-file", "-e", "--end-of-options", `${commit}:${name}`])).exitCode === 0;
+  }
+
+  async #mergeBase(base: string): Promise<string> {
+    await this.fetch(base);
+    for (const more of ["--deepen=50", "--unshallow", undefined]) {
+      const found = await this.#git(["merge-base", "--end-of-options", this.head, base]);
+      if (found.exitCode === 0) return found.stdout.trim();
+      if (more === undefined || !(await this.#isShallow())) break;
+      await this.#fetch([more], [base, this.head]);
+    }
+    throw new CiFailure("Pull request has no merge base", "It shares no history with its base branch. Rebase it.");
+  }
+
+  async #isShallow(): Promise<boolean> {
+    return (await this.#git(["rev-parse", "--is-shallow-repository"])).stdout.trim() === "true";
+  }
+
+  /** A checkout need not keep credentials, so the second attempt uses the token. Only Git's environment has it. */
+  async #fetch(options: readonly string[], commits: readonly string[]): Promise<void> {
+    const command = ["fetch", "--quiet", "--no-tags", "--no-recurse-submodules", ...options, "--end-of-options"];
+    if ((await this.#git([...command, "origin", ...commits])).exitCode === 0) return;
+    const { url, repository, token, isGitLabJobToken } = this.#settings;
+    const remote = `${url}/${repository}.git`;
+    const login = Buffer.from(`${isGitLabJobToken ? "gitlab-ci-token" : "x-access-token"}:${token}`).toString("base64");
+    const first = Number(this.#env.GIT_CONFIG_COUNT) || 0;
+    const settings = [
+      ["http.followRedirects", "false"],
+      // An empty value discards the headers that the checkout has configured.
+      [`http.${remote}.extraHeader`, ""],
+      [`http.${remote}.extraHeader`, `Authorization: Basic ${login}`],
+    ];
+    const variables = settings.flatMap(([name, value], index) => [
+      [`GIT_CONFIG_KEY_${first + index}`, name],
+      [`GIT_CONFIG_VALUE_${first + index}`, value],
+    ]);
+    const env = { ...Object.fromEntries(variables), GIT_CONFIG_COUNT: String(first + settings.length) };
+    outputOf(await this.#git([...command, remote, ...commits], env), `fetch ${commits.join(" and ")}`);
+  }
+
+  #git(args: readonly string[], env: Environment = {}): Promise<FinishedProgram> {
+    return git(this.top, args, mergeEnvironments(this.#env, env));
+  }
+}
+
+async function git(directory: string, args: readonly string[], env: Environment): Promise<FinishedProgram> {
+  const result = await runProgram("git", ["-c", "core.hooksPath=/dev/null", ...args], {
+    directory,
+    env: mergeEnvironments(env, { GIT_TERMINAL_PROMPT: "0" }),
+  });
+  if (result.kind === "finished") return result;
+  throw new CiFailure("Git could not be started", "The ci commands need git on the PATH.");
+}
+
+function outputOf({ exitCode, stdout, stderr }: FinishedProgram, purpose: string): string {
+  if (exitCode === 0) return stdout;
+  const detail = `${stderr.trim()}\n\nRun in a clone of the repository, with a token that may read it.`;
+  throw new CiFailure(`Git failed to ${purpose}`, detail);
+}

@@ -1,0 +1,60 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { hasErrors } from "@landform/diagnostics";
+import { withTemporaryDirectory } from "@landform/installer";
+import { noPolicies, openPolicies, type Policies } from "@landform/project";
+import { linkDirectory } from "@landform/system";
+import { CiFailure } from "./ci-failure.js";
+import type { CiJob } from "./ci-job.js";
+
+/** Used without an option, so that a pull request cannot drop it by editing the pipeline. */
+const standardDirectory = path.join(".landform", "policies");
+
+/** The files that decide what `node_modules` holds. */
+const packageFiles =
+  /(?:^|\/)(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-[^/]*|bun\.lockb?|\.npmrc|\.yarnrc[^/]*|node_modules)(?:\/|$)/;
+
+/** Run `work` with the policies as `commit` has them, whatever the working tree holds. */
+export async function withCommittedPolicies<T>(
+  job: CiJob,
+  commit: string,
+  work: (policies: Policies) => Promise<T>,
+): Promise<T> {
+  const { checkout, run, env } = job;
+  const { top, directory } = checkout;
+  const given = [...new Set(job.policies.map((each) => path.resolve(directory, each)))];
+  const isInside = (file: string): boolean => file === top || file.startsWith(top + path.sep);
+  const standard = ancestors(directory, top).map((each) => path.join(each, standardDirectory));
+  const committed: string[] = [];
+  for (const file of new Set([...standard, ...given.filter(isInside)])) {
+    if (await checkout.has(commit, file)) committed.push(file);
+    else if (given.includes(file)) throw notCommitted(path.relative(directory, file));
+  }
+  const outside = given.filter((file) => !isInside(file));
+  if (committed.length + outside.length === 0) return work(noPolicies);
+  return withTemporaryDirectory(async (temporary) => {
+    const copy = committed.length === 0 ? top : await checkout.export(commit, temporary);
+    const inCopy = (file: string): string => path.join(copy, path.relative(top, file));
+    const installed = [...new Set(committed.flatMap((file) => ancestors(file, top)))]
+      .map((each) => path.join(each, "node_modules"))
+      .filter((each) => existsSync(each) && !existsSync(inCopy(each)));
+    if (installed.length > 0 && !(await checkout.modifiedFiles(commit)).some((file) => packageFiles.test(file)))
+      for (const each of installed) await linkDirectory(each, inCopy(each));
+    const { value, diagnostics } = await openPolicies([...committed.map(inCopy), ...outside], env);
+    run.report(undefined, diagnostics, value.withSources());
+    if (!hasErrors(diagnostics)) return work(value);
+    const detail =
+      "The log shows why. They come from the base branch, and can import installed packages only if the pull request leaves those as they are.";
+    throw new CiFailure("Policies cannot be loaded", detail);
+  });
+}
+
+/** `directory` and those above it, up to `top`. */
+function ancestors(directory: string, top: string): readonly string[] {
+  return directory.length <= top.length ? [top] : [...ancestors(path.dirname(directory), top), directory];
+}
+
+function notCommitted(name: string): CiFailure {
+  const detail = `The base branch has no ${name}, and a pull request cannot bring its own policies. Merge them before you add -policy, or move them to ${standardDirectory}, which needs no option.`;
+  return new CiFailure("Policies are not on the base branch", detail);
+}

@@ -1,0 +1,107 @@
+import { addToGroup, type Diagnostic, hasErrors } from "@landform/diagnostics";
+import type { Policies } from "@landform/project";
+import {
+  affectedRoots,
+  initRoots,
+  planRoots,
+  type RootPlan,
+  type RootSet,
+  type RootsPlan,
+  type RootsRun,
+  reviewedRoots,
+  selectRoots,
+} from "@landform/stacks";
+import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
+import type { CiJob } from "./ci-job.js";
+
+/** A run that also keeps the errors that it reports, by root, for the comment. */
+export interface RecordingRun extends RootsRun {
+  readonly errors: Map<string | undefined, Diagnostic[]>;
+}
+
+export function recordingRun(run: RootsRun): RecordingRun {
+  const errors: RecordingRun["errors"] = new Map();
+  const report: RootsRun["report"] = (root, diagnostics, sources) => {
+    for (const each of diagnostics) if (each.severity === "error") addToGroup(errors, root, each);
+    run.report(root, diagnostics, sources);
+  };
+  return { ...run, report, errors };
+}
+
+export interface Scope {
+  /** The commit to compare the working tree with. Without it, all roots are planned. */
+  readonly since?: string | undefined;
+  /** Further roots, if they exist. */
+  readonly also?: readonly string[];
+  /** Plan the other roots if some cannot be initialized or loaded. */
+  readonly skipsBroken?: boolean;
+}
+
+export interface AffectedPlan {
+  readonly first: RootsPlan;
+  readonly replan: (names: readonly string[], applied: readonly RootPlan[]) => Promise<RootsPlan>;
+}
+
+/** Find, initialize and plan the roots that a change affects, with their dependents. Undefined after errors. */
+export async function planAffected(
+  job: CiJob,
+  { since, also = [], skipsBroken = false }: Scope,
+  policies: Policies,
+  run: RecordingRun,
+): Promise<AffectedPlan | undefined> {
+  const { value: set, diagnostics } = await job.openRoots(job.env);
+  run.report(undefined, diagnostics, set.sources);
+  if (hasErrors(diagnostics)) return undefined;
+  const affected = await affectedRoots(set, since, also, run);
+  if (affected === undefined) return undefined;
+  const { names, removed } = affected;
+  job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
+  await initRoots(set, { names }, { onlyIfNeeded: true }, run);
+  const linked = await (skipsBroken
+    ? selectUsable(set, names, run)
+    : run.errors.size === 0 && selectRoots(set, { names }, run));
+  if (!linked) return undefined;
+  const replan: AffectedPlan["replan"] = (selected, applied) =>
+    planRoots({ ...linked, selected, removed }, { policies, applied }, run);
+  return { first: await replan(linked.selected, []), replan };
+}
+
+async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {
+  const select = () => selectRoots(set, { names: names.filter((name) => !run.errors.has(name)) }, run);
+  return (await select()) ?? (run.errors.has(undefined) ? undefined : select());
+}
+
+/** An entry for each root of a plan, and for each that has been removed. Only the HTML page needs `withGraph`. */
+export async function entriesOf(plan: RootsPlan, withGraph = false): Promise<readonly ReportEntry[]> {
+  const roots = new Map(plan.roots.map((root) => [root.name, root]));
+  return (await reviewedRoots(plan, withGraph)).map(({ name, notes, findings, details }) => ({
+    name,
+    outcome: outcomeOf(roots.get(name)),
+    plan: details,
+    notes,
+    diagnostics: findings,
+  }));
+}
+
+function outcomeOf(root: RootPlan | undefined): ReportOutcome {
+  if (root === undefined) return "planned";
+  if (root.status === "partial") return "waiting";
+  const isDenied = root.findings.some(({ severity, extra }) => severity === "error" && extra?.kind === "policy");
+  return root.status === "failed" && isDenied ? "denied" : root.status;
+}
+
+/** `entries` with the errors of `run` that they do not have, such as those of initializing and applying. */
+export function withErrors(
+  entries: readonly ReportEntry[],
+  { errors }: RecordingRun,
+): Required<Pick<Report, "entries" | "diagnostics">> {
+  const named = new Set(entries.map(({ name }) => name));
+  const known = entries.map((entry): ReportEntry => {
+    const found = hasErrors(entry.diagnostics) ? [] : (errors.get(entry.name) ?? []);
+    return found.length === 0 ? entry : { ...entry, outcome: "failed", diagnostics: [...entry.diagnostics, ...found] };
+  });
+  const others = [...errors].flatMap(([name, diagnostics]): readonly ReportEntry[] =>
+    name === undefined || named.has(name) ? [] : [{ name, outcome: "failed", diagnostics }],
+  );
+  return { entries: [...known, ...others], diagnostics: errors.get(undefined) ?? [] };
+}

@@ -1,0 +1,168 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import { markdownCode as code, renderHtml } from "@landform/plan-view/review";
+import { isUnplanned } from "@landform/stacks";
+import type { PullRequest, StatusState } from "../forge.js";
+import { type RenderedReport, reviewedOf } from "../report/render-report.js";
+import type { Report, ReportEntry } from "../report/report.js";
+import { CiFailure, diagnosticOf } from "./ci-failure.js";
+import { type CiJob, type CiRequest, runJob } from "./ci-job.js";
+import { withCommittedPolicies } from "./committed-policies.js";
+import { recordRoot } from "./compare-changes.js";
+import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
+import { type RecordContent, renderComment, writeComment } from "./recorded-comment.js";
+import { keyAdvice } from "./review-key.js";
+import { changesOf } from "./root-changes.js";
+
+export interface PlanPullRequest extends CiRequest {
+  /** Receives the HTML page before anything is published, and returns the problems of saving it. */
+  readonly savePage?: ((html: string) => Promise<readonly Diagnostic[]>) | undefined;
+}
+
+/** Plan a pull request, and publish the comment and the status. True if that status is a success. */
+export async function planPull({ savePage, ...request }: PlanPullRequest): Promise<boolean> {
+  const hasPassed = await runJob(request, async (job) => {
+    const pull = await checkedOutPull(job);
+    // A token that may not write is reported at the end, when the plan is in the log.
+    await setStatus(job, pull, "pending", "Planning").catch(diagnosticOf);
+    const run = recordingRun(job.run);
+    const { entries, content } = await planMerged(job, pull, run, savePage !== undefined).catch((error): Planned => {
+      run.report(undefined, [diagnosticOf(error)]);
+      return { entries: [] };
+    });
+    if (savePage) run.report(undefined, await savePage(pageOf(withErrors(entries, run))));
+    const report = {
+      commit: pull.headCommit,
+      url: job.runUrl,
+      paragraphs: waitingNote(entries),
+      ...withErrors(entries, run),
+    };
+    try {
+      return await publish(job, pull, report, run.errors.size === 0 ? content : undefined);
+    } catch (error) {
+      await setStatus(job, pull, "failure", "The plan could not be published").catch(diagnosticOf);
+      throw error;
+    }
+  });
+  return hasPassed === true;
+}
+
+/** The pull request, if it is open and the checkout is its head or the forge's trial merge of that. */
+async function checkedOutPull({ forge, pull: number, commit, checkout }: CiJob): Promise<PullRequest> {
+  if (number === undefined)
+    throw new CiFailure("No pull request", "Run ci plan in the pipeline of a pull request, or name one with -pull.");
+  const pull = await forge.pullRequest(number);
+  checkCurrent(pull, commit ?? pull.headCommit);
+  const isHead = checkout.head === pull.headCommit || (await checkout.parents())[1] === pull.headCommit;
+  // A fork's code is not run, so what is checked out does not matter.
+  if (isHead || pull.fromFork) return pull;
+  const detail = `The checkout is at ${checkout.head}, but the head of pull request ${number} is ${pull.headCommit}. Nothing was planned or published. Check out that commit, or leave it to its own job.`;
+  throw new CiFailure("Checkout is not the head of the pull request", detail);
+}
+
+/** A plan after the merge would replace the record of what was reviewed. */
+function checkCurrent({ number, state, headCommit }: PullRequest, commit: string): void {
+  if (state !== "open")
+    throw new CiFailure(
+      "Pull request is not open",
+      `Pull request ${number} is ${state}, so its comment stays as it is.`,
+    );
+  if (headCommit === commit) return;
+  const detail = `The head of pull request ${number} is now ${headCommit}, so the comment is left to the job of that commit.`;
+  throw new CiFailure("Pull request has a newer commit", detail);
+}
+
+interface Planned {
+  readonly entries: readonly ReportEntry[];
+  /** Set if every root has a plan that passed. */
+  readonly content?: RecordContent;
+}
+
+/** Plan what the base branch would be after the merge, with the policies that it has now. */
+async function planMerged(job: CiJob, pull: PullRequest, run: RecordingRun, withGraph: boolean): Promise<Planned> {
+  const { checkout, forge, key } = job;
+  if (pull.fromFork) {
+    const detail =
+      "A plan runs its code with this job's credentials. Review the code, push it to a branch of this repository, and open a pull request from there.";
+    throw new CiFailure("Pull request from a fork is not planned", detail);
+  }
+  const modified = await checkout.modifiedFiles();
+  if (modified.length > 0) {
+    const detail = `The plan would not be that of the commit, because these files are modified: ${modified.slice(0, 10).join(", ")}. Commit them, or write generated values to files that Git does not track.`;
+    throw new CiFailure("Checkout has uncommitted changes", detail);
+  }
+  const base = await forge.branchHead(pull.baseBranch);
+  return checkout.whileMerged(base, () =>
+    withCommittedPolicies(job, base, async (policies) => {
+      const plan = (await planAffected(job, { since: base }, policies, run))?.first;
+      if (plan === undefined) return { entries: [] };
+      await job.showPlan(plan);
+      const entries = await entriesOf(plan, withGraph);
+      if (plan.roots.some(isUnplanned)) return { entries };
+      const roots = await changesOf(plan);
+      const withSecrets = roots.filter(({ hasSecrets }) => hasSecrets).map(({ name }) => name);
+      if (key.secret === undefined && withSecrets.length > 0)
+        run.report(undefined, [
+          keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic,
+        ]);
+      return { entries, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
+    }),
+  );
+}
+
+function keyNeeded(reason: string): CiFailure {
+  const detail = `${reason} The record of it needs a key that the job which applies has too, and this token ends with its job. ${keyAdvice}`;
+  return new CiFailure("Review key is needed", detail);
+}
+
+/** The status follows the comment, so it is a success only when the record is stored. */
+async function publish(job: CiJob, pull: PullRequest, report: Report, content: RecordContent | undefined) {
+  const { forge, key, run } = job;
+  const write = async (rendered: RenderedReport) => {
+    checkCurrent(await forge.pullRequest(pull.number), pull.headCommit);
+    return writeComment(job, pull, rendered);
+  };
+  const failed = (error: unknown): RenderedReport => {
+    const diagnostic = diagnosticOf(error);
+    run.report(undefined, [diagnostic]);
+    return renderComment(job, pull, { ...report, diagnostics: [diagnostic] });
+  };
+  let rendered: RenderedReport;
+  try {
+    const hasRecord = content !== undefined && !run.signal.aborted;
+    const verdict = { state: "failure", title: "Interrupted" } as const;
+    rendered = renderComment(
+      job,
+      pull,
+      run.signal.aborted ? { ...report, verdict } : report,
+      hasRecord ? content : undefined,
+    );
+  } catch (error) {
+    rendered = failed(error);
+  }
+  let comment = await write(rendered);
+  const needsForge = rendered.state === "success" && key.secret === undefined;
+  if (needsForge && (await forge.editedByOthers(pull.number, comment)) === undefined) {
+    rendered = failed(keyNeeded("This forge does not say who has edited a comment."));
+    comment = await write(rendered);
+  }
+  await setStatus(job, pull, rendered.state, rendered.description, comment.url);
+  job.say(`${rendered.description} ${comment.url}`);
+  return rendered.state === "success";
+}
+
+function setStatus(job: CiJob, pull: PullRequest, state: StatusState, description: string, url = job.runUrl) {
+  return job.forge.setStatus(pull.headCommit, { context: `${job.context}/plan`, state, description, url });
+}
+
+function waitingNote(entries: readonly ReportEntry[]): readonly string[] {
+  if (!entries.some(({ outcome }) => outcome === "waiting")) return [];
+  return [
+    `Part of this plan waits for values that exist only after the apply. ${code("landform ci apply")} then plans it, checks the policies, and asks for approval if it does more than the deferred changes below.`,
+  ];
+}
+
+function pageOf({ entries, diagnostics }: ReturnType<typeof withErrors>): string {
+  const general = diagnostics.length > 0 ? [{ name: "", notes: [], findings: diagnostics }] : [];
+  const plans = [...general, ...entries.map(reviewedOf)];
+  return renderHtml(plans.length > 0 ? plans : [{ name: "", notes: ["No root is affected."], findings: [] }]);
+}

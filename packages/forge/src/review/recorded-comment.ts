@@ -1,0 +1,68 @@
+import type { Comment, PullRequest } from "../forge.js";
+import { afterMarker, keepComment, ownComments, roomOf } from "../report/publish-report.js";
+import { type RenderedReport, renderReport } from "../report/render-report.js";
+import type { Report } from "../report/report.js";
+import { CiFailure } from "./ci-failure.js";
+import type { CiJob } from "./ci-job.js";
+import { encodeRecord, openRecord, type ReviewRecord, recordOverhead, withRecord } from "./record.js";
+import { keyAdvice } from "./review-key.js";
+
+/** What a job knows of a pull request from its comments. */
+export interface PullReview {
+  readonly pull: PullRequest;
+  readonly comments: readonly Comment[];
+  readonly hasComment: boolean;
+  /** Set only if it can be trusted, and is about the head of the pull request. */
+  readonly record?: ReviewRecord;
+  /** Why all or part of the review does not count, as the end of a sentence about the pull request. */
+  readonly problem?: string;
+}
+
+export type RecordContent = Pick<ReviewRecord, "reviewed" | "apply">;
+
+export async function readReview({ forge, key, context }: CiJob, pull: PullRequest): Promise<PullReview> {
+  const comments = await forge.comments(pull.number);
+  const [comment] = await ownComments(forge, comments, context);
+  const known = { pull, comments, hasComment: comment !== undefined };
+  const refuse = (problem: string): PullReview => ({ ...known, problem });
+  if (comment === undefined) return refuse("has no plan from this account.");
+  const opened = openRecord(afterMarker(comment.body, context) ?? "", key);
+  const isEdited = await forge.editedByOthers(pull.number, comment);
+  if (isEdited === true || opened.kind === "altered") return refuse("has a plan that somebody has edited.");
+  if (opened.kind === "unsupported") return refuse("was planned by a newer release of landform.");
+  if (!("record" in opened)) return refuse("has no plan that passed.");
+  const otherKey = `was planned with another key or token. ${keyAdvice}`;
+  const isSigned = opened.kind === "signed";
+  if (!isSigned && (key.isExplicit || isEdited === undefined)) return refuse(otherKey);
+  const { record } = opened;
+  if (record.scope !== key.scope || record.pull !== pull.number) return refuse("has the plan of another pull request.");
+  if (record.head !== pull.headCommit)
+    return refuse("was last planned for another commit than the one that was merged.");
+  if (record.baseBranch !== pull.baseBranch) return refuse("was planned for another base branch.");
+  if (record.reviewed === undefined) return { ...known, record, problem: "has no plan that passed." };
+  if (isSigned || !record.reviewed.some(({ keyed }) => keyed)) return { ...known, record };
+  return {
+    ...known,
+    record: { ...record, reviewed: record.reviewed.filter(({ keyed }) => !keyed) },
+    problem: otherKey,
+  };
+}
+
+/** The comment of a pull request. Its record takes at most half of the room. */
+export function renderComment(job: CiJob, pull: PullRequest, report: Report, content?: RecordContent): RenderedReport {
+  const { forge, key, context } = job;
+  const room = roomOf(forge, context);
+  if (content === undefined) return renderReport(report, room);
+  const binding = { scope: key.scope, pull: pull.number, head: pull.headCommit, baseBranch: pull.baseBranch };
+  const encoded = encodeRecord({ ...binding, ...content }, room / 2);
+  if (encoded === undefined) {
+    const detail = "The record of their changes does not fit into a comment. Split the pull request.";
+    throw new CiFailure("Too many roots change", detail);
+  }
+  const rendered = renderReport(report, room - encoded.length - recordOverhead);
+  return { ...rendered, body: withRecord(encoded, rendered.body, key) };
+}
+
+export function writeComment({ forge, context }: CiJob, pull: PullRequest, { body }: RenderedReport): Promise<Comment> {
+  return keepComment(forge, pull.number, context, body);
+}

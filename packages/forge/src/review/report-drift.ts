@@ -1,0 +1,56 @@
+import { noPolicies } from "@landform/project";
+import { hasChanges, isUnplanned } from "@landform/stacks";
+import { afterMarker, markerOf, roomOf } from "../report/publish-report.js";
+import { renderReport } from "../report/render-report.js";
+import { supersedingCommit } from "./branch-history.js";
+import { type CiJob, type CiRequest, runJob } from "./ci-job.js";
+import { entriesOf, planAffected, recordingRun, withErrors } from "./plan-affected.js";
+
+/** `failed`: some root could not be checked. */
+export type DriftResult = "none" | "drifted" | "failed";
+
+/** Plan every root, and keep one issue open while any has changes or cannot be planned. */
+export async function reportDrift(request: CiRequest): Promise<DriftResult> {
+  return (await runJob(request, checkDrift)) ?? "failed";
+}
+
+const titles = { none: "No drift", drifted: "Drift found", failed: "Some roots could not be checked" };
+
+async function checkDrift(job: CiJob): Promise<DriftResult> {
+  const { forge, checkout, context } = job;
+  const branch = job.branch ?? (await forge.defaultBranch());
+  const isOutdated = async (): Promise<boolean> => {
+    const newer = await supersedingCommit(job, branch);
+    if (newer !== undefined)
+      job.say(`The newer commit ${newer} is being applied or has been, so the issue stays as it is.`);
+    return newer !== undefined;
+  };
+  if (await isOutdated()) return "failed";
+  const run = recordingRun(job.run);
+  const plan = (await planAffected(job, { skipsBroken: true }, noPolicies, run))?.first;
+  if (plan) await job.showPlan(plan);
+  if (run.signal.aborted || (await isOutdated())) return "failed";
+  const hasFailed = plan === undefined || run.errors.size > 0 || plan.roots.some(isUnplanned);
+  const result = hasFailed ? "failed" : plan.roots.some(hasChanges) ? "drifted" : "none";
+  const marked = `${context}/drift`;
+  const { body, description } = renderReport(
+    {
+      commit: checkout.head,
+      url: job.runUrl,
+      verdict: { state: result === "none" ? "success" : "failure", title: titles[result] },
+      paragraphs:
+        result === "none" ? [] : ["An apply would make the changes below. This issue is closed when there are none."],
+      ...withErrors(plan ? await entriesOf(plan) : [], run),
+    },
+    roomOf(forge, marked),
+  );
+  const text = markerOf(marked) + body;
+  const issues = (await forge.ownIssues()).filter((issue) => afterMarker(issue.body, marked) !== undefined);
+  const [kept, ...closed] = result === "none" ? [undefined, ...issues] : issues;
+  for (const { number } of closed.flatMap((issue) => issue ?? []))
+    await forge.updateIssue(number, { body: text, open: false });
+  if (kept && kept.body !== text) await forge.updateIssue(kept.number, { body: text });
+  const issue = kept ?? (result === "none" ? undefined : await forge.createIssue(`Drift (${context})`, text));
+  job.say(issue ? `${description} ${issue.url}` : description);
+  return result;
+}
