@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import path from "node:path";
 import { promisify } from "node:util";
@@ -37,7 +37,7 @@ export async function startGitea({ subPath = "", pageSize = 50 } = {}) {
   const url = `http://127.0.0.1:${port}${subPath}`;
   const configuration = path.join(directory, "app.ini");
   writeFileSync(configuration, configurationText(url, pageSize));
-  const env = { GITEA_WORK_DIR: directory, HOME: directory };
+  const env = { GITEA_WORK_DIR: directory, HOME: directory, GOGC: "400" };
   const command = (...argv: string[]) =>
     run("gitea", ["-c", configuration, ...argv], { env: { ...process.env, ...env } });
   const isReady = async () => (await fetch(`${url}/api/healthz`)).ok;
@@ -70,6 +70,9 @@ export async function startGitea({ subPath = "", pageSize = 50 } = {}) {
     async createRepository(owner: GiteaUser, name: string, files: FileChanges = {}, { organization = "" } = {}) {
       const route = organization === "" ? "/user/repos" : `/orgs/${organization}/repos`;
       const created = await owner.api("POST", route, { name, private: true, auto_init: true, default_branch: "main" });
+      // Each hook starts Gitea's program again. These two only refuse pushes, which `protect` allows.
+      const hooks = path.join(directory, "data/gitea-repositories", `${created.full_name.toLowerCase()}.git/hooks`);
+      for (const hook of ["pre-receive", "update"]) rmSync(path.join(hooks, hook));
       const repository = repositoryAt(url, owner, created.full_name);
       if (Object.keys(files).length > 0) await repository.commit("main", files);
       return repository;

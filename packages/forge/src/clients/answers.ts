@@ -28,10 +28,6 @@ export async function unlessMissing<Result>(request: Promise<Result>): Promise<R
   }
 }
 
-export function isForbidden(error: unknown): error is ForgeError {
-  return error instanceof ForgeError && error.status === 403;
-}
-
 /** Whether two bodies differ only by what forges remove when they store one. */
 export function isSameBody(left: string, right: string): boolean {
   const stored = (body: string) => body.replaceAll("\r", "").trim();

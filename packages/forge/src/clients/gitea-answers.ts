@@ -63,6 +63,8 @@ export function decodeStatuses(json: unknown): Status[] {
       context,
       state: status === "pending" || status === "success" ? status : "failure",
       description,
-      author: creator?.login ?? "",
+      // Gitea names no creator for its own account, which is not in the database, nor for a deleted one. A deleted
+      // account gains nothing by this: while it could set statuses, it could also run a job.
+      author: creator?.login ?? "gitea-actions",
     }));
 }

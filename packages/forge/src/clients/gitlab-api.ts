@@ -17,10 +17,10 @@ import { decode } from "./answers.js";
 import { Connection, jsonOf } from "./connection.js";
 
 export const jobTokenAdvice =
-  "GitLab's CI_JOB_TOKEN can neither comment nor set a status. Set LANDFORM_FORGE_TOKEN to a project access token with the scope api and the role Maintainer.";
+  "GitLab's CI_JOB_TOKEN can neither comment nor set a status. Set LANDFORM_FORGE_TOKEN to a project access token with the scope api.";
 
 const rightsAdvice =
-  "The token needs the scope api and the role Developer. Webhooks and the statuses of protected branches need the role Maintainer.";
+  "The token needs the scope api and the role Developer. To set a status on a protected branch it must be allowed to merge into it, and webhooks need the role Maintainer.";
 
 export type GitLabApi = ReturnType<typeof createGitLabApi>;
 

@@ -1,0 +1,110 @@
+// What only a real Gitea can show. These tests share the server of contract.test.ts, because starting one is costly.
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { DiagnosticList } from "@landform/diagnostics";
+import { connectForge, forgeFromEnvironment, readWebhook } from "@landform/forge";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { startJsonService } from "../../support/loopback-service.js";
+import { removeDirectory } from "../../support/remove-directory.js";
+
+const workflow = "on: pull_request\njobs:\n  plan:\n    runs-on: any\n    steps:\n      - run: landform ci plan\n";
+
+export function giteaTests(site: () => ReturnType<typeof JSON.parse>): void {
+  it("gets signed deliveries, and lets a job of Gitea Actions comment and unblock the merge", async () => {
+    const { gitea, users, repository } = site();
+    const receiver = await startJsonService(() => [200, {}]);
+    onTestFinished(receiver.close);
+    const admin = await connectForge(repository.settings(), { env: {} });
+    await admin.ensureWebhook(receiver.url, "old");
+    const webhook = await admin.ensureWebhook(receiver.url, "secret");
+    await repository.protect("main", ["landform"]);
+    const head = await repository.commit("ci", { ".gitea/workflows/plan.yml": workflow }, { from: "main" });
+    const pull = await repository.openPull("ci");
+
+    const read = (secret: string) =>
+      receiver.requests.map(({ headers, body }) =>
+        readWebhook("gitea", new Headers(headers), Buffer.from(body), secret),
+      );
+    await expect.poll(() => read("secret")).toContainEqual({ type: "push", branch: "ci" });
+    await expect.poll(() => read("secret")).toContainEqual({ type: "pull", number: pull });
+    expect(read("old").filter(Boolean)).toEqual([]);
+    await admin.deleteWebhook(webhook);
+
+    const { token } = await users.owner.api("POST", `${repository.route}/actions/runners/registration-token`);
+    const job = forgeFromEnvironment(await takeJob(gitea.url, token), {}, new DiagnosticList());
+    expect(job).toMatchObject({ pull, commit: head, runUrl: `${gitea.url}/owner/infra/actions/runs/1` });
+    const forge = await connectForge(job.settings, { env: {} });
+    const author = await forge.account();
+    expect(await forge.createComment(pull, "A plan")).toMatchObject({ author: "gitea-actions" });
+    const [comment] = await forge.comments(pull);
+    expect(await forge.updateComment(pull, comment.id, "Another")).toMatchObject({ author, body: "Another" });
+    const issue = await forge.createIssue("Drift", "a");
+    expect(await forge.ownIssues()).toEqual([issue]);
+    expect(await forge.updateIssue(issue.number, { open: false })).toMatchObject({ open: false });
+    expect([await forge.mayWrite("bot"), await forge.mayWrite("reader")]).toEqual([true, false]);
+    expect(await forge.branchHead(await forge.defaultBranch())).toBe((await forge.commit(head)).parents[0]);
+
+    await expect(repository.merge(pull)).rejects.toThrow("Not all required status checks successful");
+    await forge.setStatus(head, { context: "landform", state: "success", description: "Planned" });
+    expect(await forge.statuses(head)).toContainEqual({
+      context: "landform",
+      state: "success",
+      description: "Planned",
+      author,
+    });
+    const merged = await repository.merge(pull, { style: "rebase" });
+    expect(await forge.mergedPullRequests(merged)).toMatchObject([{ number: pull, headCommit: head }]);
+  });
+
+  it("does not take a member of a reading team for a writer", async () => {
+    const { gitea, users } = site();
+    const { owner, bot } = users;
+    await owner.api("POST", "/orgs", { username: "company" });
+    const repository = await gitea.createRepository(owner, "infra", {}, { organization: "company" });
+    const addTeam = async (member: string, permission: string) => {
+      const units_map = { "repo.code": permission, "repo.pulls": permission };
+      const team = { name: permission, permission, units_map, includes_all_repositories: true };
+      await owner.api("PUT", `/teams/${(await owner.api("POST", "/orgs/company/teams", team)).id}/members/${member}`);
+    };
+    const [writer, admin] = await Promise.all(
+      [bot, owner].map((user) => connectForge(repository.settings(user), { env: {} })),
+    );
+    await addTeam("bot", "write");
+    expect([await writer.mayWrite("owner"), await writer.mayWrite("reader")]).toEqual([true, false]);
+    await addTeam("reader", "read");
+    await expect(writer.mayWrite("reader")).rejects.toThrow("of an owner of the organization");
+    expect([await admin.mayWrite("bot"), await admin.mayWrite("reader")]).toEqual([true, false]);
+  });
+}
+
+/** Register as a runner and take one job. Returns the variables that a runner would set for it. */
+async function takeJob(url: string, token: string): Promise<Record<string, string>> {
+  const call = async (method: string, message: object, headers = {}) => {
+    const request = {
+      method: "POST",
+      headers: { "content-type": "application/json", ...headers },
+      body: JSON.stringify(message),
+    };
+    return (await fetch(`${url}/api/actions/runner.v1.RunnerService/${method}`, request)).json();
+  };
+  const { runner } = await call("Register", { name: "test", token, labels: ["any"] });
+  const credentials = { "x-runner-uuid": runner.uuid, "x-runner-token": runner.token };
+  const { context, secrets } = await vi.waitUntil(async () => (await call("FetchTask", {}, credentials)).task, {
+    timeout: 60_000,
+    interval: 250,
+  });
+  const directory = mkdtempSync(path.join(tmpdir(), "landform-event-"));
+  onTestFinished(() => removeDirectory(directory));
+  const GITHUB_EVENT_PATH = path.join(directory, "event.json");
+  writeFileSync(GITHUB_EVENT_PATH, JSON.stringify(context.event));
+  const names = ["server_url", "repository", "event_name", "sha", "run_id", "run_number"];
+  const variables = Object.fromEntries(names.map((name) => [`GITHUB_${name.toUpperCase()}`, context[name]]));
+  return {
+    ...variables,
+    GITEA_ACTIONS: "true",
+    GITHUB_ACTIONS: "true",
+    GITHUB_EVENT_PATH,
+    GITEA_TOKEN: secrets.GITEA_TOKEN,
+  };
+}
