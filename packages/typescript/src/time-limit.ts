@@ -50,15 +50,19 @@ function finish(run: Run): void {
 /** Lets a loop's own check come first, because that knows the line. */
 const graceMs = 250;
 
+/** One for all runs: a context is costly to make, and each one slows down every change of Node's promise hooks. */
+let caller: { readonly context: vm.Context; readonly script: vm.Script } | undefined;
+
 /** V8 interrupts the synchronous part, also in code that is not instrumented. */
 function interruptible<T>(action: () => T, timeoutMs: number): T {
+  caller ??= { context: vm.createContext(), script: new vm.Script("action()") };
+  const { context, script } = caller;
+  context.action = action;
   try {
-    return vm.runInNewContext(
-      "action()",
-      { action },
-      { timeout: Math.ceil(timeoutMs) + graceMs, displayErrors: false },
-    );
+    return script.runInContext(context, { timeout: Math.ceil(timeoutMs) + graceMs, displayErrors: false });
   } catch (error) {
     throw isRecord(error) && error.code === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? new TimeLimitError() : error;
+  } finally {
+    context.action = undefined;
   }
 }
