@@ -1,6 +1,5 @@
 export { Computations } from "./run/computations.js";
 export type { FindKnown } from "./run/declaration-collector.js";
-export { engineFunctions } from "./run/engine-functions.js";
 export { toJavaScript } from "./run/engine-values.js";
 export { type PortingProblem, portableProgram } from "./run/portable.js";
 export type { Declaration, Place, Program } from "./run/program.js";

@@ -1,13 +1,16 @@
 import { readFileSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
+import type { Program } from "@babel/types";
 import { fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { BackgroundWork } from "./background-work.js";
+import { FileChanges } from "./file-changes.js";
 import { Compiler } from "./modules/compiler.js";
 import type { FunctionCopies } from "./modules/function-copies.js";
 import { ModuleSystem } from "./modules/module-system.js";
 import { type Operations, operationRuntime } from "./operations.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
+import { syntaxTree } from "./syntax-tree.js";
 import { checkTimeLimit } from "./time-limit.js";
 import { UserFiles } from "./user-files.js";
 import {
@@ -59,6 +62,8 @@ export interface LoadOptions extends Omit<RunOptions, "files"> {
 export interface Loader {
   readonly files: UserFiles;
   readonly modules: ModuleSystem;
+  /** With `operations`: what the code and its packages have written. */
+  readonly fileChanges: FileChanges;
   /** The exports of a `.ts` or `.js` file, or one error. Diagnostics name files in the way that `file` does. */
   load(file: string, options: LoadOptions): Promise<WithDiagnostics<Readonly<Record<string, unknown>> | undefined>>;
   /** Await `action` and, with `awaitsBackgroundWork`, whatever it starts or opens. Call it under a time limit. */
@@ -67,6 +72,8 @@ export interface Loader {
   fail(error: unknown): void;
   /** With `awaitsBackgroundWork`: let the running `load` or `complete` wait for `promise`. */
   waitFor(promise: Promise<void>): void;
+  /** Parse a text, and run none of it. `undefined` if it is invalid. */
+  syntaxTree(source: string): Promise<Program | undefined>;
   /** For an inline program, which diagnostics call `file`. */
   functionCopies(file: string): Promise<FunctionCopies>;
 }
@@ -74,7 +81,8 @@ export interface Loader {
 export async function createLoader(options: LoaderOptions = {}): Promise<Loader> {
   const files = new UserFiles();
   const work = options.awaitsBackgroundWork === true ? new BackgroundWork() : undefined;
-  const modules = await createModuleSystem(options, files, work);
+  const fileChanges = new FileChanges();
+  const modules = await createModuleSystem(options, files, work, fileChanges);
   const complete = async (action: () => unknown, awaitsConnections = true): Promise<void> => {
     await (work === undefined ? action() : withoutExitCode(() => work.complete(action, awaitsConnections)));
   };
@@ -82,7 +90,9 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
   const loader: Loader = {
     files,
     modules,
+    fileChanges,
     complete,
+    syntaxTree: (source) => syntaxTree(source, options.cacheDirectory),
     fail: (error) => work?.fail(error),
     waitFor: (promise) => work?.track(promise),
     functionCopies: async (file) => new (await import("./modules/function-copies.js")).FunctionCopies(loader, file),
@@ -119,6 +129,7 @@ async function createModuleSystem(
   }: LoaderOptions,
   files: UserFiles,
   work: BackgroundWork | undefined,
+  fileChanges: FileChanges,
 ): Promise<ModuleSystem> {
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
   const process = userProcess(env, work, (): string | undefined => modules.mainFile);
@@ -139,6 +150,7 @@ async function createModuleSystem(
     compiler,
     files,
     runtime,
+    fileChanges: operations && fileChanges,
     global: work === undefined ? globalThis : userGlobal(process),
     mainFiles: new Set(mainFiles.map(realPathOf)),
     treatment: operations === undefined ? "plain" : "checked",

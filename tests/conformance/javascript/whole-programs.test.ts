@@ -28,6 +28,33 @@ it.each([
   ['output("o", fn.merge({ a: "kept" }, { a: none ?? undefined }))', { a: "kept" }],
   ['output("o", fn.keys(resource("terraform_data", "a", { for_each: { a: none ?? undefined, b: 1 } })))', ["b"]],
   ['output("o", make("a", none ?? undefined).output)', null],
+  [
+    'output("o", JSON.stringify({ p: compute(late, (z) => ({ z, a: [{ y: 1, b: 2 }] })) }))',
+    '{"p":{"z":"x","a":[{"y":1,"b":2}]}}',
+  ],
+  [
+    'output("o", JSON.parse(JSON.stringify([compute(late, (z) => ({ z })), `${compute(late, (z) => z + "\\n")}`])))',
+    [{ z: "x" }, "x\n"],
+  ],
+  ['output("o", compute(compute(late, (z) => [{ z, a: 1 }])[0] ?? {}, (o) => Object.keys(o)))', ["z", "a"]],
+  [
+    'output("o", compute(compute(compute(late, (z) => ({ z, a: 1 })), ({ z, a }) => ({ a, z })), (o) => Object.keys(o)))',
+    ["a", "z"],
+  ],
+  ['output("o", compute(JSON.stringify(`${compute(late, () => "e\\u0301")}`), (s) => s.length))', 4],
+  [
+    'const c = compute(late, () => [1e17, 2n, undefined]); output("o", compute([c[0], c[1], c[2]], (all) => all.map((v) => typeof v)))',
+    ["number", "bigint", "undefined"],
+  ],
+  ['output("o", compute(compute(late, (v) => new Set([v, "a"])), (s) => [s.size, ...s]))', [2, "x", "a"]],
+  ['output("o", JSON.stringify(none ?? { z: late, a: 1 }))', '{"z":"x","a":1}'],
+  [
+    'output("o", compute([none ?? { z: 1, a: 2 }, late ?? { z: 1, a: 2 }], ([o, v]) => [Object.keys(o), v]))',
+    [["z", "a"], "x"],
+  ],
+  ['const d = new Date(0); output("o", compute([late, d], ([, at]) => at.getTime())); d.setTime(1)', 0],
+  ['output("o", `${compute(late, () => 1.5e21)}`)', "1.5e+21"],
+  ['import Y from "yaml"; output("o", Y.stringify(compute(late, (z) => ({ z, a: 1 }))))', "z: x\na: 1\n"],
   ['output("o", ((a = 1, { b = 2 } = {}) => [a, b])(late ?? undefined))', ["x", 2]],
   ['output("o", compute(none ?? undefined, (v) => typeof v))', "undefined"],
   ['compute(late, (v) => { if (v !== "x") throw new Error("no"); }); output("o", 1)', 1],
@@ -99,6 +126,14 @@ it.each([
   ["const all = []; compute(late, (v) => all.push(v))", "It changes all.push"],
   ["compute(late, () => { process.exitCode = 1; })", "exit code"],
   ['compute(late, () => { Promise.reject(new Error("no")); })', "work that failed"],
+  ["compute(compute(late, () => [{ a: 1, b: 2 }, { b: 2, a: 1 }])[0], Object.keys)", "several results"],
+  ['import _ from "lodash"; output("o", _.uniqueId(`${late}`))', "at the end of the program"],
+  ['const u = new URL("https://a.example"); compute(late, () => u.href); u.pathname = "b"', "reads u.href"],
+  ["const b = Buffer.alloc(1); compute(late, () => b.toString()); b.fill(1)", "reads b.toString"],
+  [
+    'import Y from "yaml"; const d = new Y.Document({}); compute(late, () => d.toString()); d.set("a", 1)',
+    "reads d.toString",
+  ],
   ["let p = 100; map(list, () => (p += 10))", "another result each time"],
   ["let n = 0; map(list, (v) => { n += 1; return v; })", "changes a variable"],
   ["const all = []; dynamic(list, (v) => { all.push(1); return { v }; })", "changes a variable"],
@@ -153,6 +188,26 @@ describe("with other files", () => {
     ],
   ])("refuses %s", async (program, reason) => {
     expect(await outcome(program, ".")).toEqual({ refusal: expect.stringContaining(reason), line: 4 });
+  });
+
+  const withFile = (program) =>
+    `import fs from "node:fs"; import { asset } from "landform/config"; import { execSync } from "node:child_process"; fs.writeFileSync("f", "1"); ${program}`;
+  const reading = 'output("o", compute(late, (v) => v + fs.readFileSync("f")));';
+
+  it.each([
+    [`${reading} fs.writeFileSync("f", "2")`, "which the program changes"],
+    [`${reading} await fs.promises.rm("f")`, "which the program changes"],
+    [`${reading} fs.writeFileSync("g", "2"); fs.renameSync("g", "f")`, "which the program changes"],
+    [`${reading} execSync("echo 2 > f")`, "which the program changes"],
+    ['compute(late, () => String(execSync("sort f"))); fs.writeFileSync("f", "2")', "which the program changes"],
+    ['compute(late, () => fs.existsSync("g")); fs.writeFileSync("g", "")', "which the program changes"],
+    ['make("a", asset("f").path); fs.writeFileSync("f", "2")', "has made an asset"],
+  ])("refuses a file that changes in %s", async (program, reason) => {
+    expect(await outcome(withFile(program), ".")).toEqual({ refusal: expect.stringContaining(reason), line: 4 });
+  });
+
+  it("lets compute read a file that was written before the call", async () => {
+    expect(await outcome(withFile(`${reading} fs.writeFileSync("g", "2")`), ".")).toEqual({ value: "x1" });
   });
 
   it("removes the globals that a package has set", async () => {

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { fileProblem } from "@landform/diagnostics";
 import { encodeConstant } from "./encode.js";
@@ -67,6 +67,9 @@ function assetOf(file: string, name: string): Asset {
   const content = reading(file, (found) => readFileSync(found));
   const sha256 = createHash("sha256").update(content).digest();
   const relative = path.relative(collector().directory, file).replaceAll(path.sep, "/");
+  const isUnchanged = (): boolean =>
+    existsSync(file) && createHash("sha256").update(readFileSync(file)).digest().equals(sha256);
+  collector().holdFile(file, relative, isUnchanged);
   return {
     name,
     path: `${placeholderFor("path.module")}/${relative}`,

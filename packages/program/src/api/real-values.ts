@@ -1,4 +1,5 @@
 // Data that holds references, and the same data with their real values.
+import { copyOfBuiltIn } from "./built-in-values.js";
 import { factsOf } from "./facts.js";
 import { hasPlaceholder, templateParts } from "./placeholder.js";
 import { expressionOf } from "./reference.js";
@@ -38,7 +39,7 @@ export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown): 
     if (typeof item !== "object" || item === null) return replace(item);
     if (copies.has(item)) return copies.get(item);
     const target = emptyLike(item);
-    if (target === undefined) return item;
+    if (target === undefined) return copyOfBuiltIn(item) ?? item;
     copies.set(item, target);
     if (item instanceof Map && target instanceof Map)
       for (const [key, member] of item) target.set(copy(key), copy(member));

@@ -12,6 +12,8 @@ export interface Facts {
   readonly isOptional?: boolean;
   /** A resource with `for_each`, whose instances the language selects only with an index. */
   readonly hasInstanceKeys?: boolean;
+  /** For a deferred call of `JSON.stringify`: the result of `jsonText` that it stands for. */
+  readonly jsonForm?: string;
 }
 
 /** A function that the engine calls when its inputs are known. */
@@ -44,6 +46,12 @@ export interface Collector {
   bind(names: readonly string[], wrap: (code: string) => string): void;
   /** The code of an expression that gives the computation's result. */
   defer(computation: Computation): string;
+  /** Where a computation takes the value of `code`, it gets that of the code that `exact` gives. */
+  substituteForJavaScript(code: string, exact: () => string): void;
+  /** Whether `code` may give a value that the program has made, which the engine does not keep exactly. */
+  isComputed(code: string): boolean;
+  /** Fail at the calling line if the program changes an asset's file, whose path in the module is `name`, and uses that path. */
+  holdFile(file: string, name: string, isUnchanged: () => boolean): void;
   /** The result of `build`, which the engine evaluates for each element. It calls `callback`, which may have no effects. */
   template<Result extends Json>(name: string, callback: object, build: () => Result): Result;
   /** Fail at the calling line if `findProblem` gives a message when the program has ended. */

@@ -1,6 +1,8 @@
 // What a callback uses of the variables around it. That matters where it does not run when and as often as JavaScript
 // would run it: the engine calls the function of `compute` later, and that of `map` stands for all elements.
+import { EventEmitter } from "node:events";
 import type { Readers } from "@landform/typescript";
+import { stateOfBuiltIn } from "../api/built-in-values.js";
 import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
 import { isCallable } from "./call.js";
@@ -46,19 +48,20 @@ const maxFunctions = 200;
 
 /**
  * Note the values that `callback` captures, and those of the program's functions and methods among them. The result gives
- * the path of one that has changed since.
+ * the path of one that has changed since. Instances of a package's classes count by their members only `withInstances`,
+ * because a call of the callback may fill their caches.
  */
-export function watchCaptures(callback: object): () => string | undefined {
+export function watchCaptures(callback: object, withInstances = false): () => string | undefined {
   const uses: Use[] = [{ readers: captures.get(callback) ?? definitions.get(callback)?.() ?? {}, receiver: undefined }];
   const receivers = new Map<unknown, Set<unknown>>();
   const noted: { readonly path: string; readonly hasChanged: () => boolean }[] = [];
   for (const { readers, receiver, through } of uses) {
     for (const [path, read] of Object.entries(readers)) {
-      const found = resolve(read, receiver);
+      const found = resolve(read, receiver, withInstances);
       if (found === undefined) continue;
-      const contents = contentsOf(found.value);
+      const contents = contentsOf(found.value, withInstances);
       const hasChanged = (): boolean => {
-        const present = contentsOf(resolve(read, receiver)?.value);
+        const present = contentsOf(resolve(read, receiver, withInstances)?.value, withInstances);
         return present.length !== contents.length || present.some((part, index) => !Object.is(part, contents[index]));
       };
       noted.push({ path: through === undefined ? path : `${path} through ${through}`, hasChanged });
@@ -104,8 +107,8 @@ export function mayDeclare(callback: object): boolean {
   });
 }
 
-/** Ends at a reference, a getter or a collection's method. `undefined` if the variable is declared further down. */
-function resolve(read: Readers[string], receiver: unknown): Found | undefined {
+/** Ends at a reference, a getter or a method that is not the program's. `undefined` if the variable is declared further down. */
+function resolve(read: Readers[string], receiver: unknown, withInstances = false): Found | undefined {
   let steps: readonly unknown[];
   try {
     steps = read(receiver);
@@ -117,7 +120,9 @@ function resolve(read: Readers[string], receiver: unknown): Found | undefined {
   for (const key of steps.slice(1)) {
     if (!isObject(value) || isSymbolic(value) || (typeof key !== "string" && typeof key !== "number")) break;
     const member = memberOf(value, key);
-    if (isCollection(value) && member !== undefined && !Object.hasOwn(value, key)) break;
+    const isInherited = member !== undefined && !Object.hasOwn(value, key);
+    if (isInherited && (isCollection(value) || (withInstances && isForeignInstance(value)))) break;
+    if (stateOfBuiltIn(value) !== undefined) break;
     owner = value;
     if (definitions.has(Object(member?.get))) return { value: member?.get, owner };
     // The exports of a module are getters.
@@ -145,8 +150,8 @@ function isCollection(
 /** Keeps the cost of each call constant, also where many functions capture one large table. */
 const maxParts = 2000;
 
-/** `value` and its parts, breadth first. An instance of a package's class, such as a client, counts only by its identity. */
-function contentsOf(value: unknown): readonly unknown[] {
+/** `value` and its parts, breadth first. */
+function contentsOf(value: unknown, withInstances: boolean): readonly unknown[] {
   const parts: unknown[] = [value];
   const seen = new Set<unknown>();
   for (const [index, part] of parts.entries()) {
@@ -154,15 +159,25 @@ function contentsOf(value: unknown): readonly unknown[] {
     if (code !== undefined) parts[index] = code;
     else if (parts.length < maxParts && !seen.has(part)) {
       seen.add(part);
-      for (const inner of partsOf(part)) parts.push(inner);
+      for (const inner of partsOf(part, withInstances)) parts.push(inner);
     }
   }
   return parts;
 }
 
-function partsOf(value: unknown): readonly unknown[] {
+/** Of a class of Node or of a package. Streams, connections and the like change by themselves, and are left out. */
+function isForeignInstance(value: object): boolean {
+  if (isCallable(value) || isPlainObject(value) || value instanceof EventEmitter) return false;
+  return !isOwnPrototype(Object.getPrototypeOf(value));
+}
+
+function partsOf(value: unknown, withInstances: boolean): readonly unknown[] {
   if (value instanceof Map) return [...value].flat();
   if (isCollection(value)) return [...value];
-  if (!isObject(value) || !(isPlainObject(value) || isOwnPrototype(Object.getPrototypeOf(value)))) return [];
+  const state = stateOfBuiltIn(value);
+  if (state !== undefined) return [state];
+  if (!isObject(value)) return [];
+  const isOwn = isPlainObject(value) || isOwnPrototype(Object.getPrototypeOf(value));
+  if (!isOwn && !(withInstances && isForeignInstance(value))) return [];
   return Object.keys(value).flatMap((name) => [name, heldBy(Object.getOwnPropertyDescriptor(value, name))]);
 }

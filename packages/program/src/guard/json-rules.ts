@@ -1,8 +1,10 @@
 import { assumePresent, factsOf, valueName } from "../api/facts.js";
+import { textFunction } from "../api/function-names.js";
 import { fromJsonText, jsonText } from "../api/json-text.js";
 import { hasPlaceholder, jsonPlaceholderFor, placeholderFor, replacePlaceholders } from "../api/placeholder.js";
 import { isSymbolic, mapLeaves } from "../api/real-values.js";
 import { expressionOf, reference } from "../api/reference.js";
+import { collector } from "../api/shared.js";
 import { assumeNoMatch, assumePrimitive } from "./assumptions.js";
 import { type Call, type Checks, invoke, isCallable } from "./call.js";
 import { type RuleTable, unlisted } from "./rule-table.js";
@@ -35,8 +37,20 @@ function stringify(call: Call, { operations }: Checks): unknown {
   return replacePlaceholders(text, (code, isJson) => {
     const { kind } = factsOf(code);
     const needsNoEscapes = !isJson && (kind === "number" || kind === "boolean");
+    if (collector().isComputed(code)) return placeholderFor(deferredJson(code, isJson));
     return placeholderFor(needsNoEscapes ? code : jsonText(code, isJson ? "value" : "inString"));
   });
+}
+
+/** The engine's own function would see the result of `compute` with sorted keys and normalized strings. */
+function deferredJson(code: string, isWhole: boolean): string {
+  const run = ([value]: readonly unknown[]): string =>
+    isWhole ? (JSON.stringify(value) ?? "null") : JSON.stringify(String(value)).slice(1, -1);
+  const inputs = [isWhole ? code : `${textFunction}(${code})`];
+  const jsonForm = jsonText(code, isWhole ? "value" : "inString");
+  const deferred = collector().defer({ what: "The call of JSON.stringify", inputs, run, approximation: jsonForm });
+  collector().facts.set(deferred, { kind: "string", isNonNull: true, jsonForm });
+  return deferred;
 }
 
 /** Undoes `stringify`. Any other reference has to stand inside a string, and to need no escapes there. */
@@ -44,7 +58,8 @@ function parse(call: Call): unknown {
   const [text, reviver] = call.args;
   if (typeof text !== "string" || !isSymbolic(text) || reviver !== undefined) return unlisted(call);
   const values = new Map<string, unknown>();
-  const plain = replacePlaceholders(text, (code) => {
+  const plain = replacePlaceholders(text, (given) => {
+    const code = factsOf(given).jsonForm ?? given;
     const whole = fromJsonText(code, "value");
     if (whole !== undefined) {
       values.set(jsonPlaceholderFor(whole), reference(whole));

@@ -42,11 +42,25 @@ export function callPackage(given: Call): unknown {
     const text = deferText(call, result);
     // Even if the program does not use the text, it may have acted on its being a string.
     collector().verify(encodeExpression(text));
+    holdResult(plain, before, result);
     return text;
   }
   if (hidesReferences(result, call.receiver, isPure)) refuseValue(symbolic, `pass it to ${call.name}, which keeps it`);
   verify(call, { before, after: data, result, callbacks });
   return result;
+}
+
+/** The engine repeats the call after the program, which may have changed the package's settings or its environment by then. */
+function holdResult(call: Call, before: unknown, result: string): void {
+  const [receiver, args]: [unknown, unknown[]] = Object(before);
+  const problem = `${call.name || "This function"} gives another result at the end of the program than at this line, and the engine calls it later still. Configure the package before its first use, or use known(...) for a variable.`;
+  collector().checkAtEnd(() => {
+    try {
+      return invoke({ ...call, receiver, args }) === result ? undefined : problem;
+    } catch {
+      return problem;
+    }
+  });
 }
 
 function record(call: Call, passed: unknown): { readonly result: unknown; readonly callbacks: readonly Callback[] } {

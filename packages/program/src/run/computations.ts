@@ -12,7 +12,9 @@ import {
 import { invariant } from "@landform/diagnostics";
 import { type Loader, runUserCode } from "@landform/typescript";
 import { watchCaptures } from "../guard/captures.js";
+import { engineFunctions } from "./engine-functions.js";
 import { fromJavaScript, toJavaScript } from "./engine-values.js";
+import { computationsSelectedBy, OriginalResults } from "./original-results.js";
 import type { DeferredCall } from "./program.js";
 
 interface Source {
@@ -27,6 +29,9 @@ export class Computations {
   readonly results: Map<string, string>;
   /** Absent for a saved plan that is only shown: every result is then unknown. */
   source: Source | undefined;
+  readonly #originals = new OriginalResults();
+  /** The other functions that the program's expressions call. */
+  readonly functions = engineFunctions(this.#originals);
 
   constructor(results: Iterable<readonly [string, string]> = []) {
     this.results = new Map(results);
@@ -40,7 +45,16 @@ export class Computations {
     if (call === undefined) return functionError("only a TypeScript program can use this function");
     const { value: plain, marks } = withoutMarksDeep(inputs);
     const what = `${call.what} at ${call.file}:${call.line}`;
-    const run = async (): Promise<Value> => fromJavaScript(await call.run(Object(toJavaScript(plain))));
+    const evaluate = async (): Promise<Value> => {
+      const values: readonly unknown[] = Object(toJavaScript(plain));
+      const result = await call.run(
+        call.inputs.map((code, at) => this.#originals.restore(computationsSelectedBy(code, computations), values[at])),
+      );
+      const converted = fromJavaScript(result);
+      this.#originals.add(id, result);
+      return converted;
+    };
+    const run = (): Promise<Value> => withUnchangedFiles(evaluate, call, loader);
     const { callback } = call;
     const compute = callback === undefined ? run : (): Promise<Value> => withoutEffects(run, callback, loader);
     const { value, diagnostics } = await runUserCode(compute, { what, timeoutMs, files: loader.files });
@@ -63,6 +77,20 @@ export class Computations {
     this.results.set(key, before);
     return before === digest;
   }
+}
+
+/** A changed file is the cause also where `run` fails, as it does for one that was deleted. */
+async function withUnchangedFiles(run: () => Promise<Value>, { moment }: DeferredCall, loader: Loader): Promise<Value> {
+  let result: Promise<Value> | undefined;
+  const stale = await loader.fileChanges.staleReadOf(() => {
+    result = run();
+    return result.catch(() => {});
+  }, moment);
+  invariant(result !== undefined, "the action starts at once");
+  if (stale === undefined) return result;
+  throw new Error(
+    `It reads ${stale}, which the program changes after this line, and the engine calls it later still. Read the file into a const first.`,
+  );
 }
 
 /** The program has ended, so it would miss what `callback` changes, and nothing else would notice a failure of its work. */

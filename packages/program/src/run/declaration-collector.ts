@@ -7,6 +7,7 @@ import { type Collector, type Computation, type Facts, type Json, refuse } from 
 import { watchCaptures } from "../guard/captures.js";
 import { functionName } from "../guard/rule-table.js";
 import { Checks, scopedNames } from "./checks.js";
+import { computationsSelectedBy } from "./original-results.js";
 import type { Declaration, DeferredCall, Place, Program } from "./program.js";
 
 /** The present value of `code`, given what the program has declared so far. Throws if there is none. */
@@ -33,6 +34,7 @@ export class DeclarationCollector implements Collector {
   readonly #declarations: Declaration[] = [];
   readonly #allowed: string[] = [];
   readonly #computations: DeferredCall[] = [];
+  readonly #substitutes = new Map<string, () => string>();
   readonly #checks = new Checks<Place>();
   readonly #unique = new Map<string, Declaration>();
   readonly #relativeNames = new Map<string, string>();
@@ -81,9 +83,33 @@ export class DeclarationCollector implements Collector {
 
   defer(computation: Computation): string {
     if (computation.callback !== undefined) this.#holdCaptures(computation.callback);
-    const code = `${computeFunction}(${this.#computations.length}, [${computation.inputs.join(", ")}])`;
-    this.#computations.push({ ...computation, code, ...this.#place() });
+    const inputs = computation.inputs.map((input) => this.#substituted(input));
+    const code = `${computeFunction}(${this.#computations.length}, [${inputs.join(", ")}])`;
+    const moment = this.#surroundings.loader.fileChanges.now();
+    this.#computations.push({ ...computation, inputs, code, moment, ...this.#place() });
     return code;
+  }
+
+  substituteForJavaScript(code: string, exact: () => string): void {
+    this.#substitutes.set(code, exact);
+  }
+
+  isComputed(code: string): boolean {
+    if ([...this.#substitutes.keys()].some((each) => code.includes(each))) return true;
+    return computationsSelectedBy(code, this.#computations).some(
+      (id) => this.#computations[id]?.callback !== undefined,
+    );
+  }
+
+  holdFile(file: string, name: string, isUnchanged: () => boolean): void {
+    const { fileChanges } = this.#surroundings.loader;
+    const moment = fileChanges.now();
+    const isUsed = (): boolean => this.#declarations.some(({ body }) => JSON.stringify(body).includes(`}/${name}`));
+    this.checkAtEnd(() =>
+      fileChanges.hasChanged(file, moment) && !isUnchanged() && isUsed()
+        ? `The program changes ${name} after this line has made an asset of it, so a provider would read other content. Give each content its own file.`
+        : undefined,
+    );
   }
 
   template<Result extends Json>(name: string, callback: object, build: () => Result): Result {
@@ -153,6 +179,7 @@ export class DeclarationCollector implements Collector {
   /** The first mistake that shows only when the whole program has run. */
   finish(): Problem | undefined {
     this.#isFinished = true;
+    this.#surroundings.loader.fileChanges.end();
     this.#keepUnusedComputations();
     for (const { place, findProblem } of this.#endChecks) {
       const detail = findProblem();
@@ -177,8 +204,15 @@ export class DeclarationCollector implements Collector {
     return { declarations, allowed: this.#allowed, computations: this.#computations, knownAt: this.#knownAt };
   }
 
+  #substituted(input: string): string {
+    let code = input;
+    // A later one may contain an earlier one.
+    for (const [each, exact] of [...this.#substitutes].reverse()) code = code.replaceAll(each, () => exact());
+    return code;
+  }
+
   #holdCaptures(callback: object): void {
-    const findChange = watchCaptures(callback);
+    const findChange = watchCaptures(callback, true);
     this.checkAtEnd(() => {
       const changed = findChange();
       return (

@@ -16,6 +16,7 @@ import {
 } from "@landform/cty";
 import { failFunction, jsonFunction, textFunction } from "../api/function-names.js";
 import { toJavaScript } from "./engine-values.js";
+import type { OriginalResults } from "./original-results.js";
 
 const anyValue = { name: "value", type: dynamic, allowNull: true, allowUnknown: true, allowDynamic: true };
 
@@ -26,7 +27,7 @@ const fail: CtyFunction = {
   call: ([message = dynamicUnknown]) => functionError(asString(message)),
 };
 
-const text: CtyFunction = {
+const text = (originals: OriginalResults): CtyFunction => ({
   description: "Gives a value for a template. Unlike HCL, JavaScript writes very small numbers with an exponent.",
   parameters: [{ ...anyValue, allowMarked: true }],
   returnType: () => dynamic,
@@ -35,10 +36,10 @@ const text: CtyFunction = {
     if (value.kind === "null")
       return functionError('A reference in a string is null. Give it a fallback with "??", or use compute');
     if (value.kind !== "known" || value.type.kind === "string" || value.type.kind === "bool") return marked;
-    if (value.type.kind === "number") return withMarks(stringValue(String(toJavaScript(value))), marks);
+    if (value.type.kind === "number") return withMarks(stringValue(originals.textOf(toJavaScript(value))), marks);
     return functionError("A reference in a string is a list or an object. Use JSON.stringify, join or compute");
   },
-};
+});
 
 const json: CtyFunction = {
   description: "Gives what JSON.stringify gives.",
@@ -48,11 +49,13 @@ const json: CtyFunction = {
     isWhollyKnown(value) ? stringValue(stringify(toJavaScript(value))) : unknownValue(string, { notNull: true }),
 };
 
-export const engineFunctions: ReadonlyMap<string, CtyFunction> = new Map([
-  [failFunction, fail],
-  [textFunction, text],
-  [jsonFunction, json],
-]);
+export function engineFunctions(originals: OriginalResults): ReadonlyMap<string, CtyFunction> {
+  return new Map([
+    [failFunction, fail],
+    [textFunction, text(originals)],
+    [jsonFunction, json],
+  ]);
+}
 
 /** Also writes a `bigint`. */
 function stringify(value: unknown): string {

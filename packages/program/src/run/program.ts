@@ -1,3 +1,4 @@
+import type { Moment } from "@landform/typescript";
 import type { Computation, Json } from "../api/shared.js";
 
 /** A line of a program. */
@@ -19,6 +20,8 @@ export interface Declaration extends Place {
 export interface DeferredCall extends Computation, Place {
   /** The expression that calls it. */
   readonly code: string;
+  /** When JavaScript would have called it. */
+  readonly moment: Moment;
 }
 
 export interface Program {

@@ -64,7 +64,7 @@ class Run {
 
   async start(): Promise<ProgramRun> {
     const { directory, env, findKnown, openLoader } = this.#request;
-    const loader = await openLoader({
+    const loader: Loader = await openLoader({
       env,
       awaitsBackgroundWork: true,
       awaitsConnections: true,
@@ -74,7 +74,8 @@ class Run {
         (this.#operations = createGuard({
           originOf: (callee) => (this.#copies?.originOf(callee) === "package" ? "package" : modules.originOf(callee)),
           isSharedState: (object) => modules.isSharedState(object),
-          checkedCopy: (callee) => this.#copies?.copyOf(callee),
+          // An inline program has imported Node's modules before, so the loader has not adapted them.
+          checkedCopy: (callee) => this.#copies && (this.#copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
           onUse: (callee) => this.#used.add(callee),
         })),
     });

@@ -3,7 +3,6 @@ import type { FunctionError, Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import {
   Computations,
-  engineFunctions,
   formatDocument,
   formatRecord,
   guardDocument,
@@ -17,7 +16,7 @@ import { digestOf, type Sources, userFiles } from "./run-files.js";
 
 /** The program of one module: what it declared, and the functions that it left for the engine to call. */
 export class ModuleProgram implements ProgramRuntime {
-  readonly functions = engineFunctions;
+  readonly functions: ProgramRuntime["functions"];
   readonly request: ProgramRequest;
   /** Those that it was loaded with, which for a saved plan have the plan's variables. */
   readonly options: ProjectOptions;
@@ -34,6 +33,7 @@ export class ModuleProgram implements ProgramRuntime {
     this.options = options;
     this.#stored = stored;
     this.#computations = new Computations(Object.entries(stored.computed?.results ?? {}));
+    this.functions = this.#computations.functions;
   }
 
   get stored(): ProgramRecord {

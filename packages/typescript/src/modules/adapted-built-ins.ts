@@ -3,6 +3,7 @@ import { Duplex } from "node:stream";
 import { promisify } from "node:util";
 import { isRecord } from "@landform/diagnostics";
 import type { BackgroundWork } from "../background-work.js";
+import type { FileChanges } from "../file-changes.js";
 
 type Adapt = (args: readonly unknown[]) => readonly unknown[];
 
@@ -16,6 +17,14 @@ export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, 
   return id === "node:zlib"
     ? adapted(awaited, /^(?:create)?[A-Z]/, (original) => awaitingStream(original, work))
     : awaited;
+}
+
+/** `exports`, whose functions report the files that they use to `changes`. */
+export function withWatchedFiles(id: string, exports: object, changes: FileChanges | undefined): object {
+  if (changes === undefined || !/^node:(?:child_process|fs|fs\/promises)$/.test(id)) return exports;
+  const watched = (module: object): object => adapted(module, /^[a-z]/, (original) => changes.watched(original));
+  if (id !== "node:fs") return watched(exports);
+  return Object.defineProperty(watched(exports), "promises", { value: watched(Reflect.get(exports, "promises")) });
 }
 
 type Original = (...args: unknown[]) => unknown;

@@ -5,11 +5,12 @@ import { fileURLToPath } from "node:url";
 import vm from "node:vm";
 import type { ModuleCache } from "jiti";
 import type { BackgroundWork } from "../background-work.js";
+import type { FileChanges } from "../file-changes.js";
 import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
 import { type Origin, originMark } from "../operations.js";
 import type { UserFiles } from "../user-files.js";
-import { adaptBuiltIn } from "./adapted-built-ins.js";
+import { adaptBuiltIn, withWatchedFiles } from "./adapted-built-ins.js";
 import type { Compilation, Compiler } from "./compiler.js";
 import { ImportedNames, inCycle } from "./imported-names.js";
 import { dependsOnLandform, packageDirectory, parseJsonFile } from "./packages.js";
@@ -17,6 +18,8 @@ import { dependsOnLandform, packageDirectory, parseJsonFile } from "./packages.j
 export interface ModuleSystemOptions {
   readonly compiler: Compiler;
   readonly files: UserFiles;
+  /** Receives the uses of files, if they matter. */
+  readonly fileChanges: FileChanges | undefined;
   /** How the user's own files and packages of components are compiled. */
   readonly treatment: "checked" | "plain";
   /** Loads an entry of `landform`. */
@@ -115,6 +118,7 @@ export class ModuleSystem {
     if (known !== undefined) return known.exports;
     if (id.startsWith("node:")) return this.#builtIn(id);
     if (isEntry(id)) return async ? this.#importEntry(id) : this.#options.requireEntry(id);
+    this.#options.fileChanges?.note("readFile", [id]);
     if (id.endsWith(".json")) return this.#remember(id, parseJsonFile(id));
     if (id.endsWith(".node")) return nativeRequire(id);
     if (!/\.[cm]?[jt]sx?$/.test(id) && packageDirectory(id) === undefined)
@@ -223,7 +227,10 @@ export class ModuleSystem {
     const { process, work } = this.#options.runtime;
     if (id === "node:process") return process;
     if (work === undefined) return nativeRequire(id);
-    if (id !== "node:module") return this.#remember(id, adaptBuiltIn(id, nativeRequire(id), work, process.env));
+    if (id !== "node:module") {
+      const exports = withWatchedFiles(id, nativeRequire(id), this.#options.fileChanges);
+      return this.#remember(id, adaptBuiltIn(id, exports, work, process.env));
+    }
     const ownRequire = (file: string | URL): object =>
       this.#requireFor(String(file).startsWith("file:") ? fileURLToPath(file) : String(file));
     return new Proxy(nodeModule, {
