@@ -17,6 +17,7 @@ const rules: readonly Rule[] = [
   otherRegistries,
   foreignWords,
   undefinedForNull,
+  absentForNull,
   asyncPredicates,
   wrappedVariables,
 ];
@@ -157,6 +158,17 @@ function undefinedForNull(code: string, subject: PlanToCheck): readonly string[]
       subject.plan.changes.some((change) => schemaOf(subject, change)?.attributes.has(attribute));
     if (!exists || new RegExp(`\\b${attribute ?? whole}\\s*===?\\s*null\\b`).test(code)) return [];
     return [`A policy tests ${path} === undefined, but a value that is not set is null. Write ${path} == null.`];
+  });
+}
+
+/** An object has every attribute of its type. */
+function absentForNull(code: string, subject: PlanToCheck): readonly string[] {
+  return matches(code, /!\("(\w+)" in \w+\.after!?\)\s*\)\s*\{?\s*(?:\w+\.)?deny\(/g).flatMap((name) => {
+    const exists = subject.plan.changes.some((change) => schemaOf(subject, change)?.attributes.has(name));
+    if (!exists || new RegExp(`\\.${name}\\b`).test(code)) return [];
+    return [
+      `A policy denies if ${quoted(name)} is not in after, but a value that is not set is there as null. Write after.${name} == null.`,
+    ];
   });
 }
 

@@ -4,13 +4,13 @@ import { createSecretMasker, type Plan, sensitiveTexts } from "@landform/plan";
 import { schemaOf } from "./add-changes.js";
 import { type ApplyCheck, Rechecks } from "./apply-check.js";
 import { buildInput } from "./build-input.js";
-import { impossibleComparisons } from "./impossible-comparisons.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
 import { rootVariables } from "./root-variables.js";
 import { type PolicyResult, runPolicy } from "./run-policy.js";
+import { sourceMistakes } from "./source-mistakes.js";
 
 /** The check of one plan by some policies. It remembers which unknown values they have read, for the apply. */
 export class PlanCheck {
@@ -45,9 +45,7 @@ export class PlanCheck {
 
   /** Run every policy on the plan, and return their findings. */
   async run(): Promise<readonly Diagnostic[]> {
-    const files = Array.from(this.#runtime.loader.files.sources.values(), (bytes) => Buffer.from(bytes).toString());
-    const objects = this.#policies.filter((policy) => this.#runtime.objects.has(policy));
-    const mistakes = impossibleComparisons({ files, checks: objects.map(({ check }) => String(check)) }, this.#subject);
+    const mistakes = await sourceMistakes(this.#policies, this.#runtime, this.#subject, this.#input);
     this.#findings = [...mistakes, ...(await this.#run(this.#policies, this.#input.whole))];
     return this.#masked(this.#findings);
   }

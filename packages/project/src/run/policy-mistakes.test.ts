@@ -129,6 +129,14 @@ it.each([
   [{ "a.ts": `export const make = () => ${denying};\nmake();` }, "It ran."],
   [{ "a.ts": `${fine}export const make = () => ${denying};` }, "nothing uses it"],
   [{ "a.ts": `${fine}export function check2({ deny }) { deny("No."); }` }, "nothing uses it"],
+  [{ "a.ts": 'export default { name: "p", check(_, report) { report?.("No."); } };' }, "gets only one argument"],
+  [
+    { "a.ts": 'export default { name: "p", check: ({ workspace }) => workspace.name !== "a" };' },
+    "workspace is a string",
+  ],
+  [{ "a.ts": `${fine}const p = ${members};` }, "nothing uses it"],
+  [{ "a.ts": `${fine}const p = ${members}, all = [p];` }, "nothing uses it"],
+  [{ "a.ts": `${fine}function check2({ deny }) { deny("No."); }` }, "nothing uses it"],
   [{ "a.ts": `${fine}export const p = { name: "p", chek() {} };` }, '"p" is not a policy'],
   [{ "a.ts": `${fine}export const p = Promise.resolve(${members});` }, "is a promise"],
   [{ "a.ts": `${fine}export const all = [fine, undefined];` }, '"all.1" is not a policy'],
@@ -206,6 +214,60 @@ it.each([
   write({ "a.ts": `import { valueAt } from "landform/policy"; export default definePolicy({ name: "p", ${check} });` });
   const text = await outcome([path.resolve("policies")]);
   expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
+});
+
+const each = (body) => `for (const c of changes) { ${body} }`;
+
+it.each([
+  ['changes.forEach((c) => { if (c.isImport) return "No."; })', "function of forEach"],
+  ["changes.filter((c) => c.isImport).forEach((c) => { if (c.name) return false; })", "function of forEach"],
+  ["const test = (c) => c.isImport && `No ${c.name}.`; changes.forEach(test)", "function of forEach"],
+  ['changes.forEach((c) => { if (!c.isImport) return false; deny(c, "No."); })', undefined],
+  ['changes.forEach((c) => c.isImport && deny(c, "No."))', undefined],
+  [each('if (c.type === "DemoBucket") deny(c, "No.");'), "that a resource block has"],
+  [each('if (c.provider.name === "demo") deny(c, "No.");'), "provider is a string"],
+  [each('if (c.provider.length > 99 || c.after.tags?.name?.first) deny(c, "No.");'), undefined],
+  ['for (const [address, c] of Object.entries(changes)) if (address.startsWith("demo")) deny(c, "No.");', "is a list"],
+  ['for (const [index, c] of Object.entries(changes)) if (index === "9") deny(c, "No.");', undefined],
+  [each('if (!("tags" in c.after)) deny(c, "No.");'), "Write after.tags == null"],
+  [
+    "const assert = () => {}; try { assert(false); } catch (error) { console.error(error); }",
+    "catches a failed assertion",
+  ],
+  ['Promise.all(changes.map(async (c) => { if (JSON.parse("1") > c.name) return "No."; }))', "ignores the message"],
+  ['Promise.allSettled(changes.map(async (c) => { if (c.isImport) throw new Error("No."); }))', "ignores the failures"],
+  ["changes.every((c) => !c.isImport)", "the result of every"],
+  [`function test(c) { if (c.isImport) return "No."; } ${each("test(c);")}`, "the result of test"],
+  [`function test(c) { if (c.isImport) throw new Error("No."); return true; } ${each("test(c);")}`, undefined],
+  [each('if (c.isImport) new Error("No.");'), "does not throw it"],
+  [each('const problem = new Error("No.");'), "does not throw it"],
+  [each("if (c.isImport) deny;"), "without calling it"],
+  [`const found: string[] = []; ${each("found.push(c.name);")}`, "never reads it"],
+  [`const found = []; ${each("found.push(c.name);")} if (found.length > 9) deny("No.")`, undefined],
+  ['const timer = setTimeout(() => deny("No."), 9e6); timer.unref()', "Remove unref"],
+  ['const timer = setTimeout(() => deny("Too slow."), 9e6); timer.unref(); clearTimeout(timer)', undefined],
+  ['setTimeout(() => console.warn("slow"), 9e6).unref()', undefined],
+  [each('if (c.module === "m") deny(c, "No.");'), 'such as "module.app"'],
+  ['if (changes.some(({ module }) => module === null)) deny("No.")', "in the root module"],
+  [each('if (c.address === "module.m.terraform_data.b") deny(c, "No.");'), '"module.m.terraform_data.b[0]"'],
+  [each('if (c.address.startsWith("m.terraform_data")) deny(c, "No.");'), 'the plan has "module.m.terraform_data"'],
+  [`const kept = new Set(["demo-bucket.a"]); ${each('if (kept.has(c.address)) deny(c, "No.");')}`, '"demo_bucket.a"'],
+  [each('if (c.address === "demo_bucket.b" || c.module === "module.n" || c.name === "c") deny(c, "No.");'), undefined],
+])("finds out whether %s can deny", async (body, want) => {
+  write({ "a.ts": `export default definePolicy({ name: "p", check({ changes, deny }) { ${body} } });` });
+  const text = await outcome([path.resolve("policies")]);
+  expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
+});
+
+it("refuses an object that returns its findings to forEach", async () => {
+  const policy = {
+    name: "p",
+    check({ changes }) {
+      // biome-ignore lint/suspicious/useIterableCallbackReturn: the mistake under test
+      changes.forEach(({ name }) => `${name} is not allowed.`);
+    },
+  };
+  expect(await outcome([policy])).toContain("function of forEach");
 });
 
 it("refuses an object whose assertion would only print", async () => {

@@ -1,0 +1,43 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import { impossibleComparisons } from "./impossible-comparisons.js";
+import type { PolicyRuntime } from "./load-policies.js";
+import { lostFindings } from "./lost-findings.js";
+import type { PlanToCheck } from "./plan-to-check.js";
+import type { Policy } from "./policy.js";
+import type { PolicyInput } from "./policy-input.js";
+import { PolicySource } from "./policy-source.js";
+import { wrongAddresses } from "./wrong-addresses.js";
+import { wrongShapes } from "./wrong-shapes.js";
+
+/** Errors for what shows only in the source texts of the policies, and would let every plan pass. */
+export async function sourceMistakes(
+  policies: readonly Policy[],
+  { loader, objects }: PolicyRuntime,
+  subject: PlanToCheck,
+  input: PolicyInput,
+): Promise<readonly Diagnostic[]> {
+  const files = Array.from(loader.files.sources, ([name, bytes]) => ({ name, text: Buffer.from(bytes).toString() }));
+  const checks = policies
+    .filter((policy) => objects.has(policy))
+    .map(({ name, check }) => ({ name, text: String(check) }));
+  const own = files.filter(({ name }) => !/(?:^|\/)node_modules\//.test(name));
+  const details = new Set<string>();
+  for (const { name, text } of [...own, ...checks.map((check) => ({ ...check, text: asModule(check.text) }))]) {
+    const tree = await loader.syntaxTree(text);
+    if (tree === undefined) continue;
+    const source = new PolicySource(tree);
+    for (const problem of [...lostFindings(source), ...wrongAddresses(source, input), ...wrongShapes(source)])
+      details.add(`${name}: ${problem}`);
+  }
+  const texts = { files: files.map(({ text }) => text), checks: checks.map(({ text }) => text) };
+  return [
+    ...impossibleComparisons(texts, subject),
+    ...Array.from(details, (detail): Diagnostic => ({ severity: "error", summary: "Invalid policy", detail })),
+  ];
+}
+
+/** The text of a method is not an expression. */
+function asModule(check: string): string {
+  const isMethod = /^(?:async\s+)?\*?\s*(?!function\b|async\b)[\w$]+\s*\(/.test(check);
+  return isMethod ? `export default { ${check} };` : `export default (${check});`;
+}

@@ -1,0 +1,69 @@
+// Uses of the context that fit the data of another tool, and give `undefined` or an index here.
+import { quoted } from "@landform/diagnostics";
+import type { Syntax } from "@landform/typescript";
+import { listIn, listOf, testsIn } from "./constant-tests.js";
+import { isCall, isFunction, isMember, nameOf, nodesIn, type PolicySource } from "./policy-source.js";
+
+type Node = Syntax.Node;
+
+/** A sentence for each such use in `source`. */
+export function wrongShapes(source: PolicySource): readonly string[] {
+  return source.nodes.flatMap((node) =>
+    [memberOfString, indexAsAddress, foreignType].flatMap((rule) => rule(node, source) ?? []),
+  );
+}
+
+function memberOfString(node: Node, source: PolicySource): string | undefined {
+  if (!isMember(node) || nameOf(node) === "" || nameOf(node) in String.prototype) return undefined;
+  const name = nameOf(node.object);
+  const isString = /^(?:address|mode|module|name|provider|source|type)$/.test(name)
+    ? listOf(node.object, source) !== undefined
+    : name === "workspace" && isOfContext(node.object, source);
+  return isString ? `A policy reads ${name}.${nameOf(node)}, but ${name} is a string.` : undefined;
+}
+
+/** Whether `node` is a member of the argument of a check. */
+function isOfContext(node: Node, source: PolicySource): boolean {
+  const variable = nameOf(isMember(node) ? node.object : node);
+  const takesIt = (each: Node): boolean =>
+    each.type === "ObjectPattern" && [variable, "deny"].every((key) => each.properties.map(nameOf).includes(key));
+  if (!isMember(node) && source.resolve(node) === node && source.nodes.some(takesIt)) return true;
+  for (let outer = source.parentOf(node); outer !== undefined; outer = source.parentOf(outer)) {
+    const [first] = isFunction(outer) ? outer.params : [];
+    if (first === undefined || !nodesIn(first).some((each) => nameOf(each) === variable)) continue;
+    const isCheck = nameOf(outer) === "check" || nameOf(source.parentOf(outer)) === "check";
+    return isCheck && isMember(node) === (first.type === "Identifier");
+  }
+  return false;
+}
+
+/** In Sentinel, changes are a map by address. */
+function indexAsAddress(node: Node, source: PolicySource): string | undefined {
+  if (node.type !== "ForInStatement" && node.type !== "ForOfStatement") return undefined;
+  const isListing = isCall(node.right) && /^(?:entries|keys)$/.test(nameOf(node.right.callee));
+  const listed =
+    node.type === "ForInStatement" ? node.right : isListing && isCall(node.right) && node.right.arguments[0];
+  const list = listed ? listIn(listed, source) : undefined;
+  const pattern = node.left.type === "VariableDeclaration" ? node.left.declarations[0]?.id : undefined;
+  const key = nameOf(pattern?.type === "ArrayPattern" ? pattern.elements[0] : pattern);
+  if (list === undefined || key === "") return undefined;
+  const isMistaken = nodesIn(node.body)
+    .flatMap((each) => testsIn(each, source))
+    .filter(({ subject }) => subject.type === "Identifier" && subject.name === key)
+    .some(({ constants }) => constants.some((each) => each.type === "StringLiteral" && /\D/.test(each.value)));
+  return isMistaken ? `${list} is a list, so ${quoted(key)} is an index. Use the address of each item.` : undefined;
+}
+
+/** Such as the class of a CDK, or a type of CloudFormation. */
+function foreignType(node: Node, source: PolicySource): string | undefined {
+  const constants = testsIn(node, source)
+    .filter(({ subject }) => nameOf(subject) === "type" && listOf(subject, source) !== undefined)
+    .flatMap((test) => test.constants);
+  const [name] = constants.flatMap((each) =>
+    each.type === "StringLiteral" && /^[A-Z]|[.:/]/.test(each.value) ? [each.value] : [],
+  );
+  return (
+    name &&
+    `A policy compares a type with ${quoted(name)}. Write the name that a resource block has, such as "aws_s3_bucket".`
+  );
+}
