@@ -1,5 +1,6 @@
 // The engine calls a program's functions after the program has ended. These must not read a file that it changed meanwhile.
 import { AsyncLocalStorage } from "node:async_hooks";
+// oxlint-disable-next-line no-restricted-imports -- only to recognize its functions when a program calls them
 import childProcess from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
