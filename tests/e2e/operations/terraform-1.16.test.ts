@@ -8,7 +8,7 @@ import { sandbox } from "../../support/sandbox.js";
 const say = defineAction({
   type: "demo_say",
   schema: { text: attr.string({ required: true }) },
-  invoke: ({ config, progress }) => progress(`said ${config.text}`),
+  invoke: ({ config, progress }) => progress(`said ${config.text}, in ${config.text.length} letters`),
 });
 const demo = defineProvider({ name: "demo", version: "1.0.0", actions: [say] });
 
@@ -112,7 +112,7 @@ it.each(["-destroy", "-invoke=action.demo_say.a -target=terraform_data.r"])(
     const text = `action "demo_say" "a" {\nconfig { text = caller.store.sensitive_output }\n}\n${data('store {\ninput = "hush"\nsensitive = true\n}\nlifecycle {\naction_trigger {\nevents = [after_destroy]\nactions = [action.demo_say.a]\n}\n}')}`;
     return planned(text, text, options, async () => {
       expect(await run("show p")).toContain("text = (sensitive value)");
-      expect(await run("apply p")).toContain("said hush");
+      expect(await run("apply p")).toContain("said (sensitive value), in 4 letters");
     });
   },
 );
