@@ -64,6 +64,7 @@ export const folderLayers = {
       ["store"],
       ["sso"],
       ["runs", "http", "create-token.ts", "retire-keys.ts"],
+      ["vcs"],
       ["api", "worker"],
       ["web"],
       ["create-app.ts"],

@@ -1,5 +1,6 @@
 export { connectForge } from "./connect-forge.js";
 export { type ForgeEnvironment, type ForgeFlags, forgeFromEnvironment } from "./environment.js";
+export { configurationFile, FileIndex, pinsOf, upFrom, wayOut } from "./file-index.js";
 export {
   type Comment,
   type Commit,
@@ -15,8 +16,9 @@ export {
   type StatusState,
 } from "./forge.js";
 export { ForgeError, type ForgeErrorReason } from "./forge-error.js";
-export { publishReport } from "./report/publish-report.js";
+export { keepComment, ownComments, publishReport, roomOf } from "./report/publish-report.js";
 export { type RenderedReport, renderReport } from "./report/render-report.js";
 export type { Report, ReportEntry, ReportOutcome } from "./report/report.js";
 export { settingsProblem } from "./settings.js";
+export { detailsOf, differingAddresses, isOfPolicy, type StoredReview } from "./stored/stored-plan.js";
 export { readWebhook, type WebhookEvent, type WebhookHeaders } from "./webhooks/read-webhook.js";

@@ -2,6 +2,7 @@ import { getConnInfo } from "@hono/node-server/conninfo";
 import { codeOf, messageOf } from "@landform/diagnostics";
 import { runExtensions, runExtensionsHeader } from "@landform/http";
 import { type Context, Hono } from "hono";
+import { deliveryRoute } from "./api/forge-routes.js";
 import { apiRoutes, signedRoutes } from "./api/index.js";
 import { errorDocument } from "./api/send.js";
 import { type Database, isTransient } from "./database/database.js";
@@ -104,7 +105,7 @@ export function createApp(database: Database, settings: AppSettings, log: Log): 
     }
   };
 
-  mount(publicRoutes(metrics).map(withoutToken), errorDocument);
+  mount([...publicRoutes(metrics), deliveryRoute].map(withoutToken), errorDocument);
   mount(apiRoutes.map(withToken(bearerToken)), errorDocument, "/api/v2");
   mount(signedRoutes.map(withToken((request) => tokenById(request, signerOf(request)))), errorDocument);
   mount(openPages.map(withoutToken), errorPage);

@@ -3,6 +3,8 @@ const mebibyte = 1024 * 1024;
 /** docs/server.md lists these. */
 export const limits = {
   bodyBytes: mebibyte,
+  /** A webhook of a forge. GitHub sends none that is larger. */
+  deliveryBytes: 25 * mebibyte,
   uploadBytes: 64 * mebibyte,
   /** How long the URL for an upload lasts. */
   uploadSeconds: 15 * 60,

@@ -7,8 +7,10 @@ import { type Log, SetupError } from "./errors.js";
 /** Each column of encrypted values, with the place that its values are sealed for. */
 export const sealedColumns = {
   "configurations.archive": "'configuration ' || id",
+  "forge_connections.token": "'forge ' || id",
   "journal_entries.content": "'journal ' || workspace_id || ' ' || name",
   "people.refresh_token": "'person ' || id",
+  "repositories.webhook_secret": "'repository ' || id",
   "run_artifacts.content": "'artifact ' || run_id || ' ' || name",
   "run_logs.text": "'log ' || run_id || ' ' || phase || ' ' || end_offset",
   "runs.variables": "'variables ' || id",

@@ -14,7 +14,7 @@ export { defaultRootParallelism, type RootSet, type RootsRun, rootError } from "
 export { splitRootAddress } from "./root-addresses.js";
 export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 export { encodeRootsPlan, openRootsPlan } from "./saved-roots-plan.js";
-export { keyMasker, maskedKeys, withoutSecretKeys } from "./secret-keys.js";
+export { keyMasker, maskedKeys, maskerOfKeys, withoutKeys, withoutSecretKeys } from "./secret-keys.js";
 export { createKeyMask, maskKeys } from "./secrets.js";
 export { affectedRoots, type RootSelection, selectRoots } from "./select-roots.js";
 export { shownOutputs } from "./shown-outputs.js";

@@ -68,17 +68,27 @@ function keysIn({ module, resource, key }: AbsResourceInstance) {
 
 /** Replaces the `secretKeys` of a root wherever a text has them in an address. */
 export function keyMasker(root: RootPlan): (text: string) => string {
+  return maskerOfKeys(secretKeys(root));
+}
+
+/** Replaces these instance keys wherever a text has them in an address. */
+export function maskerOfKeys(keys: readonly string[]): (text: string) => string {
   const placeholders = new Map(
-    secretKeys(root).map((key, index) => [formatInstanceKey(key), `["(sensitive value ${index + 1})"]`]),
+    keys.map((key, index) => [formatInstanceKey(key), `["(sensitive value ${index + 1})"]`]),
   );
   return (text) => (placeholders.size === 0 ? text : text.replace(quotedKey, (key) => placeholders.get(key) ?? key));
 }
 
 /** A root's review without its `secretKeys`. */
 export function withoutSecretKeys(reviewed: ReviewedPlan, root: RootPlan): ReviewedPlan {
+  return withoutKeys(reviewed, secretKeys(root));
+}
+
+/** A review with placeholders for these instance keys, except in its findings. */
+export function withoutKeys(reviewed: ReviewedPlan, keys: readonly string[]): ReviewedPlan {
   const { details } = reviewed;
-  if (details === undefined || secretKeys(root).length === 0) return reviewed;
-  const mask = keyMasker(root);
+  if (details === undefined || keys.length === 0) return reviewed;
+  const mask = maskerOfKeys(keys);
   type Change = Parameters<typeof details.causesOf>[0];
   const originals = new Map<Change, Change>();
   const maskChange = (change: Change): Change => {

@@ -83,6 +83,7 @@ const callers = {
     const task = {
       action: "plan",
       isUnlocked: true,
+      keepsReview: false,
       keepsPlan: true,
       workspace: "default",
       workingDirectory: "",

@@ -42,6 +42,13 @@ const table = `
   read   member        GET /app/:organization/@teams
   read   member        GET /app/:organization/@teams/:team
   read   member        GET /app/:organization/@variable-sets
+  read   member        GET /organizations/:organization/oauth-clients
+  read   member        GET /organizations/:organization/oauth-tokens
+  read   member        GET /oauth-clients/:connection
+  read   member        GET /oauth-tokens/:connection
+  read   member        GET /app/:organization/@forges
+  read   workspace     GET /configuration-versions/:configuration/ingress-attributes
+  read   workspace     GET /app/:organization/:workspace/repository
   read   workspace     GET /workspaces/:workspace/vars
   read   workspace     GET /workspaces/:workspace/all-vars
   read   workspace     GET /workspaces/:workspace/vars/:variable
@@ -90,6 +97,7 @@ const table = `
   plan   workspace     POST /workspaces/:workspace/actions/check-drift
   plan   workspace     POST /app/:organization/:workspace/check-drift
   plan   workspace     POST /runs/:run/comments
+  plan   workspace     POST /runs/:run/actions/plan-again
   plan   workspace     GET /configuration-versions/:configuration/download
   apply  workspace     POST /runs/:run/actions/apply
   apply  workspace     POST /runs/:run/actions/discard
@@ -181,6 +189,11 @@ const table = `
   admin  organization  POST /varsets/:set/relationships/vars
   admin  organization  PATCH /varsets/:set/relationships/vars/:variable
   admin  organization  DELETE /varsets/:set/relationships/vars/:variable
+  admin  organization  POST /organizations/:organization/oauth-clients
+  admin  organization  PATCH /oauth-clients/:connection
+  admin  organization  DELETE /oauth-clients/:connection
+  admin  organization  PATCH /oauth-tokens/:connection
+  admin  organization  DELETE /oauth-tokens/:connection
   admin  organization  GET /app/:organization/@audit
   admin  server        POST /organizations
   admin  server        POST /tokens

@@ -119,6 +119,12 @@ describe.skipIf(!havePostgres)(`access to the server (${withoutPostgres})`, () =
       return (await server.api("POST", `/workspaces/${workspace.id}/notification-configurations`, resource(settings)))
         .id;
     },
+    connection: () =>
+      create("/organizations/default/oauth-clients", {
+        "service-provider": "gitea",
+        "http-url": server.url,
+        "oauth-token-string": "unused",
+      }),
     name: () => server.api("PUT", "/organizations/default/policies/policy", policy).then(() => "policy"),
     token: async ({ secret }) =>
       (await server.send("POST", "/api/v2/account/tokens", { token: secret, body: resource() })).json.data?.id ??

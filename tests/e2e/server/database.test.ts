@@ -1,10 +1,15 @@
+import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { migrations } from "../../../packages/server/src/database/migrations.js";
 import { openDatabase } from "../../../packages/server/src/database/open-database.js";
-import { sealedColumns } from "../../../packages/server/src/retire-keys.js";
+import { retireKeys, sealedColumns } from "../../../packages/server/src/retire-keys.js";
+import { currentConfiguration } from "../../../packages/server/src/store/configurations.js";
+import { createConnection, readConnectionToken } from "../../../packages/server/src/store/forge-connections.js";
 import { createOrganization } from "../../../packages/server/src/store/organizations.js";
 import { listProjects } from "../../../packages/server/src/store/projects.js";
+import { readWebhookSecret, useRepository } from "../../../packages/server/src/store/repositories.js";
 import { publishSetting } from "../../../packages/server/src/store/settings.js";
-import { createWorkspace } from "../../../packages/server/src/store/workspaces.js";
+import { createWorkspace, findWorkspace } from "../../../packages/server/src/store/workspaces.js";
 import { cleanUp } from "../../../packages/server/src/worker/clean-up.js";
 import { havePostgres, type PostgresServer, startPostgres } from "../../support/postgres-server.js";
 
@@ -43,6 +48,11 @@ describe.skipIf(!havePostgres)("the server's database (skipped without PostgreSQ
     server?.close();
   });
 
+  function newDatabase(name: string): string {
+    server.query(`CREATE DATABASE ${name}`);
+    return Object.assign(new URL(server.url), { pathname: `/${name}` }).href;
+  }
+
   it("has the columns that tables.ts declares", async () => {
     const rows = JSON.parse(
       server.query(`
@@ -60,6 +70,23 @@ import type { Generated, GeneratedAlways } from "kysely";
 export interface Tables {
 ${tables.join("")}}
 `).toMatchFileSnapshot("../../../packages/server/src/database/tables.ts");
+  });
+
+  it.each([1, 2])("migrates a database of version %i", async (version) => {
+    const url = newDatabase(`version${version}`);
+    const client = new pg.Client(url);
+    await client.connect();
+    await client.query(`${migrations[0]};
+      INSERT INTO organizations (name) VALUES ('old');
+      INSERT INTO workspaces (id, organization, name) VALUES ('ws', 'old', 'network');
+      INSERT INTO configurations (id, workspace_id, status, is_speculative, queues_run) VALUES ('cv', 'ws', 'uploaded', false, false);
+      ${migrations.slice(1, version).join(";")};
+      CREATE TABLE schema_migrations AS SELECT generate_series(1, ${version}) AS version`);
+    await client.end();
+    const migrated = await openDatabase({ url, keys: "a".repeat(64) }, () => {});
+    const found = [await findWorkspace(migrated, "ws"), await currentConfiguration(migrated, "ws")];
+    await migrated.close();
+    expect(found).toMatchObject([{ name: "network" }, { id: "cv", ingress: null }]);
   });
 
   it("does not rename the keys inside JSON columns", async () => {
@@ -101,6 +128,22 @@ ${tables.join("")}}
       await cleanUp(database);
       expect(server.query("SELECT string_agg(id, ' ' ORDER BY id) FROM runs")).toBe(runs);
     }
+  });
+
+  it("keeps a forge's token and a webhook's secret when it retires their key", async () => {
+    const [url, old, next] = [newDatabase("rotated"), "a".repeat(64), "b".repeat(64)];
+    const before = await openDatabase({ url, keys: old }, () => {});
+    await createOrganization(before, "org");
+    const settings = { organization: "org", name: "", serviceProvider: "gitea", apiUrl: "" };
+    const connection = await createConnection(before, { ...settings, kind: "gitea", url: "https://a.test" }, "token");
+    const { id } = await before.transaction((transaction) => useRepository(transaction, connection, "a/b"));
+    const secret = await readWebhookSecret(before, id);
+    await before.close();
+    await expect.poll(() => retireKeys({ url, keys: `${next},${old}` }, () => {})).toBe(2);
+    const after = await openDatabase({ url, keys: next }, () => {});
+    const read = [await readConnectionToken(after, connection.id), await readWebhookSecret(after, id)];
+    await after.close();
+    expect(read).toEqual(["token", secret]);
   });
 
   it("knows every encrypted column when it retires a key", () => {

@@ -25,7 +25,10 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
   it.each([
     ["PATCH", "WS", { "made-up-guard": false }, "does not support made-up-guard"],
     ["PATCH", "WS", { "auto-destroy-at": "2030-01-01T00:00:00Z" }, "does not support auto-destroy-at"],
-    ["PATCH", "WS", { "vcs-repo": { identifier: "acme/infra" } }, "does not support vcs-repo"],
+    ["PATCH", "WS", { "vcs-repo": { identifier: "acme/infra" } }, "needs an identifier and an oauth-token-id"],
+    ["PATCH", "WS", { "vcs-repo": { "tags-regex": "v.*" } }, "does not support tags-regex"],
+    ["PATCH", "WS", { "vcs-repo": { "ingress-submodules": true } }, "ingress-submodules"],
+    ["PATCH", "WS", { "trigger-patterns": ["*.{tf,tofu}"] }, "trigger-patterns"],
     ["PATCH", "WS", { "execution-mode": "agent" }, "execution-mode"],
     ["PATCH", "/organizations/default", { "user-tokens-enabled": false }, "user-tokens-enabled"],
     ["PATCH", "/organizations/default", { "session-timeout": 5 }, "does not support session-timeout"],

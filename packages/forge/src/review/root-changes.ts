@@ -7,6 +7,7 @@ import {
   isMove,
   markedParts,
   type OutputChange,
+  type Plan,
   type ResourceInstanceChange,
 } from "@landform/plan";
 import { type PlanToReview, planSchemas, planSecrets } from "@landform/project";
@@ -53,8 +54,11 @@ export async function changesOf({ roots }: RootsPlan): Promise<readonly RootChan
 
 function changesIn(root: RootPlan): readonly PlannedChange[] {
   const plan = (root.content ?? root.shown)?.plan;
-  if (plan === undefined) return [];
-  const mask = keyMasker(root);
+  return plan === undefined ? [] : changesOfPlan(plan, keyMasker(root));
+}
+
+/** `mask` hides the secret keys in an address. */
+export function changesOfPlan(plan: Plan, mask = (address: string) => address): readonly PlannedChange[] {
   return [
     ...plan.changes.filter(hasEffect).map((each) => objectChange("object", each)),
     ...plan.deferred.map(({ change, address }) => objectChange("deferred", change, address)),

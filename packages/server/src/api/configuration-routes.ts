@@ -15,6 +15,7 @@ import {
   readArchive,
   saveArchive,
 } from "../store/configurations.js";
+import { findLink } from "../store/repository-links.js";
 import { configurationResource } from "./configuration-resources.js";
 import { readResource } from "./read-document.js";
 import { send, sendNothing, sendPage } from "./send.js";
@@ -35,11 +36,17 @@ export const configurationRoutes: readonly Route[] = [
   route("POST /workspaces/:workspace/configuration-versions", "plan", inWorkspace, async (request) => {
     const { database, workspace } = request;
     const given = await readResource(request, { attributes, relationships: {} });
+    if (!given.speculative && (await findLink(database, workspace.id)))
+      throw new RequestError(
+        422,
+        `${workspace.name} applies only what is in its repository. Set speculative, or push.`,
+      );
     const configuration = await createConfiguration(database, {
       workspaceId: workspace.id,
       isSpeculative: given.speculative,
       isProvisional: given.provisional,
       queuesRun: given["auto-queue-runs"],
+      ingress: null,
     });
     // Only its creator learns the URL, so nobody else can put files into their run.
     return send(request, configurationResource(configuration, signedUrl(request, "uploads", configuration.id)), 201);

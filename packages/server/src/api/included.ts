@@ -1,11 +1,13 @@
 import { RequestError } from "../errors.js";
 import { inConfiguration, inProject, inRun, inStateVersion, inTeam, withWorkspace } from "../http/finders.js";
-import { type AuthenticatedRequest, queryList } from "../http/route.js";
+import { type AuthenticatedRequest, existing, queryList } from "../http/route.js";
+import { withPrefix } from "../ids.js";
 import { may, type Scope } from "../security/access.js";
 import type { Permission } from "../security/permissions.js";
 import { findOrganization } from "../store/organizations.js";
 import { holderName } from "../store/tokens.js";
 import { configurationResource } from "./configuration-resources.js";
+import { ingressResource, tokenResource, withConnection } from "./forge-resources.js";
 import { organizationResource, projectResource } from "./organization-resources.js";
 import { type Identifier, links, type Resource } from "./resource.js";
 import { commentResource, inEvent, phaseResource, runResource } from "./run-resources.js";
@@ -47,6 +49,12 @@ const loaders: Readonly<Record<string, Loader>> = {
   applies: loader("read", inRun, (request, { run }) => phaseResource(request, run, "apply")),
   comments: loader("read", inEvent, (_, { event }) => commentResource(event)),
   "configuration-versions": loader("read", inConfiguration, (_, found) => configurationResource(found.configuration)),
+  "ingress-attributes": loader(
+    "read",
+    (request, id) => inConfiguration(request, withPrefix("cv", id)),
+    (_, { configuration }) => existing(ingressResource(configuration)),
+  ),
+  "oauth-tokens": loader("read", withConnection, (_, { connection }) => tokenResource(connection)),
   "state-versions": loader("read-state", inStateVersion, (request, { version }) => versionResource(request, version)),
   teams: loader("read", inTeam, ({ token }, { team }) => teamResource(team, token)),
   async users({ database }, id) {

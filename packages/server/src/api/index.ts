@@ -1,6 +1,7 @@
 import type { Route } from "../http/route.js";
 import { auditRoutes } from "./audit-routes.js";
 import { configurationRoutes, uploadRoute } from "./configuration-routes.js";
+import { forgeRoutes } from "./forge-routes.js";
 import { organizationRoutes } from "./organization-routes.js";
 import { policyRoutes } from "./policy-routes.js";
 import { projectRoutes } from "./project-routes.js";
@@ -38,6 +39,7 @@ export const apiRoutes: readonly Route[] = [
   ...tokenRoutes,
   ...sharedTokenRoutes,
   ...webhookRoutes,
+  ...forgeRoutes,
 ];
 
 /** These take the ticket at the end of their path. */

@@ -26,6 +26,7 @@ export function organizationResource(record: Organization, token: Token): Resour
       "can-create-project": can("create-projects"),
       "can-create-team": can("manage-teams"),
       "can-update": can("own"),
+      "can-update-oauth": can("manage-vcs"),
       "can-update-api-token": can("own"),
       "can-destroy": can("own"),
     },

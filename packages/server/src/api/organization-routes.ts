@@ -16,7 +16,7 @@ import { named, only, pick, readResource, switchable } from "./read-document.js"
 import { send, sendList, sendNothing } from "./send.js";
 import { executionMode } from "./workspace-settings.js";
 
-/** This server sends no mail, and the others concern only workspaces that are connected to a repository. */
+/** This server sends no mail, and a pull request always gets one status for all its workspaces. */
 const notes = {
   email: z.string().max(255).optional(),
   "send-passing-statuses-for-untriggered-speculative-plans": switchable,
@@ -72,7 +72,13 @@ export const organizationRoutes: readonly Route[] = [
     send(request, {
       type: "entitlement-sets",
       id: request.organization,
-      attributes: { operations: true, "state-storage": true, teams: true, sso: request.identityProvider !== undefined },
+      attributes: {
+        operations: true,
+        "state-storage": true,
+        teams: true,
+        "vcs-integrations": true,
+        sso: request.identityProvider !== undefined,
+      },
     }),
   ),
 ];

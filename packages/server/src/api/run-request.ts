@@ -2,13 +2,14 @@ import { decodeRunOptions, type RunAttribute, runAttributes } from "@landform/ht
 import { z } from "zod";
 import { dialectOfClient } from "../dialect-names.js";
 import { RequestError } from "../errors.js";
-import { type InWorkspace, withWorkspace } from "../http/finders.js";
+import { withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, forbidden } from "../http/route.js";
 import type { RunOptions } from "../job/protocol.js";
 import { currentInputs, type RunRequest } from "../runs/create-run.js";
 import { may } from "../security/access.js";
 import { type Configuration, findConfiguration } from "../store/configurations.js";
 import { variableName } from "../store/variables.js";
+import { newestCommit } from "../vcs/connect-workspace.js";
 import { linkedId, only, readResource } from "./read-document.js";
 
 const flag = z.boolean().default(false);
@@ -44,7 +45,7 @@ type RunCall = AuthenticatedRequest & NonNullable<Awaited<ReturnType<typeof inRe
 export async function runRequestOf(request: RunCall): Promise<RunRequest> {
   const { given, token, workspace } = request;
   const mayApply = may(token, "apply", { workspace });
-  const { configuration, variables } = await configurationOf(request, given["configuration-version"]);
+  const { configuration, variables } = await configurationOf(request);
   const kind =
     given["plan-only"] || configuration.isSpeculative ? "speculative" : given["save-plan"] ? "saved" : "apply";
   if (kind !== "speculative" && given["terraform-version"] !== undefined)
@@ -64,11 +65,16 @@ export async function runRequestOf(request: RunCall): Promise<RunRequest> {
   };
 }
 
-async function configurationOf(
-  { database, workspace }: AuthenticatedRequest & InWorkspace,
-  id: string | undefined,
-): Promise<{ readonly configuration: Configuration } & Pick<RunRequest, "variables">> {
-  if (id === undefined) return currentInputs(database, workspace);
+async function configurationOf({
+  database,
+  workspace,
+  given,
+}: RunCall): Promise<{ readonly configuration: Configuration } & Pick<RunRequest, "variables">> {
+  const id = given["configuration-version"];
+  if (id === undefined) {
+    const newest = await newestCommit(database, workspace, given["plan-only"]);
+    return newest ? { configuration: newest, variables: [] } : currentInputs(database, workspace);
+  }
   const configuration = await findConfiguration(database, id);
   if (configuration?.workspaceId !== workspace.id)
     throw new RequestError(422, "The workspace has no such configuration version. Upload one, and name it in the run.");

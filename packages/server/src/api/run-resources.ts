@@ -5,7 +5,7 @@ import { type AuthenticatedRequest, existing, param } from "../http/route.js";
 import { signedUrl } from "../http/signed-urls.js";
 import { withPrefix } from "../ids.js";
 import { isPossible, mayDecide } from "../runs/decisions.js";
-import { phaseStatus } from "../runs/status.js";
+import { isStartedByCommit, phaseStatus } from "../runs/status.js";
 import { may } from "../security/access.js";
 import { listEvents, type RunEvent } from "../store/run-events.js";
 import type { Run } from "../store/runs.js";
@@ -44,7 +44,7 @@ function attributesOf(run: Run, events: readonly RunEvent[]): object {
     "status-timestamps": { "plan-queueable-at": run.createdAt, ...Object.fromEntries(times) },
     message: run.message,
     source: kind === "drift" ? "drift-check" : run.source,
-    "trigger-reason": run.source === "tfe-run-trigger" ? "run-trigger" : "manual",
+    "trigger-reason": run.source === "tfe-run-trigger" ? "run-trigger" : isStartedByCommit(run) ? "vcs" : "manual",
     "created-at": run.createdAt,
     "created-by-name": run.createdBy,
     "canceled-at": canceledAt,

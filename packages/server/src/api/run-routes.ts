@@ -41,9 +41,7 @@ export const runRoutes: readonly Route[] = [
   route(`GET /workspaces/:workspace/runs?${filters}`, "read", inWorkspace, async (request) => {
     const { database, workspace } = request;
     const page = await listRuns(database, workspace, pageRequest(request), filterOf(request));
-    // No run comes from a commit.
-    const found = request.http.req.query("search[commit]") ? { ...page, items: [], total: 0 } : page;
-    return sendPage(request, found, (runs) => runResources(request, runs, workspace));
+    return sendPage(request, page, (runs) => runResources(request, runs, workspace));
   }),
   route("GET /organizations/:organization/runs/queue", "read", organizationMember, async (request) => {
     const runs = await activeRuns(request);
@@ -134,5 +132,6 @@ function filterOf(request: AuthenticatedRequest): RunFilter {
     operations: operations[name],
     authorPart: request.http.req.query("search[user]"),
     part: request.http.req.query("search[basic]"),
+    commitStart: request.http.req.query("search[commit]"),
   };
 }

@@ -2,8 +2,10 @@ import { type AuthenticatedRequest, demand, existing } from "../http/route.js";
 import { may } from "../security/access.js";
 import type { Permission } from "../security/permissions.js";
 import { findProject } from "../store/projects.js";
+import { findLinks } from "../store/repository-links.js";
 import { type WorkspaceDetails, workspaceDetails } from "../store/workspace-details.js";
 import type { Workspace } from "../store/workspaces.js";
+import { vcsRepoAttribute } from "./forge-resources.js";
 import { link, links, type Resource } from "./resource.js";
 import { outputResources } from "./state-resources.js";
 import { effectiveBindingResources } from "./tags.js";
@@ -17,7 +19,14 @@ export async function workspaceResources(
   workspaces: readonly Workspace[],
 ): Promise<readonly Resource[]> {
   const details = await workspaceDetails(request.database, workspaces);
-  return workspaces.map((workspace) => resourceOf(request, workspace, details.get(workspace.id)));
+  const linked = new Map(
+    (await findLinks(request.database, [...details.keys()])).map((each) => [each.workspaceId, each]),
+  );
+  return workspaces.map((workspace) => {
+    const [resource, found] = [resourceOf(request, workspace, details.get(workspace.id)), linked.get(workspace.id)];
+    const repository = { "vcs-repo": found ? vcsRepoAttribute(found, request.url) : null };
+    return { ...resource, attributes: { ...resource.attributes, ...repository } };
+  });
 }
 
 export async function effectiveBindings(

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { Store } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { type InWorkspace, inProject, inWorkspace, organizationMember } from "../http/finders.js";
 import { pageRequest, validated } from "../http/input.js";
@@ -9,6 +10,8 @@ import { findOrganization } from "../store/organizations.js";
 import type { Project } from "../store/projects.js";
 import { listWorkspaces, type WorkspaceFilter, workspaceOrders } from "../store/workspace-list.js";
 import { configureWorkspace, createWorkspace, type Workspace } from "../store/workspaces.js";
+import { saveWithLink } from "../vcs/connect-workspace.js";
+import { vcsRepo } from "./forge-resources.js";
 import { linkedId, named, readDocument, readResource } from "./read-document.js";
 import { send, sendNothing, sendPage } from "./send.js";
 import { tagBindings, tagNames } from "./tags.js";
@@ -18,7 +21,7 @@ import { settingsOf, workspaceAttributes } from "./workspace-settings.js";
 type WorkspaceCall = AuthenticatedRequest & InWorkspace;
 
 const workspaceShape = {
-  attributes: workspaceAttributes,
+  attributes: { ...workspaceAttributes, "vcs-repo": vcsRepo },
   relationships: { project: linkedId.optional(), tags: tagNames.optional(), "tag-bindings": tagBindings.optional() },
 };
 
@@ -46,7 +49,10 @@ export const workspaceRoutes: readonly Route[] = [
   route("POST /organizations/:organization/workspaces", "create-workspaces", inRequestedProject, async (request) => {
     const { database, given, project } = request;
     const settings = { ...settingsOf(given), tagNames: given.tags, tags: given["tag-bindings"] };
-    const workspace = await createWorkspace(database, project, { ...settings, name: named(given.name, "A workspace") });
+    const name = named(given.name, "A workspace");
+    const workspace = await saveWithLink(database, { organization: project.organization }, given["vcs-repo"], (each) =>
+      createWorkspace(each, project, { ...settings, name }),
+    );
     return send(request, workspaceResource(request, workspace), 201);
   }),
   ...(["/organizations/:organization/workspaces/:workspace", "/workspaces/:workspace"] as const).flatMap((path) => [
@@ -105,7 +111,8 @@ async function update(request: WorkspaceCall): Promise<Response> {
   for (const id of projectId === workspace.projectId ? [] : [workspace.projectId, projectId])
     demand(request, "move-workspaces", { project: await projectOf(request, workspace.organization, id) });
   const settings = { ...settingsOf(given, workspace), projectId, tagNames: given.tags, tags: given["tag-bindings"] };
-  return sendWorkspace(request, await configureWorkspace(database, workspace, settings));
+  const configure = (store: Store): Promise<Workspace> => configureWorkspace(store, workspace, settings);
+  return sendWorkspace(request, await saveWithLink(database, workspace, given["vcs-repo"], configure));
 }
 
 async function remove(request: WorkspaceCall, force: boolean): Promise<Response> {

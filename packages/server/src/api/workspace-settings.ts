@@ -15,7 +15,7 @@ export const executionMode = z
 
 const paths = z.array(z.string().max(1000)).max(100).optional();
 
-/** The first two only describe. The others concern only a workspace that is connected to a repository. */
+/** The first two only describe. The others say which commits of a connected repository start runs. */
 const notes = {
   "source-name": z.string().max(1000).optional(),
   "source-url": z.string().max(1000).optional(),
@@ -23,7 +23,10 @@ const notes = {
   "queue-all-runs": switchable,
   "speculative-enabled": switchable,
   "trigger-prefixes": paths,
-  "trigger-patterns": paths,
+  "trigger-patterns": paths.refine(
+    (patterns) => !patterns?.some((pattern) => /^!|[[{]/.test(pattern)),
+    'This server supports only the wildcards "*", "**" and "?"',
+  ),
 };
 
 /** The attributes that create or change a workspace, in the API and in the web page's form. */

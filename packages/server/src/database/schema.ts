@@ -1,3 +1,4 @@
+import type { ForgeKind } from "@landform/forge";
 import type { Generated, SelectType } from "kysely";
 import type { PlanSummary } from "landform";
 import type { DialectName } from "../dialect-names.js";
@@ -9,7 +10,8 @@ import type { Tables } from "./tables.js";
 export interface Schema extends Omit<Tables, keyof Narrowed>, Narrowed {}
 
 interface Narrowed {
-  configurations: Narrow<Tables["configurations"], { status: ConfigurationStatus }>;
+  configurations: Narrow<Tables["configurations"], { status: ConfigurationStatus; ingress: Ingress }>;
+  forgeConnections: Narrow<Tables["forgeConnections"], { kind: ForgeKind }>;
   organizations: Narrow<Tables["organizations"], { executionMode: ExecutionMode; notes: Notes }>;
   projects: Narrow<Tables["projects"], { executionMode: ExecutionMode; tags: Tags }>;
   runArtifacts: Narrow<Tables["runArtifacts"], { name: ArtifactName }>;
@@ -57,7 +59,7 @@ type NarrowColumn<Column, Type> = [Column] extends [Generated<unknown>]
 
 export type Tags = Readonly<Record<string, string>>;
 
-/** Attributes that change nothing on this server, by their names in the API. They are stored so that clients read back what they wrote. */
+/** Attributes by their names in the API, stored as clients wrote them. Only those about repositories have an effect. */
 export type Notes = Readonly<Record<string, unknown>>;
 
 /** What started a run, by the API's names. */
@@ -68,6 +70,22 @@ export type WebhookFormat = (typeof webhookFormats)[number];
 
 /** `archived`: the files have been deleted. */
 export type ConfigurationStatus = "pending" | "uploaded" | "archived";
+
+/** The commit that a configuration comes from. */
+export interface Ingress {
+  readonly forge: ForgeKind;
+  /** `OWNER/NAME` */
+  readonly identifier: string;
+  readonly repositoryUrl: string;
+  readonly branch: string;
+  readonly isDefaultBranch: boolean;
+  readonly commit: string;
+  readonly commitUrl: string;
+  readonly message: string;
+  readonly author: string;
+  /** Set if the commit is the head of a pull request. */
+  readonly pull?: { readonly number: number; readonly url: string; readonly title: string };
+}
 
 /** An `apply` holds the workspace's lock from its plan on, and a `saved` plan from its approval on. The others never do. */
 export type RunKind = "apply" | "saved" | "speculative" | "drift";

@@ -23,6 +23,18 @@ export interface Tables {
     createdAt: Generated<Date>;
     isProvisional: Generated<boolean>;
     currentSince: Date | null;
+    ingress: object | null;
+  };
+  forgeConnections: {
+    id: string;
+    organization: string;
+    name: string;
+    serviceProvider: string;
+    kind: string;
+    url: string;
+    apiUrl: string;
+    token: Buffer;
+    createdAt: Generated<Date>;
   };
   journalEntries: {
     workspaceId: string;
@@ -62,6 +74,53 @@ export interface Tables {
     isDefault: Generated<boolean>;
     executionMode: string | null;
     tags: Generated<object>;
+  };
+  pullPlans: {
+    repositoryId: string;
+    number: number;
+    workspaceId: string;
+    commitId: string;
+    settings: string;
+    runId: string | null;
+    refusal: string | null;
+    isShown: Generated<boolean>;
+  };
+  pullRequests: {
+    repositoryId: string;
+    number: number;
+    headCommit: string;
+    baseBranch: string;
+    mergeCommit: string | null;
+    isSettled: Generated<boolean>;
+    reportDigest: string | null;
+    commentDigest: string | null;
+  };
+  repositories: {
+    id: string;
+    organization: string;
+    address: string;
+    connectionId: string;
+    identifier: string;
+    webhookSecret: Buffer;
+    webhookId: string | null;
+    webhookUrl: string | null;
+    workerId: string | null;
+    dueAt: Generated<Date>;
+    checkedAt: Date | null;
+    problems: Generated<readonly string[]>;
+  };
+  repositoryHints: {
+    repositoryId: string;
+    commitId: string | null;
+  };
+  repositoryLinks: {
+    workspaceId: string;
+    repositoryId: string;
+    connectionId: string;
+    identifier: string;
+    branch: string;
+    seenCommit: string;
+    problem: string | null;
   };
   runArtifacts: {
     runId: string;

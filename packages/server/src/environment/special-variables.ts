@@ -6,9 +6,10 @@ interface RunFacts {
   readonly run: { readonly id: string };
   readonly workspace: { readonly id: string; readonly name: string; readonly organization: string };
   readonly project: { readonly id: string; readonly name: string };
+  readonly ingress?: { readonly branch: string; readonly commit: string } | null | undefined;
 }
 
-/** An upload comes from no repository, so as in HCP Terraform the variables about Git are empty. */
+/** As in HCP Terraform, the variables about Git are empty for an upload. */
 const facts: Readonly<Record<string, (run: RunFacts) => string>> = {
   TFC_RUN_ID: ({ run }) => run.id,
   TFC_WORKSPACE_ID: ({ workspace }) => workspace.id,
@@ -16,8 +17,8 @@ const facts: Readonly<Record<string, (run: RunFacts) => string>> = {
   TFC_WORKSPACE_SLUG: ({ workspace }) => `${workspace.organization}/${workspace.name}`,
   TFC_PROJECT_ID: ({ project }) => project.id,
   TFC_PROJECT_NAME: ({ project }) => project.name,
-  TFC_CONFIGURATION_VERSION_GIT_BRANCH: () => "",
-  TFC_CONFIGURATION_VERSION_GIT_COMMIT_SHA: () => "",
+  TFC_CONFIGURATION_VERSION_GIT_BRANCH: ({ ingress }) => ingress?.branch ?? "",
+  TFC_CONFIGURATION_VERSION_GIT_COMMIT_SHA: ({ ingress }) => ingress?.commit ?? "",
   TFC_CONFIGURATION_VERSION_GIT_TAG: () => "",
 };
 

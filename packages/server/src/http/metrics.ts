@@ -17,7 +17,7 @@ const totals: readonly {
 }[] = [
   {
     name: "held_runs",
-    help: "Runs that wait for a person after an interruption",
+    help: "Runs that wait for a person although they were approved in advance",
     read: ({ query }) =>
       countRows(query.selectFrom("runs").where("endedAt", "is", null).where("holdReason", "is not", null)),
   },

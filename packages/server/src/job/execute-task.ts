@@ -119,7 +119,13 @@ async function keepPlan(
     await plan.html({ secrets, findings: plan.warnings.filter(({ extra }) => extra?.kind === "policy") }),
   );
   await keep("json", maskPlanJson(plan.jsonText(), secrets));
-  await keep("redacted-json", plan.redactedJsonText({ secrets }));
+  const redacted = plan.redactedJsonText({ secrets });
+  await keep("redacted-json", redacted);
+  if (task.keepsReview) {
+    const { review, changes } = await (await import("@landform/forge/review")).storePlan(plan, secrets, redacted);
+    await keep("review", JSON.stringify(review));
+    await keep("changes", JSON.stringify(changes));
+  }
   if (task.keepsPlan) {
     await keep("plan", await plan.bytes());
     await keep("directory", await packWork(root));

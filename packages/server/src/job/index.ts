@@ -10,11 +10,16 @@ import { WorkerChannel } from "./worker-channel.js";
 export async function runJob(directory: string, input: Readable, output: Writable): Promise<void> {
   const channel = new WorkerChannel(input, output);
   const task = await channel.task;
-  const outcome = await executeTask(directory, task, channel).catch((error: unknown): Outcome => {
+  const outcome = await executeTask(directory, task, channel).catch(async (error: unknown): Promise<Outcome> => {
     // The library prints its errors, except those that keep a project from being opened.
     const isPrinted = error instanceof LandformError && channel.hasLogged;
     if (!isPrinted)
       channel.log(`\nError: The run failed\n\n${createSecretMasker(task.secrets).maskMessage(messageOf(error))}\n`);
+    if (task.keepsReview && task.action === "plan") {
+      const { storeFailure } = await import("@landform/forge/review");
+      const review = Buffer.from(JSON.stringify(storeFailure(error, task.secrets)));
+      await channel.request({ kind: "writeArtifact", name: "review" }, review);
+    }
     return { kind: channel.stopSignal.aborted ? "stopped" : "failed" };
   });
   await channel.request({ kind: "finish", outcome });

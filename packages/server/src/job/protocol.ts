@@ -48,6 +48,8 @@ export interface Task {
   readonly isUnlocked: boolean;
   /** The plan may be applied later, so it is kept with the working directory. */
   readonly keepsPlan: boolean;
+  /** The files come from a commit, so a pull request may need the result. */
+  readonly keepsReview: boolean;
   readonly workspace: string;
   readonly workingDirectory: string;
   readonly options: RunOptions;
@@ -70,7 +72,7 @@ export interface Task {
   readonly credentials: Readonly<Record<string, { readonly token: string }>>;
 }
 
-export const artifactNames = ["plan", "directory", "html", "json", "redacted-json"] as const;
+export const artifactNames = ["plan", "directory", "html", "json", "redacted-json", "review", "changes"] as const;
 export type ArtifactName = (typeof artifactNames)[number];
 
 export type Outcome =

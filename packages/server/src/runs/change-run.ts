@@ -3,6 +3,7 @@ import type { Transaction } from "../database/database.js";
 import type { FinalStatus, RunStatus } from "../database/schema.js";
 import type { Changes } from "../store/changes.js";
 import { promoteConfiguration } from "../store/configurations.js";
+import { hintWorkspace } from "../store/repositories.js";
 import { deleteApplyInputs } from "../store/run-artifacts.js";
 import { type Cause, recordEvent } from "../store/run-events.js";
 import { appendLog } from "../store/run-logs.js";
@@ -77,9 +78,10 @@ export class RunChange {
     return appendLog(this.transaction, { runId: this.run.id, phase: currentPhase(this.run) }, escapeControls(text));
   }
 
-  /** Record the present status in the history, and send its webhooks. */
+  /** Record the present status in the history, send its webhooks, and have the comment of its pull request updated. */
   async announce(cause: Cause): Promise<void> {
     await recordEvent(this.transaction, this.run.id, this.run.status, cause);
     await notifyOfStatus(this, cause);
+    await hintWorkspace(this.transaction, this.workspace.id, this.run.configurationId);
   }
 }

@@ -7,6 +7,8 @@ import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
 import { runPath } from "./notify.js";
+import { unreviewedChanges } from "./reviewed-changes.js";
+import { isStartedByCommit } from "./status.js";
 import { triggerRuns } from "./trigger-runs.js";
 
 export interface JobResult {
@@ -38,6 +40,8 @@ export async function concludeJob(change: RunChange, result: JobResult): Promise
       return concludePlan(change, outcome, result);
     case "applied":
     case "failed":
+      for (const artifact of result.artifacts.filter(({ name }) => name === "review" && status === "planning"))
+        await saveArtifact(change.transaction, artifact);
       await change.end("errored");
       return kind === "drift" ? recordDrift(change, undefined) : undefined;
     default:
@@ -56,11 +60,14 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
     return kind === "drift" ? recordDrift(change, changedAddresses) : undefined;
   }
   if (kind === "saved") return change.moveTo("planned_and_saved");
-  if (outcome.holdReason !== undefined) return hold(change, outcome.holdReason);
-  if (!autoApply) return change.moveTo("planned");
+  const holdReason = outcome.holdReason ?? (await unreviewedChanges(change));
+  if (holdReason !== undefined) return hold(change, holdReason);
+  if (!autoApply || (isStartedByCommit(change.run) && !change.workspace.autoApply)) return change.moveTo("planned");
   return change.moveTo("confirmed", {
     actor: { id: creatorTokenId ?? "", name: createdBy },
-    comment: "Approved in advance.",
+    comment: isStartedByCommit(change.run)
+      ? "The changes are those that the pull request showed."
+      : "Approved in advance.",
   });
 }
 

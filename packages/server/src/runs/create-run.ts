@@ -53,7 +53,7 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
   const options = { ...request.options, ...(await dialectOptions(transaction, workspace, request.options)) };
   const subject = { id: newId("run"), workspaceId: workspace.id, configurationId: configuration.id };
   const author = {
-    createdBy: token?.name ?? (kind === "drift" ? "schedule" : "trigger"),
+    createdBy: token?.name ?? (kind === "drift" ? "schedule" : source === "tfe-run-trigger" ? "trigger" : "repository"),
     creatorTokenId: token?.id ?? null,
   };
   const autoApply = kind === "apply" && request.autoApply;

@@ -27,6 +27,11 @@ export function isForceCancelable(run: Run): boolean {
   return isExecuting(run) && run.cancellation !== null;
 }
 
+/** The server has started it for a commit of the workspace's repository. */
+export function isStartedByCommit({ source, creatorTokenId }: Run): boolean {
+  return source === "tfe-configuration-version" && creatorTokenId === null;
+}
+
 export type PhaseStatus = "pending" | "queued" | "running" | "finished" | "errored" | "canceled" | "unreachable";
 
 const activeStatuses: Readonly<Record<Phase, Partial<Record<RunStatus, PhaseStatus>>>> = {

@@ -19,6 +19,7 @@ const onProject = [
 const onOrganization = [
   "create-projects",
   "manage-policies",
+  "manage-vcs",
   "manage-teams",
   "manage-organization-access",
   "see-secret-teams",
@@ -56,7 +57,7 @@ export const organizationRights = {
   "access-secret-teams": ["see-secret-teams"],
   "manage-policy-overrides": [],
   "delegate-policy-overrides": [],
-  "manage-vcs-settings": [],
+  "manage-vcs-settings": ["manage-vcs"],
   "manage-providers": [],
   "manage-modules": [],
   "manage-run-tasks": [],

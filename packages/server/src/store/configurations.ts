@@ -1,7 +1,7 @@
 import { type ExpressionBuilder, expressionBuilder } from "kysely";
 import type { Store } from "../database/database.js";
 import { now, secondsAgo } from "../database/expressions.js";
-import type { ConfigurationStatus, Schema } from "../database/schema.js";
+import type { ConfigurationStatus, Ingress, Schema } from "../database/schema.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import { limits } from "../limits.js";
@@ -19,9 +19,11 @@ export interface Configuration {
   readonly isProvisional: boolean;
   /** The upload starts a run. */
   readonly queuesRun: boolean;
+  /** Null for an upload. */
+  readonly ingress: Ingress | null;
 }
 
-const selected = ["id", "workspaceId", "status", "isSpeculative", "isProvisional", "queuesRun"] as const;
+const selected = ["id", "workspaceId", "status", "isSpeculative", "isProvisional", "queuesRun", "ingress"] as const;
 
 export function findConfiguration(store: Store, id: string): Promise<Configuration | undefined> {
   return store.query.selectFrom("configurations").select(selected).where("id", "=", id).executeTakeFirst();

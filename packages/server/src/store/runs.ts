@@ -110,10 +110,14 @@ export interface RunFilter {
   readonly authorPart?: string | undefined;
   /** A part of the ID, the message or the author. */
   readonly part?: string | undefined;
+  /** The start of the ID of its commit. */
+  readonly commitStart?: string | undefined;
 }
 
 const eb = expressionBuilder<Schema, "runs">();
 const hasMode = (mode: RunOptions["mode"]): Expression<SqlBool> => sql`options ->> 'mode' = ${mode}`;
+const isOfCommit = (start: string): Expression<SqlBool> =>
+  sql`(SELECT starts_with(ingress ->> 'commit', ${start.toLowerCase()}) FROM configurations WHERE id = configuration_id)`;
 
 export const runOperations = [
   "plan_and_apply",
@@ -139,7 +143,7 @@ export async function listRuns(
   store: Store,
   { id, runCount }: Workspace,
   page: PageRequest,
-  { statuses = [], sources = [], operations = [], authorPart = "", part = "" }: RunFilter = {},
+  { statuses = [], sources = [], operations = [], authorPart = "", part = "", commitStart = "" }: RunFilter = {},
 ): Promise<Page<Run>> {
   const conditions = [
     statuses.length > 0 && eb(eb.cast<string>("status", "text"), "=", anyOf(statuses)),
@@ -147,6 +151,7 @@ export async function listRuns(
     operations.length > 0 && eb.or(operations.map((operation) => operationConditions[operation])),
     authorPart !== "" && contains(eb.ref("createdBy"), authorPart),
     part !== "" && eb.or((["id", "message", "createdBy"] as const).map((column) => contains(eb.ref(column), part))),
+    commitStart !== "" && isOfCommit(commitStart),
   ].filter((condition) => condition !== false);
   const source = store.query.selectFrom("runs").where("workspaceId", "=", id).where(eb.and(conditions));
   const items = await limitTo(source.select(selected).orderBy("position", "desc"), page).execute();

@@ -18,11 +18,13 @@ interface Form {
   readonly heading?: string;
   /** The visitor has to confirm this first. */
   readonly question?: string;
+  /** The page that follows. By default, the present one. */
+  readonly back?: string;
 }
 
 export function apiForm({ http }: AuthenticatedRequest, endpoint: Endpoint, form: Form, fields?: Html): Html {
   return html`<form method="post" action="/forms" class="${form.heading !== undefined && "card"}" data-confirm="${form.question ?? ""}">
-    <input type="hidden" name="endpoint" value="${endpoint}"><input type="hidden" name="back" value="${http.req.path}">
+    <input type="hidden" name="endpoint" value="${endpoint}"><input type="hidden" name="back" value="${form.back ?? http.req.path}">
     ${form.heading !== undefined && html`<h2>${form.heading}</h2>`} ${fields}
     <button class="${form.heading !== undefined && "primary"}">${form.button}</button>
   </form>`;
@@ -102,6 +104,8 @@ export function formRoute(callApi: CallApi): Route {
 async function dataOf({ database }: AuthenticatedRequest, fields: URLSearchParams): Promise<object> {
   const values: Readonly<Record<string, (text: string, name: string) => unknown>> = {
     text: (text) => text.replaceAll("\r\n", "\n"),
+    lines: (text) => text.split("\n").flatMap((line) => line.trim() || []),
+    null: () => null,
     switch: (text) => text !== "",
     item: (_, name) => fields.getAll(name),
     link: (id) => ({ id }),
@@ -111,7 +115,7 @@ async function dataOf({ database }: AuthenticatedRequest, fields: URLSearchParam
   };
   const data: Record<string, unknown> = Object.create(null);
   for (const [name, text] of fields) {
-    const [, kind = "", path] = /^(text|switch|item|link|workspace):([a-z.-]*)$/.exec(name) ?? [];
+    const [, kind = "", path] = /^(text|lines|null|switch|item|link|workspace):([a-z.-]*)$/.exec(name) ?? [];
     if (path === undefined) continue;
     const value = await values[kind]?.(text, name);
     if (path === "") return [value];

@@ -7,6 +7,7 @@ import { sendPage } from "./layout.js";
 import { loginPages, loginTokenRoute } from "./login-pages.js";
 import { organizationPages } from "./organization-pages.js";
 import { projectPages } from "./project-pages.js";
+import { forgesPage, repositoryPage } from "./repository-pages.js";
 import { runPages } from "./run-pages.js";
 import { settingsPages } from "./settings-pages.js";
 import { signInPage, signInPages } from "./sign-in-pages.js";
@@ -42,7 +43,9 @@ export const pages: readonly Route[] = [
   ...projectPages,
   ...teamPages,
   ...variableSetPages,
+  forgesPage,
   ...workspacePages,
+  repositoryPage,
   ...settingsPages,
   ...connectionPages,
   ...runPages,

@@ -14,6 +14,7 @@ import type { Run } from "../store/runs.js";
 import { changeCounts, runTitle, statusBadge, statuses, trailTo } from "./describe.js";
 import { type Html, sendPage, table, time } from "./layout.js";
 import { logAsText } from "./log-text.js";
+import { commitLine } from "./repository-pages.js";
 import type { WorkspacePageRequest } from "./workspace-frame.js";
 
 type RunPageRequest = WorkspacePageRequest & { readonly run: Run };
@@ -73,6 +74,7 @@ async function showRun(request: RunPageRequest): Promise<Response> {
         <p class="muted">${run.id} · ${run.createdBy} · ${time(run.createdAt)}${optionsOf(run)}</p></div>
       ${changeCounts(run)}
     </div>
+    ${await commitLine(request)}
     ${status === "planned" && holdReason !== null && html`<pre class="notice bad" role="alert">${holdReason}</pre>`}
     ${waitingNotice(request)} ${decisionForm(request)}
     ${hasStartedApply && status !== "planned" && log("apply", "Apply log", true)}

@@ -14,6 +14,7 @@ const tabs = {
   States: ["/states", "read-state-history"],
   Variables: ["/variables", "read-variables"],
   Settings: ["/settings", "read"],
+  Repository: ["/repository", "read"],
   Access: ["/access", "admin"],
   Triggers: ["/triggers", "admin"],
   Notifications: ["/notifications", "admin"],

@@ -5,6 +5,7 @@ import { runVariables, variableProblem } from "../environment/special-variables.
 import type { RunOptions, Task, TaskVariable } from "../job/protocol.js";
 import type { Claim } from "../runs/claim.js";
 import { effectiveVariables } from "../runs/effective-variables.js";
+import { findConfiguration } from "../store/configurations.js";
 import { listPolicies } from "../store/policies.js";
 import { findProject } from "../store/projects.js";
 import { readRunVariables } from "../store/runs.js";
@@ -34,6 +35,7 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
   const project = await findProject(store, workspace.projectId);
   invariant(project !== undefined, "a workspace has a project");
   const { identities, problems } = await issueIdentities(store, { ...claim, project }, env, settings.jobTimeoutMs);
+  const { ingress } = (await findConfiguration(store, run.configurationId)) ?? {};
   const refused = Object.entries(env).flatMap(([key, value]) => variableProblem(key, value) ?? []);
   const planArguments = readCliArguments(env, "plan");
   // A client could not render the second plan that the log of an interrupted apply has.
@@ -42,6 +44,7 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     action,
     isUnlocked: workspace.lockRunId !== run.id,
     keepsPlan: run.kind === "apply" || run.kind === "saved",
+    keepsReview: Boolean(ingress) && run.kind !== "drift",
     workspace: workspace.name,
     workingDirectory: workspace.workingDirectory,
     options: withArguments(claim, planArguments),
@@ -50,7 +53,7 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     identities,
     outputFormat: isStructured ? "json" : "text",
     variables,
-    env: { TFE_HOSTNAME: host, ...env, ...runVariables({ run, workspace, project }) },
+    env: { TFE_HOSTNAME: host, ...env, ...runVariables({ run, workspace, project, ingress }) },
     secrets: [
       token,
       ...identities.map((each) => each.token),

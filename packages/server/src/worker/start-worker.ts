@@ -12,6 +12,7 @@ import { keepLease } from "./lease.js";
 import { ProviderCache } from "./provider-cache.js";
 import type { WorkerSettings } from "./settings.js";
 import { warmUp } from "./warm-up.js";
+import { watchRepositories } from "./watch-repositories.js";
 import { openWorkDirectory, removeAbandonedDirectories } from "./work-directory.js";
 import { launchWorkflows } from "./workflows.js";
 
@@ -53,6 +54,7 @@ export async function startWorker(
   sweep();
   setInterval(sweep, sweepIntervalMs).unref();
   await launchWorkflows(connection, worker, jobs).catch(explainOutage);
+  void watchRepositories(worker);
   return {
     id: worker.id,
     expelled,

@@ -18,6 +18,7 @@ output "ids" { value = terraform_data.example[*].id }
 const task: Omit<Task, "action"> = {
   isUnlocked: false,
   keepsPlan: true,
+  keepsReview: false,
   workspace: "warm-up",
   workingDirectory: "",
   options: { mode: "normal", refresh: true, targets: [], replace: [] },

@@ -1,0 +1,140 @@
+import path from "node:path";
+import { parseFile } from "@landform/config";
+import { asString } from "@landform/cty";
+import { DiagnosticList, hasErrors } from "@landform/diagnostics";
+import { type Block, evaluate, partialContentOf } from "@landform/hcl";
+import { pinFiles } from "@landform/project";
+
+/** What a root module can read, as far as its files show without running anything. */
+export interface Reach {
+  /** The root's directory, and those of the local modules that it calls, directly or not. The top is `.`. */
+  readonly modules: readonly string[];
+  /** False if links, programs or calls that cannot be followed may bring in more of the configuration. */
+  readonly isComplete: boolean;
+  /** It may read other files outside of those directories. */
+  readonly mayLeave: boolean;
+}
+
+export const configurationFile = /\.(?:tf|tofu)(?:\.json)?$|\.tf\.ts$/;
+
+/** `..` as a step of a path, the other ways to name a parent, and programs, which can read anything. */
+export const wayOut = /(?<!\.)\.\.(?!\.)|\bdirname\b|"external"|\\u002e/i;
+
+const mostParsedBytes = 1024 * 1024;
+
+/**
+ * The module calls of a commit, and the places where something may lead out of a directory. Paths start at its top.
+ * Unlike the selection of `ci plan`, it evaluates nothing, so a process that holds other people's secrets can use it.
+ */
+export class FileIndex {
+  /** The configuration files that may call modules, by directory. */
+  readonly #callers = new Map<string, { readonly name: string; readonly text: string }[]>();
+  readonly #calls = new Map<string, Reach>();
+  readonly #directories = new Set<string>();
+  readonly #links = new Set<string>();
+  /** Directories with a way out at any depth below them. */
+  readonly #open = new Set<string>();
+  /** Directories whose configuration files cannot all be read here. */
+  readonly #opaque = new Set<string>();
+
+  addLink(name: string): void {
+    this.#links.add(name);
+    this.#note(name, true);
+    if (configurationFile.test(name)) this.#opaque.add(path.posix.dirname(name));
+  }
+
+  addFile(name: string, content: Buffer): void {
+    const directory = path.posix.dirname(name);
+    // A file with zeros is binary, or UTF-16.
+    const text = content.length > mostParsedBytes || content.includes(0) ? undefined : content.toString();
+    if (!configurationFile.test(name)) {
+      this.#note(name, !name.endsWith(".md") && (name.endsWith("package.json") || wayOut.test(text ?? "")));
+      return;
+    }
+    if (text === undefined || name.endsWith(".ts")) this.#opaque.add(directory);
+    const mayCall = text !== undefined && (text.includes("module") || name.endsWith(".json"));
+    this.#note(name, !mayCall && wayOut.test(text ?? ""));
+    if (!mayCall) return;
+    const callers = this.#callers.get(directory) ?? [];
+    callers.push({ name, text });
+    this.#callers.set(directory, callers);
+  }
+
+  reachOf(root: string): Reach {
+    const modules = new Set([root]);
+    let [isComplete, mayLeave] = [true, false];
+    for (const module of modules) {
+      const calls = this.#callsOf(module);
+      for (const called of calls.modules) modules.add(called);
+      isComplete &&= calls.isComplete && !this.#opaque.has(module) && !this.#isBehindLink(module);
+      mayLeave ||= calls.mayLeave || this.#open.has(module);
+    }
+    return { modules: [...modules], isComplete, mayLeave };
+  }
+
+  /** False only if the commit certainly has no such directory. */
+  mayHave(directory: string): boolean {
+    return this.#directories.has(directory) || this.#isBehindLink(directory);
+  }
+
+  #isBehindLink(directory: string): boolean {
+    return upFrom(directory).some((each) => this.#links.has(each));
+  }
+
+  #note(name: string, isWayOut: boolean): void {
+    for (const directory of upFrom(path.posix.dirname(name))) {
+      this.#directories.add(directory);
+      if (isWayOut) this.#open.add(directory);
+    }
+  }
+
+  #callsOf(directory: string): Reach {
+    const known = this.#calls.get(directory);
+    if (known !== undefined) return known;
+    const files = (this.#callers.get(directory) ?? []).map(({ name, text }) => callsIn(name, text));
+    const calls = {
+      modules: files.flatMap((each) => each.modules),
+      isComplete: files.every((each) => each.isComplete),
+      mayLeave: files.some((each) => each.mayLeave),
+    };
+    this.#calls.set(directory, calls);
+    return calls;
+  }
+}
+
+/** The files that can pin the release of the root in `directory`. */
+export function pinsOf(directory: string): readonly string[] {
+  return upFrom(directory).flatMap((above) => pinFiles.map((name) => path.posix.join(above, name)));
+}
+
+/** A relative path and the directories above it, up to `.`. */
+export function upFrom(name: string): readonly string[] {
+  const all = [name];
+  for (let last = name; last !== "." && last !== "/"; all.push(last)) last = path.posix.dirname(last);
+  return all;
+}
+
+function callsIn(name: string, text: string): Reach {
+  const { value: body, diagnostics } = parseFile(Buffer.from(text), name);
+  const schema = { attributes: [], blocks: [{ type: "module", labels: ["name"] }] };
+  const sources = partialContentOf(body, schema, new DiagnosticList())
+    .content.blocks.map(sourceOf)
+    .map((source) => source?.replaceAll("\\", "/"));
+  const local = sources.flatMap((source) => (source !== undefined && /^\.\.?(?:\/|$)/.test(source) ? [source] : []));
+  // Each call accounts for one mention of its source. Any other may be a path that is read.
+  const rest = local.reduce((left, source) => left.replace(JSON.stringify(source), ""), text);
+  return {
+    modules: local.map((source) => path.posix.join(path.posix.dirname(name), source).replace(/\/$/, "")),
+    isComplete: !hasErrors(diagnostics) && !sources.includes(undefined),
+    mayLeave: wayOut.test(rest),
+  };
+}
+
+/** Undefined unless it is a constant. */
+function sourceOf({ body }: Block): string | undefined {
+  const ignored = new DiagnosticList();
+  const { attributes } = partialContentOf(body, { attributes: [{ name: "source" }], blocks: [] }, ignored).content;
+  const source = attributes.get("source");
+  const value = source && evaluate(source.expression, undefined, ignored);
+  return value?.kind === "known" && value.type.kind === "string" ? asString(value) : undefined;
+}

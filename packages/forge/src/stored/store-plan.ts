@@ -1,0 +1,71 @@
+import { invariant } from "@landform/diagnostics";
+import { formatJson } from "@landform/json-output";
+import { createSecretMasker, type Plan } from "@landform/plan";
+import { loadReviewViews } from "@landform/project";
+import { createKeyMask, maskedKeys, maskerOfKeys, maskKeys, withoutKeys } from "@landform/stacks";
+import { type Diagnostic, LandformError, type LandformPlan } from "landform";
+import { contentOf } from "landform/internal";
+import { recordRoot } from "../review/compare-changes.js";
+import { changesOfPlan } from "../review/root-changes.js";
+import { isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
+
+// More people read a pull request than a run's log, so a review hides more: also the instance keys that hold a secret.
+
+const mostFindings = 100;
+
+/** What a pull request shows of a plan, and what the plan after the merge is compared by. `redacted` has the schemas. */
+export async function storePlan(
+  plan: LandformPlan,
+  secrets: readonly string[],
+  redacted: string,
+): Promise<{ readonly review: StoredReview; readonly changes: StoredChanges }> {
+  const content = contentOf(plan);
+  invariant(content !== undefined, "a plan has its content");
+  const { reviewedPlan } = await loadReviewViews();
+  const options = { secrets, findings: plan.warnings.filter(isOfPolicy) };
+  const keys = maskedKeys(content.plan, createKeyMask(secrets));
+  const { notes, findings, details } = withoutKeys(await reviewedPlan(content, options), keys);
+  invariant(details !== undefined, "the review of a plan has its details");
+  const { resource_changes = [], resource_drift, output_changes = {}, action_invocations } = details.document;
+  const { plan_format_version, provider_schemas } = JSON.parse(redacted);
+  const changes = { resource_changes, resource_drift, output_changes, action_invocations };
+  const review: StoredReview = {
+    version: 1,
+    findings: shown(findings, maskerOfKeys(keys)),
+    plan: {
+      dialect: details.dialect,
+      notes,
+      document: formatJson({ plan_format_version, provider_schemas, ...changes }),
+      causes: resource_changes.map((change) => details.causesOf(change)),
+      outputCauses: Object.fromEntries(Object.keys(output_changes).map((name) => [name, details.outputCausesOf(name)])),
+    },
+  };
+  return { review, changes: digestsOf(content.plan) };
+}
+
+function digestsOf(plan: Plan): StoredChanges {
+  const root = { name: "", hasSecrets: false, isUnfinished: false, changes: changesOfPlan(plan) };
+  const { digest, changes = [] } = recordRoot(root, { secret: undefined, isExplicit: false, scope: "" }, false);
+  return { version: 1, digest, changes };
+}
+
+/** An error can quote anything, so only a policy's keeps its detail. */
+export function storeFailure(error: unknown, secrets: readonly string[]): StoredReview {
+  const [{ maskMessage }, maskKey] = [createSecretMasker(secrets), createKeyMask(secrets)];
+  const findings = (error instanceof LandformError ? error.diagnostics : [])
+    .filter((each) => each.severity === "error" || isOfPolicy(each))
+    .map((each) => ({ ...each, summary: maskMessage(each.summary), detail: isOfPolicy(each) ? each.detail : "" }));
+  return { version: 1, findings: shown(findings, (text) => maskKeys(text, maskKey)) };
+}
+
+/** Without the values and the source text that a diagnostic can carry. */
+function shown(findings: readonly Diagnostic[], mask: (text: string) => string): readonly Diagnostic[] {
+  return findings.slice(0, mostFindings).map(({ severity, summary, detail, address, subject, extra }) => ({
+    severity,
+    summary: mask(summary),
+    detail: mask(detail),
+    ...(address !== undefined && { address: mask(address) }),
+    ...(subject && { subject }),
+    ...(extra?.kind === "policy" && { extra: { kind: "policy", policy: extra.policy } }),
+  }));
+}

@@ -1,0 +1,55 @@
+import type { Diagnostic } from "@landform/diagnostics";
+import type { CauseStep, PlanDetails } from "@landform/plan-view/review";
+import { loadRemoteRuns } from "@landform/project";
+
+// For a caller that plans in one process, and reports and compares in another. Both forms are JSON, and hold secrets.
+
+/** What a pull request's comment shows of one plan, or of its failure. */
+export interface StoredReview {
+  readonly version: 1;
+  readonly findings: readonly Diagnostic[];
+  /** Absent if planning has failed. */
+  readonly plan?: {
+    readonly dialect: "terraform" | "tofu";
+    readonly notes: readonly string[];
+    /** The masked changes and their schemas, in the form of a redacted plan. */
+    readonly document: string;
+    /** In the order of the document's resource changes. */
+    readonly causes: readonly (readonly CauseStep[])[];
+    readonly outputCauses: Readonly<Record<string, readonly CauseStep[]>>;
+  };
+}
+
+/** The digests of a plan's changes. Two are equal exactly if `ci apply` would find the plans equal. They have no key. */
+export interface StoredChanges {
+  readonly version: 1;
+  readonly digest: string;
+  readonly changes: readonly (readonly [address: string, digest: string])[];
+}
+
+/** The addresses whose change has been added, altered or dropped. Undefined if the plans are equal. */
+export function differingAddresses(shown: StoredChanges, planned: StoredChanges): readonly string[] | undefined {
+  if (shown.digest === planned.digest) return undefined;
+  const [before, after] = [new Map(shown.changes), new Map(planned.changes)];
+  return [...new Set([...after.keys(), ...before.keys()])].filter((each) => before.get(each) !== after.get(each));
+}
+
+/** The plan of a `ReportEntry`. Undefined if the document cannot be shown. */
+export async function detailsOf(plan: NonNullable<StoredReview["plan"]>): Promise<PlanDetails | undefined> {
+  const { dialect, document, causes, outputCauses } = plan;
+  const decoded = (await loadRemoteRuns()).decodeRedactedPlan(document);
+  if (decoded === undefined) return undefined;
+  const byChange = new Map(decoded.document.resource_changes?.map((change, index) => [change, causes[index]]));
+  const byOutput = new Map(Object.entries(outputCauses));
+  return {
+    ...decoded,
+    dialect,
+    mode: "normal",
+    causesOf: (change) => byChange.get(change) ?? [],
+    outputCausesOf: (name) => byOutput.get(name) ?? [],
+  };
+}
+
+export function isOfPolicy({ extra }: Diagnostic): boolean {
+  return extra?.kind === "policy";
+}

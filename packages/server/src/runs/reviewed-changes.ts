@@ -1,0 +1,41 @@
+import { differingAddresses } from "@landform/forge";
+import { findConfiguration } from "../store/configurations.js";
+import { markShown, mergedPlans } from "../store/pull-requests.js";
+import { readArtifact } from "../store/run-artifacts.js";
+import { findRun } from "../store/runs.js";
+import type { RunChange } from "./change-run.js";
+import { isStartedByCommit } from "./status.js";
+
+const mostAddresses = 20;
+
+/**
+ * Why a plan of a repository's commit must not be applied unless a person approves it. Undefined if it may be, and for
+ * a run that a person has started.
+ */
+export async function unreviewedChanges(change: RunChange): Promise<string | undefined> {
+  const { transaction, run, workspace } = change;
+  const commit = (await findConfiguration(transaction, run.configurationId))?.ingress?.commit;
+  if (commit === undefined || run.creatorTokenId !== null) return undefined;
+  if (!isStartedByCommit(run)) return run.autoApply ? unappliedCommit(change, commit) : undefined;
+  const merged = await mergedPlans(transaction, workspace.id, commit);
+  const { number, runId = null, isShown } = merged.find((each) => each.isShown) ?? merged[0] ?? {};
+  if (number === undefined) return run.autoApply ? "No pull request has shown these changes." : undefined;
+  const shown = runId !== null && isShown && (await readArtifact(transaction, runId, "changes"));
+  const planned = await readArtifact(transaction, run.id, "changes");
+  if (!shown || !planned)
+    return `Pull request ${number} did not show a plan for this workspace when it was merged, or its comment had been edited.`;
+  // A branch that is reset to this commit later must not be applied on the same review.
+  await markShown(transaction, [runId], false);
+  const differing = differingAddresses(JSON.parse(shown.toString()), JSON.parse(planned.toString()));
+  if (differing === undefined) return undefined;
+  const more = differing.length > mostAddresses ? [`and ${differing.length - mostAddresses} more`] : [];
+  const list = [...differing.slice(0, mostAddresses), ...more].join(", ");
+  return `The changes differ from those that pull request ${number} showed${list && `: ${list}`}.`;
+}
+
+/** Another workspace's trigger must not apply a commit that has been held back. */
+async function unappliedCommit({ transaction, workspace }: RunChange, commit: string): Promise<string | undefined> {
+  const applied = await findRun(transaction, workspace.appliedRunId);
+  const last = applied && (await findConfiguration(transaction, applied.configurationId));
+  return last?.ingress?.commit === commit ? undefined : `The commit ${commit.slice(0, 7)} has not been applied before.`;
+}

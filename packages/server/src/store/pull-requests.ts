@@ -1,0 +1,153 @@
+import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
+import type { Changes } from "./changes.js";
+
+export interface PullKey {
+  readonly repositoryId: string;
+  readonly number: number;
+}
+
+/** A pull request that is open or has been merged. */
+export interface Pull extends PullKey {
+  readonly headCommit: string;
+  readonly baseBranch: string;
+  /** Null while it is open. */
+  readonly mergeCommit: string | null;
+  /** It has been merged, and its comment has the results of all runs. */
+  readonly isSettled: boolean;
+  /** Of the facts that the comment and the status were last published from. */
+  readonly reportDigest: string | null;
+  /** Of the comment's text, as the forge has stored it. */
+  readonly commentDigest: string | null;
+}
+
+/** What a pull request means for one workspace. With neither a run nor a refusal, it does not affect the workspace. */
+export interface PullPlan extends PullKey {
+  readonly workspaceId: string;
+  readonly commitId: string;
+  /** The settings that the decision rests on. It is made again when they or the commit change. */
+  readonly settings: string;
+  readonly runId: string | null;
+  /** Why it is not planned. */
+  readonly refusal: string | null;
+  /** The comment showed the finished plan before the merge, and no run has been approved on the strength of it. */
+  readonly isShown: boolean;
+}
+
+export function findPull(store: Store, key: PullKey): Promise<Pull | undefined> {
+  return store.query
+    .selectFrom("pullRequests")
+    .selectAll()
+    .where((eb) => eb.and(keyOf(key)))
+    .executeTakeFirst();
+}
+
+export function unsettledPulls(store: Store, repositoryId: string): Promise<readonly Pull[]> {
+  return store.query
+    .selectFrom("pullRequests")
+    .selectAll()
+    .where("repositoryId", "=", repositoryId)
+    .where("isSettled", "=", false)
+    .orderBy("number")
+    .execute();
+}
+
+export async function savePull(
+  store: Store,
+  pull: Omit<Pull, "isSettled" | "reportDigest" | "commentDigest">,
+): Promise<void> {
+  await store.query
+    .insertInto("pullRequests")
+    .values(pull)
+    .onConflict((conflict) => conflict.columns(["repositoryId", "number"]).doUpdateSet(pull))
+    .execute();
+}
+
+export async function updatePull(store: Store, key: PullKey, changes: Changes<Pull>): Promise<void> {
+  await store.query
+    .updateTable("pullRequests")
+    .set(changes)
+    .where((eb) => eb.and(keyOf(key)))
+    .execute();
+}
+
+export async function deletePull(store: Store, key: PullKey): Promise<void> {
+  await store.query
+    .deleteFrom("pullRequests")
+    .where((eb) => eb.and(keyOf(key)))
+    .execute();
+}
+
+/** A run of one of these merge commits has changed, so the comments need another look. */
+export async function unsettlePulls(store: Store, repositoryId: string, commits: readonly string[]): Promise<void> {
+  await store.query
+    .updateTable("pullRequests")
+    .set({ isSettled: false })
+    .where("repositoryId", "=", repositoryId)
+    .where("mergeCommit", "=", anyOf(commits))
+    .where("isSettled", "=", true)
+    .execute();
+}
+
+export function listPullPlans(store: Store, key: PullKey): Promise<readonly PullPlan[]> {
+  return store.query
+    .selectFrom("pullPlans")
+    .selectAll()
+    .where((eb) => eb.and(keyOf(key)))
+    .execute();
+}
+
+export async function savePullPlan(store: Store, plan: Omit<PullPlan, "isShown">): Promise<void> {
+  await store.query
+    .insertInto("pullPlans")
+    .values(plan)
+    .onConflict((conflict) =>
+      conflict.columns(["repositoryId", "number", "workspaceId"]).doUpdateSet({ ...plan, isShown: false }),
+    )
+    .execute();
+}
+
+export async function markShown(store: Store, runIds: readonly string[], isShown: boolean): Promise<void> {
+  await store.query.updateTable("pullPlans").set({ isShown }).where("runId", "=", anyOf(runIds)).execute();
+}
+
+/** Make the next check plan again. False unless the run is the current plan of an open pull request. */
+export async function forgetPullPlan(store: Store, runId: string): Promise<boolean> {
+  const plan = await openPullPlan(store, runId);
+  if (plan !== undefined) await store.query.deleteFrom("pullPlans").where("runId", "=", runId).execute();
+  return plan !== undefined;
+}
+
+export function openPullPlan(store: Store, runId: string): Promise<PullKey | undefined> {
+  return store.query
+    .selectFrom("pullPlans as plan")
+    .innerJoin("pullRequests as pull", (join) =>
+      join.onRef("pull.repositoryId", "=", "plan.repositoryId").onRef("pull.number", "=", "plan.number"),
+    )
+    .select(["pull.repositoryId", "pull.number"])
+    .where("runId", "=", runId)
+    .where("mergeCommit", "is", null)
+    .executeTakeFirst();
+}
+
+/** The pull requests that `commit` has merged, each with the workspace's plan for the head that was merged. */
+export function mergedPlans(store: Store, workspaceId: string, commit: string) {
+  return store.query
+    .selectFrom("repositoryLinks as link")
+    .innerJoin("pullRequests as pull", "pull.repositoryId", "link.repositoryId")
+    .leftJoin("pullPlans as plan", (join) =>
+      join
+        .onRef("plan.repositoryId", "=", "pull.repositoryId")
+        .onRef("plan.number", "=", "pull.number")
+        .onRef("plan.workspaceId", "=", "link.workspaceId")
+        .onRef("plan.commitId", "=", "pull.headCommit"),
+    )
+    .select(["pull.number", "plan.runId", "plan.isShown"])
+    .where("link.workspaceId", "=", workspaceId)
+    .where("pull.mergeCommit", "=", commit)
+    .execute();
+}
+
+function keyOf({ repositoryId, number }: PullKey): PullKey {
+  return { repositoryId, number };
+}

@@ -1,0 +1,68 @@
+import type { Store } from "../database/database.js";
+import { anyOf } from "../database/expressions.js";
+
+/** The connection of one workspace to a branch. The API calls it `vcs-repo`. */
+export interface RepositoryLink {
+  readonly workspaceId: string;
+  readonly repositoryId: string;
+  readonly connectionId: string;
+  /** As it was given. */
+  readonly identifier: string;
+  /** Empty for the default branch. */
+  readonly branch: string;
+  /** The last commit of the branch that has got its run, or needs none. */
+  readonly seenCommit: string;
+  /** Why that commit got no run although it needs one. */
+  readonly problem: string | null;
+}
+
+/** With the facts of its connection. */
+export interface DescribedLink extends RepositoryLink {
+  readonly serviceProvider: string;
+  readonly forgeUrl: string;
+}
+
+export function findLink(store: Store, workspaceId: string): Promise<DescribedLink | undefined> {
+  return selectLinks(store).where("workspaceId", "=", workspaceId).executeTakeFirst();
+}
+
+export function findLinks(store: Store, workspaceIds: readonly string[]): Promise<readonly DescribedLink[]> {
+  return selectLinks(store).where("workspaceId", "=", anyOf(workspaceIds)).execute();
+}
+
+export function listLinks(store: Store, repositoryId: string): Promise<readonly DescribedLink[]> {
+  return selectLinks(store).where("repositoryId", "=", repositoryId).execute();
+}
+
+export async function saveLink(store: Store, link: Omit<RepositoryLink, "problem">): Promise<void> {
+  await store.query
+    .insertInto("repositoryLinks")
+    .values(link)
+    .onConflict((conflict) => conflict.column("workspaceId").doUpdateSet(link))
+    .execute();
+}
+
+/** Also forgets the workspace's plans for pull requests. */
+export async function deleteLink(store: Store, workspaceId: string): Promise<void> {
+  await store.query.deleteFrom("repositoryLinks").where("workspaceId", "=", workspaceId).execute();
+}
+
+export async function recordSeenCommit(
+  store: Store,
+  workspaceId: string,
+  seen: Pick<RepositoryLink, "seenCommit" | "problem">,
+): Promise<void> {
+  await store.query.updateTable("repositoryLinks").set(seen).where("workspaceId", "=", workspaceId).execute();
+}
+
+export function repositoryUrl(forgeUrl: string, identifier: string): string {
+  return `${forgeUrl.replace(/\/+$/, "")}/${identifier}`;
+}
+
+function selectLinks(store: Store) {
+  return store.query
+    .selectFrom("repositoryLinks")
+    .innerJoin("forgeConnections", "forgeConnections.id", "connectionId")
+    .selectAll("repositoryLinks")
+    .select(["serviceProvider", "url as forgeUrl"]);
+}

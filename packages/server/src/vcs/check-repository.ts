@@ -1,0 +1,112 @@
+import { messageOf } from "@landform/diagnostics";
+import { type Forge, ForgeError, type PullRequest } from "@landform/forge";
+import type { Database } from "../database/database.js";
+import { type Log, RequestError } from "../errors.js";
+import { findConnection } from "../store/forge-connections.js";
+import { unsettledPulls, unsettlePulls } from "../store/pull-requests.js";
+import {
+  deleteUnusedRepository,
+  type Repository,
+  readWebhookSecret,
+  takeHints,
+  updateRepository,
+} from "../store/repositories.js";
+import { listLinks } from "../store/repository-links.js";
+import { publishedUrl } from "../store/settings.js";
+import { findWorkspaces } from "../store/workspaces.js";
+import { Check, CheckOvertaken } from "./check.js";
+import { followBranch } from "./follow-branch.js";
+import { describeFailure, openForge } from "./open-forge.js";
+import { reportPulls } from "./report-pulls.js";
+import { followUp, planPull, trackPull } from "./track-pulls.js";
+
+/** Resolves to false if `work` fails, and records why. One failure must not hold up the rest of a repository. */
+type Attempt = (subject: string, work: () => Promise<unknown>) => Promise<boolean>;
+
+const checkTimeoutMs = 600_000;
+
+export function webhookPath(repositoryId: string): `/${string}` {
+  return `/webhooks/vcs/${repositoryId}`;
+}
+
+/**
+ * Ask the forge what is true now, and start the runs and write the comments that are missing. Nothing depends on what
+ * prompted the check, so it can be repeated or interrupted at any point. Resolves to what went wrong.
+ */
+export async function checkRepository(
+  database: Database,
+  repository: Repository,
+  log: Log,
+): Promise<readonly string[]> {
+  const problems: string[] = [];
+  const signal = AbortSignal.timeout(checkTimeoutMs);
+  const attempt: Attempt = (subject, work) =>
+    work().then(
+      () => true,
+      (error: unknown) => {
+        const isExpected = error instanceof ForgeError || error instanceof RequestError || signal.aborted;
+        if (!isExpected && !(error instanceof CheckOvertaken)) log(`${repository.id}: ${messageOf(error)}`);
+        problems.push(`${subject}: ${signal.aborted ? "The check took too long." : problemOf(error)}`);
+        return false;
+      },
+    );
+  await attempt(repository.identifier, async () => {
+    await database.transaction(async (transaction) =>
+      unsettlePulls(transaction, repository.id, await takeHints(transaction, repository.id)),
+    );
+    const connection = await findConnection(database, repository.connectionId);
+    if (connection === undefined) return;
+    const forge = await openForge(database, connection, repository.identifier, signal);
+    const links = new Map((await listLinks(database, repository.id)).map((link) => [link.workspaceId, link]));
+    if (links.size === 0) return abandon(database, repository, forge);
+    const defaultBranch = await forge.defaultBranch();
+    const followers = (await findWorkspaces(database, [...links.keys()])).flatMap((workspace) => {
+      const link = links.get(workspace.id);
+      return link ? [{ workspace, link, branch: link.branch || defaultBranch }] : [];
+    });
+    const check = new Check({ database, repository, connection, forge, defaultBranch, followers });
+    await attempt("No webhook could be set up, so changes are noticed later", () => keepWebhook(check));
+    await catchUp(check, attempt);
+  });
+  return problems;
+}
+
+/** Pull requests are read before branches, so the head of a branch includes each merge that is known. */
+async function catchUp(check: Check, attempt: Attempt): Promise<void> {
+  const { database, forge, repository } = check;
+  const open: PullRequest[] = [];
+  for (const pull of await forge.openPullRequests()) if (await trackPull(check, pull)) open.push(pull);
+  const unclear = new Set<string>();
+  for (const known of await unsettledPulls(database, repository.id)) {
+    if (known.mergeCommit !== null || open.some(({ number }) => number === known.number)) continue;
+    if (!(await attempt(`#${known.number}`, () => followUp(check, known)))) unclear.add(known.baseBranch);
+  }
+  for (const branch of check.branches.filter((each) => !unclear.has(each)))
+    if (!(await attempt(branch, () => followBranch(check, branch)))) unclear.add(branch);
+  for (const pull of open) await attempt(`#${pull.number}`, () => planPull(check, pull));
+  const reported = (await unsettledPulls(database, repository.id)).filter(({ number, mergeCommit, baseBranch }) =>
+    mergeCommit === null
+      ? open.some((pull) => pull.number === number)
+      : check.branches.includes(baseBranch) && !unclear.has(baseBranch),
+  );
+  await reportPulls(check, reported, (pull, work) => attempt(`#${pull.number}`, work));
+}
+
+async function keepWebhook({ database, forge, repository }: Check): Promise<void> {
+  const webhookUrl = (await publishedUrl(database)) + webhookPath(repository.id);
+  if (repository.webhookUrl === webhookUrl) return;
+  const webhookId = await forge.ensureWebhook(webhookUrl, (await readWebhookSecret(database, repository.id)) ?? "");
+  await updateRepository(database, repository.id, { webhookId, webhookUrl });
+  if (repository.webhookId !== null && repository.webhookId !== webhookId)
+    await forge.deleteWebhook(repository.webhookId);
+}
+
+async function abandon(database: Database, { id, webhookId }: Repository, forge: Forge): Promise<void> {
+  const isDeleted = await database.transaction((transaction) => deleteUnusedRepository(transaction, id));
+  if (isDeleted && webhookId !== null) await forge.deleteWebhook(webhookId);
+}
+
+function problemOf(error: unknown): string {
+  if (error instanceof ForgeError) return describeFailure(error);
+  return error instanceof RequestError ? error.message : "The worker failed. Its log has the cause.";
+}

@@ -1,0 +1,92 @@
+import type { Forge } from "@landform/forge";
+import type { Database, Transaction } from "../database/database.js";
+import { effectiveVariables } from "../runs/effective-variables.js";
+import type { ForgeConnection } from "../store/forge-connections.js";
+import { holdsRepository, type Repository } from "../store/repositories.js";
+import type { RepositoryLink } from "../store/repository-links.js";
+import type { Workspace } from "../store/workspaces.js";
+import type { Origin } from "./commit-runs.js";
+import { type Snapshot, takeSnapshot } from "./snapshot.js";
+import { isAffected, triggersOf } from "./triggers.js";
+
+/** A workspace that follows a branch. */
+export interface Follower {
+  readonly workspace: Workspace;
+  readonly link: RepositoryLink;
+  /** The name, also of the default branch. */
+  readonly branch: string;
+}
+
+/** Another worker has the repository now, so this one must not change anything. */
+export class CheckOvertaken extends Error {}
+
+interface CheckParts {
+  readonly database: Database;
+  readonly repository: Repository;
+  readonly connection: ForgeConnection;
+  readonly forge: Forge;
+  readonly defaultBranch: string;
+  readonly followers: readonly Follower[];
+}
+
+/** One comparison of a repository with the database. It asks the forge for each fact once. */
+export class Check {
+  readonly database: Database;
+  readonly repository: Repository;
+  readonly forge: Forge;
+  readonly #parts: CheckParts;
+  readonly #heads = new Map<string, Promise<string>>();
+  /** Only the last, because each holds an archive. */
+  #snapshot: Snapshot | undefined;
+
+  constructor(parts: CheckParts) {
+    this.#parts = parts;
+    this.database = parts.database;
+    this.repository = parts.repository;
+    this.forge = parts.forge;
+  }
+
+  /** The name of the status, and of the comment's marker. Each organization has its own. */
+  get context(): string {
+    return `landform/${this.repository.organization}`;
+  }
+
+  get branches(): readonly string[] {
+    return [...new Set(this.#parts.followers.map(({ branch }) => branch))];
+  }
+
+  /** By name. */
+  followersOf(branch: string): readonly Follower[] {
+    return this.#parts.followers.filter((each) => each.branch === branch);
+  }
+
+  headOf(branch: string): Promise<string> {
+    const head = this.#heads.get(branch) ?? this.forge.branchHead(branch);
+    this.#heads.set(branch, head);
+    return head;
+  }
+
+  originOf(branch: string): Origin {
+    const { connection, repository, defaultBranch } = this.#parts;
+    return { connection, identifier: repository.identifier, branch, isDefaultBranch: branch === defaultBranch };
+  }
+
+  async snapshotOf(commit: string): Promise<Snapshot> {
+    if (this.#snapshot?.commit.id !== commit) this.#snapshot = await takeSnapshot(this.forge, commit);
+    return this.#snapshot;
+  }
+
+  async affects(workspace: Workspace, files: readonly string[] | undefined, snapshot: Snapshot): Promise<boolean> {
+    const values = (await effectiveVariables(this.database, workspace)).map(({ value }) => value);
+    const index = snapshot.kind === "files" ? snapshot.index : undefined;
+    return isAffected(triggersOf(workspace), { files, index, values });
+  }
+
+  /** A transaction that commits only while this worker has the repository. `work` must be idempotent. */
+  write<T>(work: (transaction: Transaction) => Promise<T>): Promise<T> {
+    return this.database.retryTransaction(async (transaction) => {
+      if (!(await holdsRepository(transaction, this.repository))) throw new CheckOvertaken();
+      return work(transaction);
+    });
+  }
+}

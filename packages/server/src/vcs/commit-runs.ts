@@ -1,0 +1,94 @@
+import type { PullRequest } from "@landform/forge";
+import type { Transaction } from "../database/database.js";
+import type { Ingress } from "../database/schema.js";
+import { RunChange } from "../runs/change-run.js";
+import { createRun, ordinaryPlan } from "../runs/create-run.js";
+import { type Configuration, createConfiguration, saveArchive } from "../store/configurations.js";
+import type { ForgeConnection } from "../store/forge-connections.js";
+import { repositoryUrl } from "../store/repository-links.js";
+import type { Run } from "../store/runs.js";
+import type { Workspace } from "../store/workspaces.js";
+import type { Snapshot } from "./snapshot.js";
+
+/** Where a commit comes from. */
+export interface Origin {
+  readonly connection: ForgeConnection;
+  readonly identifier: string;
+  readonly branch: string;
+  readonly isDefaultBranch: boolean;
+  /** Set for the head of a pull request, which can be planned but never applied. */
+  readonly pull?: PullRequest;
+}
+
+/** Store a commit as a configuration. One of the workspace's branch becomes its current one, unless `isSpeculative`. */
+export async function saveCommit(
+  transaction: Transaction,
+  workspace: Workspace,
+  snapshot: Snapshot,
+  origin: Origin,
+  isSpeculative = origin.pull !== undefined,
+): Promise<Configuration> {
+  const configuration = await createConfiguration(transaction, {
+    workspaceId: workspace.id,
+    isSpeculative,
+    isProvisional: snapshot.kind === "refused",
+    queuesRun: false,
+    ingress: ingressOf(snapshot, origin),
+  });
+  return saveArchive(transaction, configuration, snapshot.kind === "files" ? snapshot.archive : Buffer.alloc(0));
+}
+
+/** A commit whose files are refused gets a run that has failed, so that it is seen wherever runs are. */
+export async function startCommitRun(
+  transaction: Transaction,
+  workspace: Workspace,
+  configuration: Configuration,
+  snapshot: Snapshot,
+): Promise<Run> {
+  const { pull, message = "" } = configuration.ingress ?? {};
+  const run = await createRun(transaction, {
+    kind: "apply",
+    source: "tfe-configuration-version",
+    autoApply: workspace.autoApply,
+    message: pull ? `#${pull.number}: ${pull.title}` : (message.split("\n")[0] ?? ""),
+    configuration,
+    options: ordinaryPlan,
+    variables: [],
+    token: undefined,
+  });
+  if (snapshot.kind === "refused") {
+    const change = await RunChange.begin(transaction, run.id);
+    await change?.fail(
+      `The commit's files were refused: ${snapshot.reason}`,
+      "They must keep the rules for an upload.",
+    );
+    await transaction.query
+      .updateTable("configurations")
+      .set({ status: "archived", archive: null })
+      .where("id", "=", configuration.id)
+      .execute();
+  }
+  return run;
+}
+
+function ingressOf({ commit }: Snapshot, { connection, identifier, branch, isDefaultBranch, pull }: Origin): Ingress {
+  const url = repositoryUrl(connection.url, identifier);
+  const linked = (given: string): string => (/^https?:\/\//.test(given) ? storable(given) : url);
+  return {
+    forge: connection.kind,
+    identifier,
+    repositoryUrl: url,
+    branch: storable(branch),
+    isDefaultBranch,
+    commit: commit.id,
+    commitUrl: linked(commit.url),
+    message: storable(commit.message.trim()),
+    author: storable(pull?.author ?? commit.author),
+    ...(pull && { pull: { number: pull.number, url: linked(pull.url), title: storable(pull.title) } }),
+  };
+}
+
+/** PostgreSQL's JSON takes neither NUL nor half of a surrogate pair. */
+function storable(text: string): string {
+  return Buffer.from(text.slice(0, 900).replaceAll("\0", "")).toString();
+}

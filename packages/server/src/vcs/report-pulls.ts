@@ -1,0 +1,165 @@
+import { createHash } from "node:crypto";
+import { keepComment, type Report, type ReportEntry, renderReport, roomOf, type StatusState } from "@landform/forge";
+import { runPath } from "../runs/notify.js";
+import { runsOfCommit } from "../store/commit-runs.js";
+import { listPullPlans, markShown, type Pull, updatePull } from "../store/pull-requests.js";
+import { findLink } from "../store/repository-links.js";
+import { findRuns, type Run } from "../store/runs.js";
+import { publishedUrl } from "../store/settings.js";
+import type { Workspace } from "../store/workspaces.js";
+import { type Check, CheckOvertaken } from "./check.js";
+import { hasResult, runEntry } from "./run-entry.js";
+import { commentDigestOf, isCurrent } from "./track-pulls.js";
+
+/** Where a pull request stands in one workspace. With neither a run nor a refusal, that is not decided yet. */
+interface Standing {
+  readonly workspace: Workspace;
+  readonly run?: Run;
+  readonly refusal?: string;
+}
+
+interface Subject {
+  readonly pull: Pull;
+  readonly standings: readonly Standing[];
+}
+
+/**
+ * Bring the comments and statuses up to date. A status belongs to a commit, so pull requests with the same head are reported
+ * together, and share the worst of their states.
+ */
+export async function reportPulls(
+  check: Check,
+  pulls: readonly Pull[],
+  attempt: (pull: Pull, work: () => Promise<void>) => Promise<unknown>,
+): Promise<void> {
+  const groups = new Map<string, readonly [Pull, ...Pull[]]>();
+  for (const pull of pulls) {
+    const key = pull.mergeCommit === null ? pull.headCommit : String(pull.number);
+    groups.set(key, [pull, ...(groups.get(key) ?? [])]);
+  }
+  for (const group of groups.values()) await attempt(group[0], () => reportGroup(check, group));
+}
+
+async function reportGroup(check: Check, pulls: readonly Pull[]): Promise<void> {
+  const serverUrl = await publishedUrl(check.database);
+  const subjects: Subject[] = [];
+  for (const pull of pulls) subjects.push({ pull, standings: await standingsOf(check, pull) });
+  const reportDigest = digestOf(serverUrl, subjects);
+  const isOutdated = pulls.some((pull) => pull.reportDigest !== reportDigest);
+  if (isOutdated) {
+    // If publishing is interrupted, it is not known what the forge has.
+    for (const pull of pulls) await check.write((store) => updatePull(store, pull, { reportDigest: null }));
+  }
+  try {
+    if (isOutdated) await publish(check, subjects, serverUrl);
+    for (const { pull, standings } of subjects.filter((each) => isOutdated || each.pull.mergeCommit !== null)) {
+      const isSettled = pull.mergeCommit !== null && standings.every(({ run }) => run === undefined || hasResult(run));
+      await check.write((store) => updatePull(store, pull, { reportDigest, isSettled }));
+    }
+  } catch (error) {
+    // This worker may just have overwritten the report of its successor.
+    if (error instanceof CheckOvertaken)
+      for (const pull of pulls) await updatePull(check.database, pull, { reportDigest: null, isSettled: false });
+    throw error;
+  }
+}
+
+async function standingsOf(check: Check, pull: Pull): Promise<readonly Standing[]> {
+  const { database } = check;
+  const workspaces = check.followersOf(pull.baseBranch).map(({ workspace }) => workspace);
+  const plans = new Map((await listPullPlans(database, pull)).map((plan) => [plan.workspaceId, plan]));
+  const runs = await (pull.mergeCommit === null
+    ? findRuns(
+        database,
+        [...plans.values()].flatMap(({ runId }) => runId ?? []),
+      )
+    : runsOfCommit(
+        database,
+        workspaces.map(({ id }) => id),
+        pull.mergeCommit,
+      ));
+  const standings: Standing[] = [];
+  for (const workspace of workspaces) {
+    const [plan, run] = [plans.get(workspace.id), runs.find(({ workspaceId }) => workspaceId === workspace.id)];
+    if (pull.mergeCommit === null && !isCurrent(plan, pull, workspace)) standings.push({ workspace });
+    else if (run !== undefined) standings.push({ workspace, run });
+    else if (plan === undefined || (plan.runId ?? plan.refusal) === null) continue;
+    else if (pull.mergeCommit === null)
+      standings.push({ workspace, ...(plan.refusal !== null && { refusal: plan.refusal }) });
+    else standings.push({ workspace, refusal: (await findLink(database, workspace.id))?.problem ?? noRunOfItsOwn });
+  }
+  return standings;
+}
+
+const noRunOfItsOwn = "This merge has no run of its own. The workspace's next run includes its changes.";
+
+/** Of all that the reports depend on, so that neither a plan is read nor the forge is asked while nothing changes. */
+function digestOf(serverUrl: string, subjects: readonly Subject[]): string {
+  const facts = subjects.map(({ pull, standings }) => [
+    [pull.number, pull.headCommit, pull.mergeCommit],
+    standings.map(({ workspace: { organization, name }, run, refusal }) => [
+      [organization, name, refusal],
+      run && [run.id, hasResult(run) && [run.status, run.attempt]],
+    ]),
+  ]);
+  return createHash("sha256")
+    .update(JSON.stringify([serverUrl, facts]))
+    .digest("hex");
+}
+
+const severities: readonly StatusState[] = ["success", "pending", "failure"];
+
+/** The comments come first, so that a status is never green for a plan that cannot be seen. */
+async function publish(check: Check, subjects: readonly Subject[], serverUrl: string): Promise<void> {
+  const { forge, context } = check;
+  const statuses = [];
+  for (const subject of subjects) {
+    const report = await reportOf(check, subject, serverUrl);
+    const { body, state, description } = renderReport(report, roomOf(forge, context));
+    const comment = await keepComment(forge, subject.pull.number, context, body);
+    await check.write((store) => updatePull(store, subject.pull, { commentDigest: commentDigestOf(comment) }));
+    await recordShown(check, subject, report);
+    const [first, second] = report.entries;
+    statuses.push({
+      commit: report.commit,
+      state,
+      description,
+      url: (second === undefined && first?.url) || comment.url,
+    });
+  }
+  const worst = statuses.sort((a, b) => severities.indexOf(a.state) - severities.indexOf(b.state)).at(-1);
+  if (worst === undefined) return;
+  const { commit, ...status } = worst;
+  // The merge commit may be the head of another pull request, whose status this must not replace.
+  if (subjects[0]?.pull.mergeCommit === null) await forge.setStatus(commit, { ...status, context });
+  else await forge.setStatus(commit, { ...status, context: `${context}/apply` });
+}
+
+/** A plan that reaches the comment only after the merge has not been reviewed. */
+async function recordShown(check: Check, { pull, standings }: Subject, { entries }: Report): Promise<void> {
+  const ids = standings.flatMap(({ run }, index) => (run && entries[index]?.outcome === "planned" ? run.id : []));
+  if (ids.length > 0 && (await check.forge.pullRequest(pull.number)).state === "open")
+    await check.write((transaction) => markShown(transaction, ids, true));
+}
+
+async function reportOf({ database }: Check, { pull, standings }: Subject, serverUrl: string): Promise<Report> {
+  const entries: ReportEntry[] = [];
+  for (const { workspace, run, refusal } of standings) {
+    const { name } = workspace;
+    if (run !== undefined)
+      entries.push({ name, url: serverUrl + runPath(workspace, run.id), ...(await runEntry(database, run)) });
+    else if (refusal !== undefined) entries.push({ name, outcome: "skipped", notes: [refusal], diagnostics: [] });
+    else entries.push({ name, outcome: "pending", diagnostics: [] });
+  }
+  const waits =
+    standings.some(({ run }) => run?.status === "planned") &&
+    !entries.some(({ outcome }) => outcome === "failed" || outcome === "denied");
+  return {
+    commit: pull.mergeCommit ?? pull.headCommit,
+    entries,
+    ...(waits && {
+      verdict: { state: "pending", title: "Waiting for a person" },
+      paragraphs: ["Follow the link of each pending workspace, and approve or discard its plan there."],
+    }),
+  };
+}

@@ -1,0 +1,50 @@
+import { detailsOf, isOfPolicy, type ReportEntry, type ReportOutcome, type StoredReview } from "@landform/forge";
+import type { Store } from "../database/database.js";
+import { readArtifact } from "../store/run-artifacts.js";
+import { listEvents } from "../store/run-events.js";
+import type { Run } from "../store/runs.js";
+
+type RunEntry = Omit<ReportEntry, "name" | "url">;
+
+/** What a comment says about a run. The changes of one that is under way are not final, so it shows none. */
+export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
+  const { id, kind, status, holdReason } = run;
+  if (!hasResult(run)) return { outcome: "pending", diagnostics: [] };
+  const stored = await readArtifact(store, id, "review");
+  const review: StoredReview | undefined = stored && JSON.parse(stored.toString());
+  const plan = review?.plan && (await detailsOf(review.plan));
+  const diagnostics = review?.findings ?? [];
+  const entry = (outcome: ReportOutcome, ...notes: readonly string[]): RunEntry => ({
+    outcome,
+    plan,
+    diagnostics,
+    notes: [...notes, ...(review?.plan?.notes ?? [])],
+  });
+  if (status === "canceled" || status === "discarded") return entry("skipped", `The run has been ${status}.`);
+  if (status === "errored") {
+    const errors = diagnostics.filter(({ severity }) => severity === "error");
+    const reason = (await listEvents(store, id)).findLast(({ action }) => action === "errored")?.comment;
+    const note = run.hasStartedApply
+      ? "The apply has failed, so only a part of this may be done."
+      : "There is no plan.";
+    return entry(errors.length > 0 && errors.every(isOfPolicy) ? "denied" : "failed", reason ? `${reason}.` : note);
+  }
+  if (plan === undefined) return entry("failed", "The run has left no plan that can be shown.");
+  if (status === "planned") return entry("pending", "This run waits for a person.", ...linesOf(holdReason));
+  return entry(kind === "speculative" ? "planned" : "applied");
+}
+
+export function hasResult({ endedAt, status }: Run): boolean {
+  return endedAt !== null || status === "planned";
+}
+
+/** Without instance keys, which can hold secrets. The run's page has them. */
+function linesOf(reason: string | null): readonly string[] {
+  if (reason === null) return [];
+  return [
+    reason
+      .replaceAll(/\["(?:[^"\\]|\\.)*"\]/g, "[...]")
+      .replaceAll(/\s*\n\s*(?:- )?/g, " ")
+      .trim(),
+  ];
+}

@@ -1,0 +1,95 @@
+import { describe, expect, it } from "vitest";
+import { archiveOf } from "../../../../tests/support/run-server.js";
+import { readArchiveEntries } from "../archive/read-archive.js";
+import { repack } from "./snapshot.js";
+import { isAffected, matchesPattern, triggersOf } from "./triggers.js";
+
+const call = (source) => `module "m" {\n  source = "${source}"\n}\n`;
+const link = (linkname) => ({ type: "symlink", linkname });
+const snapshotOf = async (files) =>
+  repack(await archiveOf(Object.fromEntries(Object.entries(files).map(([name, entry]) => [`top/${name}`, entry]))));
+
+const tree = {
+  "envs/prod/main.tf": call("../../modules/app"),
+  "envs/test/main.tf": "",
+  "modules/app/main.tf.json": JSON.stringify({ module: { net: { source: "../net/" } } }),
+  "modules/net/main.tf": call("hashicorp/subnets/cidr"),
+  "modules/other/main.tf": "",
+};
+const extra = (text) => ({ "modules/net/extra.tf": text });
+const patterns = { "trigger-patterns": ["/envs/prod/*.tf", "config/**/*.yaml"] };
+const prefixes = { "trigger-prefixes": ["/config/"] };
+
+describe("isAffected", () => {
+  it.each([
+    { file: "envs/prod/templates/a.tpl", want: true },
+    { file: "modules/app/main.tf.json", want: true },
+    { file: "modules/net/deleted.tf", want: true },
+    { file: "envs/.terraform-version", want: true },
+    { file: "modules", want: true },
+    { file: "modules/other/main.tf", want: false },
+    { file: "modules/network/main.tf", want: false },
+    { file: "envs/test/terraform.tfvars", want: false },
+    { file: "README.md", want: false },
+    { file: "README.md", notes: { "file-triggers-enabled": false }, want: true },
+    { file: "README.md", directory: "", want: true },
+    { file: "envs/prod/a.tf", directory: "./envs/prod/", want: true },
+    { file: "envs/test/main.tf", directory: "envs/next", want: false },
+    { file: "envs/gone/main.tf", directory: "envs/gone", want: true },
+    { file: "a.yaml", files: extra('locals { a = file("../../a.yaml") }'), want: true },
+    { file: "a.yaml", files: extra("locals { a = dirname(path.cwd) }"), want: true },
+    { file: "a.yaml", files: extra('data "external" "a" {}'), want: true },
+    { file: "a.yaml", files: extra("locals { a = max([1]...) }"), want: false },
+    { file: "a.yaml", files: extra('module "m" { source = var.place }'), want: true },
+    { file: "a.yaml", files: extra('module "m" {'), want: true },
+    { file: "a.yaml", files: extra(`${call("../other")}locals { a = "../other" }`), want: true },
+    { file: "a.yaml", files: { "envs/prod/run.sh": "cat ../../a.yaml" }, want: true },
+    { file: "a.yaml", files: { "envs/prod/main.tf.ts": "" }, want: true },
+    { file: "shared.tf", files: { "envs/prod/shared.tf": link("../../shared.tf") }, want: true },
+    { file: "envs/test/main.tf", directory: "now/test", files: { now: link("envs") }, want: true },
+    { file: "prod.tfvars", values: ["-var-file=../../prod.tfvars"], want: true },
+    { file: "config/eu/a.yaml", notes: patterns, want: true },
+    { file: "envs/prod/notes.txt", notes: patterns, want: false },
+    { file: "modules/net/main.tf", notes: patterns, want: true },
+    { file: "modules/net/user-data.tpl", notes: patterns, want: true },
+    { file: "config/a.yaml", notes: prefixes, want: true },
+    { file: "modules/net/a.tpl", notes: prefixes, want: true },
+    { file: "a.yaml", notes: prefixes, files: extra('data "external" "a" {}'), want: false },
+    { file: "modules/other/main.tf", notes: prefixes, files: extra('module "m" { source = var.place }'), want: true },
+    { file: "shared.tf", notes: patterns, files: { "envs/prod/shared.tf": link("../../shared.tf") }, want: true },
+  ])("$file with $files $notes $directory: $want", async (row) => {
+    const { index } = await snapshotOf({ ...tree, ...row.files });
+    const triggers = triggersOf({ notes: row.notes ?? {}, workingDirectory: row.directory ?? "envs/prod" });
+    expect(isAffected(triggers, { files: [row.file], index, values: row.values ?? [] })).toBe(row.want);
+  });
+
+  it("plans if the changed files are not known", async () => {
+    const triggers = triggersOf({ notes: patterns, workingDirectory: "envs/prod" });
+    expect(isAffected(triggers, { ...(await snapshotOf(tree)), files: undefined, values: [] })).toBe(true);
+  });
+});
+
+it.each([
+  ["/**/*", "a", true],
+  ["*.tf", "a/b.tf", false],
+  ["**/net/*", "a/b/net/c.tf", true],
+  ["modules", "modules/a/b.tf", true],
+  ["modules", "modules2/b.tf", false],
+  ["a/?.tf", "a/b.tf", true],
+  [`${"*a".repeat(100)}b`, "a".repeat(250), false],
+])("the pattern %s and %s", (pattern, file, want) => {
+  expect(matchesPattern(file, pattern)).toBe(want);
+});
+
+describe("repack", () => {
+  it("removes the top directory", async () => {
+    const { archive } = await snapshotOf({ "": { type: "directory" }, "a/main.tf": "", b: link("a") });
+    const names = [];
+    for await (const { name } of readArchiveEntries(archive)) names.push(name);
+    expect(names).toEqual(["a/main.tf", "b"]);
+  });
+
+  it.each([{ a: link("../b") }, { a: link("/b") }, { "../../a": "" }])("refuses %j", async (files) => {
+    await expect(snapshotOf(files)).rejects.toThrow("outside of the configuration's directory");
+  });
+});

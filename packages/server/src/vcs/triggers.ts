@@ -1,0 +1,91 @@
+import path from "node:path";
+import { configurationFile, type FileIndex, pinsOf, upFrom, wayOut } from "@landform/forge";
+import { z } from "zod";
+import type { Workspace } from "../store/workspaces.js";
+
+const stored = z.object({
+  "file-triggers-enabled": z.boolean().default(true),
+  "speculative-enabled": z.boolean().default(true),
+  "queue-all-runs": z.boolean().optional(),
+  "trigger-prefixes": z.array(z.string()).default([]),
+  "trigger-patterns": z.array(z.string()).default([]),
+});
+
+/** Which commits start runs in a workspace, by the API's names. */
+export type Triggers = z.infer<typeof stored> & { readonly directory: string };
+
+export function triggersOf({ notes, workingDirectory }: Pick<Workspace, "notes" | "workingDirectory">): Triggers {
+  return { ...stored.parse(notes), directory: fromTop(workingDirectory) };
+}
+
+export interface Change {
+  /** Undefined if they are not known. */
+  readonly files: readonly string[] | undefined;
+  /** Of the commit. Undefined if its files were refused. */
+  readonly index: FileIndex | undefined;
+  /** Those of the workspace's variables, which can name files. */
+  readonly values: readonly string[];
+}
+
+/**
+ * Whether a change needs a run. Patterns and prefixes replace the doubt about what else the configuration reads, but the
+ * modules that it calls count even so.
+ */
+export function isAffected(triggers: Triggers, { files, index, values }: Change): boolean {
+  const { directory, "trigger-patterns": patterns, "trigger-prefixes": prefixes } = triggers;
+  if (!triggers["file-triggers-enabled"] || files === undefined) return true;
+  if (files.length === 0) return false;
+  if (index === undefined) return true;
+  const { modules, isComplete, mayLeave } = index.reachOf(directory);
+  const isListed = (file: string): boolean =>
+    patterns.some((pattern) => matchesPattern(file, pattern)) ||
+    prefixes.some((prefix) => fromTop(prefix) === "." || file.startsWith(fromTop(prefix)));
+  // Git names a link as one file, which stands for all that is below it.
+  const isOnTheWay = (file: string): boolean => modules.some((module) => upFrom(module).includes(file));
+  if (files.some((file) => isListed(file) || isOnTheWay(file))) return true;
+  const called = modules.filter((module) => module !== directory);
+  // With patterns, they alone say which files of the workspace's own directory count, apart from its configuration.
+  const isOwn = (file: string): boolean =>
+    patterns.length === 0
+      ? upFrom(file).includes(directory)
+      : configurationFile.test(file) && path.posix.dirname(file) === directory;
+  if (files.some((file) => isOwn(file) || upFrom(file).some((each) => called.includes(each)))) return true;
+  // The workspace is for a directory that another branch adds.
+  if (!index.mayHave(directory)) return false;
+  const pins = pinsOf(directory);
+  if (files.some((file) => pins.includes(file))) return true;
+  if (patterns.length + prefixes.length > 0) return !isComplete && files.some((file) => configurationFile.test(file));
+  return !isComplete || mayLeave || values.some((value) => wayOut.test(value));
+}
+
+/** `*` and `?` stand for characters of one name, and `**` for any directories. A directory includes what is below it. */
+export function matchesPattern(file: string, pattern: string): boolean {
+  const steps = fromTop(pattern).split("/");
+  const matchesName = (name: string, step: string): boolean =>
+    matchesWildcards([...name], [...step], "*", (letter, wanted) => wanted === "?" || wanted === letter);
+  return matchesWildcards(file.split("/"), steps[0] === "." ? ["**"] : [...steps, "**"], "**", matchesName);
+}
+
+/** Takes time in proportion to the product of the lengths, which a regular expression would not. */
+function matchesWildcards(
+  items: readonly string[],
+  pattern: readonly string[],
+  any: string,
+  fits: (item: string, part: string) => boolean,
+): boolean {
+  /** By count: whether the parts so far match that many items. */
+  let reached = [true, ...items.map(() => false)];
+  for (const part of pattern) {
+    const [before, first] = [reached, reached.indexOf(true)];
+    if (first < 0) return false;
+    reached =
+      part === any
+        ? before.map((_, count) => count >= first)
+        : [false, ...items.map((item, count) => before[count] === true && fits(item, part))];
+  }
+  return reached.at(-1) === true;
+}
+
+function fromTop(text: string): string {
+  return path.posix.join(".", text.replaceAll("\\", "/")).replace(/\/$/, "");
+}

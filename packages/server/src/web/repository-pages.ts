@@ -1,0 +1,112 @@
+import { html } from "hono/html";
+import { serviceProviders } from "../api/forge-resources.js";
+import type { Ingress } from "../database/schema.js";
+import { inWorkspace, organizationMember } from "../http/finders.js";
+import { type Route, route } from "../http/route.js";
+import { withPrefix } from "../ids.js";
+import { may } from "../security/access.js";
+import { findConfiguration } from "../store/configurations.js";
+import { listConnections } from "../store/forge-connections.js";
+import { openPullPlan } from "../store/pull-requests.js";
+import { findRepository } from "../store/repositories.js";
+import { type DescribedLink, findLink, repositoryUrl } from "../store/repository-links.js";
+import type { Run } from "../store/runs.js";
+import { triggersOf } from "../vcs/triggers.js";
+import { apiForm, choiceField, deleteButton, fixedLink, switchField, textField } from "./api-forms.js";
+import { workspacePath } from "./describe.js";
+import { type Html, table, time } from "./layout.js";
+import { sendOrganizationTab, tabPath } from "./organization-frame.js";
+import { sendTab, type WorkspacePageRequest } from "./workspace-frame.js";
+
+export const forgesPage: Route = route(
+  "GET /app/:organization/@forges",
+  "read",
+  organizationMember,
+  async (request) => {
+    const { database, organization, token } = request;
+    const mayManage = may(token, "manage-vcs", { organization });
+    const tokenField = html`<input type="password" name="text:attributes.oauth-token-string" aria-label="Access token" required autocomplete="off">`;
+    const rows = (await listConnections(database, organization)).map(({ id, name, serviceProvider, url }) => [
+      name || serviceProviders[serviceProvider]?.title,
+      url,
+      html`<code>${withPrefix("ot", id)}</code>`,
+      mayManage && apiForm(request, `PATCH /oauth-clients/${id}`, { button: "Replace the token" }, tokenField),
+      mayManage && deleteButton(request, `/oauth-clients/${id}`, "this connection, and disconnect its workspaces"),
+    ]);
+    const fields = html`<div class="row">${textField("Name", "name")}${choiceField("Kind", "service-provider", Object.keys(serviceProviders))}</div>
+    ${textField("Address, such as https://github.com", "http-url")}<label>Access token ${tokenField}</label>`;
+    const form = { heading: "Connect a forge", button: "Connect" };
+    const body = html`${table(["Name", "Address", "Token ID", "", ""], rows, "No forge is connected.")}
+    ${mayManage && apiForm(request, `POST /organizations/${organization}/oauth-clients`, form, fields)}`;
+    return sendOrganizationTab(request, "Forges", body);
+  },
+);
+
+export const repositoryPage: Route = route(
+  "GET /app/:organization/:workspace/repository",
+  "read",
+  inWorkspace,
+  async (request) => {
+    const { database, workspace, token } = request;
+    const link = await findLink(database, workspace.id);
+    const state = link ? await linkState(request, link) : html`<p class="empty">No repository is connected.</p>`;
+    const form = may(token, "admin", { workspace }) && (await linkForm(request, link));
+    return sendTab(request, "Repository", html`${state}${form}`);
+  },
+);
+
+/** The commit of a run, for its page. Empty for an upload. */
+export async function commitLine(request: WorkspacePageRequest & { readonly run: Run }): Promise<Html | false> {
+  const { database, run, token, workspace } = request;
+  const { ingress } = (await findConfiguration(database, run.configurationId)) ?? {};
+  if (!ingress) return false;
+  const mayRepeat = run.endedAt !== null && may(token, "plan", { workspace }) && (await openPullPlan(database, run.id));
+  const form = { button: "Plan again", back: workspacePath(workspace) };
+  return html`<div class="notice"><span>${commitText(ingress)}</span>
+    ${mayRepeat && apiForm(request, `POST /runs/${run.id}/actions/plan-again`, form)}</div>`;
+}
+
+function commitText({ commit, commitUrl, branch, identifier, author, pull }: Ingress): Html {
+  return html`Commit <a href="${commitUrl}"><code>${commit.slice(0, 7)}</code></a> on <code>${branch}</code> of ${identifier},
+    by ${author}${pull && html`, in <a href="${pull.url}">pull request #${pull.number}</a>`}`;
+}
+
+async function linkState(request: WorkspacePageRequest, link: DescribedLink): Promise<Html> {
+  const { database, workspace, token } = request;
+  const { checkedAt, problems = [] } = (await findRepository(database, link.repositoryId)) ?? {};
+  const form = { button: "Start a run", back: workspacePath(workspace) };
+  const fields = html`${fixedLink(workspace.id, "workspace")}<input type="hidden" name="switch:attributes.auto-apply">`;
+  const start = may(token, "plan", { workspace }) && apiForm(request, "POST /runs", form, fields);
+  const all = [...problems, ...(link.problem === null ? [] : [link.problem])];
+  return html`<div class="notice"><span><a href="${repositoryUrl(link.forgeUrl, link.identifier)}">${link.identifier}</a>,
+      ${link.branch === "" ? "default branch" : html`<code>${link.branch}</code>`} at <code>${link.seenCommit.slice(0, 7)}</code>.
+      ${checkedAt ? html`Checked ${time(checkedAt)}` : "Not checked yet"}</span>${start}</div>
+    ${all.map((problem) => html`<p class="notice bad" role="alert">${problem}</p>`)}`;
+}
+
+async function linkForm(request: WorkspacePageRequest, link: DescribedLink | undefined): Promise<Html> {
+  const { database, workspace } = request;
+  const connections = await listConnections(database, workspace.organization);
+  if (connections.length === 0)
+    return html`<p><a href="${tabPath(workspace.organization, "Forges")}">Connect the organization to a forge</a> first.</p>`;
+  const options = connections.map(
+    ({ id, name, url }) =>
+      html`<option value="${withPrefix("ot", id)}" ${id === link?.connectionId && "selected"}>${name} ${url}</option>`,
+  );
+  const triggers = triggersOf(workspace);
+  const lines = (label: string, name: "trigger-patterns" | "trigger-prefixes"): Html =>
+    html`<label>${label} <textarea name="lines:attributes.${name}" rows="2" spellcheck="false">${triggers[name].join("\n")}</textarea></label>`;
+  const fields = html`<label>Forge <select name="text:attributes.vcs-repo.oauth-token-id">${options}</select></label>
+    <div class="row">${textField("Repository, as OWNER/NAME", "vcs-repo.identifier", link?.identifier)}
+      ${textField("Branch, if not the default", "vcs-repo.branch", link?.branch)}</div>
+    ${textField("Working directory", "working-directory", workspace.workingDirectory)}
+    ${switchField("Plan pull requests", "speculative-enabled", triggers["speculative-enabled"])}
+    ${switchField("Apply a merge without approval if its changes are those that were reviewed", "auto-apply", workspace.autoApply)}
+    ${switchField("Skip commits that cannot affect this workspace", "file-triggers-enabled", triggers["file-triggers-enabled"])}
+    <div class="row">${lines("Trigger patterns (optional, one a line)", "trigger-patterns")}${lines("Trigger prefixes (optional, one a line)", "trigger-prefixes")}</div>`;
+  const endpoint = `PATCH /workspaces/${workspace.id}` as const;
+  const form = link ? { heading: "Settings", button: "Save" } : { heading: "Connect a repository", button: "Connect" };
+  const disconnect = { button: "Disconnect", question: `Disconnect ${workspace.name} from its repository?` };
+  return html`${apiForm(request, endpoint, form, fields)}
+    ${link && apiForm(request, endpoint, disconnect, html`<input type="hidden" name="null:attributes.vcs-repo">`)}`;
+}

@@ -1,0 +1,319 @@
+import { execFileSync } from "node:child_process";
+import { createHmac } from "node:crypto";
+import { readFileSync, symlinkSync } from "node:fs";
+import path from "node:path";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { Keyring } from "../../../packages/server/src/security/keyring.js";
+import { type Gitea, type GiteaRepository, type GiteaUser, haveGitea, startGitea } from "../../support/gitea.js";
+import { havePostgres } from "../../support/postgres-server.js";
+import { resource, until, useRunServer } from "../../support/run-server.js";
+import { sharedDirectory } from "../../support/shared-directory.js";
+
+const context = "landform/default";
+const password = "correct-horse-battery";
+
+const root = `variable "password" { default = "" }
+module "app" {
+  source   = "../../modules/app"
+  password = var.password
+}`;
+const app = (size: string) => `variable "password" {}
+resource "terraform_data" "server" {
+  input = { size = "${size}", login = "admin:\${var.password}" }
+}
+resource "terraform_data" "keyed" { for_each = toset([var.password]) }`;
+const note = (name: string) => `resource "terraform_data" "${name}" {}`;
+
+const policy = `import { definePolicy } from "landform/policy";
+export default definePolicy({
+  name: "sizes",
+  check({ changes, deny }) {
+    for (const change of changes)
+      if (change.after?.input?.size === "huge") deny(change, "Too large: " + change.after.input.login);
+  },
+});`;
+
+describe.skipIf(!havePostgres || !haveGitea)(
+  "workspaces with a repository (skipped without PostgreSQL and Gitea)",
+  () => {
+    const server = useRunServer();
+    let gitea: Gitea;
+    let bot: GiteaUser;
+    let repository: GiteaRepository;
+    let connection: Awaited<ReturnType<typeof server.api>>;
+    const workspaces: Record<string, { id: string; name: string }> = {};
+
+    const forge = (method: string, route: string, json?: unknown) =>
+      gitea.admin.api(method, repository.route + route, json);
+    const runsOf = (name: string) => server.api("GET", `/workspaces/${workspaces[name].id}/runs`);
+    const status = async (commit: string, name = context) =>
+      (await forge("GET", `/commits/${commit}/status`)).statuses?.find((each) => each.context === name)?.status;
+    const refusal = (method: string, route: string, body?: unknown) => server.api(method, route, body).catch(String);
+    /** What the schedule does every minute. */
+    const checkNow = async () => {
+      await until(() => server.sql("UPDATE repositories SET due_at = now() WHERE worker_id IS NULL") === "UPDATE 1");
+      await until(
+        () => server.sql("SELECT count(*) FROM repositories WHERE worker_id IS NULL AND due_at > now()") === "1",
+      );
+    };
+
+    /** Wait until the pull request's only comment has this heading and commit, and its status is set. */
+    async function commentOn(pull: number, title: string, commit: string): Promise<string> {
+      const isWanted = ({ body }) => body.includes(`## ${title}\n\nCommit \`${commit.slice(0, 10)}\``);
+      let comments = [];
+      await until(async () => {
+        comments = await forge("GET", `/issues/${pull}/comments`);
+        return comments.some(isWanted);
+      }).catch(() => {
+        throw new Error(`${JSON.stringify(comments.map(({ body }) => body))}\n${server.output}`);
+      });
+      expect(comments).toHaveLength(1);
+      await until(() => server.sql(`SELECT count(report_digest) FROM pull_requests WHERE number = ${pull}`) === "1");
+      return comments[0].body;
+    }
+
+    async function switchWebhook(active: boolean) {
+      const [{ id, events }] = await forge("GET", "/hooks");
+      await forge("PATCH", `/hooks/${id}`, { active, events });
+    }
+
+    async function propose(branch: string, files) {
+      const commit = await repository.commit(branch, files, { from: "main" });
+      return { commit, pull: await repository.openPull(branch) };
+    }
+
+    async function decide(name: string, action: string) {
+      const [{ id }] = await runsOf(name);
+      await server.api("POST", `/runs/${id}/actions/${action}`);
+    }
+
+    beforeAll(async () => {
+      // Gitea delivers its webhooks only to a server that it trusts.
+      vi.stubEnv("SSL_CERT_FILE", server.env.SSL_CERT_FILE);
+      gitea = await startGitea().finally(() => vi.unstubAllEnvs());
+      bot = await gitea.createUser("bot", ["write:repository", "write:issue", "read:user"]);
+      repository = await gitea.createRepository(gitea.admin, "infra", {
+        "envs/prod/main.tf": root,
+        "envs/test/main.tf": root,
+        "envs/dns/main.tf": note("zone"),
+        "modules/app/main.tf": app("small"),
+      });
+      await repository.addCollaborator(bot, "admin");
+      await repository.protect("main", [context]);
+      await server.api("PUT", "/organizations/default/policies/sizes", policy);
+      const settings = { "service-provider": "gitea", "http-url": gitea.url, "oauth-token-string": bot.token };
+      connection = await server.api("POST", "/organizations/default/oauth-clients", resource(settings));
+      const target = {
+        identifier: repository.fullName,
+        "oauth-token-id": connection.relationships["oauth-tokens"].data[0].id,
+      };
+      for (const name of ["prod", "test", "dns"])
+        workspaces[name] = await server.workspace({
+          name,
+          "working-directory": `envs/${name}`,
+          "auto-apply": name !== "prod",
+          "vcs-repo": target,
+        });
+      const secret = { key: "password", value: password, sensitive: true };
+      await server.api("POST", `/workspaces/${workspaces.prod.id}/vars`, resource(secret));
+      await until(async () => (await forge("GET", "/hooks")).length === 1);
+    });
+    afterAll(() => gitea?.close());
+
+    it("plans a shared module in each workspace, blocks what a policy denies, and applies the corrected version", async () => {
+      const { pull, commit } = await propose("resize", { "modules/app/main.tf": app("huge") });
+      const denied = await commentOn(pull, "Denied by a policy", commit);
+      expect(denied).toContain("Too large");
+      expect(await status(commit)).toBe("failure");
+      await expect(repository.merge(pull)).rejects.toThrow(/status checks/i);
+
+      const corrected = await repository.commit("resize", { "modules/app/main.tf": app("large") });
+      const planned = await commentOn(pull, "Planned", corrected);
+      for (const name of ["prod", "test"])
+        expect(planned).toContain(`[planned](${server.url}/app/default/${name}/runs/${(await runsOf(name))[0].id})`);
+      expect(planned).toContain('"large"');
+      expect(planned).toContain('keyed["(sensitive value 1)"]');
+      expect(planned).not.toContain("dns");
+
+      const merged = await repository.merge(pull, { style: "squash" });
+      await commentOn(pull, "Waiting for a person", merged);
+      const [waiting] = await runsOf("prod");
+      expect(await server.settled(waiting.id)).toMatchObject({ status: "planned", "hold-reason": null });
+      await decide("prod", "apply");
+      const applied = await commentOn(pull, "Applied", merged);
+      expect(await status(merged, `${context}/apply`)).toBe("success");
+      expect(denied + planned + applied).not.toContain(password);
+      expect(JSON.stringify(await server.state(workspaces.test))).toContain("large");
+      expect(await runsOf("dns")).toEqual([]);
+
+      const include = "include=configuration_version.ingress_attributes";
+      const route = `/api/v2/workspaces/${workspaces.prod.id}/runs?search[commit]=${corrected.slice(0, 8)}&${include}`;
+      const { json } = await server.send("GET", route, { token: server.token });
+      expect(json.data).toMatchObject([{ attributes: { "plan-only": true, "trigger-reason": "vcs" } }]);
+      expect(json.included).toMatchObject([
+        { attributes: { source: "gitea" } },
+        { attributes: { "commit-sha": corrected, branch: "resize", "pull-request-number": pull } },
+      ]);
+      const headers = { Cookie: await server.signIn(server.token) };
+      expect((await server.send("GET", `/app/default/prod/runs/${waiting.id}`, { headers })).text).toContain(
+        `${gitea.url}/${repository.fullName}/commit/${merged}`,
+      );
+    });
+
+    it("does not apply a change that nobody reviewed, alone or with a reviewed one", async () => {
+      const { pull, commit } = await propose("reviewed", { "envs/test/reviewed.tf": note("reviewed") });
+      await commentOn(pull, "Planned", commit);
+      const pushed = await repository.commit("main", { "envs/test/pushed.tf": note("pushed") });
+      const [direct] = await until(async () => {
+        const runs = await server.api("GET", `/workspaces/${workspaces.test.id}/runs?search[commit]=${pushed}`);
+        return runs.length > 0 && runs;
+      });
+      expect(await server.settled(direct.id)).toMatchObject({
+        "hold-reason": "No pull request has shown these changes.",
+      });
+      await decide("test", "discard");
+
+      const merged = await repository.merge(pull);
+      expect(await commentOn(pull, "Waiting for a person", merged)).toMatch(/changes differ.*terraform_data\.pushed/);
+      expect(JSON.stringify(await server.state(workspaces.test))).not.toContain("reviewed");
+      await decide("test", "apply");
+      await commentOn(pull, "Applied", merged);
+    });
+
+    it("catches up on lost deliveries and a dead worker, and gives each merge its own run", async () => {
+      const first = await propose("first", { "envs/test/first.tf": note("first") });
+      const second = await propose("second", { "envs/test/second.tf": note("second") });
+      for (const { pull, commit } of [first, second]) await commentOn(pull, "Planned", commit);
+      await switchWebhook(false);
+      await until(() => server.sql("SELECT count(*) FROM repository_hints") === "0");
+      // A live worker's name keeps the others away, as if it were in the middle of a check.
+      server.sql("INSERT INTO workers VALUES ('busy', false, now() + interval '1 hour')");
+      await until(
+        () => server.sql("UPDATE repositories SET worker_id = 'busy' WHERE worker_id IS NULL") === "UPDATE 1",
+      );
+      const merges = [await repository.merge(first.pull, { style: "rebase" }), await repository.merge(second.pull)];
+      server.sql("UPDATE workers SET is_dead = true WHERE id = 'busy'");
+      await commentOn(first.pull, "Applied", merges[0]);
+      await commentOn(second.pull, "Applied", merges[1]);
+      await switchWebhook(true);
+    });
+
+    it("accepts only signed deliveries, and believes none", async () => {
+      const [id, sealed] = server.sql("SELECT id, encode(webhook_secret, 'hex') FROM repositories").split("|");
+      const keys = new Keyring(readFileSync(path.join(server.directory, "server-key"), "utf8"));
+      const secret = await keys.open(`repository ${id}`, Buffer.from(sealed, "hex"));
+      const body = JSON.stringify({ action: "opened", number: 1 });
+      const deliver = async (key) => {
+        const signature = createHmac("sha256", key).update(body).digest("hex");
+        const headers = { "X-Gitea-Event": "pull_request", "X-Gitea-Signature": signature };
+        return (await server.send("POST", `/webhooks/vcs/${id}`, { body, headers })).status;
+      };
+      const facts = async () => [server.sql("SELECT count(*) FROM runs"), await forge("GET", "/issues/1/comments")];
+      const before = await facts();
+      expect([await deliver("wrong"), await deliver(secret), await deliver(secret)]).toEqual([401, 202, 202]);
+      await checkNow();
+      expect(await facts()).toEqual(before);
+    });
+
+    it("gives a fork no run and no green status, and passes what affects nothing", async () => {
+      const stranger = await gitea.createUser("stranger");
+      await repository.addCollaborator(stranger, "read");
+      const fork = await repository.fork(stranger);
+      const commit = await fork.commit("idea", { "envs/dns/idea.tf": note("idea") }, { from: "main" });
+      const pull = await repository.openPull("stranger:idea", { as: stranger });
+      expect(await commentOn(pull, "Not complete", commit)).toContain("from a fork is not planned");
+      expect([await status(commit), await runsOf("dns")]).toEqual(["failure", []]);
+
+      const docs = await propose("docs", { "docs/notes.md": "Notes" });
+      await commentOn(docs.pull, "Nothing is affected", docs.commit);
+      expect(await status(docs.commit)).toBe("success");
+    });
+
+    it("plans again on request, and does not count a plan whose comment somebody has edited", async () => {
+      const { pull, commit } = await propose("ttl", { "envs/dns/ttl.tf": 'variable "ttl" {}' });
+      expect(await commentOn(pull, "Failed", commit)).toContain("No value for required variable");
+      await server.api("POST", `/workspaces/${workspaces.dns.id}/vars`, resource({ key: "ttl", value: "60" }));
+      await decide("dns", "plan-again");
+      const body = await commentOn(pull, "Planned", commit);
+      const [{ id }] = await forge("GET", `/issues/${pull}/comments`);
+      await forge("PATCH", `/issues/comments/${id}`, { body: body.replaceAll("1 to add", "0 to add") });
+      await commentOn(pull, "Waiting for a person", await repository.merge(pull));
+      await decide("dns", "discard");
+    });
+
+    it("refuses the files of a commit with a link that leaves the repository", async () => {
+      const clone = sharedDirectory().path;
+      const identity = ["-c", "user.name=a", "-c", "user.email=a@example.test"];
+      const git = (...args) => execFileSync("git", [...identity, ...args], { cwd: clone, stdio: "pipe" }).toString();
+      git("clone", repository.cloneUrl(), ".");
+      symlinkSync("../../../outside", path.join(clone, "envs/dns/link"));
+      for (const args of [
+        ["add", "."],
+        ["commit", "-m", "Link"],
+        ["push", "origin", "HEAD:refs/heads/link"],
+      ])
+        git(...args);
+      const body = await commentOn(await repository.openPull("link"), "Failed", git("rev-parse", "HEAD"));
+      expect(body).toContain("points outside");
+    });
+
+    it("starts a run by hand from the branch's newest commit, which gets no credentials of the forge", async () => {
+      await switchWebhook(false);
+      const output = `resource "terraform_data" "env" {
+      provisioner "local-exec" { command = "env; cat $HOME/.terraformrc $HOME/.terraform.d/*.json" }
+    }`;
+      const commit = await repository.commit("main", { "envs/dns/env.tf": output });
+      const { id } = await server.api("POST", "/runs", resource({}, { workspace: workspaces.dns.id }));
+      // The schedule may have been faster.
+      await until(async () => {
+        const held = (await runsOf("dns")).find(({ attributes }) => attributes.status === "planned");
+        if (held) await server.api("POST", `/runs/${held.id}/actions/discard`);
+        return (await server.run(id)).status === "applied";
+      });
+      const log = await server.log(id, "apply");
+      expect(log).toContain(`TFC_CONFIGURATION_VERSION_GIT_COMMIT_SHA=${commit}`);
+      expect(log).not.toContain(bot.token);
+    });
+
+    it("refuses what it cannot honour, and neither shows nor stores the token", async () => {
+      const create = (attributes) =>
+        refusal(
+          "POST",
+          "/organizations/default/oauth-clients",
+          resource({ "service-provider": "gitea", "http-url": gitea.url, "oauth-token-string": "a", ...attributes }),
+        );
+      const connect = (target) =>
+        refusal("PATCH", `/workspaces/${workspaces.dns.id}`, resource({ "vcs-repo": target }));
+      expect(await create({ "service-provider": "bitbucket_hosted" })).toMatch(/422.*service-provider/);
+      expect(await create({ "http-url": "ftp://127.0.0.1" })).toMatch(/422.*http-url/);
+      expect(await create({ "api-url": `${gitea.url}/other` })).toMatch(/422.*api-url/);
+      expect(await create({ "organization-scoped": false })).toMatch(/422.*organization-scoped/);
+      expect(await create({ "private-key": "a" })).toMatch(/422.*private-key/);
+      expect(await connect({ branch: "missing" })).toMatch(/422.*Not found on the forge/);
+      expect(await connect({ identifier: "infra" })).toMatch(/422.*OWNER\/NAME/);
+      expect(await refusal("POST", `/workspaces/${workspaces.dns.id}/configuration-versions`)).toMatch(
+        /422.*repository/,
+      );
+
+      await server.api("POST", "/organizations", resource({ name: "other" }));
+      const target = { identifier: repository.fullName, "oauth-token-id": connection.id };
+      await expect(server.workspace({ "vcs-repo": target }, "other")).rejects.toThrow("other has no connection");
+
+      const events = await server.api("GET", "/organizations/default/audit-events?page[size]=100");
+      const shown = JSON.stringify([connection, events, await server.api("GET", `/oauth-clients/${connection.id}`)]);
+      expect(shown).toContain("POST /api/v2/organizations/default/oauth-clients");
+      expect(shown + server.output + server.sql("SELECT encode(token, 'escape') FROM forge_connections")).not.toContain(
+        bot.token,
+      );
+    });
+
+    it("removes its webhook with the connection, and disconnects the workspaces", async () => {
+      await server.api("PATCH", `/workspaces/${workspaces.dns.id}`, resource({ "vcs-repo": null }));
+      const repositoryOf = async (name) =>
+        (await server.api("GET", `/workspaces/${workspaces[name].id}`)).attributes["vcs-repo"]?.identifier;
+      expect([await repositoryOf("dns"), await repositoryOf("prod")]).toEqual([undefined, repository.fullName]);
+      await server.api("DELETE", `/oauth-clients/${connection.id}`);
+      expect([await repositoryOf("prod"), await forge("GET", "/hooks")]).toEqual([undefined, []]);
+    });
+  },
+);
