@@ -1,6 +1,7 @@
 import {
   argumentError,
   asString,
+  type CtyFunction,
   callFunction,
   elementsOf,
   type FunctionError,
@@ -53,20 +54,26 @@ const checks: Readonly<Record<string, Check>> = {
   ...Object.fromEntries(["bool", "list", "map", "number", "set", "string"].map((type) => [`to${type}`, nullAt(0)])),
 };
 
-/** The functions that Terragrunt has from Terraform. A call fails where it does there, so that `try` agrees. */
-export function builtInFunctions(options: Omit<FunctionOptions, "dialect">): FunctionTable {
-  const inTemplates = (table: FunctionTable) => restricted(table, [laterFunctions, addedFunctions]);
-  return restricted(functionTable({ ...options, dialect: languageRelease, inTemplates }), [laterFunctions]);
+/** Gives the function to call in place of the one with this name. */
+type Adapt = (name: string, found: CtyFunction) => CtyFunction;
+
+/**
+ * The functions that Terragrunt has from Terraform. A call fails where it does there, so that `try` agrees. `adapt` also
+ * applies inside templates.
+ */
+export function builtInFunctions(options: Omit<FunctionOptions, "dialect">, adapt: Adapt): FunctionTable {
+  const inTemplates = (table: FunctionTable) => restricted(table, [laterFunctions, addedFunctions], adapt);
+  return restricted(functionTable({ ...options, dialect: languageRelease, inTemplates }), [laterFunctions], adapt);
 }
 
-function restricted(table: FunctionTable, missing: readonly RegExp[]): FunctionTable {
+function restricted(table: FunctionTable, missing: readonly RegExp[], adapt: Adapt): FunctionTable {
   const isMissing = (name: string): boolean => missing.some((pattern) => pattern.test(name));
   return {
     names: () => [...table.names()].filter((name) => !isMissing(name)),
     get(name) {
       const found = isMissing(name) ? undefined : table.get(name);
       const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
-      return found && check ? wrapped(found, (args) => check(args) ?? callFunction(found, args)) : found;
+      return found && adapt(name, check ? wrapped(found, (args) => check(args) ?? callFunction(found, args)) : found);
     },
   };
 }

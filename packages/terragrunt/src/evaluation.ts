@@ -38,8 +38,8 @@ export interface Evaluation extends ReaderOptions {
   readonly noteRead: (file: string) => void;
   /** A function would read a file whose path is not known yet. */
   readonly noteUnknownPath: () => void;
-  /** The language's own functions, with relative paths starting at `directory`. */
-  readonly builtIns: (directory: string) => FunctionTable;
+  /** The language's own functions, for the expressions in `file`. */
+  readonly builtIns: (file: string) => FunctionTable;
   /** The result of `start`, which runs once for each key in the command. Undefined until it has arrived. */
   readonly request: (key: readonly unknown[], start: () => Promise<Answer>) => Answer | undefined;
   /** Like `request`, but once for each call in this unit. */

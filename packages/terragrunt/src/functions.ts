@@ -21,7 +21,7 @@ import { callerIdentity } from "./aws-identity.js";
 import { commandLine, needInput } from "./command-line.js";
 import type { ConfigFile } from "./config-file.js";
 import type { Answer } from "./evaluation.js";
-import { abspathFunction, notingUnknownPaths } from "./path-functions.js";
+import { notingUnknownPaths } from "./path-functions.js";
 import { decryptFile, runCommand } from "./program-functions.js";
 import type { UnitScope } from "./unit-scope.js";
 
@@ -77,10 +77,9 @@ const definitions: Readonly<Record<string, Definition>> = {
 
 /** The functions of expressions in `file`: Terragrunt's own, and those of the language. */
 export function unitFunctions(scope: UnitScope, file: ConfigFile): FunctionTable {
-  const builtIns = scope.evaluation.builtIns(path.dirname(file.path));
+  const builtIns = scope.evaluation.builtIns(file.path);
   const find = (name: string): CtyFunction | undefined => {
     if (name === "read_terragrunt_config") return readConfigFunction(scope);
-    if (name === "abspath") return abspathFunction(scope.evaluation, file);
     const definition = Object.hasOwn(definitions, name) ? definitions[name] : undefined;
     return definition ? defineFunction(definition, { scope, file }) : builtIns.get(name);
   };

@@ -1,7 +1,6 @@
 import path from "node:path";
-import { asString, type CtyFunction, callFunction, isWhollyKnown, type Value, withoutMarks } from "@landform/cty";
+import { asString, type CtyFunction, callFunction, isWhollyKnown, stringValue, type Value, withoutMarks } from "@landform/cty";
 import type { FunctionTable } from "@landform/hcl";
-import type { ConfigFile } from "./config-file.js";
 import type { Evaluation } from "./evaluation.js";
 import { observed } from "./observed-function.js";
 import { unitError } from "./section.js";
@@ -10,16 +9,23 @@ import { unitError } from "./section.js";
  * Terragrunt starts a relative path in the directory of its process. That is the unit's only in a command for one unit,
  * so elsewhere the intended result is not known. The error is reported directly, because `try` must not hide it.
  */
-export function abspathFunction(evaluation: Evaluation, file: ConfigFile): CtyFunction | undefined {
-  const directory = path.dirname(evaluation.unitFile);
-  const { startDirectory = directory, builtIns, diags } = evaluation;
-  const abspath = builtIns(directory).get("abspath");
-  if (abspath === undefined || startDirectory === directory) return abspath;
-  return observed(abspath, ([given]) => {
-    if (given?.kind !== "known" || path.isAbsolute(asString(withoutMarks(given).value))) return;
-    const detail = `${file.path} passes a relative path to abspath(). Terragrunt starts it in the unit, but with "run --all" where it was launched. Put "\${get_terragrunt_dir()}/" before the path.`;
-    diags.add(unitError("Ambiguous relative path", detail));
-  });
+export function abspathFunction(
+  abspath: CtyFunction,
+  caller: string,
+  { unitFile, startDirectory, diags }: Pick<Evaluation, "unitFile" | "startDirectory" | "diags">,
+): CtyFunction {
+  const directory = path.dirname(unitFile);
+  return {
+    ...abspath,
+    call(args, type) {
+      const [given = ""] = args.map(asString);
+      if (path.isAbsolute(given)) return abspath.call(args, type);
+      const detail = `${caller} passes a relative path to abspath(). Terragrunt starts it in the unit, but with "run --all" where it was launched. Start the path with the result of get_terragrunt_dir().`;
+      if (startDirectory !== undefined && startDirectory !== directory)
+        diags.add(unitError("Ambiguous relative path", detail));
+      return abspath.call([stringValue(path.join(directory, given))], type);
+    },
+  };
 }
 
 export const readsFiles = /^(?:file|templatefile$|read_|sops_decrypt_file$|find_in_parent_folders$|mark_as_read$)/;

@@ -1,24 +1,25 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { containsMark, objectValue, stringValue, withMark } from "@landform/cty";
+import { containsMark, dynamicUnknown, objectValue, stringValue, withMark } from "@landform/cty";
 import { dialects } from "@landform/dialect";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { inputText } from "./input-text.js";
 import { UnitReader } from "./unit-reader.js";
 
-async function read(files, { env = {}, outputsOf, command = "plan" } = {}) {
+async function read(files, { env = {}, outputsOf, command = "plan", isOfMany = false } = {}) {
   const top = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-unit-")));
   onTestFinished(() => rmSync(top, { recursive: true }));
   for (const [name, text] of Object.entries(typeof files === "string" ? { "u/terragrunt.hcl": files } : files)) {
     mkdirSync(path.dirname(path.join(top, name)), { recursive: true });
     writeFileSync(path.join(top, name), text);
   }
-  const reader = new UnitReader({ env: { PATH: process.env.PATH, ...env }, dialect: dialects.tofu, command, args: [] });
+  const options = { dialect: dialects.tofu, command, args: [], ...(isOfMany && { startDirectory: top }) };
+  const reader = new UnitReader({ env: { PATH: process.env.PATH, ...env }, ...options });
   const { value: unit, diagnostics } = await reader.read(path.join(top, "u/terragrunt.hcl"), { outputsOf });
   const inputs = Object.fromEntries([...(unit?.inputs ?? [])].map(([name, value]) => [name, inputText(value)]));
   const errors = diagnostics.map(({ summary, subject }) => (subject ? `${subject.start.line}: ${summary}` : summary));
-  return { top, unit, inputs, errors };
+  return { top, reader, unit, inputs, errors };
 }
 
 describe("reading a unit", () => {
@@ -146,6 +147,34 @@ describe("reading a unit", () => {
       ["encoded", true],
       ["plain", false],
     ]);
+  });
+
+  it.each(['abspath("x")', 'templatefile("t.tpl", {})', 'try(templatefile("t.tpl", {}), "")'])(
+    "starts the relative path of %s in the unit, and refuses it in a command on many",
+    async (call) => {
+      const files = {
+        "t.tpl": '${abspath("x")}',
+        "root.hcl": `inputs = { a = ${call} }`,
+        "u/terragrunt.hcl": 'include "root" { path = "../root.hcl" }',
+      };
+      const { top, inputs } = await read(files);
+      expect(inputs).toEqual({ a: path.join(top, "u/x") });
+      expect(new Set((await read(files, { isOfMany: true })).errors)).toEqual(new Set(["Ambiguous relative path"]));
+    },
+  );
+
+  it("repeats the random values in and after templates, also when an output becomes known", async () => {
+    const { top, reader, inputs } = await read({
+      "u/now.tpl": "${uuid()} ${uuid()}",
+      "u/late.tpl": "${uuid()}",
+      "u/terragrunt.hcl": `dependency "d" { config_path = "../d" }
+        inputs = { late = templatefile("late.tpl", dependency.d.outputs), now = templatefile("now.tpl", {}), own = uuid() }`,
+    }, { outputsOf: async () => dynamicUnknown });
+    const outputsOf = async () => objectValue(new Map());
+    const again = (await reader.read(path.join(top, "u/terragrunt.hcl"), { outputsOf })).value.inputs;
+    const [late, now, own] = ["late", "now", "own"].map((name) => inputText(again.get(name)));
+    expect({ now, own }).toEqual({ now: inputs.now, own: inputs.own });
+    expect(new Set([late, ...now.split(" "), own]).size).toBe(4);
   });
 
   it("reports the files that it has read", async () => {

@@ -30,6 +30,7 @@ import { decodeUnit, roleOf } from "./decode-unit.js";
 import type { Answer, Evaluation, ReaderOptions } from "./evaluation.js";
 import { notingSecrets } from "./noting-secrets.js";
 import { refusedOptions } from "./option-variables.js";
+import { abspathFunction } from "./path-functions.js";
 import { unitError } from "./section.js";
 import type { OutputsOf, Unit, UnitOutline, UnitRole } from "./unit.js";
 import { UnitScope } from "./unit-scope.js";
@@ -129,7 +130,7 @@ export class UnitReader {
       let readsUnknownPaths = false;
       const evaluation: Evaluation = {
         ...common,
-        ...(secrets.size > 0 && { builtIns: (directory) => notingSecrets(common.builtIns(directory), secrets) }),
+        ...(secrets.size > 0 && { builtIns: (each) => notingSecrets(common.builtIns(each), secrets) }),
         role,
         noteUnknownPath() {
           readsUnknownPaths = true;
@@ -178,7 +179,7 @@ export class UnitReader {
       noteRead,
       request,
       requestAnew: (key, start) => request(numbered(key), start),
-      builtIns: (directory) => this.#builtIns(directory, notingFiles(noteRead), numbered),
+      builtIns: (file) => this.#builtIns(file, { ...this.#options, unitFile, diags }, notingFiles(noteRead), numbered),
       load: (file, from) => {
         noteRead(file);
         const { value, diagnostics } = this.#load(file, from);
@@ -199,29 +200,40 @@ export class UnitReader {
   }
 
   #builtIns(
-    baseDirectory: string,
+    file: string,
+    unit: Pick<Evaluation, "unitFile" | "startDirectory" | "diags">,
     files: FileAccess,
     numbered: (key: readonly unknown[]) => readonly unknown[],
   ): FunctionTable {
-    const access = { files, crypto: nodeCrypto, charsets: nodeCharsets };
-    const table = builtInFunctions({ baseDirectory, now: () => this.#startTime, ...access });
+    const baseDirectory = path.dirname(file);
+    // A template is not rendered while its variables are unknown, so its calls are numbered apart from all others.
+    let template: string | undefined;
+    const rendering = (render: CtyFunction): CtyFunction => ({
+      ...render,
+      call(args, type) {
+        const [given] = args.slice(0, 1).map((each) => asString(withoutMarks(each).value));
+        template = path.resolve(baseDirectory, given ?? "");
+        const result = render.call(args, type);
+        template = undefined;
+        return result;
+      },
+    });
     const repeatable = (name: string, random: CtyFunction): CtyFunction => ({
       ...random,
       call: (args, type) => {
-        const key = JSON.stringify(numbered([name, args.map((each) => (each.kind === "known" ? each.raw : null))]));
+        const known = args.map((each) => (each.kind === "known" ? each.raw : null));
+        const key = JSON.stringify(numbered([name, template, known]));
         const result = this.#drawn.get(key) ?? random.call(args, type);
         this.#drawn.set(key, result);
         return result;
       },
     });
-    return {
-      names: () => table.names(),
-      get(name) {
-        const found = table.get(name);
-        if (found && name === "templatefile") return readingFirst(found, baseDirectory, files);
-        return found && (name === "uuid" || name === "bcrypt") ? repeatable(name, found) : found;
-      },
-    };
+    const access = { files, crypto: nodeCrypto, charsets: nodeCharsets };
+    return builtInFunctions({ baseDirectory, now: () => this.#startTime, ...access }, (name, found) => {
+      if (name === "templatefile") return readingFirst(rendering(found), baseDirectory, files);
+      if (name === "abspath") return abspathFunction(found, template ?? file, unit);
+      return name === "uuid" || name === "bcrypt" ? repeatable(name, found) : found;
+    });
   }
 
   #load(file: string, from: SourceRange | undefined): WithDiagnostics<ConfigFile | undefined> {
