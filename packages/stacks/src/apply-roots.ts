@@ -15,7 +15,6 @@ import { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } 
 import { rootHooks, rootSettings } from "./run-root.js";
 import { secretKeys } from "./secret-keys.js";
 import { copiedSecrets, redactingRun, secretsOf } from "./secrets.js";
-import { createTurns } from "./shared-programs.js";
 import type { OutputsOfRoot } from "./units/root-unit.js";
 import { plannedOutputs } from "./units/unit-runs.js";
 import { walkRoots } from "./walk-roots.js";
@@ -157,7 +156,6 @@ function trackProgress({ roots }: RootsPlan, { onProgress }: RootsReview): Track
  */
 async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>, run: RootsRun) {
   const acting = new Set<string>();
-  const inTurn = createTurns();
   const isDestroy = plan.mode === "destroy";
   const dependents = (name: string) =>
     plan.roots.filter((each) => each.dependsOn.includes(name)).map((each) => each.name);
@@ -193,9 +191,7 @@ async function applyRound(plan: RootsPlan, track: Track, postponed: Set<string>,
         ...before.flatMap(({ secrets = [] }) => secrets),
       ]);
       track(name);
-      const outcome = await inTurn(root, () =>
-        applyRoot(root, paused, before, redactingRun(run, secrets, root.content?.project.root)),
-      );
+      const outcome = await applyRoot(root, paused, before, redactingRun(run, secrets, root.content?.project.root));
       track(name, outcome);
       const { state } = outcome;
       return {

@@ -1,7 +1,9 @@
 import {
+  asBool,
   asList,
   asMap,
   asString,
+  bool,
   convert,
   isConversionError,
   isWhollyKnown,
@@ -35,6 +37,11 @@ export function textsOf(
   return value && asList(value).map(asString);
 }
 
+export function isTrue(attribute: Attribute | undefined, scope: Scope, diags: DiagnosticSink): boolean {
+  const value = attribute && converted(attribute, bool, scope, diags);
+  return value !== undefined && asBool(value);
+}
+
 export function membersOf(
   attribute: Attribute,
   scope: Scope,
@@ -66,9 +73,10 @@ function converted(
   if (given === undefined) return undefined;
   const value = convert(given, type);
   if (!isConversionError(value) && value.kind === "known") {
-    if (type.kind === "string" || asList(value).every(({ kind }) => kind === "known")) return value;
+    if (type.kind !== "list" || asList(value).every(({ kind }) => kind === "known")) return value;
   }
-  return invalid(attribute, type.kind === "string" ? "a string" : "a list of strings", diags);
+  const wanted = type.kind === "list" ? "a list of strings" : type.kind === "bool" ? "true or false" : "a string";
+  return invalid(attribute, wanted, diags);
 }
 
 function invalid({ name, expression }: Attribute, wanted: string, diags: DiagnosticSink): undefined {

@@ -25,7 +25,6 @@ import { keyBlocksOf } from "./secret-keys.js";
 import { redactDiagnostics, redactingRun } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
-import { warnOfSharedPrograms } from "./shared-programs.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
 import { planWithUnits } from "./units/unit-runs.js";
 import { linksBeforePlan, plannedUpstream, secretsFrom, variableLinks, wiredInputs } from "./upstream.js";
@@ -92,7 +91,6 @@ export async function planRoots(set: SelectedRoots, options: PlanRootsOptions, r
       };
     },
   );
-  if (applied.length === 0) warnOfSharedPrograms(plans, run);
   const removed = applied.length === 0 ? (set.removed ?? []) : [];
   const checked =
     mode === "destroy" ? withKeptObjectsChecked(plans, { ...run, options: merged }) : withoutSharedFiles(plans, run);

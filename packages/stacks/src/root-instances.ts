@@ -3,7 +3,7 @@ import { asMap, asString, objectValue, stringValue, type Value } from "@landform
 import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import { type Attribute, formatValue, isValidIdentifier, type Scope } from "@landform/hcl";
 import { isWorkspaceName } from "@landform/project";
-import { isKeyed, knownValue, membersOf, textOf, textsOf } from "./literal-values.js";
+import { isKeyed, isTrue, knownValue, membersOf, textOf, textsOf } from "./literal-values.js";
 import { isAtOrBelow, matchesPattern, matchesRoot } from "./path-patterns.js";
 import { type Root, type RootSettings, rootError, type WiredInput } from "./root.js";
 import { type RootBlock, type RootsFile, rootName, rootsFileName, scopesIn } from "./roots-file.js";
@@ -160,6 +160,7 @@ function decodeSettings(blocks: readonly RootBlock[], scope: Scope, diags: Diagn
   const range = blocks.at(-1)?.range;
   return {
     ...(workspace !== undefined && { workspace }),
+    separateFiles: isTrue(all("separate_files").at(-1), scope, diags),
     backendFiles: last("backend_files"),
     backendArguments: [...members("backend_config")]
       .filter(([, value]) => value.kind !== "null")

@@ -27,6 +27,8 @@ export interface RootSettings {
   /** Set if it is one of the states of its directory. It then has its own `TF_DATA_DIR`. */
   readonly instance?: string;
   readonly workspace?: string;
+  /** The user states that its programs write no file that another instance of its directory uses. */
+  readonly separateFiles?: boolean;
   /** Relative to the root's directory. */
   readonly backendFiles?: readonly string[];
   /** Each is `NAME=VALUE`. */

@@ -50,6 +50,7 @@ const rootSchema = {
     "var_files",
     "depends_on",
     "ignore_dependencies",
+    "separate_files",
   ),
   blocks: [{ type: "input", labels: ["variable"] }],
 };

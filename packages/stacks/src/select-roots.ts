@@ -7,6 +7,7 @@ import { isAtOrBelow, matchesRoot } from "./path-patterns.js";
 import { type RootSet, type RootsRun, rootError } from "./root.js";
 import { isTargeted, ownAddressProblems, rootNameProblems } from "./root-addresses.js";
 import { conflictsIn, inDependencyOrder } from "./root-conflicts.js";
+import { sharedPrograms } from "./shared-programs.js";
 import { withPreparedUnits } from "./units/unit-runs.js";
 
 /** Which roots an operation works on. All of them by default. */
@@ -65,6 +66,7 @@ export async function selectRoots(
   report(undefined, [
     ...ignoredWarnings([...roots.values()].filter(({ name }) => !chosen.has(name))),
     ...conflictsIn(linked, chosen),
+    ...(purpose === "run" ? sharedPrograms([...roots.values()].filter(({ name }) => chosen.has(name))) : []),
     ...rootNameProblems(set, chosen, run.options),
   ]);
   const selected = inDependencyOrder(linked).filter((name) => chosen.has(name));

@@ -36,14 +36,19 @@ describe("instances", { timeout: 120_000 }, () => {
       partial + reads("net", "../net/${var.env}.tfstate") + item("strrev(data.terraform_remote_state.net.outputs.out)"),
   };
 
-  it("take turns, with a warning, if they start programs in their directory", async () => {
-    const { roots } = await setUp({
-      [file]: 'root "a" {\nfor_each = ["dev", "prod"]\nworkspace = each.key\n}',
-      "a/main.tf":
-        'resource "terraform_data" "x" {\nprovisioner "local-exec" { command = "mkdir busy && sleep 0.3 && rmdir busy" }\n}',
+  it("that start programs run together only if their files are declared separate", async () => {
+    const settings = (more) => ({ [file]: `root "a" {\nfor_each = ["dev", "prod"]\nworkspace = each.key\n${more}\n}` });
+    // Each command waits for the other's file.
+    const command = "touch ${terraform.workspace}; until test -f dev -a -f prod; do sleep 0.05; done";
+    const { roots, write, reopen } = await setUp({
+      ...settings(""),
+      "a/main.tf": `resource "terraform_data" "x" {\nprovisioner "local-exec" { command = "${command}" }\n}`,
     });
-    const { warnings } = await roots.apply();
-    expect(warnings.map(({ summary }) => summary)).toEqual(["Instances may share files"]);
+    await expect(roots.apply()).rejects.toThrow("Instances may share files");
+    expect((await roots.plan({ roots: ["@dev"] })).summary.add).toBe(1);
+    write(settings("separate_files = true"));
+    await (await reopen()).apply();
+    expect((await (await reopen()).plan()).hasChanges).toBe(false);
   });
 
   it("build a new environment with one apply, keep its secrets, and notice changed backend settings", async () => {
@@ -115,6 +120,7 @@ describe("instances", { timeout: 120_000 }, () => {
     ],
     ['No root declares a variable "typo"', { [file]: 'root "a" { variables = { typo = 1 } }' }],
     ["local.a depends on itself", { [file]: "locals {\n a = local.b\n b = local.a\n}" }],
+    ["must be true or false", { [file]: two('separate_files = "yes"') }],
     ["must be the same in every run", { [file]: 'root "a" { workspace = uuid() }' }],
     [
       "writes the same file as local_file.f of a@x",
