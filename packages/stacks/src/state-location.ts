@@ -102,7 +102,7 @@ const suffixed = (name: string, separator: string, workspace: string): string =>
 /** A state that does not exist yet may lie in a linked directory too. */
 function withoutLinks(file: string): string {
   const parent = path.dirname(file);
-  if (existsSync(file)) return realpathSync(file);
+  if (existsSync(file)) return realpathSync.native(file);
   return parent === file ? file : path.join(withoutLinks(parent), path.basename(file));
 }
 
