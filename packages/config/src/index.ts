@@ -4,6 +4,7 @@ export type { CheckRule } from "./check-rule.js";
 export {
   type ConcealedParts,
   concealedParts,
+  declaresResource,
   type ReceivedSecrets,
   secretKeyBlocks,
 } from "./concealed/concealed-parts.js";

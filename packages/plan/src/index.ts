@@ -63,6 +63,13 @@ export {
   textOf,
   textsIn,
 } from "./secrets/sensitive-texts.js";
-export { isSecretCopy, markedMapMatcher, showsSecret, showsSecretKey } from "./secrets/shows-secret.js";
+export {
+  isSecretCopy,
+  keysOf,
+  markedMapMatcher,
+  showsSecret,
+  showsSecretKey,
+  somePart,
+} from "./secrets/shows-secret.js";
 export { stateSecrets } from "./secrets/state-secrets.js";
 export { unreadNote } from "./unread-note.js";

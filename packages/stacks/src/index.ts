@@ -18,7 +18,6 @@ export { keyMasker, maskedKeys, maskerOfKeys, withoutKeys, withoutSecretKeys } f
 export { createKeyMask, maskKeys } from "./secrets.js";
 export { affectedRoots, type RootSelection, selectRoots } from "./select-roots.js";
 export { shownOutputs } from "./shown-outputs.js";
-export { hideTexts } from "./shown-plan.js";
 export { isSameLocation, stateLocation } from "./state-location.js";
-export type { UnitNeeds } from "./units/one-unit.js";
+export type { OpenUnit, UnitNeeds } from "./units/one-unit.js";
 export { openUnit } from "./units/open-unit.js";

@@ -60,7 +60,13 @@ function edited(marked: Value, edit: (attributes: Map<string, Value>) => void): 
   return withMarks(objectValue(attributes), marks);
 }
 
-const instanceKeys = /\[(?:\d+|"(?:[^"\\]|\\.)*")\]/g;
+/** An address without its instance keys. */
+export function blockOf(address: string): string {
+  return address.replace(/\[(?:\d+|"(?:[^"\\]|\\.)*")\]/g, "");
+}
+
+/** Stands for secrets that a root is offered, but that no variable takes. One may have taken them before. */
+export const offeredSecrets: RootLink = { kind: "variable", variable: "", root: "", output: "", secretOutputs: [""] };
 
 /** Undefined if no link carries a secret. */
 export function receivedSecrets(links: readonly RootLink[]): ReceivedSecrets | undefined {
@@ -71,7 +77,7 @@ export function receivedSecrets(links: readonly RootLink[]): ReceivedSecrets | u
     if (link.kind === "variable") {
       if (secretOutputs.includes(link.output)) variables.add(link.variable);
     } else if (secretOutputs.length > 0) {
-      const block = link.address.replace(instanceKeys, "");
+      const block = blockOf(link.address);
       const attribute = stateReaders.get(block.split(".").at(-2) ?? "")?.attribute ?? "";
       reads.set(block, { attribute, outputs: [...(reads.get(block)?.outputs ?? []), ...secretOutputs] });
     }

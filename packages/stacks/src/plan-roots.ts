@@ -9,9 +9,11 @@ import {
   type RunResult,
   runPlan,
 } from "@landform/project";
+import type { State } from "@landform/state";
 import { withPolicyResult } from "./check-roots.js";
 import { withDeferringProviders } from "./deferring-providers.js";
 import { type Foresight, foreseeReads } from "./foresee-reads.js";
+import { FormerSecretsWatch } from "./former-secrets-watch.js";
 import { withKeptObjectsChecked } from "./kept-objects.js";
 import { staleNotes, survivorNotes } from "./left-out-roots.js";
 import type { LinkedRoot } from "./link-roots.js";
@@ -22,7 +24,7 @@ import { ownAddresses } from "./root-addresses.js";
 import { isUnplanned, type RootLink, type RootPlan, type RootsPlan } from "./roots-plan.js";
 import { rootHooks, rootSettings } from "./run-root.js";
 import { keyBlocksOf } from "./secret-keys.js";
-import { redactDiagnostics, redactingRun } from "./secrets.js";
+import { redactDiagnostics, redactingRun, withKeys } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
@@ -46,6 +48,8 @@ interface Planning {
   readonly upstreams: UpstreamRoots;
   /** For each planned root, the roots at or above it that change objects. */
   readonly changing: Map<string, readonly string[]>;
+  /** Receives the state of the root that is about to be planned. */
+  readonly onState?: (state: State) => void;
 }
 
 /**
@@ -115,29 +119,33 @@ async function planRoot(
   const unread = new DiagnosticList();
   const upstreams = await planning.upstreams.of(root, unread);
   const received = new Set([...secretsFrom(upstreams.values()), ...(root.unit?.secrets ?? [])]);
-  const known = linksBeforePlan(root, upstreams);
   const config = root.project.root;
-  const keyBlocks = keyBlocksOf(config, known);
-  // Only the finished plan tells whether a stored key is a former secret, so progress lines hide any that may be one.
-  const inEvents = keyBlocksOf(config, known, true);
-  const run = redactingRun(planning.run, received, config, { inEvents, inDiagnostics: keyBlocks });
+  const keyBlocks = keyBlocksOf(config, linksBeforePlan(root, upstreams));
+  const run = redactingRun(planning.run, received, config, keyBlocks);
   const failure = (found: readonly Diagnostic[], links: readonly RootLink[]) => {
-    const errors = redactDiagnostics(found, received, config, keyBlocks).filter(({ severity }) => severity === "error");
+    const errors = found.filter(({ severity }) => severity === "error");
     return { name, status: "failed", links, findings: errors, notes: ["Planning failed."] } as const;
   };
   run.report(name, unread.items, root.project.lookup);
-  if (unread.hasErrors) return failure(unread.items, []);
+  if (unread.hasErrors) return failure(redactDiagnostics(unread.items, received, config, keyBlocks), []);
   const changing = [...new Set(before.flatMap((each) => planning.changing.get(each.name) ?? []))];
-  const { attempt, awaited, policies } = await attemptPlan(root, before, { upstreams, changing }, { ...planning, run });
-  const { project, links, diags, result, postponed } = attempt;
+  const watch = new FormerSecretsWatch(root, planning.set, keyBlocks !== undefined);
+  const watched = { ...planning, run: watch.holding(run), onState: (state: State) => watch.noteState(state) };
+  const { attempt, awaited, policies } = await attemptPlan(root, before, { upstreams, changing }, watched);
+  const { project, diags, result, postponed } = attempt;
   const { plan } = result;
-  run.report(name, diags.items, project.lookup);
-  if (plan === undefined || diags.hasErrors) return failure(diags.items, links);
-  const { shown, secrets } = hideReceived({ project, plan }, links, received);
-  if (planning.mode !== "destroy") planning.upstreams.setPlanned(name, plannedUpstream({ project, plan }, secrets));
+  const links = await watch.withFormerLinks(attempt.links, planning.upstreams);
+  const hidden = plan && hideReceived({ project, plan }, links, received);
+  watch.release(planning.run, links, received, hidden);
+  const isHiddenKey = hidden?.keys.length ? withKeys(keyBlocks, hidden.keys) : keyBlocks;
+  const warnings = redactDiagnostics(diags.items, received, config, isHiddenKey);
+  planning.run.report(name, warnings, project.lookup);
+  if (plan === undefined || hidden === undefined || diags.hasErrors) return failure(warnings, links);
+  const { shown, secrets } = hidden;
+  if (planning.mode !== "destroy")
+    planning.upstreams.setPlanned(name, plannedUpstream({ project, plan }, shown, secrets));
   if (planning.mode === "normal")
     planning.changing.set(name, changesObjects(plan, project.root) ? [...changing, name] : changing);
-  const warnings = redactDiagnostics(diags.items, received, config, keyBlocks);
   const notes = leftOutNotes(root, plan, planning);
   if (awaited.length > 0) {
     const note = `This root waits for the next round, in which ${awaited.join(" and ")} will be completed.`;
@@ -216,7 +224,7 @@ interface Attempt extends Foresight {
 async function startRun(
   root: LinkedRoot,
   known: Pick<Foresight, "upstreams" | "postponesLookups">,
-  { set, selected, run, mode, policies }: Planning,
+  { set, selected, run, mode, policies, onState }: Planning,
 ): Promise<Attempt> {
   const { upstreams, postponesLookups } = known;
   const foresight: Foresight = { ...known, links: variableLinks(root, upstreams), postponed: [] };
@@ -233,11 +241,18 @@ async function startRun(
   const isPlanned = (other: string): boolean => !isDestroy && selected.has(other);
   const variables = wiredInputs(root, upstreams, { isPlanned, mayBeMissing: isDestroy }, diags);
   const foreseeRead = foreseeReads(root, set, foresight, diags);
+  const acceptsState = (state: State): boolean => {
+    onState?.(state);
+    return true;
+  };
   const result: RunResult = diags.hasErrors
     ? { kind: "failed" }
     : await runPlan(
         { ...rootSettings(root.name, run), goal: "plan", project, variables, policies, foreseeRead },
-        rootHooks(root.name, run, (found, step) => (step === "policies" ? findings : diags).addAll(found)),
+        {
+          ...rootHooks(root.name, run, (found, step) => (step === "policies" ? findings : diags).addAll(found)),
+          acceptsState,
+        },
       );
   return { ...foresight, project, result, findings: findings.items, diags };
 }

@@ -48,10 +48,18 @@ export type RootLink = {
   | {
       readonly kind: "remoteState";
       readonly address: string;
+      /** Only the state still has this data source. */
+      readonly isFormer?: boolean;
       /** The outputs that are null if the state lacks them, each with its type as JSON. */
       readonly nullOutputs?: readonly { readonly name: string; readonly type: unknown }[];
     }
-  | { readonly kind: "variable"; readonly variable: string; readonly output: string }
+  | {
+      readonly kind: "variable";
+      readonly variable: string;
+      readonly output: string;
+      /** Only some elements of the value are secret, and its keys are not. */
+      readonly hasPlainKeys?: boolean;
+    }
 );
 
 /** The root that each data source reads, by address. */

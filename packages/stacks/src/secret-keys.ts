@@ -1,8 +1,9 @@
 import { type AbsResourceInstance, formatInstanceKey } from "@landform/addrs";
 import { type ModuleNode, secretKeyBlocks } from "@landform/config";
-import { type Plan, textsIn } from "@landform/plan";
+import { isPlainWord, type Plan, textsIn } from "@landform/plan";
 import type { CauseStep, ReviewedPlan } from "@landform/plan-view/review";
 import { hiddenTexts } from "./check-roots.js";
+import { formerSecrets } from "./former-secrets.js";
 import { receivedSecrets } from "./other-states.js";
 import type { RootLink, RootPlan } from "./roots-plan.js";
 import { createKeyMask, type KeyBlocks, type KeyMask, quotedKey } from "./secrets.js";
@@ -10,11 +11,16 @@ import { createKeyMask, type KeyBlocks, type KeyMask, quotedKey } from "./secret
 // Terraform drops sensitivity between states, so it accepts another root's secret as a `for_each` key.
 
 /** The blocks whose keys come from the secrets that `links` carry, and the removed ones, of which nothing can tell. */
-export function keyBlocksOf(root: ModuleNode, links: readonly RootLink[], withReceivedKeys = false): KeyBlocks {
+export function keyBlocksOf(root: ModuleNode, links: readonly RootLink[]): KeyBlocks {
   const received = receivedSecrets(links);
   if (received === undefined) return undefined;
-  const [traced, declared] = [secretKeyBlocks(root, received, withReceivedKeys), new Set(blocksIn(root))];
-  return (block) => traced.has(block) || (mayBeBlock.test(block) && !declared.has(block));
+  const whole = receivedSecrets(links.filter((link) => link.kind !== "variable" || link.hasPlainKeys !== true));
+  const [computed, ofSecretMaps] = [secretKeyBlocks(root, received), whole && secretKeyBlocks(root, whole, true)];
+  const declared = new Set(blocksIn(root));
+  return (block, key) =>
+    computed.has(block) ||
+    (ofSecretMaps?.has(block) === true && !isPlainWord(key)) ||
+    (mayBeBlock.test(block) && !declared.has(block));
 }
 
 /** Texts also hold references such as `var.name["key"]`, whose first name is no resource type. */
@@ -37,7 +43,11 @@ export function secretKeys(root: RootPlan): readonly string[] {
     link.kind === "variable" && link.secretOutputs?.includes(link.output) ? (variables.get(link.variable) ?? []) : [],
   );
   const texts = [...hiddenTexts(root), ...inputs.flatMap(textsIn)];
-  return maskedKeys(shown.plan, createKeyMask(texts, keyBlocksOf(shown.project.root, links)));
+  const { project, plan } = shown;
+  const maskKey = createKeyMask(texts, keyBlocksOf(project.root, links));
+  // A key that is only in doubt says nothing about the others of its block.
+  const former = new Set(formerSecrets(plan, project.root, links).keys);
+  return [...new Set([...maskedKeys(plan, (key, block) => (former.has(key) ? key : maskKey(key, block))), ...former])];
 }
 
 /** The instance keys in a plan that `maskKey` replaces, with the other keys of the same blocks. */
@@ -89,6 +99,14 @@ export function withoutKeys(reviewed: ReviewedPlan, keys: readonly string[]): Re
   const { details } = reviewed;
   if (details === undefined || keys.length === 0) return reviewed;
   const mask = maskerOfKeys(keys);
+  const hidden = new Set(keys);
+  // A cause that follows a key into a map writes it as an attribute if it can.
+  const maskReference = (text: string): string =>
+    mask(
+      text.replace(/\.([\p{L}\d_-]+)/gu, (step, name: string) =>
+        hidden.has(name) && !isPlainWord(name) ? formatInstanceKey(name) : step,
+      ),
+    );
   type Change = Parameters<typeof details.causesOf>[0];
   const originals = new Map<Change, Change>();
   const maskChange = (change: Change): Change => {
@@ -106,7 +124,7 @@ export function withoutKeys(reviewed: ReviewedPlan, keys: readonly string[]): Re
   };
   const maskStep = ({ text, address, steps, ...rest }: CauseStep): CauseStep => ({
     ...rest,
-    text: mask(text),
+    text: maskReference(text),
     ...(address && { address: mask(address) }),
     ...(steps && { steps: steps.map(maskStep) }),
   });

@@ -16,8 +16,14 @@ export function secretsOf(outputs: Outputs): readonly string[] {
   return [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? textsIn(value) : []));
 }
 
-/** Whether all instance keys of `TYPE.NAME` or `module.NAME` are hidden. Undefined stands for no block. */
-export type KeyBlocks = ((block: string) => boolean) | undefined;
+/** Whether a key of `TYPE.NAME` or `module.NAME` is hidden, whatever secrets it holds. Undefined stands for none. */
+export type KeyBlocks = ((block: string, key: string) => boolean) | undefined;
+
+/** Hide these keys too, in any block. */
+export function withKeys(blocks: KeyBlocks, keys: readonly string[]): KeyBlocks {
+  const hidden = new Set(keys);
+  return (block, key) => hidden.has(key) || blocks?.(block, key) === true;
+}
 
 /** Gives the text to show for an instance key of `block`. */
 export type KeyMask = (key: string, block?: string) => string;
@@ -58,7 +64,7 @@ export function createKeyMask(secrets: readonly string[], blocks?: KeyBlocks): K
   const [{ hasSecret }, isPart] = [createSecretMasker(secrets), isPartOf(secrets)];
   const placeholders = new Map<string, string>();
   return (key, block = "") => {
-    if (!placeholders.has(key) && !isPlaceholder.test(key) && (blocks?.(block) || hasSecret(key) || isPart(key)))
+    if (!placeholders.has(key) && !isPlaceholder.test(key) && (blocks?.(block, key) || hasSecret(key) || isPart(key)))
       placeholders.set(key, `(sensitive value ${placeholders.size + 1})`);
     return placeholders.get(key) ?? key;
   };
@@ -93,14 +99,14 @@ export function redactingRun(
   run: RootsRun,
   secrets: Secrets,
   config: ModuleNode | undefined,
-  blocks: Readonly<Partial<Record<"inEvents" | "inDiagnostics", KeyBlocks>>> = {},
+  blocks?: KeyBlocks,
 ): RootsRun {
-  if (secrets.size === 0 && !blocks.inEvents) return run;
-  const [masker, maskKey] = [createSecretMasker(secrets), createKeyMask([...secrets], blocks.inEvents)];
+  if (secrets.size === 0 && !blocks) return run;
+  const [masker, maskKey] = [createSecretMasker(secrets), createKeyMask([...secrets], blocks)];
   return {
     ...run,
     report: (root, diagnostics, sources) =>
-      run.report(root, redactDiagnostics(diagnostics, secrets, config, blocks.inDiagnostics), sources),
+      run.report(root, redactDiagnostics(diagnostics, secrets, config, blocks), sources),
     onEvent: (root, event) => run.onEvent?.(root, withMaskedKeys(maskEvent(event, masker), maskKey)),
   };
 }

@@ -5,28 +5,43 @@ import {
   type DeferredChange,
   hasEffect,
   hideConcealed,
+  isPlainWord,
   isSecretCopy,
+  keysOf,
   markedMapMatcher,
   type ResourceInstanceChange,
   sensitiveTexts,
   showsSecret,
+  somePart,
   textOf,
   textsIn,
 } from "@landform/plan";
 import type { PlanToReview, ProjectPlan } from "@landform/project";
+import { type FormerSecrets, formerSecrets } from "./former-secrets.js";
 import type { Outputs } from "./load-root.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { keyBlocksOf, maskedKeys } from "./secret-keys.js";
 import { createKeyMask, isPartOf, type Secrets, secretsOf } from "./secrets.js";
 import { previousSecrets } from "./upstream.js";
 
+/** A plan as it is shown, with the texts and the instance keys that it hides. */
+export interface HiddenPlan {
+  readonly shown: ProjectPlan;
+  readonly secrets: Secrets;
+  readonly keys: readonly string[];
+}
+
 /**
- * The plan as it is shown, and the texts that it hides. Secrets of other roots are only concealed in the plan that is
+ * Hide what a plan has from the secrets of other roots. They are only concealed in the plan that is
  * applied, because marks there would break valid configurations and make the next ordinary plan differ.
  */
-export function hideReceived({ project, plan }: PlanToReview, links: readonly RootLink[], received: Secrets) {
+export function hideReceived(
+  { project, plan }: PlanToReview,
+  links: readonly RootLink[],
+  received: Secrets,
+): HiddenPlan {
   if (received.size === 0 && links.every(({ secretOutputs }) => secretOutputs === undefined))
-    return { shown: plan, secrets: received };
+    return { shown: plan, secrets: received, keys: [] };
   const isSecret = (root: string, output: string): boolean =>
     links.some((link) => link.root === root && link.secretOutputs?.includes(output));
   const marked = { ...hideConcealed(plan), origin: plan.origin };
@@ -34,7 +49,39 @@ export function hideReceived({ project, plan }: PlanToReview, links: readonly Ro
   const derived = sensitiveTexts(marked, () => undefined, []);
   const keys = maskedKeys(plan, createKeyMask([...received], keyBlocksOf(project.root, links)));
   const secrets: Secrets = new Set([...received, ...previousSecrets(plan, links, isSecret), ...derived, ...keys]);
-  return { shown: hideSecrets(marked, secrets, links, isSecret), secrets };
+  const former = formerSecrets(plan, project.root, links);
+  const shown = hideFormer(hideSecrets(marked, secrets, links, isSecret), former);
+  return { shown, secrets, keys: [...keys, ...former.keys] };
+}
+
+/** An `id` stays, so that reviewers can tell which object goes. Views mask it if it repeats a hidden text. */
+function hideFormer(plan: ProjectPlan, { isDoubtful, isDoubtfulOutput, isOrdinary }: FormerSecrets): ProjectPlan {
+  const isUnexplained = (value: Value): boolean =>
+    !isOrdinary(textOf(value)) || keysOf(value).some((key) => !isOrdinary(key) && !isName(key, value));
+  const hide = (value: Value): Value =>
+    transformValue(value, ([first], each) => {
+      const isKept = first === undefined || (first.kind === "attribute" && first.name === "id");
+      return !isKept && isUnexplained(each) ? withMark(each, "sensitive") : each;
+    });
+  const hideChange = (planned: ResourceInstanceChange): ResourceInstanceChange => {
+    const { change } = planned;
+    if (!isDoubtful(planned)) return planned;
+    return { ...planned, change: { ...change, before: hide(change.before), after: hide(change.after) } };
+  };
+  return {
+    ...plan,
+    changes: plan.changes.map(hideChange),
+    drift: plan.drift.map(hideChange),
+    deferred: plan.deferred.map((each) => ({ ...each, change: hideChange(each.change) })),
+    outputChanges: plan.outputChanges.map((each) =>
+      isDoubtfulOutput(each) && somePart(each.before, isUnexplained) ? { ...each, sensitive: true } : each,
+    ),
+  };
+}
+
+/** Whether a key is a plain word, or has the form of a schema's attribute. */
+function isName(key: string, { type }: Value): boolean {
+  return isPlainWord(key) || (type.kind === "object" && /^[a-z][a-z\d]*(?:_[a-z\d]+)+$/.test(key));
 }
 
 function hideSecrets(
@@ -106,9 +153,4 @@ export function deferAll(plan: ProjectPlan): ProjectPlan {
   );
   const changes = plan.changes.filter((change) => !hasEffect(change));
   return { ...plan, changes, deferred: [...plan.deferred, ...deferred], outputChanges: [], invocations: [] };
-}
-
-/** A plan that is only shown, with every value hidden that contains one of these texts. */
-export function hideTexts(plan: ProjectPlan, secrets: Secrets): ProjectPlan {
-  return hideSecrets(plan, secrets, [], () => false);
 }

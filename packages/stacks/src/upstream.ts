@@ -1,24 +1,16 @@
-import { formatAbsResourceInstance } from "@landform/addrs";
 import { concealedParts } from "@landform/config";
-import {
-  asMap,
-  dynamicNull,
-  dynamicUnknown,
-  impliedValueFromJson,
-  type JsonError,
-  typeToJson,
-  type Value,
-} from "@landform/cty";
+import { dynamicNull, dynamicUnknown, typeToJson } from "@landform/cty";
 import type { DiagnosticSink } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { isApplyable, type Plan, stateSecrets, textsIn } from "@landform/plan";
 import { type PlanToReview, planSecrets } from "@landform/project";
 import type { LinkedRoot } from "./link-roots.js";
 import type { Outputs } from "./load-root.js";
-import { nullOf, receivedSecrets } from "./other-states.js";
+import { nullOf, offeredSecrets, receivedSecrets } from "./other-states.js";
 import { rootError } from "./root.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { passedOn, type Secrets, secretsOf } from "./secrets.js";
+import { storedReads } from "./stored-reads.js";
 
 /** The outputs and secrets that a root supplies to its dependents. */
 export interface Upstream {
@@ -34,9 +26,14 @@ export interface Upstream {
   readonly secrets: Secrets;
 }
 
-export function plannedUpstream({ project, plan }: PlanToReview, received: Secrets): Upstream {
+/** `shown` is the plan as reviewers see it. */
+export function plannedUpstream({ project, plan }: PlanToReview, shown: Plan, received: Secrets): Upstream {
   const { mode, outputChanges, priorState, origin } = plan;
-  const secret = outputChanges.filter(({ sensitive, concealed }) => sensitive || concealed);
+  const secret = [
+    ...outputChanges.filter(({ sensitive, concealed }) => sensitive || concealed),
+    // No expression is left to conceal a removed output.
+    ...shown.outputChanges.filter(({ action, sensitive }) => action === "delete" && sensitive),
+  ];
   // A targeted plan has changes for only some outputs.
   const outputs = new Map(priorState.outputs);
   for (const { name, after, sensitive } of outputChanges) {
@@ -111,13 +108,17 @@ export function secretsIn(upstream: Upstream | undefined): Pick<RootLink, "secre
 
 export function variableLinks({ settings, unit }: LinkedRoot, upstreams: ReadonlyMap<string, Upstream>): RootLink[] {
   if (unit?.links) return [...unit.links];
-  return settings.inputs.map(({ variable, root, output }) => ({
-    kind: "variable",
-    variable,
-    root,
-    output,
-    ...secretsIn(upstreams.get(root)),
-  }));
+  const wired = settings.inputs.map(
+    ({ variable, root, output }): RootLink => ({
+      kind: "variable",
+      variable,
+      root,
+      output,
+      ...secretsIn(upstreams.get(root)),
+    }),
+  );
+  const isOffered = wired.some(({ secretOutputs }) => secretOutputs !== undefined);
+  return isOffered && receivedSecrets(wired) === undefined ? [...wired, offeredSecrets] : wired;
 }
 
 /** The secrets of all these roots. */
@@ -132,23 +133,11 @@ export function previousSecrets(
   isSensitive: (root: string, output: string) => boolean,
 ): readonly string[] {
   const sources = remoteStateSources(links);
-  const stored = [...previousRunState.resources.values()].filter(
-    ({ resource }) => resource.type === "terraform_remote_state",
-  );
-  return stored.flatMap(({ module, resource, instances }) =>
-    [...instances].flatMap(([key, { current }]) => {
-      const root = sources.get(formatAbsResourceInstance({ module, resource, key }));
-      if (root === undefined || current?.attributesJson === undefined) return [];
-      const outputs = membersOf(membersOf(impliedValueFromJson(current.attributesJson, "takeLast")).get("outputs")).get(
-        "value",
-      );
-      return [...membersOf(outputs)].flatMap(([name, value]) => (isSensitive(root, name) ? textsIn(value) : []));
-    }),
-  );
-}
-
-function membersOf(value: Value | JsonError | undefined): ReadonlyMap<string, Value> {
-  return value?.kind === "known" && value.type.kind === "object" ? asMap(value) : new Map();
+  return storedReads(previousRunState).flatMap(({ address, outputs }) => {
+    const root = sources.get(address);
+    if (root === undefined) return [];
+    return [...outputs()].flatMap(([name, value]) => (isSensitive(root, name) ? textsIn(value) : []));
+  });
 }
 
 /** The root's variables, with the wired ones taken from `upstreams`. */

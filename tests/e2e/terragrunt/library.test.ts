@@ -151,6 +151,27 @@ describe("Terragrunt units in openAll", () => {
     expect(JSON.stringify([stdout, events, await plan.markdown()])).not.toContain("2retnuh");
   });
 
+  it("hides a former secret in every view of one unit's plan", async () => {
+    const keyed = (key) => `variable "key" {}\nresource "terraform_data" "r" { for_each = toset([${key}]) }\n`;
+    const box = sandbox({
+      "a/main.tf": 'output "v" {\nvalue = "hunter2-old"\nsensitive = true\n}',
+      "a/terragrunt.hcl": "",
+      "b/main.tf": `${keyed("strrev(var.key)")}resource "terraform_data" "gone" { input = "x\${strrev(var.key)}" }`,
+      "b/terragrunt.hcl": 'dependency "a" { config_path = "../a" }\ninputs = { key = dependency.a.outputs.v }',
+    });
+    await (await openAll({ directory: box.directory })).apply();
+    writeFileSync(path.join(box.directory, "b/main.tf"), keyed('"new-1"'));
+    for (const [args, want] of [
+      [["plan", "-no-color", "-out=p"], 'terraform_data.r["(sensitive value 1)"]: Refreshing state'],
+      [["show", "-html", "p"], "new-1"],
+      [["state", "show", "terraform_data.gone"], "(sensitive value)"],
+    ]) {
+      const { stdout } = await box.run(["-chdir=b", ...args]);
+      expect(stdout).toContain(want);
+      expect(stdout).not.toContain("2retnuh");
+    }
+  });
+
   it("finds the units in hidden directories, but no copies of units", async () => {
     const unit = (name) => ({ [`${name}/main.tf`]: "", [`${name}/terragrunt.hcl`]: "" });
     const { directory } = sandbox({

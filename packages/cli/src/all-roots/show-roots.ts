@@ -51,7 +51,9 @@ export async function showRootsPlan(
     const text = planText(shown.plan, schemas, { ...context, dialect: shown.project.dialect }, shown.project, {
       beforeSummary: true,
     });
-    terminal.out(`\n${terminal.style.bold(`=== ${escapeLine(name)} ===`)}\n${keyMasker(root)(text)}`);
+    terminal.out(
+      `\n${terminal.style.bold(`=== ${escapeLine(name)} ===`)}\n${context.showSensitive ? text : keyMasker(root)(text)}`,
+    );
   }
   const views = await loadReviewViews();
   const reviewed = await reviewedRoots(plan, format === "html");

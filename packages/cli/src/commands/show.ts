@@ -293,8 +293,9 @@ async function showPlanFile(context: CommandContext, file: string, { format, pol
   // Warnings were shown when the plan was made; a program that reads the document has no use for them.
   if (report(context, diagnostics.filter(isError)) || value === undefined) return 1;
   const { diagnostics: findings } = await reviewPlan(value, policies.reviewers);
-  if (format === "text") context.terminal.out(planText(value.plan, value.schemas, context, value.project));
-  else if (format !== "json") context.terminal.out(await reviewText(format, value, context, { findings }));
+  const shown = { ...value, plan: context.shownPlan?.(value.plan) ?? value.plan };
+  if (format === "text") context.terminal.out(planText(shown.plan, value.schemas, context, value.project));
+  else if (format !== "json") context.terminal.out(await reviewText(format, shown, context, { findings }));
   const sources = policies.withSources(value.project.lookup);
   const code = report({ ...context, printsDocument: format !== "text" }, findings, { sources }) ? 1 : 0;
   const writeJson = format === "json" ? context.terminal.out : context.jsonInto;

@@ -2,8 +2,7 @@ import { statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import type { Diagnostic } from "@landform/diagnostics";
-import { createSecretMasker } from "@landform/plan";
-import { createKeyMask, hideTexts, maskedKeys, maskKeys, openUnit, type UnitNeeds } from "@landform/stacks";
+import { openUnit, type UnitNeeds } from "@landform/stacks";
 import { countPreset } from "../arguments/environment-arguments.js";
 import { takeFlags } from "../arguments/flags.js";
 import { takeSwitch, takeViewFlags } from "../arguments/view-flags.js";
@@ -11,6 +10,7 @@ import type { Command, CommandContext } from "../command.js";
 import { discardOlderPlan } from "../discard-older-plan.js";
 import { projectOptions } from "../project-options.js";
 import { report } from "../views/report.js";
+import { createUnitMasker } from "./unit-masker.js";
 
 /** Run a command as Terragrunt would: in the unit's working directory, with its inputs, arguments and hooks. */
 export async function runInUnit(
@@ -54,9 +54,8 @@ export async function runInUnit(
   process.chdir(directory);
   const extra = takeViewFlags(command === "apply" && appliesSavedPlan(args) ? withoutVariables(unit.args) : unit.args);
   let printed = "";
-  const masker = unit.secrets.length === 0 || context.showSensitive ? undefined : createSecretMasker(unit.secrets);
-  const maskKey = createKeyMask(unit.secrets, unit.keyBlocks);
-  const mask = (text: string): string => (masker ? maskKeys(masker.maskMessage(text), maskKey) : text);
+  const hasSecrets = unit.secrets.length > 0 || unit.keyBlocks !== undefined;
+  const masker = hasSecrets && !context.showSensitive ? createUnitMasker(unit, terminal.out) : undefined;
   const own = program === "landform" ? { ...dialect, command: program } : dialect;
   const inner: CommandContext = {
     ...context,
@@ -70,15 +69,13 @@ export async function runInUnit(
     forProjects: { ...context.forProjects, ...(otherStates && { otherStates }) },
     originalDirectory: directory,
     compactWarnings: context.compactWarnings || extra.compactWarnings,
-    ...(unit.secrets.length > 0 && {
-      shownPlan: (plan) => hideTexts(plan, new Set([...unit.secrets, ...maskedKeys(plan, maskKey)])),
-    }),
+    ...(hasSecrets && { shownPlan: masker?.shownPlan ?? ((plan) => unit.hide(plan).shown) }),
     terminal: {
       ...terminal,
-      out: (text) => terminal.out(isVerbatim ? text : mask(text)),
+      out: masker && !isVerbatim ? masker.out : terminal.out,
       err(text) {
         printed += text;
-        terminal.err(mask(text));
+        terminal.err(masker?.mask(text) ?? text);
       },
     },
   };
@@ -87,6 +84,7 @@ export async function runInUnit(
   const attempt = async () => {
     printed = "";
     const exitCode = await run(inner, args.toSpliced(preset, 0, ...extra.rest));
+    masker?.flush();
     const hasFailed = exitCode !== 0 && !(exitCode === 2 && command === "plan");
     return { exitCode, failure: hasFailed ? printed : undefined };
   };

@@ -1,4 +1,4 @@
-import { formatModule, type ModuleInstance, type Resource } from "@landform/addrs";
+import { formatModule, formatResource, type ModuleInstance, type Resource } from "@landform/addrs";
 import { DiagnosticList } from "@landform/diagnostics";
 import { type Dialect, hasFeature } from "@landform/dialect";
 import { type Block, type Body, type Expression, justAttributes, type Traversal } from "@landform/hcl";
@@ -37,7 +37,9 @@ export function concealedParts(
   const all = nestsInDynamic(root) ? new ModuleTaints(root, undefined, { depth: 0, sensitiveNames }) : undefined;
   if (lost === undefined && all === undefined) return undefined;
   return {
-    hasOutput: (name) => (lost?.output(name) ?? false) !== false,
+    // A removed output has no expression left that would tell.
+    hasOutput: (name) =>
+      root.module.outputs.has(name) ? (lost?.output(name) ?? false) !== false : received !== undefined,
     argumentsOf(module, { mode, type, name }) {
       const inModule = (taints: ModuleTaints | undefined) =>
         module.reduce((outer, step) => outer?.child(step.name), taints);
@@ -51,11 +53,18 @@ export function concealedParts(
 
 /**
  * The resources and module calls whose instance keys are computed from received secrets, as `TYPE.NAME` and `module.NAME`
- * in any module. The keys of a received map are usually plain names, so they count only with `withReceivedKeys`.
+ * in any module. The keys of a received map are often plain names, so they count only with `withReceivedKeys`.
  */
 export function secretKeyBlocks(root: ModuleNode, received: ReceivedSecrets, withReceivedKeys = false): Set<string> {
   const keys = withReceivedKeys ? "received" : "computed";
   return new Set(new ModuleTaints(root, undefined, { depth: 0, received, keys }).secretKeyBlocks());
+}
+
+/** Whether the configuration still has the block of a stored resource. */
+export function declaresResource(root: ModuleNode, module: ModuleInstance, resource: Resource): boolean {
+  const node = module.reduce<ModuleNode | undefined>((outer, { name }) => outer?.children.get(name), root);
+  const blocks = resource.mode === "managed" ? node?.module.managedResources : node?.module.dataResources;
+  return blocks?.has(formatResource(resource)) === true;
 }
 
 function nestsInDynamic({ module, children }: ModuleNode): boolean {

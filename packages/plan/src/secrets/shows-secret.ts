@@ -41,11 +41,13 @@ function hasOwnSecretKey(value: Value, { isSecretKey }: Search): boolean {
   return keysOf(value).some(isSecretKey);
 }
 
-function keysOf(value: Value): readonly string[] {
+/** The keys of a known map or object, whatever its marks. */
+export function keysOf(value: Value): readonly string[] {
   return value.kind === "known" && value.raw instanceof Map ? [...value.raw.keys()] : [];
 }
 
-function somePart(value: Value, test: (part: Value) => boolean): boolean {
+/** Whether `value` itself passes the test, or anything in it. */
+export function somePart(value: Value, test: (part: Value) => boolean): boolean {
   let isFound = false;
   walkValue(value, (_, part) => {
     isFound ||= test(part);

@@ -1,4 +1,4 @@
-import { concealedParts } from "@landform/config";
+import { concealedParts, declaresResource } from "@landform/config";
 import { attributeStep } from "@landform/cty";
 import { sensitiveNames } from "@landform/schema";
 import type { ResourceState, State, StoredObject } from "@landform/state";
@@ -9,17 +9,24 @@ type ShownProject = Pick<Project, "root" | "dialect" | "otherStates">;
 
 /** `state` for display, with the sensitive marks that the dialect's release has lost. It must never be saved. */
 export function shownState(state: State, { root, dialect, otherStates }: ShownProject, schemas: SchemaCatalog): State {
+  const received = otherStates?.secrets();
   const parts = concealedParts(root, dialect, {
-    received: otherStates?.secrets(),
+    received,
     sensitiveNames: (each) => sensitiveNames(schemas.blockOf(each.provider, each)),
   });
   if (parts === undefined) return state;
+  const secretNames = ({ module, resource, provider }: ResourceState): readonly string[] => {
+    if (received === undefined || declaresResource(root, module, resource)) return parts.argumentsOf(module, resource);
+    // Nothing tells which arguments of a removed block have held the secrets of other states.
+    const { attributes = [], blockTypes = [] } = schemas.blockOf(provider.provider, resource) ?? {};
+    return [...attributes, ...blockTypes].flatMap(([name]) => (name === "id" ? [] : name));
+  };
   return {
     ...state,
     outputs: mapValues(state.outputs, (output, name) =>
       parts.hasOutput(name) ? { ...output, sensitive: true } : output,
     ),
-    resources: mapValues(state.resources, (each) => withSensitive(each, parts.argumentsOf(each.module, each.resource))),
+    resources: mapValues(state.resources, (each) => withSensitive(each, secretNames(each))),
   };
 }
 

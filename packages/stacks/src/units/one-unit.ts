@@ -1,9 +1,12 @@
+import { parseAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
-import { openProject } from "@landform/project";
+import { openProject, type ProjectPlan } from "@landform/project";
+import { mayBeFormerSecret } from "../former-secrets.js";
 import { withOtherStates } from "../other-states.js";
 import { rootError } from "../root.js";
 import { keyBlocksOf } from "../secret-keys.js";
 import type { KeyBlocks } from "../secrets.js";
+import { type HiddenPlan, hideReceived } from "../shown-plan.js";
 import { ignoreFailure, withRetries } from "./error-rules.js";
 import { extraArguments } from "./unit-arguments.js";
 import { runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -30,6 +33,10 @@ export interface OpenUnit extends Pick<PreparedUnit, "options" | "dialectReason"
   readonly secrets: readonly string[];
   /** The blocks whose instance keys its module derives from those. */
   readonly keyBlocks: KeyBlocks;
+  /** Hide those secrets in a plan that is only shown. */
+  readonly hide: (plan: ProjectPlan) => HiddenPlan;
+  /** Whether the progress of the object at this address must wait for `hide`, as it may show a former secret. */
+  readonly awaitsPlan: (address: string) => boolean;
   /** Run the command under the unit's error rules, and then the hooks that follow it. */
   readonly run: (command: () => Promise<CommandResult>, signal: AbortSignal) => Promise<WithDiagnostics<number>>;
 }
@@ -88,6 +95,7 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
   const marked = (needs.showsState && (await outputs.withStoredSecrets(file))) || prepared.unit;
   const links = secretLinks(marked);
   const { otherStates } = links.length === 0 ? project : withOtherStates(project, links);
+  const secrets = [...outputs.secrets, ...secretTexts(marked)];
   const value: OpenUnit = {
     options: { ...prepared.options, ...(otherStates && { otherStates }) },
     dialectReason: prepared.dialectReason,
@@ -95,8 +103,13 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
       ...overrides.map((each) => `-backend-config=${each}`),
       ...extraArguments(prepared.unit, prepared.settings, command),
     ],
-    secrets: [...outputs.secrets, ...secretTexts(marked)],
+    secrets,
     keyBlocks: keyBlocksOf(project.root, links),
+    hide: (plan) => hideReceived({ project, plan }, links, new Set(secrets)),
+    awaitsPlan(text) {
+      const address = links.length === 0 ? undefined : parseAbsResourceInstance(text);
+      return address !== undefined && mayBeFormerSecret(project.root, address);
+    },
     async run(attempt, signal) {
       const { exitCode, failure } = await withRetries(prepared, attempt, (result) => result.failure, signal);
       const found = new DiagnosticList();

@@ -2,20 +2,24 @@ import { parseVariablesFile } from "@landform/config";
 import { containsMark, type Value, walkValue } from "@landform/cty";
 import { DiagnosticList } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
-import { createSecretMasker, markedTexts, textsIn } from "@landform/plan";
+import { createSecretMasker, keysOf, markedParts, markedTexts, textsIn } from "@landform/plan";
 import { type GeneratedFile, membersOf, type Unit, type UnitSettings } from "@landform/terragrunt";
+import { offeredSecrets } from "../other-states.js";
 import type { RootLink } from "../roots-plan.js";
 
 /** A link for each variable that receives a secret. It may combine the outputs of several units, so it names no root. */
 export function secretLinks(unit: Unit): readonly RootLink[] {
   const inputs = [...(unit.inputs ?? [])].flatMap(([name, value]) => (containsMark(value, "sensitive") ? name : []));
-  return [...new Set([...inputs, ...secretsInSettings(unit).variables])].map((variable) => ({
-    kind: "variable",
-    variable,
-    root: "",
-    output: variable,
-    secretOutputs: [variable],
-  }));
+  const links = [...new Set([...inputs, ...secretsInSettings(unit).variables])].map((variable): RootLink => {
+    const input = unit.inputs?.get(variable);
+    const hasPlainKeys = input !== undefined && !hasSecretCollection(input);
+    return { kind: "variable", variable, root: "", output: variable, secretOutputs: [variable], hasPlainKeys };
+  });
+  return links.length === 0 && unit.secrets.length > 0 ? [offeredSecrets] : links;
+}
+
+function hasSecretCollection(input: Value): boolean {
+  return markedParts(input).some((part) => keysOf(part).length > 0);
 }
 
 /** The texts in a unit's inputs and settings that come from sensitive outputs, through whatever functions. */

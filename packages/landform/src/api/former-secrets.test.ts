@@ -1,0 +1,78 @@
+import { describe, expect, it } from "vitest";
+import { quietEnv, rootsDirectory } from "../../../stacks/src/testdata/roots-directory.js";
+import { openAll } from "../index.js";
+
+const upstream = (secret, value = "var.v") => `variable "v" {\n default = "${secret}"\n sensitive = true\n}
+  output "v" {\n value = ${value}\n sensitive = true\n}\noutput "p" { value = "plain-1" }`;
+const keyed = (keys, input = "upper(each.key)") =>
+  `resource "terraform_data" "k" {\n for_each = ${keys}\n input = ${input}\n}\n`;
+const derived = `resource "terraform_data" "x" { input = ["x\${strrev(local.s)}"] }
+  resource "terraform_data" "m" { input = { (strrev(local.s)) = 1 } }
+  output "o" { value = upper(strrev(local.s)) }\n`;
+const secretKey = keyed("toset([strrev(local.s)])");
+const reads = `data "terraform_remote_state" "a" {\n backend = "local"\n config = { path = "../a/terraform.tfstate" }\n}
+  locals { s = data.terraform_remote_state.a.outputs.v }\n`;
+const takes = 'variable "s" {}\nlocals { s = var.s }\n';
+const wired = (variable, output) => `root "b" {\n input "${variable}" {\n root = "a"\n output = "${output}"\n }\n}`;
+const unit = (name, output) =>
+  `dependency "a" { config_path = "../a" }\ninputs = { ${name} = dependency.a.outputs.${output} }`;
+
+/** `linked` gives the files of b with a body that can use the secret, and `unlinked` those without it. */
+const links = [
+  { link: "a data source", linked: (body) => ({ "b/main.tf": reads + body }), unlinked: { "b/main.tf": "" } },
+  {
+    link: "an input",
+    linked: (body) => ({ "b/main.tf": takes + body, "landform.roots.hcl": wired("s", "v") }),
+    unlinked: { "b/main.tf": 'variable "p" {}', "landform.roots.hcl": wired("p", "p") },
+  },
+  {
+    link: "a unit's dependency",
+    linked: (body) => ({ "b/main.tf": takes + body, "a/terragrunt.hcl": "", "b/terragrunt.hcl": unit("s", "v") }),
+    unlinked: { "b/main.tf": "", "b/terragrunt.hcl": unit("p", "p") },
+  },
+];
+
+/** Apply `before`, and return the plan of b after the edit, with all that planning, saving and applying it shows. */
+async function edited(before, after) {
+  const { directory, write } = rootsDirectory({ "a/main.tf": upstream("hunter2-old"), ...before });
+  await (await openAll({ directory, env: quietEnv })).apply();
+  write(after);
+  const events = [];
+  const roots = await openAll({ directory, env: quietEnv, onEvent: (event) => events.push(event) });
+  const plan = await roots.plan();
+  const saved = await roots.loadPlan(await plan.bytes());
+  const views = [await plan.markdown(), await plan.explain(), saved.roots.map((root) => root.plan.text())];
+  await roots.apply(saved);
+  return { text: plan.roots.find(({ name }) => name === "b").plan.text(), shown: JSON.stringify([views, events]) };
+}
+
+describe("what only the state has left of another root's secret", { timeout: 120_000 }, () => {
+  it.each(links)("is hidden after an edit of the blocks that $link feeds", async ({ linked }) => {
+    const { text, shown } = await edited(linked(derived + secretKey), linked(keyed('toset(["new-1"])')));
+    expect(text).toContain('terraform_data.k["(sensitive value 1)"] will be destroyed');
+    expect(text).toContain('terraform_data.k["new-1"] will be created');
+    expect(shown).not.toMatch(/2retnuh/i);
+  });
+
+  it.each(links)("is hidden when $link stops passing it", async ({ linked, unlinked }) => {
+    const { text, shown } = await edited(linked(derived + secretKey), unlinked);
+    expect(text).toContain("3 to destroy");
+    expect(shown).not.toMatch(/2retnuh/i);
+  });
+
+  it("is hidden in the keys of a sensitive map", async () => {
+    const files = (secret) => ({ "a/main.tf": upstream(secret, "{ (strrev(var.v)) = 1 }") });
+    const before = { ...files("hunter2-old"), "b/main.tf": reads + keyed("local.s", "1") };
+    const { text, shown } = await edited(before, files("hunter2-new"));
+    expect(text).toContain("1 to add, 0 to change, 1 to destroy");
+    expect(shown).not.toMatch(/2retnuh/i);
+  });
+
+  it("does not include objects that never used the data source, or keys that were ordinary outputs", async () => {
+    const own = 'resource "terraform_data" "own" {\n for_each = toset(["own-1"])\n input = "own-value"\n}\n';
+    const before = { "b/main.tf": reads + own + keyed("toset([data.terraform_remote_state.a.outputs.p])") };
+    const { text } = await edited(before, { "b/main.tf": reads + keyed("toset([])") });
+    expect(text).toContain('terraform_data.k["plain-1"] will be destroyed');
+    expect(text).toContain('"own-value" -> null');
+  });
+});
