@@ -1,5 +1,13 @@
 import path from "node:path";
-import { asString, type CtyFunction, callFunction, isWhollyKnown, stringValue, type Value, withoutMarks } from "@landform/cty";
+import {
+  asString,
+  type CtyFunction,
+  callFunction,
+  isWhollyKnown,
+  stringValue,
+  type Value,
+  withoutMarks,
+} from "@landform/cty";
 import type { FunctionTable } from "@landform/hcl";
 import type { Evaluation } from "./evaluation.js";
 import { observed } from "./observed-function.js";

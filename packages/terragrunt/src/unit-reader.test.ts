@@ -164,12 +164,15 @@ describe("reading a unit", () => {
   );
 
   it("repeats the random values in and after templates, also when an output becomes known", async () => {
-    const { top, reader, inputs } = await read({
-      "u/now.tpl": "${uuid()} ${uuid()}",
-      "u/late.tpl": "${uuid()}",
-      "u/terragrunt.hcl": `dependency "d" { config_path = "../d" }
+    const { top, reader, inputs } = await read(
+      {
+        "u/now.tpl": "${uuid()} ${uuid()}",
+        "u/late.tpl": "${uuid()}",
+        "u/terragrunt.hcl": `dependency "d" { config_path = "../d" }
         inputs = { late = templatefile("late.tpl", dependency.d.outputs), now = templatefile("now.tpl", {}), own = uuid() }`,
-    }, { outputsOf: async () => dynamicUnknown });
+      },
+      { outputsOf: async () => dynamicUnknown },
+    );
     const outputsOf = async () => objectValue(new Map());
     const again = (await reader.read(path.join(top, "u/terragrunt.hcl"), { outputsOf })).value.inputs;
     const [late, now, own] = ["late", "now", "own"].map((name) => inputText(again.get(name)));
