@@ -98,7 +98,13 @@ function repositoryAt(url: string, owner: GiteaUser, fullName: string) {
       owner.api("PUT", `${route}/collaborators/${name}`, { permission }),
     /** Commit to `branch`, which `from` creates. Returns the commit. */
     async commit(branch: string, files: FileChanges, { from = "", message = "Change files", as = owner } = {}) {
-      const { tree } = await as.api("GET", `${route}/git/trees/${await head(from || branch)}?recursive=true`);
+      const tree = [];
+      const listing = `${route}/git/trees/${await head(from || branch)}?recursive=true`;
+      for (let page = 1, total = 1; tree.length < total; page++) {
+        const answer = await as.api("GET", `${listing}&page=${page}`);
+        tree.push(...(answer.tree ?? []));
+        total = answer.total_count;
+      }
       const changes = Object.entries(files).map(([file, content]) => {
         const sha = tree.find((entry) => entry.path === file)?.sha;
         if (content === null) return { operation: "delete", path: file, sha };
@@ -185,6 +191,7 @@ ENABLED = false
 JWT_SIGNING_ALGORITHM = HS256
 [api]
 MAX_RESPONSE_ITEMS = ${pageSize}
+DEFAULT_GIT_TREES_PER_PAGE = ${pageSize < 50 ? 5 : 1000}
 [indexer]
 ISSUE_INDEXER_TYPE = db
 [queue]

@@ -101,7 +101,7 @@ export interface Forge {
 
   /**
    * The paths that changed from the merge base of both commits to `to`, as in `git diff FROM...TO`, with both names of a
-   * rename. Gitea names every path that one of the commits touches. Undefined if the forge cannot list them all.
+   * rename. Undefined if the forge cannot list them all.
    */
   changedFiles(from: string, to: string): Promise<string[] | undefined>;
   branchHead(branch: string): Promise<string>;

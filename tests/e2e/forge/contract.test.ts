@@ -6,9 +6,16 @@ import { haveGitHubDescriptions } from "../../support/forges/github-description.
 import { startGitHubStandIn } from "../../support/forges/github-stand-in.js";
 import { startGitLabStandIn } from "../../support/forges/gitlab-stand-in.js";
 import { haveGitea, startGitea } from "../../support/gitea.js";
+import { gitHubFailureTests, gitLabFailureTests } from "./failure-tests.js";
 import { giteaTests } from "./gitea-tests.js";
 
 const files = { "old.tf": "a\nb\nc\n", "gone.tf": "gone" };
+
+const merges = [
+  { style: "merge", deleteBranch: false },
+  { style: "squash", deleteBranch: true },
+  { style: "fast-forward-only", deleteBranch: true },
+] as const;
 
 /** Each has the users owner, bot (who may write) and reader, a sub-path or nested group, and pages of two items. */
 async function realGitea() {
@@ -195,22 +202,23 @@ for (const { name, isAvailable, start } of forges) {
       expect(await bot.mergedPullRequests(base)).toEqual([]);
     });
 
-    it.each([
-      { style: "merge", deleteBranch: false },
-      { style: "squash", deleteBranch: true },
-      { style: "fast-forward-only", deleteBranch: true },
-    ] as const)("finds the pull request and its head after a $style", async (options) => {
-      const { style: branch, deleteBranch } = options;
-      const headCommit = await site.repository.commit(branch, { [branch]: "1" }, { from: "main" });
-      const number = await site.repository.openPull(branch);
-      expect(await bot.openPullRequests()).toHaveLength(3);
-      const mergeCommit = await site.repository.merge(number, options);
-      if (!deleteBranch) await site.repository.commit(branch, { later: "1" });
-      const merged = await bot.pullRequest(number);
-      const mergedAt = expect.stringMatching(/^2\d.*\.000Z$/);
-      expect(merged).toMatchObject({ state: "merged", headCommit, headBranch: branch, mergeCommit, mergedAt });
-      expect(await bot.mergedPullRequests(mergeCommit)).toEqual([merged]);
-    });
+    // A real merge takes seconds. LANDFORM_ALL_MERGES=1 tries every style on Gitea too.
+    const isQuick = start === realGitea && !process.env.LANDFORM_ALL_MERGES;
+    it.each(isQuick ? merges.slice(0, 1) : merges)(
+      "finds the pull request and its head after a $style",
+      async (options) => {
+        const { style: branch, deleteBranch } = options;
+        const headCommit = await site.repository.commit(branch, { [branch]: "1" }, { from: "main" });
+        const number = await site.repository.openPull(branch);
+        expect(await bot.openPullRequests()).toHaveLength(3);
+        const mergeCommit = await site.repository.merge(number, options);
+        if (!deleteBranch) await site.repository.commit(branch, { later: "1" });
+        const merged = await bot.pullRequest(number);
+        const mergedAt = expect.stringMatching(/^2\d.*\.000Z$/);
+        expect(merged).toMatchObject({ state: "merged", headCommit, headBranch: branch, mergeCommit, mergedAt });
+        expect(await bot.mergedPullRequests(mergeCommit)).toEqual([merged]);
+      },
+    );
 
     it("says why a call failed, without the token", async () => {
       const stranger = await connect("bot", { token: "wrong-token" });
@@ -230,6 +238,9 @@ for (const { name, isAvailable, start } of forges) {
       }
     });
 
-    if (start === realGitea) giteaTests(() => ({ ...site, pull, head }));
+    if (start === realGitea) giteaTests(() => site);
   });
 }
+
+describe.skipIf(!haveGitHubDescriptions)("failures on GitHub (needs its descriptions)", gitHubFailureTests);
+describe("failures on GitLab", gitLabFailureTests);

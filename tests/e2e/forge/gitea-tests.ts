@@ -1,16 +1,26 @@
 // What only a real Gitea can show. These tests share the server of contract.test.ts, because starting one is costly.
-import { mkdtempSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
 import { DiagnosticList } from "@landform/diagnostics";
 import { connectForge, forgeFromEnvironment, readWebhook } from "@landform/forge";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { startJsonService } from "../../support/loopback-service.js";
-import { removeDirectory } from "../../support/remove-directory.js";
+import { sandbox } from "../../support/sandbox.js";
 
 const workflow = "on: pull_request\njobs:\n  plan:\n    runs-on: any\n    steps:\n      - run: landform ci plan\n";
 
 export function giteaTests(site: () => ReturnType<typeof JSON.parse>): void {
+  it("lists a file that became a link, and not the changes of a merged base branch", async () => {
+    const { repository } = site();
+    const box = sandbox();
+    const script = `git clone -q ${repository.cloneUrl()} . && git config user.name a && git config user.email a@example.test
+      git checkout -qb link origin/feature/a && ln -sf elsewhere README.md && git commit -qam Link
+      git merge -q --no-edit main && git push -q origin link`;
+    expect(await box.run(["-ec", script], { program: "sh" })).toMatchObject({ code: 0 });
+    const forge = await connectForge(repository.settings(), { env: {} });
+    const changed = await forge.changedFiles(await repository.head("main"), await repository.head("link"));
+    expect(changed.sort()).toEqual(["README.md", "gone.tf", "net work/né.tf", "old.tf"]);
+  });
+
   it("gets signed deliveries, and lets a job of Gitea Actions comment and unblock the merge", async () => {
     const { gitea, users, repository } = site();
     const receiver = await startJsonService(() => [200, {}]);
@@ -53,8 +63,10 @@ export function giteaTests(site: () => ReturnType<typeof JSON.parse>): void {
       description: "Planned",
       author,
     });
-    const merged = await repository.merge(pull, { style: "rebase" });
-    expect(await forge.mergedPullRequests(merged)).toMatchObject([{ number: pull, headCommit: head }]);
+    const merged = await repository.merge(pull, { style: "rebase", deleteBranch: true });
+    expect(await forge.mergedPullRequests(merged)).toMatchObject([
+      { number: pull, headCommit: head, headBranch: "ci" },
+    ]);
   });
 
   it("does not take a member of a reading team for a writer", async () => {
@@ -94,10 +106,7 @@ async function takeJob(url: string, token: string): Promise<Record<string, strin
     timeout: 60_000,
     interval: 250,
   });
-  const directory = mkdtempSync(path.join(tmpdir(), "landform-event-"));
-  onTestFinished(() => removeDirectory(directory));
-  const GITHUB_EVENT_PATH = path.join(directory, "event.json");
-  writeFileSync(GITHUB_EVENT_PATH, JSON.stringify(context.event));
+  const GITHUB_EVENT_PATH = path.join(sandbox({ "event.json": JSON.stringify(context.event) }).directory, "event.json");
   const names = ["server_url", "repository", "event_name", "sha", "run_id", "run_number"];
   const variables = Object.fromEntries(names.map((name) => [`GITHUB_${name.toUpperCase()}`, context[name]]));
   return {

@@ -10,11 +10,13 @@ const accounts = {
 };
 type Account = (typeof accounts)["owner"];
 
+let descriptions: ReturnType<typeof loadGitHubDescriptions> | undefined;
+
 const prefix = "/repos/{owner}/{repo}";
 
 /** GitHub Enterprise Server with the repository `team/infra`. Every request and answer must fit GitHub's descriptions. */
 export async function startGitHubStandIn() {
-  const descriptions = loadGitHubDescriptions();
+  descriptions ??= loadGitHubDescriptions();
   const model = new RepositoryModel();
   const downloads = await serve(({ url }) => [200, model.archive(url.pathname.slice(1))]);
   const service = await serve(async (call) => {

@@ -4,6 +4,7 @@ import { decode, isSameBody, listSchema, unlessMissing } from "./answers.js";
 import type { ForgeClient } from "./forge-client.js";
 import { decodeCommit, decodePull, decodeStatuses } from "./gitea-answers.js";
 import { GiteaApi } from "./gitea-api.js";
+import { changedFiles } from "./gitea-changes.js";
 import { mayWrite } from "./gitea-permissions.js";
 import { decodeComment, decodeIssue, userSchema } from "./issue-answers.js";
 
@@ -25,12 +26,7 @@ export function createGiteaClient(settings: ForgeSettings, options: ForgeOptions
       return json === undefined ? [] : [await withMergedHead(api, decodePull(json))];
     },
 
-    async changedFiles(from, to) {
-      const comparison = decode(comparisonSchema, await api.get(`compare/${segment(from)}...${segment(to)}`));
-      const commits = comparison.commits ?? [];
-      if (commits.length < comparison.total_commits) return undefined;
-      return [...new Set(commits.flatMap(({ files }) => (files ?? []).map(({ filename }) => filename)))];
-    },
+    changedFiles: (from, to) => changedFiles(api, from, to),
     branchHead: async (branch) => decode(branchSchema, await api.get(`branches/${segment(branch)}`)).commit.id,
     defaultBranch: async () => decode(z.object({ default_branch: z.string() }), await api.get("")).default_branch,
     commit: async (id) =>
@@ -84,10 +80,6 @@ const segment = encodeURIComponent;
 
 const branchSchema = z.object({ commit: z.object({ id: z.string() }) });
 const webhookSchema = z.object({ id: z.number(), config: z.object({ url: z.string() }) });
-const comparisonSchema = z.object({
-  total_commits: z.number(),
-  commits: z.nullable(z.array(z.object({ files: z.nullable(z.array(z.object({ filename: z.string() }))) }))),
-});
 
 /** Gitea reports the present tip of the head branch, which may have moved on since the merge. */
 async function withMergedHead(api: GiteaApi, pull: PullRequest): Promise<PullRequest> {

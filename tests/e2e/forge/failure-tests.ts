@@ -1,7 +1,6 @@
 // Rate limits, lost answers, redirects and each forge's own traps, against the stand-ins.
 import { connectForge } from "@landform/forge";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { haveGitHubDescriptions } from "../../support/forges/github-description.js";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import { startGitHubStandIn } from "../../support/forges/github-stand-in.js";
 import { startGitLabStandIn } from "../../support/forges/gitlab-stand-in.js";
 import { type Answer, type Fault, serve } from "../../support/forges/stand-in.js";
@@ -165,7 +164,7 @@ function sharedTests(): void {
   });
 }
 
-describe.skipIf(!haveGitHubDescriptions)("GitHub (needs its descriptions)", () => {
+export function gitHubFailureTests(): void {
   useSite(startGitHubStandIn);
   sharedTests();
 
@@ -201,9 +200,9 @@ describe.skipIf(!haveGitHubDescriptions)("GitHub (needs its descriptions)", () =
     await fetch(`${site.service.origin}/api/v3/repos/team/infra${path}`, request);
     expect(site.service.violations.splice(0)).toEqual([expect.stringContaining(violation)]);
   });
-});
+}
 
-describe("GitLab", () => {
+export function gitLabFailureTests(): void {
   useSite(startGitLabStandIn);
   sharedTests();
 
@@ -237,4 +236,4 @@ describe("GitLab", () => {
     site.service.fault = async () => [200, { errors: [{ message: "Field 'note' doesn't exist on type 'Query'" }] }];
     expect(await forge.editedByOthers(pull, comment)).toBeUndefined();
   });
-});
+}
