@@ -27,9 +27,11 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
     await server.api("POST", `/workspaces/${id}/actions/unlock`);
   }
 
-  async function migrate(code: number, ...flags: string[]) {
+  const migrate = (code: number, ...flags: string[]) => migrateBetween("default", "new", code, ...flags);
+
+  async function migrateBetween(from: string, to: string, code: number, ...flags: string[]) {
     const host = server.env.TF_CLOUD_HOSTNAME;
-    const argv = ["migrate", "-no-color", `-from=${host}/default`, `-to=${host}/new`, ...flags];
+    const argv = ["migrate", "-no-color", `-from=${host}/${from}`, `-to=${host}/${to}`, ...flags];
     const result = await sandbox().run(argv, { env: server.env });
     expect(result.code, result.stdout + result.stderr).toBe(code);
     return (result.stdout + result.stderr).replaceAll(host, "HOST");
@@ -61,6 +63,8 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
       Copied workspace app
       Copied workspace network
       Copied variable set cloud
+      Copied variable set cloud: its use in the project shop
+      Copied workspace network: the right of app to read its state
       Copied workspace network: terraform variable zones
       Copied workspace network: 2 state versions
 
@@ -95,5 +99,84 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
     expect(await migrate(1)).toContain("both servers have written a state");
     expect(await history("network")).toEqual([4, 3, 2, 1]);
     expect((await copied("network")).attributes.locked).toBe(false);
+  });
+
+  it("keeps the defaults that workspaces inherit, and goes on after a variable that the new server refuses", async () => {
+    const organization = await server.api(
+      "POST",
+      "/organizations",
+      resource({ name: "a", "default-execution-mode": "local" }),
+    );
+    const project = organization.relationships["default-project"].data.id;
+    await server.api("PATCH", `/projects/${project}`, resource({ name: "General" }));
+    await server.api("PATCH", `/projects/${project}/tag-bindings`, {
+      data: [{ attributes: { key: "k", value: "v" } }],
+    });
+    await create("/organizations/a/workspaces", { name: "heir", "speculative-enabled": false });
+    const old = await create("/organizations/a/workspaces", {
+      name: "old",
+      operations: true,
+      "terraform-version": "0.13.7",
+    });
+    await server.setEnvironment({ id: old }, { A: "1", Z: "2" });
+    await push(old, 1);
+    // HCP Terraform accepts both.
+    server.sql(
+      `update variables set key = 'TF_DATA_DIR' where key = 'A'; update workspaces set working_directory = '/infra' where id = '${old}'`,
+    );
+
+    const output = await migrateBetween("a", "b", 1);
+    expect(output).toContain("workspace old: env variable Z\nCopied workspace old: 1 state version");
+    expect(output).toContain("raise its terraform-version from 0.13.7");
+    expect(output).toContain("workspace old: env variable TF_DATA_DIR: HOST answered");
+    const inherits = (mode: boolean) => ({ "setting-overwrites": { "execution-mode": !mode } });
+    expect((await server.api("GET", "/organizations/b/workspaces")).map(({ attributes }) => attributes)).toMatchObject([
+      { "execution-mode": "local", ...inherits(true), "speculative-enabled": false, locked: false },
+      { "execution-mode": "remote", ...inherits(false), "working-directory": "infra", locked: true },
+    ]);
+    const projects = await server.api("GET", "/organizations/b/projects");
+    expect(projects).toMatchObject([{ attributes: { name: "General", "default-execution-mode": "local" } }]);
+    expect(await server.api("GET", `/projects/${projects[0].id}/tag-bindings`)).toHaveLength(1);
+  });
+
+  it("reports what has changed on either side, and gives no right back", async () => {
+    await create("/organizations", { name: "c" });
+    const [owner, reader] = [
+      await server.workspace({ name: "owner" }, "c"),
+      await server.workspace({ name: "reader" }, "c"),
+    ];
+    const set = await create("/organizations/c/varsets", { name: "keys" });
+    const variable = await create(`/workspaces/${owner.id}/vars`, { key: "gone" });
+    const change = async (method: string, ownerId: string, setId: string, id: string) => {
+      await server.api(method, `/workspaces/${ownerId}/relationships/remote-state-consumers`, { data: [{ id }] });
+      await server.api(method, `/varsets/${setId}/relationships/workspaces`, { data: [{ id }] });
+    };
+    await change("POST", owner.id, set, reader.id);
+    await migrateBetween("c", "d", 0);
+
+    const [newOwner, newReader] = await server.api("GET", "/organizations/d/workspaces");
+    const [newSet] = await server.api("GET", "/organizations/d/varsets");
+    await change("DELETE", newOwner.id, newSet.id, newReader.id);
+    await change("POST", owner.id, set, (await server.workspace({ name: "late" }, "c")).id);
+    await server.api("PATCH", `/workspaces/${owner.id}`, resource({ "working-directory": "infra" }));
+    await server.api("DELETE", `/workspaces/${owner.id}/vars/${variable}`);
+    expect(await migrateBetween("c", "d", 0)).toMatchInlineSnapshot(`
+      "Copied workspace late
+      Copied variable set keys: its use in the workspace late
+      Copied workspace owner: the right of late to read its state
+
+      Left for you:
+        - workspace owner: the setting working-directory is "infra" on HOST, and stays "" on HOST
+        - variable set keys: its use in the workspace reader exists only on HOST. Add it, unless it was removed on purpose
+        - workspace owner: the right of reader to read its state exists only on HOST. Add it, unless it was removed on purpose
+        - workspace owner: the terraform variable gone exists only on HOST, and stays
+
+      Teams, policies, notifications, run triggers, runs and uploads are not copied.
+      "
+    `);
+    expect(await server.api("GET", `/workspaces/${newReader.id}/varsets`)).toEqual([]);
+    expect(await server.api("GET", `/workspaces/${newOwner.id}/relationships/remote-state-consumers`)).toMatchObject([
+      { attributes: { name: "late" } },
+    ]);
   });
 });

@@ -1,30 +1,43 @@
 import { type ApiResource, textOf } from "../json-api.js";
-import { attributesOf, type Copy } from "./side.js";
+import { attempt, attributesOf, type Copy } from "./side.js";
 
 const copied = ["key", "value", "category", "description", "hcl", "sensitive"];
 
 /**
  * Create the variables of a workspace or a set that the target lacks. One that it has is never changed. Resolves to
- * whether a sensitive one is missing, which no server hands out.
+ * false if one is still missing: the target has refused it, or it is sensitive, which no server hands out.
  */
 export async function copyVariables(copy: Copy, owner: string, paths: { from: string; to: string }): Promise<boolean> {
+  const { target } = copy;
   const nameOf = (each: ApiResource): string => `${textOf(each, "category")} variable ${textOf(each, "key")}`;
-  const present = new Map((await copy.target.list(paths.to)).map((each) => [nameOf(each), each]));
-  let lacksSecret = false;
+  const unmatched = new Map((await target.list(paths.to)).map((each) => [nameOf(each), each]));
+  let isComplete = true;
   for (const variable of await copy.source.list(paths.from)) {
     const name = nameOf(variable);
-    const there = present.get(name);
-    const isReadable = [variable, there].every((each) => each?.attributes.sensitive !== true);
+    const there = unmatched.get(name);
+    unmatched.delete(name);
     if (there !== undefined) {
-      if (isReadable && textOf(there, "value") !== textOf(variable, "value"))
-        copy.onTask(`${owner}: the ${name} has another value on ${copy.target.host}, and keeps it`);
-    } else if (isReadable) {
-      await copy.target.create(paths.to, "vars", attributesOf(variable, copied));
+      const difference = differenceOf(variable, there);
+      if (difference !== undefined)
+        copy.onTask(`${owner}: the ${name} has ${difference} on ${target.host}, and keeps it`);
+    } else if (variable.attributes.sensitive === true) {
+      isComplete = false;
+      copy.onTask(`${owner}: set the sensitive ${name}${variable.attributes.hcl === true ? " (HCL)" : ""}`);
+    } else if (
+      await attempt(copy, `${owner}: ${name}`, () => target.create(paths.to, "vars", attributesOf(variable, copied)))
+    ) {
       copy.onChange(`${owner}: ${name}`);
     } else {
-      lacksSecret = true;
-      copy.onTask(`${owner}: set the sensitive ${name}${variable.attributes.hcl === true ? " (HCL)" : ""}`);
+      isComplete = false;
     }
   }
-  return lacksSecret;
+  for (const name of unmatched.keys()) copy.onTask(`${owner}: the ${name} exists only on ${target.host}, and stays`);
+  return isComplete;
+}
+
+function differenceOf(from: ApiResource, to: ApiResource): string | undefined {
+  const [original, copy] = [from.attributes, to.attributes];
+  if (original.sensitive === true && copy.sensitive !== true) return "a value that is not sensitive";
+  if ((original.hcl === true) !== (copy.hcl === true)) return "another setting of hcl";
+  return copy.sensitive !== true && textOf(from, "value") !== textOf(to, "value") ? "another value" : undefined;
 }

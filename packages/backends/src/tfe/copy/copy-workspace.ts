@@ -1,7 +1,10 @@
 import { type ApiResource, textOf } from "../json-api.js";
+import { projectOf } from "./copy-projects.js";
 import { appendVersions, missingVersions } from "./copy-states.js";
 import { copyVariables } from "./copy-variables.js";
-import { attributesOf, type Copy, CopyError, linkedIds } from "./side.js";
+import { bindingLinks, bindingsOf, executionModeOf, ownExecutionMode, type Settings } from "./settings.js";
+import { attributesOf, type Copy, CopyError, linkedIds, type Side } from "./side.js";
+import { type Twins, twinsOf } from "./twins.js";
 
 const settings = [
   "name",
@@ -14,7 +17,13 @@ const settings = [
   "project-remote-state",
   "structured-run-output-enabled",
   "terraform-version",
-  "working-directory",
+  "source-name",
+  "source-url",
+  "file-triggers-enabled",
+  "queue-all-runs",
+  "speculative-enabled",
+  "trigger-prefixes",
+  "trigger-patterns",
   "dialect",
   "drift-interval-seconds",
 ];
@@ -25,39 +34,94 @@ const leftBehind = {
   "auto-destroy-activity-duration": "it is not destroyed automatically",
 };
 
+/** A version, or a pessimistic constraint, that admits only releases before 1.5. */
+const beforeFirstDialect = /^(=|~>)? *(0\.|1\.[0-4]\.)/;
+
 /** A repeated copy knows its own lock by this. */
 const lockReason = "landform migrate: the copy is incomplete, or sensitive variables are missing";
 
-export async function createWorkspace(
+/** Create the workspaces that the target lacks, locked and empty. `organization` is the source's. */
+export async function copyWorkspaces(
+  copy: Copy,
+  organization: ApiResource,
+  present: readonly ApiResource[],
+  projects: Twins,
+): Promise<Twins> {
+  const { source, target } = copy;
+  const projectName = (id: string | undefined): string | undefined =>
+    [...projects.values()]
+      .map(({ to }) => to)
+      .find((to) => to.id === id)
+      ?.attributes.name?.toString();
+  const describe = async (side: Side, each: ApiResource, project: string | undefined): Promise<Settings> => ({
+    "execution-mode": executionModeOf(each),
+    "tag-names": tagNamesOf(each).toSorted(),
+    tags: await bindingsOf(side, `workspaces/${each.id}`),
+    ...(project !== undefined && { project }),
+  });
+  return twinsOf(copy, "workspace", await source.list(`${source.path}/workspaces`), present, {
+    create: (from) =>
+      createWorkspace(copy, from, settingsOf(from, organization), projectOf(projects, linkedIds(from, "project"))),
+    async compare(from, to) {
+      const project = projectOf(projects, linkedIds(from, "project"));
+      const [id] = linkedIds(to, "project");
+      return [
+        { ...settingsOf(from, organization), ...(await describe(source, from, projectName(project?.id))) },
+        { ...to.attributes, ...(await describe(target, to, projectName(id) ?? id)) },
+      ];
+    },
+  });
+}
+
+/** Whether the target's workspace still has the lock under which it was created, so that nobody has used it. */
+export function isUnfinished({ attributes }: ApiResource): boolean {
+  return attributes.locked === true && attributes["locked-reason"] === lockReason;
+}
+
+function settingsOf(from: ApiResource, organization: ApiResource): Settings {
+  const given = Object.entries(attributesOf(from, settings)).filter(([, value]) => String(value) !== "");
+  const isChecked = organization.attributes["assessments-enforced"] === true && executionModeOf(from) === "remote";
+  return {
+    ...Object.fromEntries(given),
+    // HCP Terraform starts even such a path at the top of the upload.
+    "working-directory": textOf(from, "working-directory").replace(/^\/+/, ""),
+    ...(isChecked && { "assessments-enabled": true }),
+  };
+}
+
+function tagNamesOf({ attributes }: ApiResource): readonly string[] {
+  return [attributes["tag-names"] ?? []].flat().map(String);
+}
+
+async function createWorkspace(
   copy: Copy,
   from: ApiResource,
-  projectId: string | undefined,
+  attributes: Settings,
+  project: ApiResource | undefined,
 ): Promise<ApiResource> {
-  const name = textOf(from, "name");
-  const mode = textOf(from, "execution-mode");
-  const tagNames: readonly unknown[] = [from.attributes["tag-names"] ?? []].flat();
   const created = await copy.target.create(
     `${copy.target.path}/workspaces`,
     "workspaces",
-    { ...attributesOf(from, settings), "execution-mode": mode === "local" ? "local" : "remote" },
+    { ...attributes, ...ownExecutionMode("execution-mode", from, project) },
     {
-      ...(projectId !== undefined && { project: { data: { type: "projects", id: projectId } } }),
-      tags: { data: tagNames.map((each) => ({ type: "tags", attributes: { name: each } })) },
-      "tag-bindings": await bindingsOf(copy, `workspaces/${from.id}`),
+      ...(project !== undefined && { project: { data: { type: "projects", id: project.id } } }),
+      tags: { data: tagNamesOf(from).map((name) => ({ type: "tags", attributes: { name } })) },
+      ...bindingLinks(await bindingsOf(copy.source, `workspaces/${from.id}`)),
     },
   );
   await copy.target.post(`workspaces/${created.id}/actions/lock`, { reason: lockReason });
-  copy.onChange(`workspace ${name}`);
-  const losses = Object.entries(leftBehind).flatMap(([attribute, text]) => (from.attributes[attribute] ? [text] : []));
-  if (mode === "agent") losses.push("the server's workers run it, instead of agents");
-  if (linkedIds(from, "ssh-key").length > 0) losses.push("it has no SSH key for modules");
-  for (const loss of losses) copy.onTask(`workspace ${name}: on ${copy.target.host}, ${loss}`);
+  for (const loss of lossesOf(from)) copy.onTask(`workspace ${textOf(from, "name")}: on ${copy.target.host}, ${loss}`);
   return { ...created, attributes: { ...created.attributes, locked: true, "locked-reason": lockReason } };
 }
 
-export async function bindingsOf({ source }: Copy, owner: string): Promise<object> {
-  const bindings = (await source.listIfOffered(`${owner}/tag-bindings`)) ?? [];
-  return { data: bindings.map((each) => ({ type: "tag-bindings", attributes: attributesOf(each, ["key", "value"]) })) };
+function lossesOf(from: ApiResource): ReadonlySet<string> {
+  const losses = Object.entries(leftBehind).flatMap(([attribute, text]) => (from.attributes[attribute] ? [text] : []));
+  const version = textOf(from, "terraform-version");
+  if (textOf(from, "execution-mode") === "agent") losses.push("the server's workers run it, instead of agents");
+  if (linkedIds(from, "ssh-key").length > 0) losses.push("it has no SSH key for modules");
+  if (executionModeOf(from) === "remote" && beforeFirstDialect.test(version))
+    losses.push(`it cannot run until you raise its terraform-version from ${version} to 1.5 or later`);
+  return new Set(losses);
 }
 
 /**
@@ -68,8 +132,8 @@ export async function fillWorkspace(copy: Copy, from: ApiResource, to: ApiResour
   const { target } = copy;
   const [name, path] = [textOf(from, "name"), `workspaces/${to.id}`];
   const owner = `workspace ${name}`;
-  const lacksSecret = await copyVariables(copy, owner, { from: `workspaces/${from.id}/vars`, to: `${path}/vars` });
-  const isIncomplete = to.attributes.locked === true && to.attributes["locked-reason"] === lockReason;
+  const hasVariables = await copyVariables(copy, owner, { from: `workspaces/${from.id}/vars`, to: `${path}/vars` });
+  const isIncomplete = isUnfinished(to);
   const needsLock = !isIncomplete && (await missingVersions(copy, name, to.id)).length > 0;
   if (needsLock && to.attributes.locked === true)
     throw new CopyError(`it is locked on ${target.host}, so its newer states were not copied`);
@@ -81,7 +145,7 @@ export async function fillWorkspace(copy: Copy, from: ApiResource, to: ApiResour
   const versions = await missingVersions(copy, name, to.id);
   await appendVersions(copy, to.id, versions);
   if (versions.length > 0) copy.onChange(`${owner}: ${versions.length} state version${versions.length > 1 ? "s" : ""}`);
-  if (isIncomplete && (lacksSecret || !isReady))
+  if (isIncomplete && !(hasVariables && isReady))
     copy.onTask(`${owner}: it stays locked until its variables are complete and you repeat the copy, or unlock it`);
   else await target.post(`${path}/actions/unlock`);
 }

@@ -19,7 +19,7 @@ export interface Copy extends CopyListener {
 }
 
 /** In a dry run, the ID of what would have been created. */
-const imagined = "imagined";
+export const imagined = "imagined";
 
 /** One organization on one server. Its requests throw a `CopyError`. */
 export class Side {
@@ -57,6 +57,18 @@ export class Side {
   async create(path: string, type: string, attributes: object, relationships: object = {}): Promise<ApiResource> {
     if (this.isDry) return { id: imagined, attributes: { ...attributes }, relationships: {} };
     return this.#checked(await this.#client.resource("POST", path, { type, attributes, relationships }), path);
+  }
+
+  /** Resolves to the changed object. */
+  async update(
+    path: string,
+    before: ApiResource,
+    type: string,
+    attributes: object,
+    relationships: object,
+  ): Promise<ApiResource> {
+    if (this.isDry) return { ...before, attributes: { ...before.attributes, ...attributes } };
+    return this.#checked(await this.#client.resource("PATCH", path, { type, attributes, relationships }), path);
   }
 
   async post(path: string, document: object = {}): Promise<void> {
@@ -102,8 +114,4 @@ export function attributesOf({ attributes }: ApiResource, names: readonly string
 export function linkedIds({ relationships }: ApiResource, name: string): readonly string[] {
   const ids = [memberAt(relationships, name, "data")].flat().map((each) => memberAt(each, "id"));
   return ids.filter((id) => typeof id === "string");
-}
-
-export function linksTo(type: string, ids: readonly (string | undefined)[]): object {
-  return { data: ids.filter((id) => id !== undefined).map((id) => ({ type, id })) };
 }
