@@ -32,6 +32,10 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     ["PATCH", "WS", { "execution-mode": "agent" }, "execution-mode"],
     ["PATCH", "/organizations/default", { "user-tokens-enabled": false }, "user-tokens-enabled"],
     ["PATCH", "/organizations/default", { "session-timeout": 5 }, "does not support session-timeout"],
+    ["PATCH", "/organizations/default", { "cost-estimation-enabled": true }, "cost-estimation-enabled"],
+    ["PATCH", "/organizations/default", { "stacks-enabled": true }, "stacks-enabled"],
+    ["GET", "/organizations/default/workspaces?filter[tagged][0][value]=a", undefined, "filter[tagged][0][value]:"],
+    ["GET", "/organizations/default/workspaces?filter[tagged][env]=a", undefined, "filter[tagged][env]:"],
     ["POST", "WS/vars", { key: "a", value: "[1, secret", hcl: true }, "not an HCL expression"],
     ["POST", "WS/vars", { key: "a", value: "1\nsecret = 2", hcl: true }, "not an HCL expression"],
     ["POST", "WS/notification-configurations", { name: "a", "destination-type": "email" }, "destination-type"],
@@ -175,7 +179,49 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
         ({ attributes }) => `${attributes.name} ${attributes["execution-mode"]}`,
       );
     expect(await list("")).toEqual(["heir remote", "own local"]);
-    expect(await list("?filter[tagged][0][key]=env&filter[tagged][0][value]=prod")).toEqual(["heir remote"]);
+    const inProduction = "?filter[tagged][0][key]=env&filter[tagged][0][value]=prod";
+    expect(await list(`${inProduction}&TagBindings=%26%7B+env+prod%7D`)).toEqual(["heir remote"]);
+    expect(await list(`${inProduction}&filter[tagged][1][key]=env&filter[tagged][1][value]=test`)).toEqual([]);
+  });
+
+  it("does not apply a run whose permission was withdrawn while it waited in line", async () => {
+    const [revoked, guarded, local] = [await server.workspace(), await server.workspace(), await server.workspace()];
+    const main = 'resource "terraform_data" "a" {}';
+    await server.apply(guarded, main);
+    const team = await create("/organizations/default/teams", { name: "leavers" });
+    const access = await create("/team-workspaces", { access: "write" }, { team, workspace: revoked.id });
+    const { token } = (await server.api("POST", `/teams/${team}/authentication-token`)).attributes;
+    for (const { id } of [revoked, guarded, local]) await server.api("POST", `/workspaces/${id}/actions/lock`);
+    const runs = [
+      await server.startRun(revoked, main, { "auto-apply": true }, token),
+      await server.startRun(guarded, main, { "auto-apply": true, "is-destroy": true }),
+      await server.startRun(local, main, { "auto-apply": true }),
+    ];
+    await server.api("PATCH", `/team-workspaces/${access}`, resource({ access: "plan" }));
+    await server.api("PATCH", `/workspaces/${guarded.id}`, resource({ "allow-destroy-plan": false }));
+    await server.api("PATCH", `/workspaces/${local.id}`, resource({ "execution-mode": "local" }));
+    for (const { id } of [revoked, guarded, local]) await server.api("POST", `/workspaces/${id}/actions/unlock`);
+    const ended = await Promise.all(runs.map((id) => server.settled(id)));
+    expect(ended.map(({ status }) => status)).toEqual(["planned", "planned", "errored"]);
+    expect(await server.log(runs[0], "apply")).toContain("lost the right to apply");
+    expect(await server.log(runs[2], "plan")).toContain('changed to the execution mode "local"');
+  });
+
+  it("keeps a speculative plan from becoming the current run", async () => {
+    const workspace = await server.workspace();
+    await server.api("POST", `/workspaces/${workspace.id}/actions/lock`);
+    const waiting = await server.startRun(workspace, "");
+    await server.startRun(workspace, "", { "plan-only": true });
+    expect((await server.api("GET", `/workspaces/${workspace.id}`)).relationships["current-run"].data.id).toBe(waiting);
+  });
+
+  it("lets neither an organization's token nor its copy issue one that would outlive it", async () => {
+    const { token } = (await server.api("POST", "/organizations/default/authentication-token")).attributes;
+    const copy = (await server.api("POST", "/account/tokens", resource(), token)).attributes.token;
+    for (const each of [token, copy])
+      await expect(
+        server.api("POST", "/organizations/default/tokens", resource({ name: "heir", role: "admin" }), each),
+      ).rejects.toThrow(/403.*organization's token is replaced/);
   });
 
   it("gives a custom access only its rights, and records who changed what, without values", async () => {

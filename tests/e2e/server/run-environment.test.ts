@@ -56,6 +56,20 @@ output "all" {
     expect(await server.log(run, "plan")).toContain("[TRACE]");
   });
 
+  it("finds the CLI configuration from the working directory, and takes the tool from LANDFORM_DIALECT", async () => {
+    const workspace = await server.workspace({ "terraform-version": "~> 1.9.0", "working-directory": "infra" });
+    await server.setEnvironment(workspace, { TF_CLI_CONFIG_FILE: "../own.tfrc", LANDFORM_DIALECT: "tofu" });
+    const files = { "infra/main.tf": 'terraform {\n required_providers {\n a = { source = "localhost/b/a" }\n }\n}' };
+    const logOf = async (upload) => {
+      const run = await server.startRun(workspace, upload);
+      await server.settled(run);
+      return server.log(run, "plan");
+    };
+    expect(await logOf(files)).toContain("The file that TF_CLI_CONFIG_FILE names does not exist");
+    const own = 'provider_installation {\n filesystem_mirror { path = "own-mirror" }\n}';
+    expect(await logOf({ ...files, "own.tfrc": own })).toMatch(/own-mirror[^]*"tofu providers"/);
+  });
+
   it("refuses what it cannot honour, when it is saved or else in the run", async () => {
     const workspace = await server.workspace();
     await expect(server.setEnvironment(workspace, { TF_CLI_ARGS: "-destroy" })).rejects.toThrow(/422.*-destroy/);

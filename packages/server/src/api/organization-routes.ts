@@ -29,9 +29,8 @@ const attributes = {
   name: z.string().optional(),
   "default-execution-mode": executionMode,
   "allow-force-delete-workspaces": switchable,
-  // Clients offer these features to every new organization. The answer says that they are off.
-  "cost-estimation-enabled": switchable,
-  "stacks-enabled": switchable,
+  "cost-estimation-enabled": only(false),
+  "stacks-enabled": only(false),
   "collaborator-auth-policy": only("password"),
   "user-tokens-enabled": only(true),
   "assessments-enforced": only(false),
@@ -39,6 +38,9 @@ const attributes = {
   "max-ttl-enabled": only(false),
   "registry-monorepo-support-enabled": only(false),
 };
+
+/** The helpers of go-tfe's tests ask for these features in every new organization. The answer says that they are off. */
+const newAttributes = { ...attributes, "cost-estimation-enabled": switchable, "stacks-enabled": switchable };
 
 const path = "/organizations/:organization";
 
@@ -49,7 +51,7 @@ export const organizationRoutes: readonly Route[] = [
     return sendList(request, found, (record) => organizationResource(record, request.token));
   }),
   route("POST /organizations", "own", wholeServer, async (request) => {
-    const given = await readResource(request, { attributes, relationships: {} });
+    const given = await readResource(request, { attributes: newAttributes, relationships: {} });
     const record = await createOrganization(request.database, named(given.name, "An organization"), settingsOf(given));
     return send(request, organizationResource(record, request.token), 201);
   }),
@@ -84,7 +86,7 @@ export const organizationRoutes: readonly Route[] = [
 ];
 
 function settingsOf(
-  given: z.infer<z.ZodObject<typeof attributes>>,
+  given: z.infer<z.ZodObject<typeof newAttributes>>,
   before?: Organization,
 ): Changes<OrganizationSettings> {
   return {

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { RequestError } from "../errors.js";
 import { anyToken, inTeam, inWorkspace, wholeOrganization, wholeServer } from "../http/finders.js";
 import { type AuthenticatedRequest, existing, notFound, param, type Route, route } from "../http/route.js";
 import type { Grant } from "../security/access.js";
@@ -7,7 +6,7 @@ import {
   copyToken,
   expiryAfter,
   findToken,
-  issueToken,
+  issueRoleToken,
   listTokens,
   revokeWithCopies,
   type TokenRecord,
@@ -93,11 +92,9 @@ async function copy(request: AuthenticatedRequest): Promise<Response> {
 
 async function issue(request: AuthenticatedRequest, scope: Omit<Grant, "role">): Promise<Response> {
   const { database, token } = request;
-  if (token.role === "member")
-    throw new RequestError(403, "Such a token would keep its role when you leave your team. Create a team's token.");
   const { "expired-at": expiresAt, ...given } = await readResource(request, {
     attributes: tokenAttributes,
     relationships: {},
   });
-  return sendIssued(request, await issueToken(database, { ...given, ...scope, expiresAt, creatorId: token.id }));
+  return sendIssued(request, await issueRoleToken(database, token, { ...given, ...scope, expiresAt }));
 }

@@ -28,6 +28,8 @@ const workspaceShape = {
 const filters = [
   "search[name]&search[wildcard-name]&search[tags]&search[exclude-tags]&sort",
   "filter[tagged]*&filter[project][id]&filter[current-run][status]&filter[drifted]",
+  // By mistake, go-tfe sends a Go value under this name next to `filter[tagged]`.
+  "TagBindings",
 ].join("&");
 
 /** The project of a new workspace is in the request's body. */
@@ -81,20 +83,31 @@ const choices = z.object({ sort: z.enum(workspaceOrders).optional(), "filter[dri
 function filterOf(request: AuthenticatedRequest): WorkspaceFilter {
   const { req } = request.http;
   const { sort: order, "filter[drifted]": drifted } = validated(choices, req.query());
-  const tagged = Object.entries(req.query())
-    .filter(([name]) => /^filter\[tagged]\[\d+]\[key]$/.test(name))
-    .map(([name, key]) => [key, req.query(name.replace(/\[key]$/, "[value]")) ?? ""] as const);
+  const tagged = taggedIn(req.query());
   return {
     namePart: req.query("search[name]"),
     namePattern: req.query("search[wildcard-name]"),
     projectId: req.query("filter[project][id]"),
     tagNames: [...queryList(request, "search[tags]"), ...tagged.map(([key]) => key)],
     excludedTagNames: queryList(request, "search[exclude-tags]"),
-    tagValues: Object.fromEntries(tagged.filter(([, value]) => value !== "")),
+    tagValues: tagged.filter(([, value]) => value !== ""),
     runStatuses: queryList(request, "filter[current-run][status]"),
     isDrifted: drifted !== undefined,
     order,
   };
+}
+
+/** The keys and values of `filter[tagged]`. An empty value stands for any. */
+function taggedIn(query: Readonly<Record<string, string>>): readonly (readonly [key: string, value: string])[] {
+  return Object.keys(query)
+    .filter((name) => name.startsWith("filter[tagged]"))
+    .flatMap((name) => {
+      const [, entry, member] = /^(filter\[tagged]\[\d+])\[(key|value)]$/.exec(name) ?? [];
+      const key = query[`${entry}[key]`];
+      if (entry === undefined || !key)
+        throw new RequestError(422, `${name}: Give filter[tagged][N][key], and optionally filter[tagged][N][value].`);
+      return member === "key" ? [[key, query[`${entry}[value]`] ?? ""] as const] : [];
+    });
 }
 
 async function projectOf(request: AuthenticatedRequest, organization: string, id: string): Promise<Project> {

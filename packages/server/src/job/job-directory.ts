@@ -43,12 +43,13 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   const inputs: Inputs = JSON.parse(await readFile(path.join(work, "inputs.json"), "utf8"));
   const inferred = inputs.isInferred && inputs.dialect && dialectNamed(inputs.dialect);
   const policies = task.policies.map(({ name, source }) => writeBelow(root, `policies/${name}.ts`, source));
+  const directory = path.join(work, "configuration", inputs.workingDirectory);
   return {
-    directory: path.join(work, "configuration", inputs.workingDirectory),
+    directory,
     dialect: inferred ? { ...inferred, isInferred: true } : inputs.dialect,
     variableFiles: inputs.variableFiles.map((each) => (typeof each === "string" ? path.resolve(work, each) : each)),
     policies: await Promise.all(policies),
-    env: { ...task.env, ...recoverySettings },
+    env: { ...task.env, ...cliConfigFiles(task.env, directory), ...recoverySettings },
   };
 }
 
@@ -65,15 +66,26 @@ const recoverySettings = {
   TF_DATA_DIR: undefined,
 };
 
+/** The variables that name a CLI configuration. Its path starts where Terraform would run, which this process does not. */
+function cliConfigFiles(env: Task["env"], directory: string): Readonly<Record<string, string>> {
+  const given = Object.entries(env).filter(
+    ([name, file]) => /^(TF_CLI_CONFIG_FILE|TERRAFORM_CONFIG)$/.test(name) && file,
+  );
+  return Object.fromEntries(given.map(([name, file]) => [name, path.resolve(directory, file)]));
+}
+
 async function prepareWork(
   work: string,
-  { workingDirectory, variables, options, cliArguments }: Task,
+  { workingDirectory, variables, options, cliArguments, env }: Task,
   archive: Buffer,
 ): Promise<void> {
   const directory = path.join(work, "configuration", workingDirectory);
   await unpackArchive(archive, path.join(work, "configuration"));
   if (!existsSync(directory))
     throw new Error(`The upload lacks the workspace's working directory, ${workingDirectory}.`);
+  for (const [name, file] of Object.entries(cliConfigFiles(env, directory)))
+    if (!existsSync(file))
+      throw new Error(`The file that ${name} names does not exist. Upload it, or delete the variable.`);
   await mkdir(path.join(work, "variables"));
   for (const { name, text } of variables.map(variableFile)) await writeBelow(work, name, text);
   const filesOf = (source: TaskVariable["source"]): readonly string[] =>
@@ -82,7 +94,7 @@ async function prepareWork(
     typeof each === "string" ? path.resolve(directory, each) : each,
   );
   const variableFiles = [...filesOf("workspace"), ...flags, ...filesOf("run"), ...filesOf("priority")];
-  const dialect = withRelease(await dialectOfRun(options, directory, path.join(work, "configuration")), options);
+  const dialect = withRelease(await dialectOfRun(options, env, directory, path.join(work, "configuration")), options);
   const inputs: Inputs = { version: 2, ...dialect, workingDirectory, variableFiles };
   await writeBelow(work, "inputs.json", JSON.stringify(inputs));
 }
@@ -98,6 +110,7 @@ function variableFile({ source, key, value, isHcl }: TaskVariable): { readonly n
 /** Where this gives no dialect, opening the project chooses one by the state, or reports the file that is at fault. */
 async function dialectOfRun(
   { dialect: name, isDialectFallback }: Task["options"],
+  { LANDFORM_DIALECT }: Task["env"],
   directory: string,
   repository: string,
 ): Promise<Pick<Inputs, "dialect" | "isInferred">> {
@@ -105,7 +118,7 @@ async function dialectOfRun(
   const { dialect, diagnostics } = await chooseDialect({
     directory,
     repository,
-    env: {},
+    env: { LANDFORM_DIALECT },
     fallback: dialectNamed(name),
   });
   return {

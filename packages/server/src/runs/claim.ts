@@ -38,11 +38,16 @@ export function isClaimCurrent({ run: claimed }: Claim, run: Run | undefined): b
 
 async function start(change: RunChange): Promise<Claim["action"] | undefined> {
   const { status, plannedStateId } = change.run;
+  if (status !== "plan_queued" && status !== "apply_queued") return undefined;
+  if (change.workspace.executionMode !== "remote") {
+    const detail = `${change.workspace.name} has changed to the execution mode "local" since this run was created. Plan and apply on your machine.`;
+    await change.fail("The workspace only stores a state", detail);
+    return undefined;
+  }
   if (status === "plan_queued") {
     await change.moveTo("planning");
     return "plan";
   }
-  if (status !== "apply_queued") return undefined;
   await change.moveTo("applying", {}, { hasStartedApply: true });
   await cancelDriftChecks(change);
   if (plannedStateId === change.workspace.stateVersionId) return "apply";

@@ -1,8 +1,9 @@
 import { unreachable } from "@landform/diagnostics";
 import type { Outcome } from "../job/protocol.js";
+import { may } from "../security/access.js";
 import { type SealedArtifact, saveArtifact } from "../store/run-artifacts.js";
 import { publishedUrl } from "../store/settings.js";
-import { deleteRunTokens } from "../store/tokens.js";
+import { deleteRunTokens, findToken } from "../store/tokens.js";
 import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
@@ -63,12 +64,24 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
   const holdReason = outcome.holdReason ?? (await unreviewedChanges(change));
   if (holdReason !== undefined) return hold(change, holdReason);
   if (!autoApply || (isStartedByCommit(change.run) && !change.workspace.autoApply)) return change.moveTo("planned");
+  const objection = await objectionToAutoApply(change);
+  if (objection !== undefined) return hold(change, objection);
   return change.moveTo("confirmed", {
     actor: { id: creatorTokenId ?? "", name: createdBy },
     comment: isStartedByCommit(change.run)
       ? "The changes are those that the pull request showed."
       : "Approved in advance.",
   });
+}
+
+/** A run can wait in line for days, and what allowed its approval in advance may have been withdrawn by then. */
+async function objectionToAutoApply({ transaction, workspace, run }: RunChange): Promise<string | undefined> {
+  if (run.options.mode === "destroy" && !workspace.allowsDestroy)
+    return `${workspace.name} no longer allows destroy plans.`;
+  if (run.creatorTokenId === null) return undefined;
+  const token = await findToken(transaction, run.creatorTokenId);
+  if (token !== undefined && may(token, "apply", { workspace })) return undefined;
+  return `${run.createdBy} approved it in advance, with a token that has since ended or lost the right to apply.`;
 }
 
 /** A client that has approved the run is following the apply's log, so the reason goes there. */

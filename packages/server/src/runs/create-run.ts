@@ -63,7 +63,8 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
     variables,
   );
   const change = new RunChange(transaction, workspace, run);
-  if (kind !== "drift") await change.updateWorkspace({ latestRunId: run.id });
+  // A proposal's plan says nothing about the workspace, so it does not become the current run.
+  if (kind === "apply" || kind === "saved") await change.updateWorkspace({ latestRunId: run.id });
   await change.announce({ actor: token });
   // Runs that need the lock wait in line. The others each get a partition of their own.
   await transaction.enqueue(

@@ -3,6 +3,7 @@ import { expressionBuilder, sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf, now, rowsOf } from "../database/expressions.js";
 import type { Schema } from "../database/schema.js";
+import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import type { Grant, Holder } from "../security/access.js";
 import { owners } from "../security/permissions.js";
@@ -91,6 +92,18 @@ export async function issueToken(store: Store, request: TokenRequest): Promise<I
   return { ...token, secret };
 }
 
+/** A token with a role of its own, which outlives `creator`. So a creator whose rights others can end is refused. */
+export async function issueRoleToken(store: Store, creator: TokenRecord, request: TokenRequest): Promise<IssuedToken> {
+  if (creator.role === "member")
+    throw new RequestError(403, "Such a token would keep its role when you leave your team. Create a team's token.");
+  if ((await originalOf(store, creator)).isPrimary)
+    throw new RequestError(
+      403,
+      "Such a token would keep its role when the organization's token is replaced. Create a team's token, or use an administrator's.",
+    );
+  return issueToken(store, { ...request, creatorId: creator.id });
+}
+
 /**
  * Another secret for the same holder and rights. It does not outlive `parent`, except for a person's: that lasts for as
  * long as the identity provider confirms them.
@@ -158,6 +171,11 @@ export async function revokeWithCopies(store: Store, id: string): Promise<void> 
 
 export async function deleteRunTokens(store: Store, runId: string): Promise<void> {
   await store.query.deleteFrom("tokens").where("runId", "=", runId).execute();
+}
+
+async function originalOf(store: Store, token: TokenRecord): Promise<TokenRecord> {
+  const parent = token.parentId === null ? undefined : await findToken(store, token.parentId);
+  return parent === undefined ? token : originalOf(store, parent);
 }
 
 function validTokens(store: Store) {

@@ -1,7 +1,7 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf, contains } from "../database/expressions.js";
-import type { Schema, Tags } from "../database/schema.js";
+import type { Schema } from "../database/schema.js";
 import { type Holder, may } from "../security/access.js";
 import { countRows } from "./count-rows.js";
 import { findOrganization } from "./organizations.js";
@@ -17,7 +17,7 @@ export interface WorkspaceFilter {
   /** Each is the name of a tag or the key of a binding. */
   readonly tagNames?: readonly string[];
   readonly excludedTagNames?: readonly string[];
-  readonly tagValues?: Tags;
+  readonly tagValues?: readonly (readonly [key: string, value: string])[];
   readonly runStatuses?: readonly string[];
   readonly isDrifted?: boolean;
   readonly order?: keyof typeof orders | undefined;
@@ -111,10 +111,9 @@ function conditionsOf(filter: WorkspaceFilter): readonly Expression<SqlBool>[] {
 async function tagConditions(
   store: Store,
   organization: string,
-  { tagNames = [], excludedTagNames = [], tagValues = {} }: WorkspaceFilter,
+  { tagNames = [], excludedTagNames = [], tagValues = [] }: WorkspaceFilter,
 ): Promise<readonly Expression<SqlBool>[]> {
-  const values = Object.entries(tagValues);
-  if (tagNames.length + excludedTagNames.length + values.length === 0) return [];
+  if (tagNames.length + excludedTagNames.length + tagValues.length === 0) return [];
   const projects = await listProjects(store, organization);
   const inProjects = (test: (project: Project) => boolean): Expression<SqlBool> =>
     eb.or(projects.filter(test).map(({ id }) => eb("projectId", "=", id)));
@@ -125,5 +124,5 @@ async function tagConditions(
     eb("tags", "@>", eb.val({ [key]: value })).or(
       eb.and([inProjects(({ tags }) => tags[key] === value), eb.not(binds(key))]),
     );
-  return [...tagNames.map(has), ...excludedTagNames.map((key) => eb.not(has(key))), ...values.map(hasValue)];
+  return [...tagNames.map(has), ...excludedTagNames.map((key) => eb.not(has(key))), ...tagValues.map(hasValue)];
 }

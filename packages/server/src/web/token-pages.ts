@@ -11,7 +11,7 @@ import {
   copyToken,
   expiryAfter,
   type IssuedToken,
-  issueToken,
+  issueRoleToken,
   listTokens,
   revokeToken,
   type TokenRecord,
@@ -33,7 +33,7 @@ export const tokenPages: readonly Route[] = [
     const { "expired-at": expiresAt, ...rest } = given;
     return showTokens(
       request,
-      await issueToken(request.database, { ...rest, ...(await scopeOf(request, form)), expiresAt }),
+      await issueRoleToken(request.database, request.token, { ...rest, ...(await scopeOf(request, form)), expiresAt }),
     );
   }),
   route(`POST ${path}/:token/revoke`, "read", anyToken, async (request) => {
