@@ -3,10 +3,11 @@ import { anyToken, inTeam, inWorkspace, wholeOrganization, wholeServer } from ".
 import { type AuthenticatedRequest, existing, notFound, param, type Route, route } from "../http/route.js";
 import type { Grant } from "../security/access.js";
 import {
+  checkMayIssue,
   copyToken,
   expiryAfter,
   findToken,
-  issueRoleToken,
+  issueToken,
   listTokens,
   revokeWithCopies,
   type TokenRecord,
@@ -92,9 +93,10 @@ async function copy(request: AuthenticatedRequest): Promise<Response> {
 
 async function issue(request: AuthenticatedRequest, scope: Omit<Grant, "role">): Promise<Response> {
   const { database, token } = request;
+  await checkMayIssue(database, token);
   const { "expired-at": expiresAt, ...given } = await readResource(request, {
     attributes: tokenAttributes,
     relationships: {},
   });
-  return sendIssued(request, await issueRoleToken(database, token, { ...given, ...scope, expiresAt }));
+  return sendIssued(request, await issueToken(database, { ...given, ...scope, expiresAt, creatorId: token.id }));
 }

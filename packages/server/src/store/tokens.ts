@@ -92,8 +92,8 @@ export async function issueToken(store: Store, request: TokenRequest): Promise<I
   return { ...token, secret };
 }
 
-/** A token with a role of its own, which outlives `creator`. So a creator whose rights others can end is refused. */
-export async function issueRoleToken(store: Store, creator: TokenRecord, request: TokenRequest): Promise<IssuedToken> {
+/** A token with a role of its own outlives its creator, so a team's, a person's or an organization's token cannot issue one. */
+export async function checkMayIssue(store: Store, creator: TokenRecord): Promise<void> {
   if (creator.role === "member")
     throw new RequestError(403, "Such a token would keep its role when you leave your team. Create a team's token.");
   if ((await originalOf(store, creator)).isPrimary)
@@ -101,7 +101,6 @@ export async function issueRoleToken(store: Store, creator: TokenRecord, request
       403,
       "Such a token would keep its role when the organization's token is replaced. Create a team's token, or use an administrator's.",
     );
-  return issueToken(store, { ...request, creatorId: creator.id });
 }
 
 /**

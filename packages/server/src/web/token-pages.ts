@@ -8,10 +8,11 @@ import { type AuthenticatedRequest, notFound, param, type Route, route } from ".
 import { type Grant, may } from "../security/access.js";
 import { findOrganization, listOrganizations } from "../store/organizations.js";
 import {
+  checkMayIssue,
   copyToken,
   expiryAfter,
   type IssuedToken,
-  issueRoleToken,
+  issueToken,
   listTokens,
   revokeToken,
   type TokenRecord,
@@ -28,12 +29,13 @@ export const tokenPages: readonly Route[] = [
     showTokens(request, await copyToken(request.database, request.token, "login")),
   ),
   route(`POST ${path}`, "admin", anyToken, async (request) => {
+    await checkMayIssue(request.database, request.token);
     const form = await readForm(request);
     const given = validated(z.object(tokenAttributes), { ...form, "expired-at": expiryAfter(Number(form.days)) });
     const { "expired-at": expiresAt, ...rest } = given;
     return showTokens(
       request,
-      await issueRoleToken(request.database, request.token, { ...rest, ...(await scopeOf(request, form)), expiresAt }),
+      await issueToken(request.database, { ...rest, ...(await scopeOf(request, form)), expiresAt }),
     );
   }),
   route(`POST ${path}/:token/revoke`, "read", anyToken, async (request) => {
