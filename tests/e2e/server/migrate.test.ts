@@ -120,13 +120,14 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
     });
     await server.setEnvironment({ id: old }, { A: "1", Z: "2" });
     await push(old, 1);
-    // HCP Terraform accepts both.
+    // HCP Terraform accepts all of these.
     server.sql(
-      `update variables set key = 'TF_DATA_DIR' where key = 'A'; update workspaces set working_directory = '/infra' where id = '${old}'`,
+      `update variables set key = 'TF_DATA_DIR' where key = 'A'; update workspaces set working_directory = '/infra', notes = '{"trigger-patterns":["{a,b}/*"]}' where id = '${old}'`,
     );
 
     const output = await migrateBetween("a", "b", 1);
     expect(output).toContain("workspace old: env variable Z\nCopied workspace old: 1 state version");
+    expect(output).toContain("it has no trigger-patterns");
     expect(output).toContain("raise its terraform-version from 0.13.7");
     expect(output).toContain("workspace old: env variable TF_DATA_DIR: HOST answered");
     const inherits = (mode: boolean) => ({ "setting-overwrites": { "execution-mode": !mode } });

@@ -23,7 +23,6 @@ const settings = [
   "queue-all-runs",
   "speculative-enabled",
   "trigger-prefixes",
-  "trigger-patterns",
   "dialect",
   "drift-interval-seconds",
 ];
@@ -79,7 +78,8 @@ export function isUnfinished({ attributes }: ApiResource): boolean {
 }
 
 function settingsOf(from: ApiResource, organization: ApiResource): Settings {
-  const given = Object.entries(attributesOf(from, settings)).filter(([, value]) => String(value) !== "");
+  const names = hasPlainPatterns(from) ? [...settings, "trigger-patterns"] : settings;
+  const given = Object.entries(attributesOf(from, names)).filter(([, value]) => String(value) !== "");
   const isChecked = organization.attributes["assessments-enforced"] === true && executionModeOf(from) === "remote";
   return {
     ...Object.fromEntries(given),
@@ -87,6 +87,11 @@ function settingsOf(from: ApiResource, organization: ApiResource): Settings {
     "working-directory": textOf(from, "working-directory").replace(/^\/+/, ""),
     ...(isChecked && { "assessments-enabled": true }),
   };
+}
+
+/** The target would refuse the whole workspace for another wildcard than `*`, `**` and `?`. */
+function hasPlainPatterns({ attributes }: ApiResource): boolean {
+  return ![attributes["trigger-patterns"] ?? []].flat().some((pattern) => /^!|[[{]/.test(String(pattern)));
 }
 
 function tagNamesOf({ attributes }: ApiResource): readonly string[] {
@@ -118,6 +123,7 @@ function lossesOf(from: ApiResource): ReadonlySet<string> {
   const losses = Object.entries(leftBehind).flatMap(([attribute, text]) => (from.attributes[attribute] ? [text] : []));
   const version = textOf(from, "terraform-version");
   if (textOf(from, "execution-mode") === "agent") losses.push("the server's workers run it, instead of agents");
+  if (!hasPlainPatterns(from)) losses.push('it has no trigger-patterns, because only "*", "**" and "?" are wildcards');
   if (linkedIds(from, "ssh-key").length > 0) losses.push("it has no SSH key for modules");
   if (executionModeOf(from) === "remote" && beforeFirstDialect.test(version))
     losses.push(`it cannot run until you raise its terraform-version from ${version} to 1.5 or later`);
