@@ -67,7 +67,7 @@ output "all" {
     };
     expect(await logOf(files)).toContain("The file that TF_CLI_CONFIG_FILE names does not exist");
     const own = 'provider_installation {\n filesystem_mirror { path = "own-mirror" }\n}';
-    expect(await logOf({ ...files, "own.tfrc": own })).toMatch(/own-mirror[^]*"tofu providers"/);
+    expect(await logOf({ ...files, "own.tfrc": own })).toMatch(/own-mirror.*"tofu providers"/s);
   });
 
   it("refuses what it cannot honour, when it is saved or else in the run", async () => {
