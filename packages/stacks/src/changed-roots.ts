@@ -15,6 +15,8 @@ export interface ChangedRoots {
   readonly names: readonly string[];
   /** The roots that only the revision has. */
   readonly removed: readonly string[];
+  /** The changed configuration files below the set's directory that no root reads, relative to it. */
+  readonly unread?: readonly string[];
 }
 
 /**
@@ -44,7 +46,8 @@ export async function changedRoots(set: RootSet, revision: string): Promise<With
         (list) => `These could read any of the changed files: ${list}.`,
       ),
     ];
-    return { value: { names, removed }, diagnostics };
+    const configuration = others.filter((file) => configurationFiles.test(file) && !file.startsWith(`..${path.sep}`));
+    return { value: { names, removed, unread: configuration }, diagnostics };
   } catch (error) {
     if (!(error instanceof GitFailure)) throw error;
     const detail = `The changes since "${revision}" cannot be listed: ${error.message}\n\nRun in a Git repository that has this revision. In a shallow clone, fetch it first, and for a range with three dots also the history back to the merge base.`;

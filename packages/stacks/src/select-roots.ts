@@ -102,7 +102,7 @@ export async function affectedRoots(
   if (linked === undefined) return undefined;
   const names = [...new Set([...start, ...reachable(linked.graph, start, "dependents")])];
   const matched = await matchRoots(set, { names }, run);
-  return matched && { ...matched, removed: changed.removed };
+  return matched && { ...changed, names: matched.names };
 }
 
 export function followsEdges({ withDependencies, withDependents }: RootSelection): boolean {

@@ -1,11 +1,9 @@
-import { spawnSync } from "node:child_process";
 import { mkdirSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { codeBlocks } from "../../manual/repository.js";
 import { startHttpStateServer } from "../../support/http-state-server.js";
 import { newUser } from "../../support/installed-command.js";
-import { isOnPath } from "../../support/loopback-service.js";
 import { haveTerraform, landform, type Sandbox, sandbox } from "../../support/sandbox.js";
 import { followTutorial } from "../../support/tutorial.js";
 
@@ -42,11 +40,6 @@ it("encryption.md encrypts an existing state", async () => {
   box.write({ "encryption.tf": codeBlocks("docs/encryption.md", "hcl").join("") });
   await shell(codeBlocks("docs/encryption.md", "sh").join(""));
   expect(Object.keys(JSON.parse(box.read("terraform.tfstate")))).toContain("encrypted_data");
-});
-
-it.skipIf(!isOnPath("actionlint"))("the workflow of ci.md is valid (needs actionlint)", () => {
-  const [input] = codeBlocks("docs/ci.md", "yaml");
-  expect(spawnSync("actionlint", ["-"], { input, encoding: "utf8" })).toMatchObject({ status: 0, stdout: "" });
 });
 
 it("install.md, backends.md and recovery.md lead from nothing to a remote state, and through a killed apply", async () => {

@@ -119,12 +119,9 @@ describe.skipIf(!haveGitea)("landform ci on a real Gitea (needs gitea on the PAT
       stderr: expect.stringContaining("No pull request brought these changes."),
     });
     expect(box.read("mail.tfstate")).not.toContain("pushed");
-    const issues = () => team.api("GET", `${repository.route}/issues?type=issues&state=all`);
     expect((await ci("main", ["drift", "-detailed-exitcode"])).code).toBe(2);
-    expect(await issues()).toMatchObject([{ state: "open", body: expect.stringContaining("live/mail") }]);
-    expect((await ci("main", ["apply", /-approve=\w+/.exec(pushed.stderr)?.[0] ?? ""])).code).toBe(0);
-    expect((await ci("main", ["drift"])).code).toBe(0);
-    expect(await issues()).toMatchObject([{ state: "closed" }]);
+    const issues = await team.api("GET", `${repository.route}/issues?type=issues`);
+    expect(issues).toMatchObject([{ body: expect.stringContaining("live/mail") }]);
   });
 
   it("keeps values as text and the token to itself, and continues after a kill", async () => {

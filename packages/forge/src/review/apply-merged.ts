@@ -87,12 +87,17 @@ class MergedApply {
     const { checkout } = job;
     await this.#readReviews();
     const result = await withCommittedPolicies(job, checkout.head, (policies) => this.#apply(policies)).catch(
-      (error) => void this.#run.report(undefined, [diagnosticOf(error)]),
+      (error): undefined => {
+        this.#run.report(undefined, [diagnosticOf(error)]);
+      },
     );
     if (result) job.showResult?.(result);
     const isComplete = result?.status === "complete" && this.#run.errors.size === 0;
     // The comments belong to the newer job, which also repeats whatever has failed here.
-    if (this.#isSuperseded || (!isComplete && (await isSuperseded(job, this.#branch)))) return this.#isSuperseded;
+    if (this.#isSuperseded || (!isComplete && (await isSuperseded(job, this.#branch)))) {
+      if (this.#started !== undefined) await this.#setStatus("failure", "Left to the job of a newer commit");
+      return this.#isSuperseded;
+    }
     const refusal = this.#refusal && refusalParagraphs(this.#refusal);
     if (refusal) {
       const detail = refusal.join("\n\n").replaceAll("**", "");
@@ -196,7 +201,7 @@ class MergedApply {
   /** The status that ends a job is set even if a comment cannot be written, because the next job starts from it. */
   async #publish(state: StatusState, title: string, entries: readonly ReportEntry[], details: readonly string[] = []) {
     const job = this.#job;
-    const { forge, checkout, context, runUrl } = job;
+    const { forge, checkout, runUrl } = job;
     const numbers = this.#reviews.map(({ pull }) => pull.number);
     const together = numbers.length > 1 ? [`This covers the pull requests ${numbers.join(", ")}.`] : [];
     const report: Report = {
@@ -207,7 +212,7 @@ class MergedApply {
       ...withErrors(entries, this.#run),
     };
     const { description } = renderReport(report, forge.commentLimit);
-    await forge.setStatus(checkout.head, { context: `${context}/apply`, state, description, url: runUrl });
+    await this.#setStatus(state, description);
     const isComplete = state === "success";
     const roots = isComplete ? [] : this.#started;
     for (const { pull, record } of this.#reviews) {
@@ -216,5 +221,10 @@ class MergedApply {
       await writeComment(job, pull, renderComment(job, pull, report, content));
     }
     if (state !== "pending") job.say(description);
+  }
+
+  #setStatus(state: StatusState, description: string): Promise<void> {
+    const { forge, checkout, context, runUrl: url } = this.#job;
+    return forge.setStatus(checkout.head, { context: `${context}/apply`, state, description, url });
   }
 }

@@ -75,10 +75,15 @@ export class Checkout {
     return top;
   }
 
-  /** Whether `commit` has a file or directory at this absolute path. */
+  /** Whether `commit` has something at this absolute path, or a link or submodule on the way to it. */
   async has(commit: string, file: string): Promise<boolean> {
-    const name = path.relative(this.top, file).replaceAll(path.sep, "/");
-    return (await this.#git(["cat-file", "-e", "--end-of-options", `${commit}:${name}`])).exitCode === 0;
+    if (file === this.top) return true;
+    const steps = path.relative(this.top, file).split(path.sep);
+    const names = steps.map((_, index) => steps.slice(0, index + 1).join("/"));
+    const listed = await this.#git(["--literal-pathspecs", "ls-tree", "-z", "--end-of-options", commit, ...names]);
+    return Array.from(outputOf(listed, "read a commit").matchAll(/(\d+) [^\t]+\t([^\0]+)\0/g)).some(
+      ([, mode = "", name = ""]) => name === names.at(-1) || (names.includes(name) && /^1[26]0000$/.test(mode)),
+    );
   }
 
   async #mergeBase(base: string): Promise<string> {

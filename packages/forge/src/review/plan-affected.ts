@@ -39,6 +39,8 @@ export interface Scope {
 
 export interface AffectedPlan {
   readonly first: RootsPlan;
+  /** The changed configuration files that no root reads. */
+  readonly unread: readonly string[];
   readonly replan: (names: readonly string[], applied: readonly RootPlan[]) => Promise<RootsPlan>;
 }
 
@@ -54,7 +56,7 @@ export async function planAffected(
   if (hasErrors(diagnostics)) return undefined;
   const affected = await affectedRoots(set, since, also, run);
   if (affected === undefined) return undefined;
-  const { names, removed } = affected;
+  const { names, removed, unread = [] } = affected;
   job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
   await initRoots(set, { names }, { onlyIfNeeded: true }, run);
   const linked = await (skipsBroken
@@ -63,7 +65,7 @@ export async function planAffected(
   if (!linked) return undefined;
   const replan: AffectedPlan["replan"] = (selected, applied) =>
     planRoots({ ...linked, selected, removed }, { policies, applied }, run);
-  return { first: await replan(linked.selected, []), replan };
+  return { first: await replan(linked.selected, []), unread, replan };
 }
 
 async function selectUsable(set: RootSet, names: readonly string[], run: RecordingRun) {

@@ -25,7 +25,11 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     // A token that may not write is reported at the end, when the plan is in the log.
     await setStatus(job, pull, "pending", "Planning").catch(diagnosticOf);
     const run = recordingRun(job.run);
-    const { entries, content } = await planMerged(job, pull, run, savePage !== undefined).catch((error): Planned => {
+    const {
+      entries,
+      unread = [],
+      content,
+    } = await planMerged(job, pull, run, savePage !== undefined).catch((error): Planned => {
       run.report(undefined, [diagnosticOf(error)]);
       return { entries: [] };
     });
@@ -33,7 +37,7 @@ export async function planPull({ savePage, ...request }: PlanPullRequest): Promi
     const report = {
       commit: pull.headCommit,
       url: job.runUrl,
-      paragraphs: waitingNote(entries),
+      paragraphs: [...waitingNote(entries), ...unreadNote(unread)],
       ...withErrors(entries, run),
     };
     try {
@@ -73,6 +77,7 @@ function checkCurrent({ number, state, headCommit }: PullRequest, commit: string
 
 interface Planned {
   readonly entries: readonly ReportEntry[];
+  readonly unread?: readonly string[];
   /** Set if every root has a plan that passed. */
   readonly content?: RecordContent;
 }
@@ -93,18 +98,18 @@ async function planMerged(job: CiJob, pull: PullRequest, run: RecordingRun, with
   const base = await forge.branchHead(pull.baseBranch);
   return checkout.whileMerged(base, () =>
     withCommittedPolicies(job, base, async (policies) => {
-      const plan = (await planAffected(job, { since: base }, policies, run))?.first;
+      const { first: plan, unread = [] } = (await planAffected(job, { since: base }, policies, run)) ?? {};
       if (plan === undefined) return { entries: [] };
       await job.showPlan(plan);
       const entries = await entriesOf(plan, withGraph);
-      if (plan.roots.some(isUnplanned)) return { entries };
+      if (plan.roots.some(isUnplanned)) return { entries, unread };
       const roots = await changesOf(plan);
       const withSecrets = roots.filter(({ hasSecrets }) => hasSecrets).map(({ name }) => name);
       if (key.secret === undefined && withSecrets.length > 0)
         run.report(undefined, [
           keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic,
         ]);
-      return { entries, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
+      return { entries, unread, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
     }),
   );
 }
@@ -159,6 +164,12 @@ function waitingNote(entries: readonly ReportEntry[]): readonly string[] {
   return [
     `Part of this plan waits for values that exist only after the apply. ${code("landform ci apply")} then plans it, checks the policies, and asks for approval if it does more than the deferred changes below.`,
   ];
+}
+
+function unreadNote(files: readonly string[]): readonly string[] {
+  if (files.length === 0) return [];
+  const named = files.slice(0, 10).map(code).join(", ");
+  return [`**Not planned,** because no root reads them: ${named}${files.length > 10 ? " and more" : ""}.`];
 }
 
 function pageOf({ entries, diagnostics }: ReturnType<typeof withErrors>): string {

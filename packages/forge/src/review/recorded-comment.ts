@@ -1,3 +1,4 @@
+import { markdownCode } from "@landform/plan-view/review";
 import type { Comment, PullRequest } from "../forge.js";
 import { afterMarker, keepComment, ownComments, roomOf } from "../report/publish-report.js";
 import { type RenderedReport, renderReport } from "../report/render-report.js";
@@ -49,9 +50,11 @@ export async function readReview({ forge, key, context }: CiJob, pull: PullReque
 }
 
 /** The comment of a pull request. Its record takes at most half of the room. */
-export function renderComment(job: CiJob, pull: PullRequest, report: Report, content?: RecordContent): RenderedReport {
+export function renderComment(job: CiJob, pull: PullRequest, given: Report, content?: RecordContent): RenderedReport {
   const { forge, key, context } = job;
   const room = roomOf(forge, context);
+  const pipeline = context === "landform" ? [] : [`Pipeline ${markdownCode(context)}`];
+  const report = { ...given, paragraphs: [...pipeline, ...(given.paragraphs ?? [])] };
   if (content === undefined) return renderReport(report, room);
   const binding = { scope: key.scope, pull: pull.number, head: pull.headCommit, baseBranch: pull.baseBranch };
   const encoded = encodeRecord({ ...binding, ...content }, room / 2);

@@ -54,7 +54,15 @@ export async function changesOf({ roots }: RootsPlan): Promise<readonly RootChan
 
 function changesIn(root: RootPlan): readonly PlannedChange[] {
   const plan = (root.content ?? root.shown)?.plan;
-  return plan === undefined ? [] : changesOfPlan(plan, keyMasker(root));
+  if (plan === undefined) return [];
+  // The read of another root holds all its outputs, and the job's credentials. What changes in them is compared in that root.
+  const sources = new Map(
+    root.links.flatMap((link) => (link.kind === "remoteState" ? [[link.address, link.root]] : [])),
+  );
+  return changesOfPlan(plan, keyMasker(root)).map((change) => ({
+    ...change,
+    text: sources.get(change.address) ?? change.text,
+  }));
 }
 
 /** `mask` hides the secret keys in an address. */

@@ -1,0 +1,203 @@
+import { writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { approvalIn, object, reads, repository, root } from "./testdata/repository.js";
+
+const secret = 'variable "secret" { sensitive = true }';
+const key = "0123456789abcdef0123456789abcdef";
+
+/** A repository in which one pull request has been planned and merged. */
+async function merged(files = root("a", object("x", "1")), env = {}, forge = {}) {
+  const repo = repository({ ...root("a"), ...root("b") });
+  Object.assign(repo.state, forge);
+  expect(await repo.plan(repo.open(files), { env })).toMatchObject({ result: true });
+  repo.merge(1);
+  return repo;
+}
+
+describe("applyMerged", () => {
+  it("applies all commits of a rebase, once", async () => {
+    const repo = repository({ ...root("a"), ...root("b") });
+    const pull = repo.open(root("a", object("x", "1")), root("b", object("y", "2")));
+    await repo.plan(pull);
+    repo.push("main", { "notes.md": "" });
+    repo.merge(pull, "rebase");
+    expect((await repo.apply({ isShallow: true })).result).toBe(true);
+    expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ x: 1 }, { y: 2 }]);
+    expect(repo.comment(pull).body).toContain("## Applied");
+    expect(await repo.apply({ pull })).toMatchObject({ result: true, log: "This commit has already been applied." });
+  });
+
+  it("refuses a pull request that is not merged, and a commit that is not on the branch", async () => {
+    const repo = repository(root("a"));
+    const pull = repo.open(root("a", object("x", "1")));
+    await repo.plan(pull);
+    expect((await repo.apply({ at: "pull-1", pull })).log).toContain("Pull request is not merged");
+    expect((await repo.apply({ at: "pull-1" })).log).toContain("Commit is not on the branch");
+    expect(repo.inputs("a")).toEqual({});
+  });
+
+  it("applies a changed plan only when a writer has approved exactly that", async () => {
+    const repo = await merged();
+    repo.push("main", root("a", object("x", "2"), object("z", "3")));
+    expect((await repo.apply()).result).toBe(false);
+    const { body } = repo.comment(1);
+    expect(body).toContain(
+      "- Differs from the review: `terraform_data.x` in `a`\n- Not reviewed: `terraform_data.z` in `a`",
+    );
+    const approval = `landform approve ${approvalIn(body)}`;
+    repo.addComment(1, approval, "stranger");
+    repo.addComment(1, `Do not write: ${approval}`, "maintainer");
+    repo.editComment(repo.addComment(1, "Hello", "maintainer").id, approval, "stranger");
+    expect((await repo.apply()).result).toBe(false);
+    repo.addComment(1, approval, "maintainer");
+    repo.push("main", root("a", object("x", "2"), object("z", "4")));
+    expect((await repo.apply()).result).toBe(false);
+    expect([repo.inputs("a"), repo.status("main", "landform/apply")]).toEqual([{}, "failure"]);
+    repo.addComment(1, `landform approve ${approvalIn(repo.comment(1).body)}\r\n`, "maintainer");
+    expect((await repo.apply()).result).toBe(true);
+    expect(repo.inputs("a")).toEqual({ x: 2, z: 4 });
+  });
+
+  it("compares outputs, moves, imports, unknown values and what is left out", async () => {
+    const [p, q] = [object("p", "1"), object("q", "1")];
+    const moved = (from) => [
+      object("new", "1"),
+      `moved {\n from = terraform_data.${from}\n to = terraform_data.new\n}`,
+    ];
+    const imported = (id) => [object("i", "null"), `import {\n to = terraform_data.i\n id = "${id}"\n}`];
+    const files = (output, from, id, input, ...more) => ({
+      ...root("a", ...moved(from)),
+      ...root("b", `output "o" { value = ${output} }`, ...imported(id), object("n", input), ...more),
+    });
+    const repo = repository(root("a", p, q));
+    await repo.applyByHand();
+    await repo.plan(repo.open(files(1, "p", "one", "timestamp()", p)));
+    repo.merge(1);
+    repo.push("main", files(2, "q", "two", '"now"'));
+    expect((await repo.apply()).result).toBe(false);
+    expect(repo.comment(1).body.match(/^- (?:Not r|R|Differs from the r)eview.*/gm)).toMatchInlineSnapshot(`
+      [
+        "- Differs from the review: \`terraform_data.new\` in \`a\`",
+        "- Not reviewed: \`terraform_data.p\` in \`a\`",
+        "- Reviewed, but no longer planned: \`terraform_data.q\` in \`a\`",
+        "- Differs from the review: \`terraform_data.i\` in \`b\`",
+        "- Differs from the review: \`terraform_data.n\` in \`b\`",
+        "- Differs from the review: \`output.o\` in \`b\`",
+        "- Reviewed, but no longer planned: \`terraform_data.p\` in \`b\`",
+      ]
+    `);
+    expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ p: 1, q: 1 }, {}]);
+  });
+
+  describe("with two pull requests", () => {
+    const files = (first, second) => ({
+      "a/first.tf": `locals { first = ${first} }\n${object("own", "local.first")}`,
+      "a/second.tf": object("other", second),
+    });
+    async function both() {
+      const repo = repository({ ...root("a"), ...files(0, 0), ...root("b") });
+      await repo.applyByHand();
+      await repo.plan(repo.open({ ...files(1, 0), ...root("b", object("x", "1")) }));
+      await repo.plan(repo.open(files(0, 2)));
+      return { repo, older: repo.merge(1, "squash") };
+    }
+    const expectBoth = (repo) => {
+      expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ own: 1, other: 2 }, { x: 1 }]);
+      for (const pull of [1, 2]) expect(repo.comment(pull).body).toContain("## Applied");
+    };
+
+    it("applies each in its own job, also if the second was planned while the first waited", async () => {
+      const { repo, older } = await both();
+      await repo.plan(2);
+      repo.merge(2);
+      expect([(await repo.apply({ at: older })).result, (await repo.apply()).result]).toEqual([true, true]);
+      expectBoth(repo);
+    });
+
+    it("applies both in the later job, and nothing in one that runs late", async () => {
+      const { repo, older } = await both();
+      repo.merge(2);
+      // The older job has planned when the newer one runs.
+      const late = await repo.apply({ at: older, showPlan: async () => void (await repo.apply()) });
+      expect(late).toMatchObject({ result: true, log: expect.stringContaining("has taken over") });
+      expect(await repo.apply({ at: older })).toMatchObject({
+        result: true,
+        log: expect.not.stringContaining("Planning"),
+      });
+      expectBoth(repo);
+    });
+  });
+
+  it("does not sign an edited record by refusing it", async () => {
+    const repo = await merged();
+    repo.editComment(repo.comment(1).id, repo.comment(1).body, "stranger");
+    expect((await repo.apply()).log).toContain("Pull request 1 has a plan that somebody has edited.");
+    expect((await repo.apply()).result).toBe(false);
+    expect(repo.inputs("a")).toEqual({});
+  });
+
+  it("refuses a changed secret, with a key and a new token for each job", async () => {
+    const env = (token, TF_VAR_secret) => ({ LANDFORM_REVIEW_KEY: key, LANDFORM_FORGE_TOKEN: token, TF_VAR_secret });
+    const forge = { account: "actions[bot]", knowsEditors: false };
+    const repo = await merged(root("a", secret, object("x", "var.secret")), env("first-token", "1"), forge);
+    expect((await repo.apply({ env: env("second-token", "2") })).log).toContain("Differs from the review");
+    expect((await repo.apply({ env: env("third-token", "1") })).result).toBe(true);
+  });
+
+  it("needs no key for a plan without secrets", async () => {
+    const repo = await merged(undefined, {}, { account: "actions[bot]" });
+    expect((await repo.apply({ env: { LANDFORM_FORGE_TOKEN: "another-token" } })).result).toBe(true);
+    expect(repo.inputs("a")).toEqual({ x: 1 });
+  });
+
+  describe("after the first round or attempt", () => {
+    const net = root("a", object("vpc", "1"), 'output "id" { value = terraform_data.vpc.id }');
+    const id = "data.terraform_remote_state.a.outputs.id";
+
+    it("applies what was shown as deferred", async () => {
+      const repo = await merged({
+        ...net,
+        ...root("b", reads("a"), object("n", '"known"', `count = length(${id}) > 0 ? 2 : 0`)),
+      });
+      expect(repo.comment(1).body).toContain("## Planned up to the next round");
+      expect(await repo.apply()).toMatchObject({ result: true });
+      expect(repo.inputs("b")).toEqual({ n0: "known", n1: "known" });
+    });
+
+    it("asks before a later round destroys what no plan has shown", async () => {
+      const repo = repository({ ...root("a"), ...root("b", object("n", "1", "count = 2")) });
+      await repo.applyByHand();
+      await repo.plan(
+        repo.open({ ...net, ...root("b", reads("a"), object("n", "1", `count = length(${id}) > 0 ? 1 : 0`)) }),
+      );
+      repo.merge(1);
+      expect((await repo.apply()).result).toBe(false);
+      expect(repo.comment(1).body).toMatch(/## Partly applied[\s\S]*Differs from the review: `terraform_data.n\[1\]`/);
+      expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ vpc: 1 }, { n0: 1, n1: 1 }]);
+      expect((await repo.apply({ approvals: [approvalIn(repo.comment(1).body)] })).result).toBe(true);
+      expect(repo.inputs("b")).toEqual({ n0: 1 });
+    });
+
+    it("completes a failed apply with the values that are now known, but with no other secret or file", async () => {
+      const fails = 'provisioner "local-exec" { command = "test -e STATES/ready" }';
+      const app = root("b", secret, reads("a"), object("n", `{ id = ${id}, secret = var.secret }`, fails));
+      const env = { TF_VAR_secret: "first-secret" };
+      const repo = await merged({ ...net, ...app }, env);
+      expect((await repo.apply({ env })).result).toBe(false);
+      expect(repo.comment(1).body).toMatch(
+        /## The apply failed[\s\S]*`a`: applied\n- `b`: failed[\s\S]*provisioner error/,
+      );
+      writeFileSync(path.join(repo.top, "ready"), "");
+      expect((await repo.apply({ env: { TF_VAR_secret: "other-secret" } })).log).toContain("Differs from the review");
+      const prepare = (clone) =>
+        writeFileSync(
+          path.join(clone, "b/main.tf"),
+          (app["b/main.tf"] ?? "").replace(id, '"mine"').replaceAll("STATES", repo.top),
+        );
+      expect((await repo.apply({ env, prepare })).result).toBe(false);
+      expect(await repo.apply({ env })).toMatchObject({ result: true });
+      expect(repo.comment(1).body).not.toContain("-secret");
+    });
+  });
+});

@@ -1,0 +1,112 @@
+import { existsSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it } from "vitest";
+import { object, reads, repository, root } from "./testdata/repository.js";
+
+const policy = (test: string) => `import { definePolicy } from "landform/policy";
+export default definePolicy({ name: "p", check({ changes, deny }) { for (const change of changes) if (${test}) deny(change, "No."); } });`;
+const secret = 'variable "secret" { sensitive = true }';
+
+describe("planPull", () => {
+  it("plans the changed roots and their dependents, without what the base branch has changed since", async () => {
+    const net = (cidr) => root("net", object("vpc", cidr), 'output "cidr" { value = terraform_data.vpc.input }');
+    const app = root("app", reads("net"), object("server", "data.terraform_remote_state.net.outputs.cidr"));
+    const repo = repository({ ...net(1), ...app, ...root("net/nested", object("x", "1")), ...root("other") });
+    const pull = repo.open({ ...net(2), "examples/main.tf": "" });
+    repo.push("main", root("other", object("later", "1")));
+    const { result, log } = await repo.plan(pull, { isShallow: true });
+    expect([result, repo.status("pull-1")]).toEqual([true, "success"]);
+    expect(log).toContain("Planning 2 of 4 roots: app, net");
+    expect(repo.comment(pull).body).toContain("**Not planned,** because no root reads them: `examples/main.tf`.");
+    expect(repo.comment(pull).body).toContain("### 2 plans: 2 to add, 0 to change, 0 to destroy.");
+  });
+
+  it("takes the policies, and what they import, from the base branch", async () => {
+    const rules = { "rules/p.ts": `import { banned } from "../banned.ts";\n${policy("change.name === banned")}` };
+    const repo = repository({ ...root("a"), ...rules, "banned.ts": 'export const banned = "x";' });
+    const pull = repo.open({
+      ...root("a", object("x", "1")),
+      "banned.ts": 'export const banned = "y";',
+      "own/p.ts": policy("false"),
+    });
+    expect((await repo.plan(pull, { policies: ["rules"] })).result).toBe(false);
+    expect(repo.comment(pull).body).toMatch(/^<!-- landform -->\n## Denied by a policy/);
+    expect((await repo.plan(pull, { policies: ["own"] })).log).toContain("Policies are not on the base branch");
+    expect(repo.status("pull-1")).toBe("failure");
+  });
+
+  it("runs nothing of a fork", async () => {
+    const repo = repository(root("a"));
+    const pull = repo.open({ "b/terragrunt.hcl": 'locals { x = run_cmd("touch", "STATES/ran") }' });
+    repo.state.pulls[0] = { ...repo.pullRequest(pull), fromFork: true };
+    expect((await repo.plan(pull)).result).toBe(false);
+    expect(existsSync(path.join(repo.top, "ran"))).toBe(false);
+    expect([repo.status("pull-1"), repo.comment(pull).body]).toEqual([
+      "failure",
+      expect.stringContaining("from a fork"),
+    ]);
+  });
+
+  it("leaves the comment to a newer commit, and after the merge", async () => {
+    const repo = repository(root("a"));
+    const pull = repo.open(root("a", object("x", '"old"')));
+    const old = repo.tip("pull-1");
+    let current = "";
+    const overtake = async () => {
+      repo.push("pull-1", root("a", object("x", '"new"')));
+      await repo.plan(pull);
+      current = repo.comment(pull).body;
+    };
+    expect((await repo.plan(pull, { showPlan: overtake })).log).toContain("Pull request has a newer commit");
+    expect((await repo.plan(pull, { at: old })).log).toContain("Checkout is not the head of the pull request");
+    repo.merge(pull);
+    expect((await repo.plan(pull)).log).toContain("Pull request is not open");
+    expect(repo.comment(pull).body).toBe(current);
+    expect([repo.status(old), repo.status("pull-1")]).toEqual(["failure", "success"]);
+  });
+
+  it.each([
+    { problem: "Reference to undeclared", files: root("a", object("x", "var.nothing")) },
+    { problem: "Unclosed configuration block", files: { "a/main.tf": "resource {" } },
+    { problem: "cannot be merged with its base branch", base: root("a", object("x", "2")) },
+    {
+      problem: "uncommitted changes",
+      options: { prepare: (clone) => writeFileSync(path.join(clone, "a/main.tf"), "") },
+    },
+    { problem: "Review key is too short", options: { env: { LANDFORM_REVIEW_KEY: "short" } }, isSilent: true },
+    { problem: "may not comment", forge: { mayComment: false } },
+    { problem: "Review key is needed", forge: { account: "gitea-actions", knowsEditors: false } },
+    {
+      problem: "The plan has secrets, in a",
+      forge: { account: "github-actions[bot]" },
+      files: root("a", secret, object("x", "var.secret")),
+      options: { env: { TF_VAR_secret: "7" } },
+    },
+  ])("fails without a record: $problem", async ({ problem, files, base, options, forge, isSilent }) => {
+    const repo = repository(root("a"));
+    const pull = repo.open(files ?? root("a", object("x", "1")));
+    if (base) repo.push("main", base);
+    Object.assign(repo.state, forge);
+    expect(await repo.plan(pull, options)).toMatchObject({ result: false, log: expect.stringContaining(problem) });
+    expect(repo.status("pull-1")).toBe(isSilent ? undefined : "failure");
+    expect(repo.state.comments.filter(({ body }) => body.includes("landform-record"))).toEqual([]);
+  });
+});
+
+describe("the drift issue", () => {
+  it("is open while a root has changes or cannot be planned", async () => {
+    const repo = repository({ ...root("a", object("x", "1")), "b/main.tf": "resource {" });
+    expect((await repo.drift()).result).toBe("failed");
+    expect(repo.state.issues).toMatchObject([
+      { open: true, body: expect.stringMatching(/terraform_data\.x[\s\S]*Unclosed/) },
+    ]);
+    const older = repo.tip("main");
+    repo.push("main", { ...root("a", object("x", "2")), "b/main.tf": null });
+    expect((await repo.drift()).result).toBe("drifted");
+    await repo.applyByHand();
+    expect((await repo.drift({ at: older })).log).toContain("the issue stays as it is");
+    expect(repo.state.issues).toMatchObject([{ open: true }]);
+    expect((await repo.drift()).result).toBe("none");
+    expect(repo.state.issues).toMatchObject([{ open: false }]);
+  });
+});
