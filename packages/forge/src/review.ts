@@ -1,4 +1,4 @@
-// The `ci` commands. They are a separate entry, so that the server does not load them. Start with review/plan-pull.ts.
+// The `ci` commands, and what a job of the server keeps of its plan. Servers and workers do not load this entry. Start with review/plan-pull.ts.
 
 export { type ApplyMergedRequest, applyMerged } from "./review/apply-merged.js";
 export type { CiRequest } from "./review/ci-job.js";

@@ -6,8 +6,15 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Keyring } from "../../../packages/server/src/security/keyring.js";
 import { type Gitea, type GiteaRepository, type GiteaUser, haveGitea, startGitea } from "../../support/gitea.js";
 import { havePostgres } from "../../support/postgres-server.js";
-import { resource, until, useRunServer } from "../../support/run-server.js";
+import { resource, useRunServer } from "../../support/run-server.js";
 import { sharedDirectory } from "../../support/shared-directory.js";
+
+/** Each run is a process or two, so by default only the main scenarios run. */
+const thorough = it.skipIf(process.env.LANDFORM_REPOSITORY_TESTS !== "all");
+const onRequest = "(skipped without LANDFORM_REPOSITORY_TESTS=all)";
+
+/** Asking Gitea or psql is costly, so this polls slowly. */
+const until = (check) => vi.waitUntil(check, { timeout: 240_000, interval: 700 });
 
 const context = "landform/default";
 const password = "correct-horse-battery";
@@ -180,23 +187,26 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await commentOn(pull, "Applied", merged);
     });
 
-    it("catches up on lost deliveries and a dead worker, and gives each merge its own run", async () => {
-      const first = await propose("first", { "envs/test/first.tf": note("first") });
-      const second = await propose("second", { "envs/test/second.tf": note("second") });
-      for (const { pull, commit } of [first, second]) await commentOn(pull, "Planned", commit);
-      await switchWebhook(false);
-      await until(() => server.sql("SELECT count(*) FROM repository_hints") === "0");
-      // A live worker's name keeps the others away, as if it were in the middle of a check.
-      server.sql("INSERT INTO workers VALUES ('busy', false, now() + interval '1 hour')");
-      await until(
-        () => server.sql("UPDATE repositories SET worker_id = 'busy' WHERE worker_id IS NULL") === "UPDATE 1",
-      );
-      const merges = [await repository.merge(first.pull, { style: "rebase" }), await repository.merge(second.pull)];
-      server.sql("UPDATE workers SET is_dead = true WHERE id = 'busy'");
-      await commentOn(first.pull, "Applied", merges[0]);
-      await commentOn(second.pull, "Applied", merges[1]);
-      await switchWebhook(true);
-    });
+    thorough(
+      `catches up on lost deliveries and a dead worker, and gives each merge its own run ${onRequest}`,
+      async () => {
+        const first = await propose("first", { "envs/test/first.tf": note("first") });
+        const second = await propose("second", { "envs/test/second.tf": note("second") });
+        for (const { pull, commit } of [first, second]) await commentOn(pull, "Planned", commit);
+        await switchWebhook(false);
+        await until(() => server.sql("SELECT count(*) FROM repository_hints") === "0");
+        // A live worker's name keeps the others away, as if it were in the middle of a check.
+        server.sql("INSERT INTO workers VALUES ('busy', false, now() + interval '1 hour')");
+        await until(
+          () => server.sql("UPDATE repositories SET worker_id = 'busy' WHERE worker_id IS NULL") === "UPDATE 1",
+        );
+        const merges = [await repository.merge(first.pull, { style: "rebase" }), await repository.merge(second.pull)];
+        server.sql("UPDATE workers SET is_dead = true WHERE id = 'busy'");
+        await commentOn(first.pull, "Applied", merges[0]);
+        await commentOn(second.pull, "Applied", merges[1]);
+        await switchWebhook(true);
+      },
+    );
 
     it("accepts only signed deliveries, and believes none", async () => {
       const [id, sealed] = server.sql("SELECT id, encode(webhook_secret, 'hex') FROM repositories").split("|");
@@ -229,19 +239,22 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(await status(docs.commit)).toBe("success");
     });
 
-    it("plans again on request, and does not count a plan whose comment somebody has edited", async () => {
-      const { pull, commit } = await propose("ttl", { "envs/dns/ttl.tf": 'variable "ttl" {}' });
-      expect(await commentOn(pull, "Failed", commit)).toContain("No value for required variable");
-      await server.api("POST", `/workspaces/${workspaces.dns.id}/vars`, resource({ key: "ttl", value: "60" }));
-      await decide("dns", "plan-again");
-      const body = await commentOn(pull, "Planned", commit);
-      const [{ id }] = await forge("GET", `/issues/${pull}/comments`);
-      await forge("PATCH", `/issues/comments/${id}`, { body: body.replaceAll("1 to add", "0 to add") });
-      await commentOn(pull, "Waiting for a person", await repository.merge(pull));
-      await decide("dns", "discard");
-    });
+    thorough(
+      `plans again on request, and does not count a plan whose comment somebody has edited ${onRequest}`,
+      async () => {
+        const { pull, commit } = await propose("ttl", { "envs/dns/ttl.tf": 'variable "ttl" {}' });
+        expect(await commentOn(pull, "Failed", commit)).toContain("No value for required variable");
+        await server.api("POST", `/workspaces/${workspaces.dns.id}/vars`, resource({ key: "ttl", value: "60" }));
+        await decide("dns", "plan-again");
+        const body = await commentOn(pull, "Planned", commit);
+        const [{ id }] = await forge("GET", `/issues/${pull}/comments`);
+        await forge("PATCH", `/issues/comments/${id}`, { body: body.replaceAll("1 to add", "0 to add") });
+        await commentOn(pull, "Waiting for a person", await repository.merge(pull));
+        await decide("dns", "discard");
+      },
+    );
 
-    it("refuses the files of a commit with a link that leaves the repository", async () => {
+    thorough(`refuses the files of a commit with a link that leaves the repository ${onRequest}`, async () => {
       const clone = sharedDirectory().path;
       const identity = ["-c", "user.name=a", "-c", "user.email=a@example.test"];
       const git = (...args) => execFileSync("git", [...identity, ...args], { cwd: clone, stdio: "pipe" }).toString();
@@ -257,23 +270,26 @@ describe.skipIf(!havePostgres || !haveGitea)(
       expect(body).toContain("points outside");
     });
 
-    it("starts a run by hand from the branch's newest commit, which gets no credentials of the forge", async () => {
-      await switchWebhook(false);
-      const output = `resource "terraform_data" "env" {
+    thorough(
+      `starts a run by hand from the branch's newest commit, which gets no credentials of the forge ${onRequest}`,
+      async () => {
+        await switchWebhook(false);
+        const output = `resource "terraform_data" "env" {
       provisioner "local-exec" { command = "env; cat $HOME/.terraformrc $HOME/.terraform.d/*.json" }
     }`;
-      const commit = await repository.commit("main", { "envs/dns/env.tf": output });
-      const { id } = await server.api("POST", "/runs", resource({}, { workspace: workspaces.dns.id }));
-      // The schedule may have been faster.
-      await until(async () => {
-        const held = (await runsOf("dns")).find(({ attributes }) => attributes.status === "planned");
-        if (held) await server.api("POST", `/runs/${held.id}/actions/discard`);
-        return (await server.run(id)).status === "applied";
-      });
-      const log = await server.log(id, "apply");
-      expect(log).toContain(`TFC_CONFIGURATION_VERSION_GIT_COMMIT_SHA=${commit}`);
-      expect(log).not.toContain(bot.token);
-    });
+        const commit = await repository.commit("main", { "envs/dns/env.tf": output });
+        const { id } = await server.api("POST", "/runs", resource({}, { workspace: workspaces.dns.id }));
+        // The schedule may have been faster.
+        await until(async () => {
+          const held = (await runsOf("dns")).find(({ attributes }) => attributes.status === "planned");
+          if (held) await server.api("POST", `/runs/${held.id}/actions/discard`);
+          return (await server.run(id)).status === "applied";
+        });
+        const log = await server.log(id, "apply");
+        expect(log).toContain(`TFC_CONFIGURATION_VERSION_GIT_COMMIT_SHA=${commit}`);
+        expect(log).not.toContain(bot.token);
+      },
+    );
 
     it("refuses what it cannot honour, and neither shows nor stores the token", async () => {
       const create = (attributes) =>
