@@ -31,12 +31,12 @@ const onGitHub = { kind: "github", url: "https://git.example.test", repository: 
 const onGitLab = { kind: "gitlab", url: "https://example.test/gitlab", repository: "a/b/infra", token: "own" };
 const runUrl = "https://git.example.test/team/infra/actions/runs/900";
 
-function find({ env, flags = {}, event = undefined }) {
+function find({ env, flags = {}, event = {} }) {
   const diags = new DiagnosticList();
   const directory = mkdtempSync(path.join(tmpdir(), "landform-event-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = path.join(directory, "event.json");
-  writeFileSync(file, JSON.stringify(event ?? {}));
+  writeFileSync(file, JSON.stringify(event));
   return forgeFromEnvironment({ GITHUB_EVENT_PATH: file, ...env }, flags, diags) ?? diags.items[0]?.detail;
 }
 

@@ -1,0 +1,40 @@
+name: landform
+description: Plan each pull request, apply what was reviewed after the merge, and report drift.
+
+inputs:
+  command:
+    description: plan, apply or drift. By default a pull request is planned, a push or a manual run applies, and a schedule looks for drift.
+  directory:
+    description: The directory that holds the roots.
+    default: .
+  arguments:
+    description: More arguments for the command, one on each line.
+  approve:
+    description: The code of a plan that an earlier apply has refused.
+  review-key:
+    description: A random secret of at least 32 characters, which signs the record of what was reviewed.
+  token:
+    description: The token for comments, statuses and issues. By default LANDFORM_FORGE_TOKEN, or else the job's own.
+
+outputs:
+  page:
+    description: The path of the plan's HTML page. Only a plan sets it.
+    value: ${{ steps.run.outputs.page }}
+
+runs:
+  using: composite
+  steps:
+    # A step of its own, so that the build gets neither the token nor the key.
+    - shell: bash
+      run: bash "$GITHUB_ACTION_PATH/pipelines/install.sh"
+    - id: run
+      shell: bash
+      run: exec bash "$GITHUB_ACTION_PATH/pipelines/action.sh"
+      env:
+        INPUT_COMMAND: ${{ inputs.command }}
+        INPUT_DIRECTORY: ${{ inputs.directory }}
+        INPUT_ARGUMENTS: ${{ inputs.arguments }}
+        INPUT_APPROVE: ${{ inputs.approve }}
+        INPUT_REVIEW_KEY: ${{ inputs.review-key }}
+        INPUT_TOKEN: ${{ inputs.token }}
+        INPUT_JOB_TOKEN: ${{ github.token }}

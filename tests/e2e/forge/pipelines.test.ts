@@ -1,0 +1,185 @@
+// action.yml, the GitLab template, and the pipelines that the manual builds from them.
+import { execFileSync, spawnSync } from "node:child_process";
+import { chmodSync, existsSync, mkdirSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { parse, parseAllDocuments } from "yaml";
+import { codeBlocks, read } from "../../manual/repository.js";
+import { haveGitHubDescriptions } from "../../support/forges/github-description.js";
+import { startGitHubStandIn } from "../../support/forges/github-stand-in.js";
+import { isOnPath } from "../../support/loopback-service.js";
+import { landform, type Sandbox, sandbox } from "../../support/sandbox.js";
+
+const root = path.dirname(path.dirname(landform));
+const [workflow, gitlabPipeline] = codeBlocks("docs/pull-requests.md", "yaml").slice(-2);
+
+const git = (box: Sandbox, ...argv: string[]) =>
+  execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.test", ...argv], {
+    cwd: box.directory,
+    encoding: "utf8",
+  }).trim();
+
+/** A `landform` that prints its arguments and its token. */
+function recorder(): string {
+  const box = sandbox({ landform: '#!/bin/sh\necho "$(printf "<%s>" "$@" "$LANDFORM_FORGE_TOKEN")"\n' });
+  chmodSync(path.join(box.directory, "landform"), 0o755);
+  return box.directory;
+}
+
+it("has pipelines of at most 25 lines", () => {
+  for (const pipeline of [workflow, gitlabPipeline]) expect(pipeline.trim().split("\n").length).toBeLessThanOrEqual(25);
+});
+
+describe("the action", () => {
+  const action = parse(read("action.yml"));
+
+  /** Run the steps as a runner does, with the variables that action.yml declares for each. */
+  async function runAction(box: Sandbox, bin: string, inputs: object, variables: object, event = {}) {
+    const runner = sandbox({ "event.json": JSON.stringify(event), output: "" });
+    const expand = (_: string, scope: string, name: string) =>
+      scope === "github" ? "token-of-bot" : (inputs[name] ?? action.inputs[name].default ?? "");
+    let result: Awaited<ReturnType<Sandbox["run"]>>;
+    for (const { run, env = {} } of action.runs.steps) {
+      const declared = Object.entries<string>(env).map(([name, text]) => [
+        name,
+        text.replace(/\$\{\{ (\w+)\.(\S+) \}\}/, expand),
+      ]);
+      result = await box.run(["-ec", run], {
+        program: "bash",
+        env: {
+          PATH: `${bin}${path.delimiter}${process.env.PATH}`,
+          GITHUB_ACTIONS: "true",
+          GITHUB_ACTION_PATH: root,
+          GITHUB_EVENT_PATH: path.join(runner.directory, "event.json"),
+          GITHUB_OUTPUT: path.join(runner.directory, "output"),
+          RUNNER_TEMP: runner.directory,
+          ...variables,
+          ...Object.fromEntries(declared),
+        },
+      });
+    }
+    return { ...result, page: /^page=(.*)$/m.exec(runner.read("output"))?.[1] };
+  }
+
+  it.skipIf(!isOnPath("actionlint"))("fits the manual's workflow (needs actionlint)", () => {
+    // actionlint checks the inputs and outputs only of a local action.
+    const local = workflow.replace("OWNER/landform@v0.2.0", "./");
+    const box = sandbox({ "action.yml": read("action.yml"), ".github/workflows/infra.yml": local });
+    mkdirSync(path.join(box.directory, ".git"));
+    expect(spawnSync("actionlint", { cwd: box.directory, encoding: "utf8" })).toMatchObject({ status: 0, stdout: "" });
+  });
+
+  it.each([
+    { event: "schedule", inputs: {}, want: "<-chdir=.><ci><drift><token-of-bot>" },
+    { event: "push", inputs: {}, token: "job's", want: "<-chdir=.><ci><apply><job's>" },
+    {
+      event: "workflow_dispatch",
+      inputs: { directory: "a b", approve: "1; exit", arguments: "-var=a=$(id) *\n\n  -name=x\n", token: "own" },
+      token: "job's",
+      want: "<-chdir=a b><ci><apply><-approve=1; exit><-var=a=$(id) *><-name=x><own>",
+    },
+    {
+      event: "pull_request_target",
+      inputs: {},
+      want: "::error::The event pull_request_target has no default command.",
+    },
+    { event: "push", inputs: { command: "destroy" }, want: '::error::The input "command" must be' },
+  ])("on $event runs $want", async ({ event, inputs, token = "", want }) => {
+    const variables = { GITHUB_EVENT_NAME: event, LANDFORM_FORGE_TOKEN: token };
+    expect(await runAction(sandbox(), recorder(), inputs, variables)).toMatchObject({
+      code: want.startsWith("::") ? 1 : 0,
+      stdout: expect.stringContaining(want),
+    });
+  });
+
+  it.skipIf(!haveGitHubDescriptions)("plans, refuses a fork and applies (needs GitHub's descriptions)", async () => {
+    const { model, service, close } = await startGitHubStandIn();
+    onTestFinished(close);
+    const box = sandbox({ "infra/main.tf": "" });
+    const commit = (branch: string, parents: string[]) => {
+      git(box, "add", "infra/main.tf");
+      git(box, "commit", "-qm", branch);
+      model.branches.set(branch, model.addCommit(parents, {}, branch, git(box, "rev-parse", "HEAD")));
+      return model.branches.get(branch);
+    };
+    git(box, "init", "-q");
+    const base = commit("main", []);
+    box.write({
+      "infra/main.tf": 'resource "terraform_data" "a" {\n provisioner "local-exec" { command = "env >seen" }\n}',
+    });
+    const head = commit("change", [base]);
+    const inputs = { directory: "infra", "review-key": "k".repeat(32) };
+    const run = (GITHUB_EVENT_NAME: string, event: object) => {
+      const job = { GITHUB_SERVER_URL: service.origin, GITHUB_REPOSITORY: "team/infra", GITHUB_SHA: head };
+      return runAction(box, path.dirname(landform), inputs, { ...job, GITHUB_EVENT_NAME }, event);
+    };
+    const plan = (number: number) => run("pull_request", { pull_request: { number, head: { sha: head } } });
+
+    const refused = await plan(await model.openPull("reader:change"));
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining("from a fork is not planned") });
+    const pull = await model.openPull("change");
+    const planned = await plan(pull);
+    expect(planned).toMatchObject({ code: 0, stderr: "" });
+    expect(existsSync(planned.page)).toBe(true);
+    await model.merge(pull, { style: "fast-forward-only" });
+    expect(await run("push", { before: base })).toMatchObject({ code: 0, stderr: "" });
+
+    expect(model.comments.filter((comment) => comment.pull === pull)).toMatchObject([
+      { author: "github-actions[bot]", body: expect.stringContaining("Applied") },
+    ]);
+    expect(model.statuses.at(-1)).toMatchObject({ context: "landform/infra/apply", state: "success" });
+    expect(box.read("infra/seen")).not.toMatch(/token-of-bot|kkkk/);
+    expect(service.violations).toEqual([]);
+  });
+});
+
+describe("the GitLab template", () => {
+  const template = read("pipelines/gitlab.yml");
+
+  it("runs one apply at a time, and to its end", () => {
+    const apply = parseAllDocuments(template)[1].toJS()["$[[ inputs.name ]]-apply"];
+    expect(apply).toMatchObject({ resource_group: "$[[ inputs.name ]]-apply", interruptible: false });
+  });
+
+  const node = process.env.LANDFORM_NEWER_NODE;
+  const canRun =
+    node && ["gitlab-ci-local", "rsync"].every(isOnPath) && spawnSync("unshare", ["-rn", "true"]).status === 0;
+  const request = { CI_PIPELINE_SOURCE: "merge_request_event", CI_COMMIT_BRANCH: "", CI_MERGE_REQUEST_PROJECT_ID: "1" };
+  const own = { ...request, CI_MERGE_REQUEST_SOURCE_PROJECT_ID: "1" };
+  /** One run serves all cases: each includes the template under its own name, and gives those jobs its variables. */
+  const cases = {
+    request: own,
+    train: { ...own, CI_MERGE_REQUEST_EVENT_TYPE: "merge_train" },
+    fork: { ...request, CI_MERGE_REQUEST_SOURCE_PROJECT_ID: "2" },
+    push: { CI_PIPELINE_SOURCE: "push" },
+    branch: { CI_PIPELINE_SOURCE: "push", CI_COMMIT_BRANCH: "other" },
+    approval: { CI_PIPELINE_SOURCE: "web", LANDFORM_APPROVE: "1 2" },
+    schedule: { CI_PIPELINE_SOURCE: "schedule" },
+  };
+
+  it.skipIf(!canRun)("runs the right jobs (needs gitlab-ci-local, rsync, unshare and a newer Node)", async () => {
+    const [{ file, inputs }] = parse(gitlabPipeline).include;
+    const include = Object.keys(cases).map((name) => ({
+      local: file,
+      inputs: { ...inputs, name, directory: "a b", arguments: `'-name=${name} x'` },
+    }));
+    const jobs = Object.fromEntries(Object.entries(cases).map(([name, variables]) => [`.${name}`, { variables }]));
+    const variables = { CI_DEFAULT_BRANCH: "main", LANDFORM_FORGE_TOKEN: "own" };
+    const box = sandbox({ ".gitlab-ci.yml": JSON.stringify({ include, variables, ...jobs }), [file]: template });
+    git(box, "init", "-q", "-b", "main");
+    git(box, "add", ".");
+    git(box, "commit", "-qm", "Start");
+    const program = execFileSync("sh", ["-c", "command -v gitlab-ci-local"], { encoding: "utf8" }).trim();
+    const { code, stdout, stderr } = await box.run(["-rn", node, program, "--force-shell-executor"], {
+      program: "unshare",
+      env: { PATH: `${recorder()}${path.delimiter}${process.env.PATH}`, HOME: box.directory, NO_COLOR: "1" },
+    });
+    expect(code, stderr).toBe(0);
+    expect(stdout.match(/<-chdir.*/g).sort()).toEqual([
+      "<-chdir=a b><ci><apply><-approve=1 2><-name=approval x><own>",
+      "<-chdir=a b><ci><apply><-name=push x><own>",
+      "<-chdir=a b><ci><drift><-name=schedule x><own>",
+      expect.stringMatching(/^<-chdir=a b><ci><plan><-html=\/.*\/plan.html><-name=request x><own>$/),
+    ]);
+  });
+});
