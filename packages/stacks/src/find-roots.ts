@@ -1,7 +1,7 @@
-import { readdirSync, realpathSync } from "node:fs";
+import { readdirSync, realpathSync, statSync } from "node:fs";
 import path from "node:path";
 import { compareStrings } from "@landform/cty";
-import { DiagnosticList, type DiagnosticSink, fileProblem } from "@landform/diagnostics";
+import { DiagnosticList, type DiagnosticSink, fileProblem, groupBy } from "@landform/diagnostics";
 import type { ModuleScanner } from "./module-scanner.js";
 import { isAtOrBelow, matchesPattern } from "./path-patterns.js";
 import { rootError } from "./root.js";
@@ -45,7 +45,7 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
   if (file.roots !== undefined) return { paths: listed(file.roots, names, diags), directories };
   const hasStep = (name: string, pattern: RegExp): boolean => name.split("/").some((step) => pattern.test(step));
   const real = modules.filter(({ name }) => !hasStep(name, samples));
-  const called = new Set(real.flatMap(({ name }) => scanner.modulesOf(path.join(base, name))));
+  const isCalled = isAmong(real.flatMap(({ name }) => scanner.modulesOf(path.join(base, name))));
   const linked = new Set(
     real.flatMap((each) => (each.links.length > 0 && each.hasBackend() ? linkTargets(base, each) : [])),
   );
@@ -53,7 +53,7 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
   const isRoot = (module: (typeof modules)[number]): boolean => {
     const { name, hasBackend, hasTerragruntFile } = module;
     if (labelled.has(name) || hasTerragruntFile) return true;
-    if (called.has(path.join(base, name))) return false;
+    if (isCalled(path.join(base, name))) return false;
     if (linked.size > 0 && onlySharesFiles(base, module, linked) && !hasBackend()) return false;
     if (!hasStep(name, samples) && !hasStep(name, libraries)) return true;
     // With a backend, `envs/test` is an environment. Directories below a top-level `test` are always fixtures.
@@ -61,6 +61,14 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
   };
   const paths = modules.filter(isRoot).map(({ name }) => name);
   return { paths: paths.sort(compareStrings), directories };
+}
+
+/** A test for being one of `directories`, also in another letter case where the file system ignores that. */
+function isAmong(directories: readonly string[]): (directory: string) => boolean {
+  const spellings = groupBy(new Set(directories), (each) => each.toLowerCase());
+  const idOf = (each: string) => statSync(each, { bigint: true, throwIfNoEntry: false })?.ino;
+  return (directory) =>
+    (spellings.get(directory.toLowerCase()) ?? []).some((each) => each === directory || idOf(each) === idOf(directory));
 }
 
 /** The directories that a `root` block names in full. */

@@ -220,11 +220,15 @@ output "id" { value = sdk_thing.a.id }
   it("plans and applies many roots", () => {
     const box = windows.directory("roots", {
       "modules/name/main.tf": 'output "path" { value = path.module }\n',
+      "envs/shared/main.tf": 'resource "terraform_data" "once" {}\n',
+      "envs/net/Terraform.TFVARS": 'here = "set"\n',
       "envs/net/main.tf": `terraform {
   backend "local" {}
 }
+variable "here" { default = "unset" }
 module "name" { source = "../../modules/name" }
-resource "terraform_data" "a" { input = [basename(path.cwd), module.name.path, path.root] }
+module "shared" { source = "../SHARED" }
+resource "terraform_data" "a" { input = [basename(path.cwd), module.name.path, path.root, var.here] }
 output "net" { value = terraform_data.a.output }
 `,
       "envs/app/main.tf": String.raw`data "terraform_remote_state" "net" {
@@ -239,7 +243,10 @@ output "app" { value = data.terraform_remote_state.net.outputs.net }
     expect(box.has("envs/net/data/modules/modules.json")).toBe(true);
     box.landform(["plan", "-all", "-out=all.tfplan"], env);
     box.landform(["apply", "-all", "all.tfplan"], env);
-    expect(outputsIn(box.read("envs/app/terraform.tfstate"))).toEqual({ app: ["net", "../../modules/name", "."] });
+    expect(outputsIn(box.read("envs/app/terraform.tfstate"))).toEqual({
+      app: ["net", "../../modules/name", ".", "set"],
+    });
+    expect(box.has("envs/shared/terraform.tfstate")).toBe(false);
     box.landform(["plan", "-all", "-detailed-exitcode", "-root=.\\envs\\net", "-root=envs\\app"], env);
   });
 

@@ -51,8 +51,9 @@ export async function collectInputs(collect: CollectOptions): Promise<WithDiagno
 async function automaticFiles({ directory, names: listed }: CollectOptions): Promise<readonly string[]> {
   const names = listed ?? (await readdir(directory).catch(() => []));
   // A link to a file that this checkout lacks, such as secrets that CI does not have, counts as no file.
+  // Whether letter case matters is up to the file system.
   const standard = standardFiles.filter(
-    (name) => names.some((each) => each === name) && existsSync(path.join(directory, name)),
+    (name) => names.some((each) => each.toLowerCase() === name) && existsSync(path.join(directory, name)),
   );
   const automatic = names.filter(isAutoVariablesFile).sort();
   return [...standard, ...automatic].map((name) => path.join(directory, name));
