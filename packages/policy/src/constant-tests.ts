@@ -1,5 +1,5 @@
 // What a policy's source compares with constants, and which of its variables are items of the plan.
-import type { Syntax } from "@landform/typescript";
+import type * as Syntax from "@babel/types";
 import { isCall, isFunction, isMember, nameOf, type PolicySource } from "./policy-source.js";
 
 type Node = Syntax.Node;

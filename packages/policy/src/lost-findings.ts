@@ -1,6 +1,7 @@
 // Findings that a policy produces and then loses. Nothing of that can be observed while it runs.
+
+import type * as Syntax from "@babel/types";
 import { quoted } from "@landform/diagnostics";
-import type { Syntax } from "@landform/typescript";
 import { alternatives, isCall, isFunction, isMember, nameOf, nodesIn, type PolicySource } from "./policy-source.js";
 
 type Node = Syntax.Node;

@@ -1,4 +1,4 @@
-import type { Syntax } from "@landform/typescript";
+import type * as Syntax from "@babel/types";
 
 type Node = Syntax.Node;
 export type Call = Syntax.CallExpression | Syntax.OptionalCallExpression;

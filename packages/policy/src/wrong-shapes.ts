@@ -1,6 +1,7 @@
 // Uses of the context that fit the data of another tool, and give `undefined` or an index here.
+
+import type * as Syntax from "@babel/types";
 import { quoted } from "@landform/diagnostics";
-import type { Syntax } from "@landform/typescript";
 import { listIn, listOf, testsIn } from "./constant-tests.js";
 import { isCall, isFunction, isMember, nameOf, nodesIn, type PolicySource } from "./policy-source.js";
 

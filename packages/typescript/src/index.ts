@@ -1,4 +1,3 @@
-export type * as Syntax from "@babel/types";
 export type { FileChanges, Moment } from "./file-changes.js";
 export { inspectSource } from "./inspect-source.js";
 export { createLoader, type Loader, type LoaderOptions, type LoadOptions, realPathOf } from "./loader.js";
