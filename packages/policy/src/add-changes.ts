@@ -36,6 +36,7 @@ export function addChanges(input: PolicyInput, subject: PlanToCheck, root: Early
     const declaring = block ?? provisioningRemovalOf(removed, configResourceOf(each.address), subject.dialect);
     const provisioners = (declaring?.provisioners ?? []).map((config) => provisioner(input, each, config, values));
     const change = policyChange(input, each, { schema: schemaOf(subject, each), families, provisioners });
+    input.types.add(resource.type);
     input.add(change.address, (block ?? values.node.call)?.range, ({ changes, resources }) => {
       if (hasEffect(each)) changes.push(change);
       if (isManaged && each.change.after.kind !== "null" && each.change.action !== "forget") resources.push(change);

@@ -1,13 +1,17 @@
 import {
+  type AbsProviderConfig,
   formatAbsActionInstance,
   formatAbsProviderConfig,
   formatAction,
   formatModule,
   formatProvider,
   impliedProvider,
+  isBuiltInProvider,
   moduleOf,
 } from "@landform/addrs";
-import { objectValue } from "@landform/cty";
+import { dynamicUnknown, objectValue, type Value } from "@landform/cty";
+import type { SourceRange } from "@landform/diagnostics";
+import { type BlockSchema, emptyValue } from "@landform/schema";
 import { actionList } from "./action-list.js";
 import { addChanges, objectOrNull } from "./add-changes.js";
 import { EarlyValues, nearestModule } from "./early-values.js";
@@ -24,7 +28,9 @@ export function buildInput(subject: PlanToCheck): PolicyInput {
   addChanges(input, subject, values);
   addOutputs(input, subject);
   addInvocations(input, subject, values);
-  addModule(input, subject, values, new SchemaFamily(() => providers.map(({ provider }) => provider.block)));
+  const family = new SchemaFamily(() => providers.map(({ provider }) => provider.block));
+  addModule(input, subject, values, family);
+  addDefaultProviders(input, subject, family);
   input.slot({ key: variablesKey, address: "var", planned: () => objectValue(rootVariables(plan, root)) });
   return input;
 }
@@ -89,28 +95,7 @@ function addModule(input: PolicyInput, subject: PlanToCheck, values: EarlyValues
   for (const { name, alias, body, range } of module.providerConfigs.values()) {
     const provider = module.configuredProviders.get(name) ?? impliedProvider(name, subject.dialect.registryHost);
     const config = { module: path, provider, ...(alias !== undefined && { alias }) };
-    const address = formatAbsProviderConfig(config);
-    const schema = subject.schemasOf(provider)?.provider.block;
-    const slot = input.slot({
-      key: keyOf({ kind: "provider", address: config }),
-      address,
-      schema,
-      owner: `provider.${name}`,
-      planned: () => values.body(body, schema),
-      isExpected: (names) => family.has(names),
-      isSecret: (attribute = "") => credential.test(attribute),
-    });
-    const item = input.item("A provider", {
-      address,
-      module: formatModule(path),
-      name,
-      alias,
-      provider: formatProvider(provider),
-      get config() {
-        return slot.read();
-      },
-    });
-    input.add(address, range, ({ providers }) => providers.push(item));
+    addProvider(input, subject, { config, name, range, family, planned: (schema) => values.body(body, schema) });
   }
   for (const { name, source, versionConstraint, range } of module.moduleCalls.values()) {
     const child = values.children.get(name);
@@ -120,4 +105,48 @@ function addModule(input: PolicyInput, subject: PlanToCheck, values: EarlyValues
     input.add(address, range, ({ modules }) => modules.push(item));
     if (child !== undefined) addModule(input, subject, child, family);
   }
+}
+
+/** A provider that has no block is configured all the same, without arguments. */
+function addDefaultProviders(input: PolicyInput, subject: PlanToCheck, family: SchemaFamily): void {
+  const { changes, invocations, priorState } = subject.plan;
+  const planned = (schema: BlockSchema | undefined): Value => (schema ? emptyValue(schema) : dynamicUnknown);
+  for (const { provider: config } of [...changes, ...invocations, ...priorState.resources.values()]) {
+    if (isBuiltInProvider(config.provider) || input.ranges.has(formatAbsProviderConfig(config))) continue;
+    addProvider(input, subject, { config, name: config.provider.type, range: undefined, family, planned });
+  }
+}
+
+interface ProviderParts {
+  readonly config: AbsProviderConfig;
+  readonly name: string;
+  readonly range: SourceRange | undefined;
+  readonly family: SchemaFamily;
+  readonly planned: (schema: BlockSchema | undefined) => Value;
+}
+
+function addProvider(input: PolicyInput, subject: PlanToCheck, parts: ProviderParts): void {
+  const { config, name, range, family, planned } = parts;
+  const address = formatAbsProviderConfig(config);
+  const schema = subject.schemasOf(config.provider)?.provider.block;
+  const slot = input.slot({
+    key: keyOf({ kind: "provider", address: config }),
+    address,
+    schema,
+    owner: `provider.${name}`,
+    planned: () => planned(schema),
+    isExpected: (names) => family.has(names),
+    isSecret: (attribute = "") => credential.test(attribute),
+  });
+  const item = input.item("A provider", {
+    address,
+    module: formatModule(config.module),
+    name,
+    alias: config.alias,
+    provider: formatProvider(config.provider),
+    get config() {
+      return slot.read();
+    },
+  });
+  input.add(address, range, ({ providers }) => providers.push(item));
 }

@@ -1,9 +1,9 @@
-// A comparison of two strings cannot be observed while a policy runs, so these mistakes are looked for in its text.
+// Mistakes that show in a policy's text: also where the plan does not reach the test, or the policy is an object.
 import { formatProvider } from "@landform/addrs";
 import { type Diagnostic, quoted } from "@landform/diagnostics";
 import { isAction, noSuchAction } from "./action-list.js";
 import { schemaOf } from "./add-changes.js";
-import type { PlanToCheck } from "./plan-to-check.js";
+import { isKnownType, type PlanToCheck } from "./plan-to-check.js";
 import { rootVariables } from "./root-variables.js";
 import { misspelledName } from "./strict-members.js";
 
@@ -51,17 +51,13 @@ function matches(code: string, pattern: RegExp): readonly string[] {
 }
 
 /** One policy serves many providers, so only a name that none of the plan's has, one letter away from a type in the plan, counts. */
-function misspelledTypes(code: string, { plan, providers }: PlanToCheck): readonly string[] {
-  const planned = new Set(plan.changes.map(({ address }) => address.resource.type));
-  const exists = (name: string): boolean =>
-    providers.some(({ resourceTypes, dataSources, actions }) =>
-      [resourceTypes, dataSources, actions].some((schemas) => schemas.get(name) !== undefined),
-    );
+function misspelledTypes(code: string, subject: PlanToCheck): readonly string[] {
+  const planned = new Set(subject.plan.changes.map(({ address }) => address.resource.type));
   const names = /\btype\b/.test(code) ? matches(code, /(?<!(?:With|match|name)[(:] ?)"([a-z\d]+(?:_[a-z\d]+)+)"/g) : [];
   return [...new Set(names)].flatMap((name) => {
     const meant = planned.has(name) ? undefined : misspelledName(name, planned);
     // `_v2` beside `_v1` is usually a type of another version of the provider.
-    if (meant === undefined || /\d$/.test(name) || exists(name)) return [];
+    if (meant === undefined || /\d$/.test(name) || isKnownType(subject, name)) return [];
     return [
       `A policy names the type ${quoted(name)}, which no provider of the plan has. Did you mean ${quoted(meant)}?`,
     ];

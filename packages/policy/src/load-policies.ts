@@ -5,12 +5,15 @@ import { DiagnosticList, type DiagnosticSink, fileProblem, quoted, type WithDiag
 import type { Loader } from "@landform/typescript";
 import type { Definitions } from "./definitions.js";
 import { exportedPolicies } from "./exported-policies.js";
+import type { PolicyObserver } from "./observe/policy-observer.js";
 import { definitionProblem, isPolicy, type Policy, unusedMembers } from "./policy.js";
 
 export interface PolicyRuntime {
   /** Its files get their `definePolicy` from `definitions`. */
   readonly loader: Loader;
   readonly definitions: Definitions;
+  /** Its files perform their operations through this. */
+  readonly observer: PolicyObserver;
   readonly timeoutMs: number;
   /** Lets one check run at a time, as a policy's time limit and its module's variables assume. */
   readonly limiter: Limiter;

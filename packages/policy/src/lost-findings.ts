@@ -1,4 +1,4 @@
-// Findings that a policy produces and then loses. Nothing of that can be observed while it runs.
+// Findings that a policy produces and then loses. These show in its text, also for a plan that gives no finding.
 
 import type * as Syntax from "@babel/types";
 import { quoted } from "@landform/diagnostics";

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { objectValue } from "@landform/cty";
 import { type Diagnostic, hasErrors, quoted, type WithDiagnostics } from "@landform/diagnostics";
 import { createSecretMasker, type Plan, sensitiveTexts } from "@landform/plan";
@@ -9,8 +10,10 @@ import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
 import { rootVariables } from "./root-variables.js";
-import { type PolicyResult, runPolicy } from "./run-policy.js";
+import { type ObservedResult, type PolicyResult, runPolicy } from "./run-policy.js";
 import { sourceMistakes } from "./source-mistakes.js";
+import { type PolicyCopy, SpareCopies } from "./spare-copies.js";
+import { costlyNearMisses } from "./trials.js";
 
 /** The check of one plan by some policies. It remembers which unknown values they have read, for the apply. */
 export class PlanCheck {
@@ -20,7 +23,8 @@ export class PlanCheck {
   readonly #input: PolicyInput;
   /** For each policy, the keys of the slots in which it has read an unknown value. */
   readonly #unknowns = new Map<Policy, Set<string>>();
-  /** The policies that a fresh copy has shown to skip values for reasons of their own. */
+  readonly #copies: SpareCopies;
+  /** The policies that have taken the same steps as a fresh copy, for the whole plan. */
   readonly #stateless = new Set<Policy>();
   /** For a policy that is an object, the keys of the slots that it reads when it is shown the plan once more. */
   readonly #reread = new Map<Policy, ReadonlySet<string>>();
@@ -32,6 +36,7 @@ export class PlanCheck {
     this.#subject = subject;
     this.#runtime = runtime;
     this.#input = buildInput(subject);
+    this.#copies = new SpareCopies({ policies, runtime });
   }
 
   get names(): readonly string[] {
@@ -46,7 +51,10 @@ export class PlanCheck {
   /** Run every policy on the plan, and return their findings. */
   async run(): Promise<readonly Diagnostic[]> {
     const mistakes = await sourceMistakes(this.#policies, this.#runtime, this.#subject, this.#input);
-    this.#findings = [...mistakes, ...(await this.#run(this.#policies, this.#input.whole))];
+    const found = [...mistakes, ...(await this.#run(this.#policies, this.#input.whole))];
+    const { observer, loader } = this.#runtime;
+    // After an error, the policy that would use a stored one may not have run.
+    this.#findings = hasErrors(found) ? found : [...found, ...observer.stored.problems(loader.files)];
     return this.#masked(this.#findings);
   }
 
@@ -79,34 +87,40 @@ export class PlanCheck {
     });
   }
 
-  /** A policy that passes without reading the values that it waited for may have cached them, so a fresh copy decides. */
+  /** `learned` are the keys of the slots whose values are new, and empty for the plan itself. */
   async #runOne(policy: Policy, items: Items, learned: readonly string[]): Promise<PolicyResult> {
-    const awaited = learned.filter((key) => this.#unknowns.get(policy)?.has(key));
-    const unread = new Set(awaited);
-    const run = (copy: Policy, runtime: PolicyRuntime): Promise<PolicyResult> =>
-      runPolicy(copy, {
+    const unread = new Set(learned.filter((key) => this.#unknowns.get(policy)?.has(key)));
+    const run = (copy: Pick<PolicyCopy, "policy" | "runtime">, trialSite?: string): Promise<ObservedResult> =>
+      runPolicy(copy.policy, {
         subject: this.#subject,
         input: this.#input,
-        runtime,
+        runtime: copy.runtime,
         items,
         read: (key) => void unread.delete(key),
         readUnknown: (key) => this.#unknowns.set(policy, (this.#unknowns.get(policy) ?? new Set()).add(key)),
-        onLate: (finding) => this.#late.push(finding),
+        onLate: (finding) => void (trialSite === undefined && this.#late.push(finding)),
+        trialSite,
       });
-    const result = await run(policy, this.#runtime);
-    const skipped = unread.size;
-    const isWhole = items === this.#input.whole;
-    if (skipped === 0 || hasErrors(result.findings) || (!isWhole && this.#stateless.has(policy))) return result;
+    let result = await run({ policy, runtime: this.#runtime });
+    if (hasErrors(result.findings)) return result;
     if (this.#runtime.objects.has(policy)) {
+      if (unread.size === 0) return result;
       const reread = await this.#rereadBy(policy);
       return [...unread].every((key) => reread.has(key)) ? result : keepsState(policy);
     }
-    const { value: fresh, diagnostics } = await this.#runtime.reload();
-    if (hasErrors(diagnostics)) return { findings: diagnostics, hasFailed: true };
-    const second = await run(fresh.policies[this.#policies.indexOf(policy)] ?? policy, fresh.runtime);
-    // Where it sees only some items, a rule about several changes skips values at each step. Loading is slow.
-    if (unread.size === skipped && !isWhole) this.#stateless.add(policy);
-    return second;
+    // A policy may remember what it has checked, or a value that was unknown, so a fresh copy decides.
+    if (learned.length > 0 && !this.#stateless.has(policy)) {
+      const { value: copy, diagnostics } = await this.#copies.take(policy, true);
+      if (copy === undefined) return { findings: diagnostics, hasFailed: true };
+      const { steps } = result.observation;
+      result = await run(copy);
+      if (hasErrors(result.findings)) return result;
+      if (items === this.#input.whole && isDeepStrictEqual(steps, result.observation.steps))
+        this.#stateless.add(policy);
+    }
+    const types = learned.length === 0 ? result.observation.types.problems(this.#subject) : [];
+    const misses = await costlyNearMisses(policy, result, { copies: this.#copies, run });
+    return { findings: [...result.findings, ...types, ...misses], hasFailed: false };
   }
 
   /** An object cannot be loaded again. If it skips a value for the plan that it first read it in, it has kept state. */

@@ -17,3 +17,10 @@ export interface PlanToCheck {
   readonly providers: readonly ProviderSchemas[];
   readonly schemasOf: (provider: Provider) => ProviderSchemas | undefined;
 }
+
+/** Whether a provider of the plan has a resource type, a data source or an action of this name. */
+export function isKnownType({ providers }: PlanToCheck, name: string): boolean {
+  return providers.some(({ resourceTypes, dataSources, actions }) =>
+    [resourceTypes, dataSources, actions].some((schemas) => schemas.get(name) !== undefined),
+  );
+}

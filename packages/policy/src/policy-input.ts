@@ -1,3 +1,4 @@
+import { inspect } from "node:util";
 import { formatAbsActionInstance, formatAbsProviderConfig, formatAbsResourceInstance } from "@landform/addrs";
 import type { SourceRange } from "@landform/diagnostics";
 import type { GuardedStep } from "@landform/engine";
@@ -14,6 +15,7 @@ type ItemLists = { readonly [List in keyof Items]: Items[List][number][] };
 const idleReader = (): Reader => ({
   read() {},
   readUnknown() {},
+  listed() {},
   typed: new Set(),
   fail(message) {
     throw new TypeError(message);
@@ -25,6 +27,8 @@ export class PolicyInput {
   /** Every address that a finding may name, with the block that declares it, if the configuration still has one. */
   readonly ranges = new Map<string, SourceRange | undefined>();
   readonly slots = new Map<string, Slot>();
+  /** Those of the changes and resources. */
+  readonly types = new Set<string>();
   readonly #all = emptyLists();
   readonly #byAddress = new Map<string, ((lists: ItemLists) => void)[]>();
   #whole: Items | undefined;
@@ -45,6 +49,8 @@ export class PolicyInput {
 
   /** A frozen item that has no other members. `what` is such as "A change". */
   item<T extends object>(what: string, members: T): T {
+    // Node would print `after: [Getter]`.
+    if (!Array.isArray(members)) Object.defineProperty(members, inspect.custom, { value: () => ({ ...members }) });
     return strictMembers(Object.freeze(members), what, this.reader);
   }
 

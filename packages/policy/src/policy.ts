@@ -25,7 +25,7 @@ export interface PolicyContext {
   readonly outputs: readonly PolicyOutput[];
   /** The provider actions that applying the plan runs. */
   readonly invocations: readonly PolicyInvocation[];
-  /** The `provider` blocks of all modules. */
+  /** The `provider` blocks of all modules, and the providers that are used without one. */
   readonly providers: readonly PolicyProvider[];
   /** The `module` blocks of all modules. */
   readonly modules: readonly PolicyModule[];
@@ -101,7 +101,7 @@ export interface PolicyProvider {
   readonly address: string;
   /** Such as `module.app`. Empty in the root module. */
   readonly module: string;
-  /** The label of the block, such as `aws`. */
+  /** The label of the block, or else the provider's type, such as `aws`. */
   readonly name: string;
   readonly alias: string | undefined;
   /** Such as `registry.terraform.io/hashicorp/aws`. */

@@ -1,13 +1,14 @@
-import { type Diagnostic, isRecord, quoted, type Severity } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, isRecord, quoted, type Severity } from "@landform/diagnostics";
 import { runUserCode } from "@landform/typescript";
 import { objectOrNull } from "./add-changes.js";
 import { withCloneableProxies } from "./clone-value.js";
 import type { PolicyRuntime } from "./load-policies.js";
+import { Observation } from "./observe/observation.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy, PolicyContext, ReportFinding } from "./policy.js";
 import { type Items, type PolicyInput, variablesKey } from "./policy-input.js";
 import type { PolicyObject } from "./policy-value.js";
-import { misspelledName, type Reader, strictMembers, watchMembers } from "./strict-members.js";
+import { asView, misspelledName, type Reader, strictMembers, watchMembers } from "./strict-members.js";
 
 export interface PolicyRun {
   readonly subject: PlanToCheck;
@@ -18,6 +19,8 @@ export interface PolicyRun {
   readonly readUnknown: Reader["readUnknown"];
   /** Receives a finding that is reported after the run has ended. */
   readonly onLate: (finding: Diagnostic) => void;
+  /** For a trial: the site of the near miss that counts as a match. */
+  readonly trialSite?: string | undefined;
 }
 
 export interface PolicyResult {
@@ -27,10 +30,16 @@ export interface PolicyResult {
   readonly hasFailed: boolean;
 }
 
+export interface ObservedResult extends PolicyResult {
+  /** The findings that the policy has meant: its reports and what it has thrown, but not its own faults. */
+  readonly verdicts: readonly Diagnostic[];
+  readonly observation: Observation;
+}
+
 /** Call a policy's `check` once, and wait for all that it starts. */
-export async function runPolicy(policy: Policy, run: PolicyRun): Promise<PolicyResult> {
-  const { input, items, subject, read, readUnknown } = run;
-  const { loader, timeoutMs, definitions } = run.runtime;
+export async function runPolicy(policy: Policy, run: PolicyRun): Promise<ObservedResult> {
+  const { input, items, subject, readUnknown, trialSite } = run;
+  const { loader, timeoutMs, definitions, observer } = run.runtime;
   const name = quoted(policy.name);
   const extra = { kind: "policy", policy: policy.name } as const;
   const findings: Diagnostic[] = [];
@@ -39,6 +48,11 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<PolicyR
   const fail = (message: string): never => {
     mistake ??= new Error(message);
     throw mistake;
+  };
+  const observation = new Observation({ files: loader.files, types: input.types, fail, trialSite });
+  const read = (key: string): void => {
+    observation.steps.reads++;
+    run.read(key);
   };
   const reporter =
     (severity: Severity, summary: string): ReportFinding =>
@@ -58,11 +72,21 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<PolicyR
     });
     if (mistake !== undefined) throw mistake;
     definitions.checkLateOnes();
+    mistake = hasErrors(findings) ? undefined : observation.failures.first(findings.length > 0);
+    if (mistake !== undefined) throw mistake;
   };
-  input.setReader({ read, readUnknown, fail, typed: new Set() });
+  let hasThrownVerdict = false;
+  const noteThrown = (error: unknown): never => {
+    hasThrownVerdict = mistake === undefined && !(error instanceof TypeError);
+    throw error;
+  };
+  const listed: Reader["listed"] = (view, names) => observation.copies.noteListing(view, names);
+  input.setReader({ read, readUnknown, listed, fail, typed: new Set() });
+  observer.current = observation;
   const { diagnostics } = await withCloneableProxies(() =>
-    runUserCode(check, { what: `The policy ${name}`, timeoutMs, files: loader.files }),
+    runUserCode(() => check().catch(noteThrown), { what: `The policy ${name}`, timeoutMs, files: loader.files }),
   );
+  observer.current = undefined;
   input.setReader(undefined);
   report = run.onLate;
   const failures = diagnostics.map((failure) => ({
@@ -70,7 +94,8 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<PolicyR
     extra,
     detail: `${failure.detail}\n\nA policy that fails denies the plan.`,
   }));
-  return { findings: [...findings, ...failures], hasFailed: failures.length > 0 };
+  const all = [...findings, ...failures];
+  return { findings: all, verdicts: hasThrownVerdict ? all : findings, hasFailed: failures.length > 0, observation };
 }
 
 /** One policy serves many configurations, so only a name that is close to a declared one is taken for a mistake. */
@@ -82,7 +107,7 @@ function variablesView(input: PolicyInput): PolicyObject {
     const advice = `If only some configurations have it, test for it first: ${quoted(name)} in variables.`;
     input.reader().fail(`There is no variable ${quoted(name)}. Did you mean ${quoted(meant)}? ${advice}`);
   };
-  return watchMembers(variables, { onMissing: check, onAbsent: check });
+  return asView(watchMembers(variables, { onMissing: check, onAbsent: check }), "data");
 }
 
 /** `changes.map(…)` in place of a loop gives a list of empty results, or of promises of them. */

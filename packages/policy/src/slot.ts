@@ -53,8 +53,9 @@ export class Slot {
       const { schema, owner = this.address, isExpected = () => false } = this.#options;
       const value = this.#current ?? this.planned;
       const fail = (message: string): never => this.#reader().fail(message);
+      const onList: Reader["listed"] = (...listing) => this.#reader().listed(...listing);
       this.#shown.push(value);
-      this.#view = valueView(value, schema && impliedType(schema), { owner, isExpected, onUnknown, fail });
+      this.#view = valueView(value, schema && impliedType(schema), { owner, isExpected, onUnknown, onList, fail });
     }
     if (isUnknown(this.#view)) onUnknown();
     return this.#view;

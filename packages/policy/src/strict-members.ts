@@ -8,6 +8,8 @@ export interface Reader {
   read(key: string): void;
   /** It has read an unknown part of the value with this key. */
   readUnknown(key: string): void;
+  /** It has listed the members of `view`, as each way of copying does. `names` are those that have a value. */
+  listed(view: object, names: readonly string[]): void;
   /** Throws, and fails the policy even if it catches that. */
   fail(message: string): never;
   /** The items whose `type` it has read. */
@@ -20,6 +22,22 @@ export interface MemberHooks {
   readonly onMissing?: (name: string) => void;
   /** A member that does not exist is asked for with `valueAt` or `Object.hasOwn`. */
   readonly onAbsent?: (name: string) => void;
+  readonly onList?: Reader["listed"];
+}
+
+/** An item or a list of the context, an object or a list of objects that a schema describes, or any other value. */
+export type ViewKind = "item" | "attributes" | "blocks" | "data";
+
+const viewKinds = new WeakMap<object, ViewKind>();
+
+/** `undefined` for a value that is not an object or a list of the plan. */
+export function viewKind(value: unknown): ViewKind | undefined {
+  return typeof value === "object" && value !== null ? viewKinds.get(value) : undefined;
+}
+
+export function asView<T extends object>(view: T, kind: ViewKind): T {
+  viewKinds.set(view, kind);
+  return view;
 }
 
 /** What `await`, `JSON.stringify` and common libraries look for in any object, and indexes past the end of a list. */
@@ -29,7 +47,8 @@ const probed = /^(?:then|toJSON|length|inspect|nodeType|asymmetricMatch|-?\d+)$|
 const probedByNode = /^(?:size|href)$/;
 
 /** `target`, reporting the use of its members. The `in` operator is not reported. */
-export function watchMembers<T extends object>(target: T, { onRead, onMissing, onAbsent }: MemberHooks): T {
+export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T {
+  const { onRead, onMissing, onAbsent, onList } = hooks;
   const lacks = (name: string): boolean => !(name in target) && !probed.test(name);
   const get = (_: T, name: string | symbol): unknown => {
     const member: unknown = Reflect.get(target, name);
@@ -38,26 +57,42 @@ export function watchMembers<T extends object>(target: T, { onRead, onMissing, o
     else if (!(probedByNode.test(name) && /[( ]node:/.test(callerOf(get)))) onMissing?.(name);
     return member;
   };
-  return new Proxy(target, {
+  const hasValue = (name: string): boolean => {
+    const member = Object.getOwnPropertyDescriptor(target, name);
+    return member?.value !== undefined || member?.get !== undefined;
+  };
+  const view: T = new Proxy(target, {
     get,
+    ownKeys() {
+      onList?.(view, Array.isArray(target) ? [] : Object.keys(target).filter(hasValue));
+      return Reflect.ownKeys(target);
+    },
     getOwnPropertyDescriptor(_, name) {
       if (typeof name === "string" && lacks(name)) onAbsent?.(name);
       return Reflect.getOwnPropertyDescriptor(target, name);
     },
   });
+  return view;
 }
+
+/** What lodash looks for, and the members by which a policy can tell items apart. */
+const askedOfAnyItem =
+  /^(?:actions|address|after|alias|before|callee|config|isSensitive|mode|module|name|provider|source|type|version)$/;
 
 /** `target` with a fixed set of members. `what` starts the message about any other. */
 export function strictMembers<T extends object>(target: T, what: string, reader: () => Reader): T {
+  const onMissing = (name: string): void => {
+    const names = Array.isArray(target) ? ["length"] : Object.keys(target);
+    const advice = didYouMean(name, names) || (Array.isArray(target) ? "" : ` It has ${names.join(", ")}.`);
+    reader().fail(`${what} has no member ${quoted(name)}.${advice}`);
+  };
   const view: T = watchMembers(target, {
     onRead: (name) => void (name === "type" && reader().typed.add(view)),
-    onMissing(name) {
-      const names = Array.isArray(target) ? ["length"] : Object.keys(target);
-      const advice = didYouMean(name, names) || (Array.isArray(target) ? "" : ` It has ${names.join(", ")}.`);
-      reader().fail(`${what} has no member ${quoted(name)}.${advice}`);
-    },
+    onMissing,
+    onAbsent: (name) => void (Array.isArray(target) || askedOfAnyItem.test(name) || onMissing(name)),
+    onList: (...listing) => reader().listed(...listing),
   });
-  return view;
+  return asView(view, "item");
 }
 
 /** The name that `given` differs from only by case, underscores, or one wrong, missing, added or swapped letter. */

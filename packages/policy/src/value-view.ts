@@ -1,13 +1,15 @@
+import { inspect } from "node:util";
 import { asBool, asList, asMap, asNumber, asString, formatNumber, type Type, type Value } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { didYouMean } from "@landform/hcl";
 import { isUnknown, type PolicyObject, type PolicyValue, unknown } from "./policy-value.js";
-import { type MemberHooks, misspelledName, watchMembers } from "./strict-members.js";
+import { asView, type MemberHooks, misspelledName, type Reader, watchMembers } from "./strict-members.js";
 
 export interface ViewOptions {
   /** Starts messages: `aws_instance`. */
   readonly owner: string;
   readonly onUnknown: () => void;
+  readonly onList: Reader["listed"];
   readonly fail: (message: string) => never;
   /** Whether a policy for many types may expect an attribute at this path of names, although this type has none. */
   readonly isExpected: (path: readonly string[]) => boolean;
@@ -39,7 +41,8 @@ export function valueView(
     case "tuple": {
       const element = elementOf(type);
       const elements = asList(value).map((each) => valueView(each, element, options, path));
-      return watched(elements, options, element && listHooks(element, options, path));
+      const view = watched(elements, options, element && listHooks(element, options, path));
+      return asView(view, element?.kind === "object" ? "blocks" : "data");
     }
     case "map":
     case "object":
@@ -62,18 +65,27 @@ function objectView(
       ? valueView(member, elementOf(type), options, path)
       : valueView(member, attributes.get(name), options, [...path, name]),
   ]);
-  return watched(Object.fromEntries(entries), options, attributes && objectHooks(attributes, options, path));
+  const view = watched(Object.fromEntries(entries), options, attributes && objectHooks(attributes, options, path));
+  return asView(view, attributes ? "attributes" : "data");
 }
 
 function watched<T extends object>(container: T, { onUnknown }: ViewOptions, hooks: MemberHooks | undefined): T {
-  Object.freeze(container);
-  if (!Object.values(container).some(isUnknown)) return hooks ? watchMembers(container, hooks) : container;
+  if (!Object.values(container).some(isUnknown)) {
+    Object.freeze(container);
+    return hooks ? watchMembers(container, hooks) : container;
+  }
+  // `util.inspect` reads the target of a proxy directly. For the result `this`, it prints the object as usual.
+  function onInspect(this: unknown): unknown {
+    onUnknown();
+    return this;
+  }
+  Object.freeze(Object.defineProperty(container, inspect.custom, { value: onInspect }));
   return watchMembers(container, { ...hooks, onRead: (_, member) => void (isUnknown(member) && onUnknown()) });
 }
 
 function objectHooks(
   attributes: ReadonlyMap<string, Type>,
-  { owner, fail, isExpected }: ViewOptions,
+  { owner, fail, isExpected, onList }: ViewOptions,
   path: readonly string[],
 ): MemberHooks {
   const check = (name: string): void => {
@@ -83,6 +95,7 @@ function objectHooks(
     );
   };
   return {
+    onList,
     onMissing: check,
     onAbsent: (name) => void (misspelledName(name, attributes.keys()) !== undefined && check(name)),
   };

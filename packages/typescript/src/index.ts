@@ -4,8 +4,11 @@ export { createLoader, type Loader, type LoaderOptions, type LoadOptions, realPa
 export type { FunctionCopies } from "./modules/function-copies.js";
 export { LocatedError } from "./modules/imported-names.js";
 export type { ModuleSystem } from "./modules/module-system.js";
+export { operate } from "./native-operators.js";
 export {
   type Callable,
+  type Handling,
+  type Observer,
   type Operations,
   type Origin,
   originMark,

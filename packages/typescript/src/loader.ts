@@ -8,7 +8,7 @@ import { FileChanges } from "./file-changes.js";
 import { Compiler } from "./modules/compiler.js";
 import type { FunctionCopies } from "./modules/function-copies.js";
 import { ModuleSystem } from "./modules/module-system.js";
-import { type Operations, operationRuntime } from "./operations.js";
+import { type Observer, type Operations, operationRuntime } from "./operations.js";
 import { type RunOptions, runUserCode } from "./run-user-code.js";
 import { syntaxTree } from "./syntax-tree.js";
 import { checkTimeLimit } from "./time-limit.js";
@@ -51,6 +51,8 @@ export interface LoaderOptions {
   readonly structuredClone?: (value: unknown) => unknown;
   /** Makes the user's files and packages of components perform their operations through the result. */
   readonly operations?: (modules: ModuleSystem) => Operations;
+  /** The same, in place of `operations`, for code that needs no check of what its functions capture and return. */
+  readonly observer?: (files: UserFiles) => Observer;
 }
 
 export interface LoadOptions extends Omit<RunOptions, "files"> {
@@ -124,6 +126,7 @@ async function createModuleSystem(
     env,
     enforcesAssertions,
     mainFiles = [],
+    observer,
     operations,
     structuredClone = globalThis.structuredClone,
   }: LoaderOptions,
@@ -153,17 +156,20 @@ async function createModuleSystem(
     fileChanges: operations && fileChanges,
     global: work === undefined ? globalThis : userGlobal(process),
     mainFiles: new Set(mainFiles.map(realPathOf)),
-    treatment: operations === undefined ? "plain" : "checked",
+    treatment: operations ? "checked" : observer ? "observed" : "plain",
     sharesPackages: work === undefined,
     importEntry: (specifier) =>
       entries[specifier]?.() ?? compiler.importShared(specifier, installationUrl(import.meta.url)),
     requireEntry: (specifier) => createRequire(installationUrl(import.meta.url))(specifier),
   });
-  if (operations === undefined) return modules;
-  const own = operations(modules);
+  const own = operations?.(modules) ?? observer?.(files);
+  if (own === undefined) return modules;
+  const drop = (result: unknown): void => {
+    work?.track(result);
+    own.dropped(result);
+  };
   // Calls of the runtime's direct members are not checked themselves.
-  const { capture, define, defineMember } = own;
-  Object.assign(runtime, { operations: operationRuntime(own), capture, define, defineMember });
+  Object.assign(runtime, own, { operations: operationRuntime(own), drop });
   return modules;
 }
 

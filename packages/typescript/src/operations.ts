@@ -57,12 +57,28 @@ export interface Operations {
   returned(value: unknown): unknown;
   /** Receives the value of a parameter that has a default. */
   defaulted(value: unknown): void;
+  /** Receives the result of a call that is a statement. */
+  dropped(result: unknown): void;
   /** Returns `callback`, which may run after the program. */
   readonly capture: (callback: unknown, readers: Readers) => unknown;
   /** Returns `callee`, which has just been created. `name` is the one that it gets from its place, if it has none. */
   readonly define: (callee: object, readers: () => Readers, name: string) => object;
   /** Returns `owner`, whose method or getter has just been created. */
   readonly defineMember: (owner: object, key: string, readers: () => Readers) => object;
+}
+
+/**
+ * How a handler discards an error: it prints it, it does nothing for a single statement whose only result was that error,
+ * or it does nothing for code that may expect the error.
+ */
+export type Handling = "prints" | "drops" | "skips";
+
+/** For code that gets real values, and is only watched. `value === undefined` reaches it as `hasType`. */
+export interface Observer extends Omit<Operations, "returned" | "capture" | "define" | "defineMember"> {
+  /** Receives an error that a handler discards. */
+  readonly discarded: (error: unknown, handling: Handling) => void;
+  /** Returns `object`, a literal with a `check` that has just been created. */
+  readonly created: (object: object) => object;
 }
 
 /** For each path that a function uses of the variables around it, such as `a.b`: the present value of `a`, and then the keys. */
@@ -77,7 +93,7 @@ export function originMark(origin: Exclude<Origin, "builtIn">): string {
 }
 
 /** Adds the steps that the compiler composes from `Operations`. */
-export function operationRuntime(operations: Operations): object {
+export function operationRuntime(operations: Operations | Observer): object {
   const runtime = {
     ...operations,
     /** A register for a value that the generated code needs twice. It is read before anything else is evaluated. */

@@ -6,6 +6,7 @@ import { stateOfBuiltIn } from "../api/built-in-values.js";
 import { isPlainObject, isSymbolic } from "../api/real-values.js";
 import { expressionOf } from "../api/reference.js";
 import { isCallable } from "./call.js";
+import { builtInRevision, keptBy, type PackageOf, packageRevision } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
 import { isObject } from "./symbolic.js";
 
@@ -46,22 +47,39 @@ interface Use {
 /** Keeps the cost of each call constant, also where many callbacks use one large library. */
 const maxFunctions = 200;
 
+export interface Watch {
+  /** The path of a value that has changed since the watch began. */
+  readonly findChange: () => string | undefined;
+  /** Whether the callback uses a package. Known only with `packageOf`. */
+  readonly usesPackage: boolean;
+}
+
 /**
- * Note the values that `callback` captures, and those of the program's functions and methods among them. The result gives
- * the path of one that has changed since. Instances of a package's classes count by their members only `withInstances`,
- * because a call of the callback may fill their caches.
+ * Note the values that `callback` captures, and those of the program's functions and methods among them. The state of
+ * packages and of their instances counts only with `packageOf`, because a call of the callback may fill their caches.
  */
-export function watchCaptures(callback: object, withInstances = false): () => string | undefined {
-  const uses: Use[] = [{ readers: captures.get(callback) ?? definitions.get(callback)?.() ?? {}, receiver: undefined }];
+export function watchCaptures(callback: object, packageOf?: PackageOf): Watch {
+  const withInstances = packageOf !== undefined;
+  const own = captures.get(callback) ?? definitions.get(callback)?.();
+  const uses: Use[] = [{ readers: own ?? { "its bound values": () => [callback] }, receiver: undefined }];
   const receivers = new Map<unknown, Set<unknown>>();
   const noted: { readonly path: string; readonly hasChanged: () => boolean }[] = [];
+  let usesPackage = false;
+  const stateOf = ({ value, owner }: Found): readonly unknown[] => {
+    const parts = contentsOf(value, withInstances);
+    // A method that is not the program's may read anything of its owner.
+    const holders = isCallable(value) && !isChecked(value) ? [...parts, owner] : parts;
+    const revisions = packageOf === undefined ? [] : holders.flatMap((each) => packageRevision(each, packageOf) ?? []);
+    usesPackage ||= revisions.length > 0;
+    return [...parts, ...revisions, holders.reduce((sum: number, each) => sum + builtInRevision(each), 0)];
+  };
   for (const { readers, receiver, through } of uses) {
     for (const [path, read] of Object.entries(readers)) {
       const found = resolve(read, receiver, withInstances);
       if (found === undefined) continue;
-      const contents = contentsOf(found.value, withInstances);
+      const contents = stateOf(found);
       const hasChanged = (): boolean => {
-        const present = contentsOf(resolve(read, receiver, withInstances)?.value, withInstances);
+        const present = stateOf(resolve(read, receiver, withInstances) ?? { value: undefined, owner: undefined });
         return present.length !== contents.length || present.some((part, index) => !Object.is(part, contents[index]));
       };
       noted.push({ path: through === undefined ? path : `${path} through ${through}`, hasChanged });
@@ -73,7 +91,7 @@ export function watchCaptures(callback: object, withInstances = false): () => st
       }
     }
   }
-  return () => noted.find(({ hasChanged }) => hasChanged())?.path;
+  return { findChange: () => noted.find(({ hasChanged }) => hasChanged())?.path, usesPackage };
 }
 
 /** The functions that code could call, given `value` as a whole. */
@@ -88,6 +106,8 @@ function methodsOf(value: unknown): readonly Found[] {
           ...inherited(Object.getPrototypeOf(prototype), owner),
         ]
       : [];
+  const bound = keptBy(value)?.bound;
+  if (bound !== undefined) return [{ value: bound.callee, owner: bound.receiver }];
   if (isCallable(value)) return [{ value, owner: undefined }, ...inherited(value.prototype, undefined)];
   return isObject(value) ? inherited(Object.getPrototypeOf(value), value) : [];
 }
@@ -159,10 +179,16 @@ function contentsOf(value: unknown, withInstances: boolean): readonly unknown[] 
     if (code !== undefined) parts[index] = code;
     else if (parts.length < maxParts && !seen.has(part)) {
       seen.add(part);
-      for (const inner of partsOf(part, withInstances)) parts.push(inner);
+      for (const inner of [...partsOf(part, withInstances), ...keptParts(part)]) parts.push(inner);
     }
   }
   return parts;
+}
+
+/** A bound function of the program uses only some members of its `this`, which its own readers give. */
+function keptParts(value: unknown): readonly unknown[] {
+  const { bound, args = [] } = keptBy(value) ?? {};
+  return bound === undefined || definitions.has(Object(bound.callee)) ? args : [bound.callee, bound.receiver, ...args];
 }
 
 /** Of a class of Node or of a package. Streams, connections and the like change by themselves, and are left out. */

@@ -12,6 +12,7 @@ import { capture, define, defineMember, mayDeclare } from "./captures.js";
 import { collectionRules } from "./collection-rules.js";
 import { deferText } from "./deferred-text.js";
 import { callChecked, returned, watched } from "./escapes.js";
+import { HiddenState, type PackageOf } from "./hidden-state.js";
 import { jsonRules } from "./json-rules.js";
 import { languageRules } from "./language-rules.js";
 import { Members } from "./members.js";
@@ -27,6 +28,7 @@ export interface GuardOptions {
   originOf(callee: object): Origin;
   /** Whether code that is not checked may read `object` at any time. */
   isSharedState(object: object): boolean;
+  readonly packageOf: PackageOf;
   /** The checked form of a function that Node has loaded, if one can be made. */
   checkedCopy?(callee: Callable): Callable | undefined;
   /** Receives each function that the program calls, or passes to another. */
@@ -50,10 +52,11 @@ const storingMethods = new Set([
 export function createGuard(options: GuardOptions): Operations {
   trustApi(api);
   const members = new Members(options.isSharedState);
+  const state = new HiddenState(options.packageOf);
   const origins = new WeakMap<object, Rule>();
   const checkedForm = (value: unknown): unknown =>
     isCallable(value) && !isSymbolic(value) && !isChecked(value) ? (options.checkedCopy?.(value) ?? value) : value;
-  const packageRule: Rule = (call) => callPackage({ ...call, args: call.args.map(checkedForm) });
+  const packageRule: Rule = (call) => callPackage({ ...call, args: call.args.map(checkedForm) }, state);
   const ruleByOrigin = (callee: Callable): Rule => {
     if (options.originOf(callee) === "package") return packageRule;
     // A bound function does not show whose it is.
@@ -74,6 +77,12 @@ export function createGuard(options: GuardOptions): Operations {
     origins.set(callee, rule);
     return rule;
   };
+  const callUnchecked = (call: Call): unknown => {
+    const rule = ruleFor(call.callee, call.name.replace(/^new /, ""));
+    const result = rule(call, checks);
+    if (rule !== packageRule) state.afterBuiltInCall(call, result);
+    return result;
+  };
   const resolve = (callee: unknown, name: string, role: string): Callable => {
     if (!isCallable(callee)) throw new TypeError(`${name || "The value"} is not a ${role}`);
     options.onUse?.(callee);
@@ -89,6 +98,7 @@ export function createGuard(options: GuardOptions): Operations {
     define,
     defineMember,
     defaulted: (value) => assumePresent(expressionOf(value) ?? ""),
+    dropped: (result) => state.drop(result),
     number,
     typeOf,
     hasType,
@@ -97,8 +107,14 @@ export function createGuard(options: GuardOptions): Operations {
       return operator === "+" ? binary(operator, printed(left), printed(right)) : binary(operator, left, right);
     },
     get: (object, key) => members.get(object, key),
-    place: (object, key) => members.place(object, key),
-    remove: (object, key) => members.remove(object, key),
+    place(object, key) {
+      state.write(object);
+      return members.place(object, key);
+    },
+    remove(object, key) {
+      state.write(object);
+      return members.remove(object, key);
+    },
     newKey: (key) => members.newKey(key),
     patternKey: (key) => toPrimitive(key, "string"),
     enumerate: (value) => members.enumerate(value),
@@ -106,6 +122,7 @@ export function createGuard(options: GuardOptions): Operations {
     iterate(value) {
       refuseSymbolic(value, "iterate over it", "Use for_each, map or dynamic, known(...) for a variable, or compute.");
       members.observe(value);
+      state.iterate(value);
       return value;
     },
     callee(given, receiver, name) {
@@ -114,9 +131,16 @@ export function createGuard(options: GuardOptions): Operations {
       const callee = resolve(given, name, "function");
       return (...args) => {
         for (const value of args) if (typeof value === "function") options.onUse?.(value);
-        if (isChecked(callee)) return callChecked(callee, receiver, args);
-        if (storingMethods.has(callee)) members.checkStored(receiver, args);
-        return ruleFor(callee, name)({ callee, receiver, args, name, isConstruction: false }, checks);
+        if (isChecked(callee)) {
+          const result = callChecked(callee, receiver, args);
+          state.afterOwnCall();
+          return result;
+        }
+        if (storingMethods.has(callee)) {
+          members.checkStored(receiver, args);
+          state.write(receiver);
+        }
+        return callUnchecked({ callee, receiver, args, name, isConstruction: false });
       };
     },
     constructorOf(given, name) {
@@ -124,7 +148,7 @@ export function createGuard(options: GuardOptions): Operations {
       const callee = resolve(given, name, "constructor");
       const construct = (args: unknown[]): unknown => {
         const call = { callee, receiver: undefined, args, name: `new ${name}`, isConstruction: true };
-        return isChecked(callee) ? constructOwn(call, members) : ruleFor(callee, name)(call, checks);
+        return isChecked(callee) ? constructOwn(call, members) : callUnchecked(call);
       };
       return new Proxy(Object, { construct: (_, args) => Object(construct(args)) });
     },

@@ -1,3 +1,4 @@
+import { operate } from "@landform/typescript";
 import { encodeExpression } from "../api/encode.js";
 import { factsOf, isBlock } from "../api/facts.js";
 import { isPlainObject, isSymbolic, snapshotOf } from "../api/real-values.js";
@@ -112,35 +113,6 @@ export function hasType(value: unknown, name: string): boolean {
   assumeNonNull(code);
   assumePrimitive(code, "take it for a single value");
   return false;
-}
-
-type Operator = (left: never, right: never) => unknown;
-
-/** JavaScript's own operators. The types only satisfy the compiler. */
-const native: Readonly<Record<string, Operator>> = {
-  "+": (a: number, b: number) => a + b,
-  "-": (a: number, b: number) => a - b,
-  "*": (a: number, b: number) => a * b,
-  "/": (a: number, b: number) => a / b,
-  "%": (a: number, b: number) => a % b,
-  "**": (a: number, b: number) => a ** b,
-  "&": (a: number, b: number) => a & b,
-  "|": (a: number, b: number) => a | b,
-  "^": (a: number, b: number) => a ^ b,
-  "<<": (a: number, b: number) => a << b,
-  ">>": (a: number, b: number) => a >> b,
-  ">>>": (a: number, b: number) => a >>> b,
-  "<": (a: number, b: number) => a < b,
-  ">": (a: number, b: number) => a > b,
-  "<=": (a: number, b: number) => a <= b,
-  ">=": (a: number, b: number) => a >= b,
-  // biome-ignore lint/suspicious/noDoubleEquals: this is the operator that the program wrote
-  "==": (a: number, b: number) => a == b,
-  instanceof: (a: object, b: typeof Object) => a instanceof b,
-};
-
-function operate(operator: string, left: unknown, right: unknown): unknown {
-  return Reflect.apply(native[operator] ?? Number, undefined, [left, right]);
 }
 
 /** Every binary operator but `in`. */

@@ -8,6 +8,7 @@ import { collector, trusted } from "../api/shared.js";
 import { type Call, invoke, isCallable } from "./call.js";
 import { deferText } from "./deferred-text.js";
 import { type Answer, callChecked, LateValues, noteKept, returnedLater, watched } from "./escapes.js";
+import type { HiddenState } from "./hidden-state.js";
 import { isChecked } from "./origins.js";
 import { isObject, refuseValue } from "./symbolic.js";
 
@@ -23,7 +24,16 @@ const copy = (value: unknown): unknown => mapLeaves(value, (leaf) => leaf);
 /** The callbacks of the package call that is running. */
 let recording: Callback[] | undefined;
 
-export function callPackage(given: Call): unknown {
+let callbackCalls = 0;
+
+export function callPackage(call: Call, state: HiddenState): unknown {
+  const before = callbackCalls;
+  const result = callAndVerify(call);
+  state.afterPackageCall(call, result, callbackCalls !== before);
+  return result;
+}
+
+function callAndVerify(given: Call): unknown {
   const plain = { ...given, args: given.args.map((value) => (isOwnFunction(value) ? recorded(value) : value)) };
   const call = watched(plain);
   const data = [call.receiver, call.args];
@@ -89,6 +99,7 @@ const thrownByProgram = new WeakSet<object>();
 function recorded(callback: Callable): Callable {
   const apply = (_: Callable, receiver: unknown, args: unknown[]): unknown => {
     const callbacks = recording;
+    callbackCalls++;
     const firstTwo = copy(args.slice(0, 2));
     try {
       const result = callChecked(callback, receiver, args);

@@ -45,12 +45,20 @@ export class Computations {
     if (call === undefined) return functionError("only a TypeScript program can use this function");
     const { value: plain, marks } = withoutMarksDeep(inputs);
     const what = `${call.what} at ${call.file}:${call.line}`;
-    const evaluate = async (): Promise<Value> => {
+    const callOnce = (): unknown => {
       const values: readonly unknown[] = Object(toJavaScript(plain));
-      const result = await call.run(
+      return call.run(
         call.inputs.map((code, at) => this.#originals.restore(computationsSelectedBy(code, computations), values[at])),
       );
+    };
+    const evaluate = async (): Promise<Value> => {
+      const result = await callOnce();
       const converted = fromJavaScript(result);
+      // A counter or a random generator inside of a package shows only in the next result.
+      if (call.usesPackage && digestOf(fromJavaScript(await callOnce())) !== digestOf(converted))
+        throw new Error(
+          "It gives another result each time. Get the changing value outside of compute, or from a resource.",
+        );
       this.#originals.add(id, result);
       return converted;
     };
@@ -95,7 +103,7 @@ async function withUnchangedFiles(run: () => Promise<Value>, { moment }: Deferre
 
 /** The program has ended, so it would miss what `callback` changes, and nothing else would notice a failure of its work. */
 async function withoutEffects(run: () => Promise<Value>, callback: object, loader: Loader): Promise<Value> {
-  const findChange = watchCaptures(callback);
+  const { findChange } = watchCaptures(callback);
   let result: Promise<Value> | undefined;
   const isComplete = await loader
     .complete(() => {

@@ -4,7 +4,7 @@ import { checkLocalPrefix } from "@landform/config";
 import type { Loader, Operations, SourceLine, UserFiles } from "@landform/typescript";
 import { computeFunction } from "../api/function-names.js";
 import { type Collector, type Computation, type Facts, type Json, refuse } from "../api/shared.js";
-import { watchCaptures } from "../guard/captures.js";
+import { type Watch, watchCaptures } from "../guard/captures.js";
 import { functionName } from "../guard/rule-table.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
@@ -82,11 +82,11 @@ export class DeclarationCollector implements Collector {
   }
 
   defer(computation: Computation): string {
-    if (computation.callback !== undefined) this.#holdCaptures(computation.callback);
+    const usesPackage = computation.callback !== undefined && this.#holdCaptures(computation.callback).usesPackage;
     const inputs = computation.inputs.map((input) => this.#substituted(input));
     const code = `${computeFunction}(${this.#computations.length}, [${inputs.join(", ")}])`;
     const moment = this.#surroundings.loader.fileChanges.now();
-    this.#computations.push({ ...computation, inputs, code, moment, ...this.#place() });
+    this.#computations.push({ ...computation, inputs, code, moment, usesPackage, ...this.#place() });
     return code;
   }
 
@@ -120,7 +120,7 @@ export class DeclarationCollector implements Collector {
     this.#lastId = firstId;
     this.#repeating = name;
     // The first call may have filled a cache. What the second changes, each element would change.
-    const findChange = watchCaptures(callback);
+    const { findChange } = watchCaptures(callback);
     try {
       if (isDeepStrictEqual(build(), result) && findChange() === undefined) return result;
     } finally {
@@ -211,15 +211,16 @@ export class DeclarationCollector implements Collector {
     return code;
   }
 
-  #holdCaptures(callback: object): void {
-    const findChange = watchCaptures(callback, true);
+  #holdCaptures(callback: object): Watch {
+    const watch = watchCaptures(callback, this.#surroundings.loader.modules.packageOf);
     this.checkAtEnd(() => {
-      const changed = findChange();
+      const changed = watch.findChange();
       return (
         changed &&
-        `The function of compute reads ${changed}, which changes before the engine calls it. Pass that as an input, or copy it to a const.`
+        `The function of compute reads ${changed}, which changes before the engine calls it. Pass that as an input, or copy it to a const. Configure a package before the first compute that uses it.`
       );
     });
+    return watch;
   }
 
   #keepUnusedComputations(): void {

@@ -22,6 +22,8 @@ export interface DeferredCall extends Computation, Place {
   readonly code: string;
   /** When JavaScript would have called it. */
   readonly moment: Moment;
+  /** It is the function of `compute` and uses a package, whose own variables cannot be watched. */
+  readonly usesPackage: boolean;
 }
 
 export interface Program {

@@ -74,6 +74,7 @@ class Run {
         (this.#operations = createGuard({
           originOf: (callee) => (this.#copies?.originOf(callee) === "package" ? "package" : modules.originOf(callee)),
           isSharedState: (object) => modules.isSharedState(object),
+          packageOf: modules.packageOf,
           // An inline program has imported Node's modules before, so the loader has not adapted them.
           checkedCopy: (callee) => this.#copies && (this.#copies.copyOf(callee) ?? loader.fileChanges.watched(callee)),
           onUse: (callee) => this.#used.add(callee),

@@ -176,10 +176,13 @@ it("shows a policy a bounded number of items for each change, and still finds th
   expect(visits).toBeLessThan(count * 260);
 });
 
-it("loads a policy afresh that has cached an unknown value", async () => {
-  const check =
-    'check({ changes, deny }) { acl ??= changes.find(({ name }) => name === "a").after.input.acl; if (acl === "public") deny("No."); }';
-  writeFileSync("p.ts", `let acl; export default { name: "p", ${check} };`);
+it.each([
+  'kept ??= a.after.input.acl; if (kept === "public") deny("No.");',
+  'const { acl } = a.after.input; if (kept) return; kept = true; if (acl === "public") deny("No.");',
+  'if (inspect(a, { depth: 9 }).includes("public")) deny("No.");',
+])("checks the real value with %s", async (body) => {
+  const check = `check({ changes, deny }) { const a = changes.find(({ name }) => name === "a"); ${body} }`;
+  writeFileSync("p.ts", `import { inspect } from "node:util"; let kept; export default { name: "p", ${check} };`);
   expect(await applied(bucket("a", late), undefined, { policies: ["p.ts"] })).toEqual({
     findings: ["error No."],
     state: ["setting"],

@@ -51,19 +51,22 @@ export async function openPolicies(
 
 async function load(sources: readonly PolicySource[], env: Environment): Promise<WithDiagnostics<LoadedPolicies>> {
   const { openLoader, timeLimitMs } = await import("../typescript-loader.js");
-  const { cloneValue, Definitions, loadPolicies } = await import("@landform/policy/check");
+  const { cloneValue, Definitions, loadPolicies, PolicyObserver } = await import("@landform/policy/check");
   const definitions = new Definitions();
+  const observer = new PolicyObserver();
   const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
   const loader = await openLoader(env, {
     awaitsBackgroundWork: true,
     enforcesAssertions: true,
     modules: { "landform/policy": async () => entry },
     structuredClone: cloneValue,
+    observer: observer.operations,
   });
   const reload = (): Promise<WithDiagnostics<LoadedPolicies>> => load(sources, env);
   const runtime = {
     loader,
     definitions,
+    observer,
     timeoutMs: timeLimitMs(env),
     limiter: new Limiter(1),
     objects: new Set(sources),

@@ -20,7 +20,11 @@ const demo = defineProvider({
       tags: attr.map(types.string, { optional: true }),
       versioning: block.list({ enabled: attr.bool({ optional: true }) }),
     }),
-    resource("demo_disk", { encrypted: attr.bool({ optional: true }) }),
+    resource("demo_disk", {
+      encrypted: attr.bool({ optional: true }),
+      zones: attr.list(types.string, { optional: true }),
+      backup: block.list({ days: attr.number({ optional: true }) }),
+    }),
   ],
 });
 const files = {
@@ -35,8 +39,12 @@ const files = {
     resource "terraform_data" "b" {\ncount = 1\ninput = { a = 1 }\nprovisioner "local-exec" { command = "echo \${var.word} \${count.index}" }\n}`,
 };
 
-async function outcome(policies) {
-  const project = await open({ files, providers: { "example.com/a/demo": demo }, policies });
+async function outcome(policies, moreFiles = {}) {
+  const project = await open({
+    files: { ...files, ...moreFiles },
+    providers: { "example.com/a/demo": demo },
+    policies,
+  });
   const found = await project.plan().then(
     (plan) => plan.warnings,
     (error) => error.diagnostics,
@@ -136,6 +144,7 @@ it.each([
   ],
   [{ "a.ts": `${fine}const p = ${members};` }, "nothing uses it"],
   [{ "a.ts": `${fine}const p = ${members}, all = [p];` }, "nothing uses it"],
+  [{ "a.ts": `${fine}new (class { constructor(all) { this.all = all; } })([${members}]);` }, "only stored"],
   [{ "a.ts": `${fine}function check2({ deny }) { deny("No."); }` }, "nothing uses it"],
   [{ "a.ts": `${fine}export const p = { name: "p", chek() {} };` }, '"p" is not a policy'],
   [{ "a.ts": `${fine}export const p = Promise.resolve(${members});` }, "is a promise"],
@@ -166,6 +175,9 @@ it.each([
 it.each([
   { "a.ts": `${fine}export const limit = 3, isBig = (n) => n > limit;`, "README.md": denying, "data.yaml": "" },
   { "a.ts": 'export default { name: "p", description: "", limit: 9, check() { return this.limit > 1; } };' },
+  {
+    "a.ts": `const rules = { other: ${members} }; export default { name: "q", check: (c) => rules[c.mode]?.check(c) };`,
+  },
   { "a.ts": 'export { fine } from "pack";', "node_modules/pack/index.js": `${fine}export const p = ${denying};` },
 ])("passes %j", async (contents) => {
   write(contents);
@@ -257,6 +269,66 @@ it.each([
   write({ "a.ts": `export default definePolicy({ name: "p", check({ changes, deny }) { ${body} } });` });
   const text = await outcome([path.resolve("policies")]);
   expect(text).toEqual(want === undefined ? "" : expect.stringContaining(want));
+});
+
+it.each([
+  ["const { encrypted } = disk; report(encrypted === undefined)", "never undefined"],
+  ['report(typeof disk.encrypted === "undefined")', "never undefined"],
+  ["report({ ...disk, a: 1 }.encrypted === undefined)", "never undefined"],
+  ['report(!Object.hasOwn(disk, "encrypted"))', "never undefined"],
+  ["const { encrypted = false } = disk; report(encrypted === false)", "never undefined"],
+  ['assert(valueAt(disk, "encrypted") !== undefined)', "never undefined"],
+  ["report(bucket.tags.other === null)", "a map lacks"],
+  ["report(!disk.backup)", "Test its length"],
+  ["report(disk.backup == null)", "Test its length"],
+  ['report(bucket.versioning[0].enabled === "true")', "never equals a string"],
+  ["report(new Set([22]).has(Number(disk.zones.length + 21).toFixed()))", "never equals a string"],
+  ['report(disk.zones === "a")', "A list equals only itself"],
+  ['report("a" in disk.zones)', "A list equals only itself"],
+  ['const sought = ["create"]; report(sought.includes(c.actions))', "A list equals only itself"],
+  ["const ok = async () => false; report(!ok())", "promise as a condition"],
+  ["report(![1].every(async () => false))", "promise as a condition"],
+  ["try { disk.zones[0].some(); } catch {}", "some is not a function"],
+  ["try { disk.encrypted.a; } catch (error) { console.debug(); }", "goes on"],
+  ["await Promise.allSettled([(async () => assert.equal(1, 2))()])", "goes on"],
+  ["const parse = (v) => JSON.parse(v); parse('{\"success\": false}')", "validation that has failed"],
+  ['report({ ...c }.action === "create")', 'no member "action"'],
+  ['report(valueAt(c, "tags"))', 'no member "tags"'],
+  ["for (const key in changes) report(key.type)", "of an index"],
+  ['const is = (type) => c.type === type; report(is("demo_storage_bucket"))', 'Did you mean "demo_bucket"?'],
+  ["report({ demo_queue: true }[c.type])", /^warning .*"demo_queue"/],
+  ["if (disk.encrypted === undefined) warn('No.')", /^warning .*would have warned/],
+  ["report(disk.encrypted !== undefined && disk.encrypted !== null)", undefined],
+  ['report("encrypted" in disk && disk.encrypted === true)', undefined],
+  ["report(disk.tags === null || c.before?.tags === null)", undefined],
+  ["const limits = { a: null }, limit = limits.a; report(limit === undefined)", undefined],
+  ["report(disk.backup && disk.backup.length > 0); report((disk.backup || []).length > 0)", undefined],
+  ['report(seen.has("a")); seen.add("a"); if (disk.encrypted === undefined || !disk.backup) return', undefined],
+  ["let p; for (const _ of [1, 2]) { if (!p) p = Promise.resolve(false); report(await p); }", undefined],
+  ["try { report(disk.encrypted.a); } catch {}", undefined],
+  ['try { await Promise.reject(new TypeError("offline")); } catch { console.debug(); }', undefined],
+  [
+    "const [a] = await Promise.allSettled([(async () => assert.equal(1, 2))()]); report(a.status !== 'rejected')",
+    undefined,
+  ],
+  ["const copy = { ...c }; report(copy.note)", undefined],
+])("observes %s", async (body, want) => {
+  write({
+    "a.ts": `import assert from "node:assert"; import { valueAt } from "landform/policy"; const seen = new Set();
+    export default definePolicy({ name: "p", async check({ changes, deny, warn }) {
+      const [c] = changes, [bucket, disk] = changes.map(({ after }) => after), report = (isBad) => isBad && deny("No.");
+      ${body} } });`,
+  });
+  const disk = { "disk.tf": 'resource "demo_disk" "d" { zones = ["a"] }' };
+  const text = await outcome([path.resolve("policies")], disk);
+  expect(text).toMatch(typeof want === "string" ? /^error / : (want ?? /^$/));
+  if (typeof want === "string") expect(text).toContain(want);
+});
+
+it("lists a provider that has no block", async () => {
+  const policy = reading(({ providers }) => providers.map(({ name, config }) => [name, config]));
+  const main = files["main.tf"].replace(/provider "demo".*/, "");
+  expect(await outcome([policy], { "main.tf": main })).toBe('warning [["demo",{"region":null}]]');
 });
 
 it("refuses an object that returns its findings to forEach", async () => {

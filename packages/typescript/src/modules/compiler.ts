@@ -7,6 +7,7 @@ import { instrumentCaptures } from "../instrument/captures.js";
 import { instrumentControlFlow } from "../instrument/control-flow.js";
 import { instrumentImports } from "../instrument/imports.js";
 import { markOrigin } from "../instrument/origin-marks.js";
+import { instrumentOutcomes } from "../instrument/outcomes.js";
 import { instrumentReturns } from "../instrument/returns.js";
 import { instrumentOperations } from "../instrument/rewrite-operations.js";
 import { packageDirectory } from "./packages.js";
@@ -21,6 +22,7 @@ const plugins = {
     instrumentReturns,
     markOrigin("checked"),
   ],
+  observed: [instrumentImports, instrumentOutcomes, instrumentControlFlow, instrumentOperations],
   plain: [instrumentImports, instrumentControlFlow],
   package: [instrumentImports, markOrigin("package")],
 };

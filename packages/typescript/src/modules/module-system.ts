@@ -21,7 +21,7 @@ export interface ModuleSystemOptions {
   /** Receives the uses of files, if they matter. */
   readonly fileChanges: FileChanges | undefined;
   /** How the user's own files and packages of components are compiled. */
-  readonly treatment: "checked" | "plain";
+  readonly treatment: "checked" | "observed" | "plain";
   /** Loads an entry of `landform`. */
   readonly importEntry: (specifier: string) => Promise<unknown>;
   /** Loads an entry for `require`, if nothing has imported it. */
@@ -46,7 +46,9 @@ export class ModuleSystem {
   readonly #loading = new Set<string>();
   readonly #forLandform = new Map<string, boolean>();
   readonly #packageSources: string[] = [];
-  readonly #packageState = new WeakSet<object>();
+  readonly #packages = new Map<string, object>();
+  /** For what a package exports, its entry in `#packages`. */
+  readonly #packageState = new WeakMap<object, object>();
   #entry: string | undefined;
 
   constructor(options: ModuleSystemOptions) {
@@ -82,14 +84,19 @@ export class ModuleSystem {
     return object === this.#options.runtime.process.env || this.#packageState.has(object);
   }
 
+  /** An object that stands for the installed package that exports `value`. */
+  readonly packageOf = (value: object): object | undefined => this.#packageState.get(value);
+
   /** Returns `exports`. Settings are looked for three levels deep, as in `client.defaults.headers.common`. */
   #noteState(id: string, importer: string, exports: unknown): unknown {
     const directory = packageDirectory(id);
     if (directory === undefined || this.#forLandform.get(directory) !== false) return exports;
     if (packageDirectory(importer) !== undefined) return exports;
+    const owner = this.#packages.get(directory) ?? {};
+    this.#packages.set(directory, owner);
     const note = (value: unknown, depth: number): void => {
       if (Object(value) !== value || this.#packageState.has(Object(value))) return;
-      this.#packageState.add(Object(value));
+      this.#packageState.set(Object(value), owner);
       if (depth === 0) return;
       for (const member of Object.values(Object.getOwnPropertyDescriptors(value)))
         if (member.enumerable === true) note(member.value, depth - 1);

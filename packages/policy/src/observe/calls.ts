@@ -1,0 +1,72 @@
+// The calls that make a test or lose a failure out of sight of the policy's own operations.
+import { types } from "node:util";
+import type { Callable } from "@landform/typescript";
+import { valueAt } from "../policy-value.js";
+import type { Observation } from "./observation.js";
+
+export interface Call {
+  readonly callee: Callable;
+  readonly receiver: unknown;
+  /** The callee as it is written. */
+  readonly name: string;
+}
+
+const searches = new Set<unknown>(
+  [Array.prototype, Set.prototype, Map.prototype].flatMap((prototype) =>
+    ["includes", "indexOf", "has"].flatMap((name) => Reflect.get(prototype, name) ?? []),
+  ),
+);
+
+/** Methods of arrays, and functions of packages such as lodash. */
+const takesPredicate = /(?:^|\.)(?:every|filter|find(?:Last)?(?:Index)?|partition|reject|some)$/;
+
+/** What to call in place of the callee, or `undefined` if there is nothing to observe. */
+export function observedCall(call: Call, observation: Observation): Callable | undefined {
+  const { callee, receiver, name } = call;
+  const { nearMisses, failures } = observation;
+  const invoke = (args: readonly unknown[]): unknown => Reflect.apply(callee, receiver, args);
+  const is = (value: unknown): boolean => value === callee;
+  if (/^console\.(?!assert)/.test(name))
+    return (...args) => {
+      for (const value of args) failures.printed(value);
+      return observation.isTrial ? undefined : invoke(args);
+    };
+  if (searches.has(callee)) return (...args) => search(call, args, observation);
+  if (is(Object.hasOwn)) return (...args) => invoke(args) === true && !nearMisses.lacks(args[0], args[1]);
+  if (is(Reflect.get(Object.prototype, "hasOwnProperty")))
+    return (...args) => invoke(args) === true && !nearMisses.lacks(receiver, args[0]);
+  if (name.endsWith("isUndefined")) return (...args) => invoke(args) || nearMisses.isUndefined(args[0]);
+  if (is(valueAt) || is(Reflect.get(Map.prototype, "get")))
+    return (...args) => {
+      const result = invoke(args);
+      if (!is(valueAt)) observation.types.noteSearch(receiver, args[0]);
+      if (result === null) nearMisses.noteRead(args[0], result);
+      return result;
+    };
+  if (is(Reflect.get(Promise, "allSettled")) && receiver === Promise)
+    return (promises) => Promise.allSettled(Object(promises)).then((outcomes) => failures.settled(outcomes));
+  if (takesPredicate.test(name)) return (...args) => invoke(args.map((each) => asPredicate(each, observation)));
+  if (!types.isAsyncFunction(callee)) return undefined;
+  return (...args) => (observation.lastResult = invoke(args));
+}
+
+function search({ callee, receiver }: Call, args: readonly unknown[], observation: Observation): unknown {
+  const [sought, ...rest] = args;
+  const find = (element: unknown): unknown => Reflect.apply(callee, receiver, [element, ...rest]);
+  const has = (element: unknown): boolean => find(element) !== false && find(element) !== -1;
+  const result = find(sought);
+  observation.types.noteSearch(receiver, sought);
+  if ((result !== false && result !== -1) || !observation.nearMisses.contains(has, sought)) return result;
+  return result === false ? true : 0;
+}
+
+function asPredicate(callback: unknown, { failures }: Observation): unknown {
+  if (typeof callback !== "function") return callback;
+  return new Proxy(callback, {
+    apply(_, receiver, args) {
+      const result: unknown = Reflect.apply(callback, receiver, args);
+      if (result instanceof Promise) failures.tested(result, true, (value) => !value);
+      return result;
+    },
+  });
+}

@@ -1,0 +1,99 @@
+import { isRecord } from "@landform/diagnostics";
+import type { Handling } from "@landform/typescript";
+
+const advice = "Report each finding with deny or warn.";
+
+/** The failures and verdicts that one call of a check produces, and then ignores. */
+export class LostFailures {
+  /** The errors that the policy's own operations have thrown, and whether careful code could expect them. */
+  readonly #faults = new WeakMap<object, { readonly isExpectable: boolean }>();
+  /** Each gives an error unless the policy has made up for it by the end. */
+  readonly #suspects = new Map<unknown, (hasWarned: boolean) => Error | undefined>();
+
+  /** The first, once the check has finished. A warning accounts for a failure that the policy has had in its hands. */
+  first(hasWarned: boolean): Error | undefined {
+    return Array.from(this.#suspects.values(), (find) => find(hasWarned)).find(Boolean);
+  }
+
+  /** `isExpectable`: it comes from a value that is null or unknown, for which some policies use `try` as a test. */
+  fault(message: string, isExpectable: boolean): TypeError {
+    const error = new TypeError(message);
+    this.#faults.set(error, { isExpectable });
+    return error;
+  }
+
+  discarded(error: unknown, handling: Handling): void {
+    const lost = this.#lossOf(error, handling);
+    if (lost !== undefined) this.#suspects.set(error, () => lost);
+  }
+
+  /** The policy passes `value` to the console. */
+  printed(value: unknown): void {
+    const lost = this.#suspects.has(value) ? undefined : this.#lossOf(value, "prints");
+    if (lost !== undefined) this.#suspects.set(value, (hasWarned) => (hasWarned ? undefined : lost));
+  }
+
+  #lossOf(error: unknown, handling: Handling): Error | undefined {
+    const fault = this.#faults.get(Object(error));
+    const isLost =
+      fault === undefined
+        ? error instanceof ReferenceError || (handling !== "skips" && isViolation(error))
+        : handling === "prints" || !fault.isExpectable;
+    if (!isLost || !(error instanceof Error)) return undefined;
+    const lost = new Error(`It catches this error and goes on: ${error.message}\n\n${advice}`);
+    lost.stack = `${error.stack}\n${lost.stack}`;
+    return lost;
+  }
+
+  /** Validators such as zod, Joi and jsonschema return their verdict. */
+  dropped(result: unknown): void {
+    if (!isRecord(result) || result instanceof Promise) return;
+    const memberOf = (name: string): unknown => (name in result ? result[name] : undefined);
+    if (memberOf("success") !== false && memberOf("valid") !== false && !isViolation(memberOf("error"))) return;
+    const lost = new Error(`It ignores the result of a validation that has failed. ${advice}`);
+    this.#suspects.set(result, (hasWarned) => (hasWarned ? undefined : lost));
+  }
+
+  /** Returns `outcomes`, the result of `Promise.allSettled`. A rejection is discarded unless something reads it. */
+  settled<Outcomes extends readonly PromiseSettledResult<unknown>[]>(outcomes: Outcomes): Outcomes {
+    for (const outcome of outcomes) {
+      if (outcome.status === "fulfilled") continue;
+      const { reason } = outcome;
+      this.discarded(reason, "prints");
+      for (const [name, value] of Object.entries(outcome)) {
+        const get = (): unknown => {
+          this.#suspects.delete(reason);
+          return value;
+        };
+        Object.defineProperty(outcome, name, { get, enumerable: true });
+      }
+    }
+    return outcomes;
+  }
+
+  /**
+   * `promise` is used as a condition. That is right for a variable that may hold one, so it counts only if the promise is
+   * not awaited afterwards. `isDirect`: it comes straight from a call. `isWrongFor` takes the value that was meant.
+   */
+  tested(promise: Promise<unknown>, isDirect: boolean, isWrongFor: (value: unknown) => boolean): void {
+    if (this.#suspects.has(promise)) return;
+    const mistake = new Error("It uses a promise as a condition, without its value. Await it, in a loop if need be.");
+    let isWrong = false;
+    void promise.then(
+      (value) => (isWrong = isWrongFor(value) && (isDirect || value !== undefined)),
+      () => (isWrong = true),
+    );
+    this.#suspects.set(promise, () => (isWrong ? mistake : undefined));
+    // `await`, `then` and the functions of `Promise` all read this member.
+    const get = (): unknown => {
+      this.#suspects.delete(promise);
+      return Object.getPrototypeOf(promise).constructor;
+    };
+    Reflect.defineProperty(promise, "constructor", { get, configurable: true });
+  }
+}
+
+/** From an assertion or a validator. Other errors may be those of work that is optional, such as a notification. */
+function isViolation(error: unknown): boolean {
+  return error instanceof Error && /Assertion|Validation|Violation|Zod/.test(`${error.name} ${error.constructor.name}`);
+}

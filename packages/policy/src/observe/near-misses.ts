@@ -1,0 +1,102 @@
+// A near miss is a test that fails only for the form of a value: 22 is not "22". That alone is no mistake, because the
+// policy may go on to test the other form. It is one if the policy would report more had the test held, which a trial shows.
+import type { UserFiles } from "@landform/typescript";
+import { viewKind } from "../strict-members.js";
+import { currentSite, type Site } from "./sites.js";
+
+export const advice = {
+  unset: "A value that is not set is null, and never undefined or absent. Write value == null.",
+  absent: "A key that a map lacks is undefined, and not null. Write value == null.",
+  blocks: "Nested blocks are a list, which is empty if there are none. Test its length.",
+  type: "A number or a boolean never equals a string. Compare values of one type.",
+  list: "A list equals only itself, and `in` looks for an index. Use includes, some or every on the list.",
+} as const;
+
+export interface NearMiss extends Site {
+  readonly advice: string;
+}
+
+/** The near misses of one call of a check. */
+export class NearMisses {
+  /** By the key of their site. */
+  readonly found = new Map<string, NearMiss>();
+  readonly #files: UserFiles;
+  readonly #trialSite: string | undefined;
+  /** The last null that the policy read was in its own data, where it may differ from `undefined` on purpose. */
+  #isOwnNull = false;
+  #isAfterAbsentKey = false;
+
+  constructor(files: UserFiles, trialSite: string | undefined) {
+    this.#files = files;
+    this.#trialSite = trialSite;
+  }
+
+  /** `source` is the value of the plan that `member` was read from, or of which its owner is a copy. */
+  noteRead(source: unknown, member: unknown): void {
+    if (member === null) this.#isOwnNull = viewKind(source) === undefined;
+    this.#isAfterAbsentKey = member === undefined && viewKind(source) === "data";
+  }
+
+  // The methods below are for a test that has failed. Each returns whether it is to hold all the same.
+
+  equals(left: unknown, right: unknown): boolean {
+    const isAbsent = this.#isAfterAbsentKey && left === undefined && right === null;
+    this.#isAfterAbsentKey = false;
+    return this.#meet(isAbsent ? advice.absent : (difference(left, right) ?? difference(right, left)));
+  }
+
+  isUndefined(value: unknown): boolean {
+    return value === null ? !this.#isOwnNull && this.#meet(advice.unset) : this.isFalsy(value);
+  }
+
+  isFalsy(value: unknown): boolean {
+    return hasNoBlocks(value) && this.#meet(advice.blocks);
+  }
+
+  /** The failed test is that `object` does not have the member. Its value is not read, which could be unknown. */
+  lacks(object: unknown, key: unknown): boolean {
+    if (viewKind(object) !== "attributes") return false;
+    const member: unknown = Object.getOwnPropertyDescriptor(object, String(key))?.value;
+    return member === null ? this.#meet(advice.unset) : this.isFalsy(member);
+  }
+
+  hasIndex(list: unknown, key: unknown): boolean {
+    return Array.isArray(list) && typeof key === "string" && [...list].includes(key) && this.#meet(advice.list);
+  }
+
+  /** `has` is the exact search of a list or a set. */
+  contains(has: (element: unknown) => boolean, sought: unknown): boolean {
+    if (sought === null) return has(undefined) && this.isUndefined(sought);
+    return otherForms(sought).some(has) && this.#meet(Array.isArray(sought) ? advice.list : advice.type);
+  }
+
+  #meet(text: string | undefined): boolean {
+    if (text === undefined) return false;
+    const site = currentSite(this.#files);
+    this.found.set(site.key, { ...site, advice: text });
+    return site.key === this.#trialSite;
+  }
+}
+
+/** The advice, if `value` differs from `other` only in its form. */
+function difference(value: unknown, other: unknown): string | undefined {
+  if (other === null || other === undefined) return hasNoBlocks(value) ? advice.blocks : undefined;
+  if (Array.isArray(other)) return viewKind(value) !== undefined && isSameList(value, other) ? advice.list : undefined;
+  if (typeof other === "object" || (typeof value === typeof other && !Array.isArray(value))) return undefined;
+  return otherForms(value).includes(other) ? (Array.isArray(value) ? advice.list : advice.type) : undefined;
+}
+
+function otherForms(value: unknown): readonly unknown[] {
+  if (Array.isArray(value)) return value.filter((element) => Object(element) !== element);
+  if (typeof value === "number" || typeof value === "boolean") return [String(value)];
+  if (value === "true" || value === "false") return [value === "true"];
+  return typeof value === "string" && String(Number(value)) === value ? [Number(value)] : [];
+}
+
+function isSameList(value: unknown, other: readonly unknown[]): boolean {
+  return Array.isArray(value) && value.length === other.length && value.every((each, at) => each === other[at]);
+}
+
+function hasNoBlocks(value: unknown): boolean {
+  return viewKind(value) === "blocks" && Array.isArray(value) && value.length === 0;
+}

@@ -1,0 +1,39 @@
+import type { UserFiles } from "@landform/typescript";
+import { Copies } from "./copies.js";
+import { LostFailures } from "./lost-failures.js";
+import { NearMisses } from "./near-misses.js";
+import { SoughtTypes } from "./sought-types.js";
+
+export interface ObservationOptions {
+  readonly files: UserFiles;
+  /** The resource types of the plan's changes. */
+  readonly types: ReadonlySet<string>;
+  /** Throws, and fails the policy even if it catches that. */
+  readonly fail: (message: string) => never;
+  /** For a trial: the site of the near miss that counts as a match. */
+  readonly trialSite: string | undefined;
+}
+
+/** What one call of a check has done. It stays empty for a policy that is an object, which our loader has not compiled. */
+export class Observation {
+  readonly nearMisses: NearMisses;
+  readonly failures = new LostFailures();
+  readonly copies: Copies;
+  readonly types: SoughtTypes;
+  readonly isTrial: boolean;
+  /** The promise of the async function that has just been called. */
+  lastResult: unknown;
+  /** How often it has taken each kind of step. A check without state takes the same ones for the same plan. */
+  readonly steps = { reads: 0, calls: 0, met: 0, unmet: 0 };
+
+  constructor({ files, types, fail, trialSite }: ObservationOptions) {
+    this.nearMisses = new NearMisses(files, trialSite);
+    this.copies = new Copies(fail);
+    this.types = new SoughtTypes(types, files);
+    this.isTrial = trialSite !== undefined;
+  }
+
+  countCondition(isMet: boolean): void {
+    this.steps[isMet ? "met" : "unmet"]++;
+  }
+}

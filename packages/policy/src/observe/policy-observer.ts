@@ -1,0 +1,179 @@
+// A policy's files are compiled to perform their operations through this module. Each gives JavaScript's own result,
+// except in a trial.
+import { type Callable, type Observer, operate, type Shape, type UserFiles } from "@landform/typescript";
+import { isUnknown } from "../policy-value.js";
+import { viewKind } from "../strict-members.js";
+import { observedCall } from "./calls.js";
+import type { Observation } from "./observation.js";
+import { StoredPolicies } from "./stored-policies.js";
+
+/** Watches the files of one loader. */
+export class PolicyObserver {
+  /** That of the check that is running. */
+  current: Observation | undefined;
+  readonly stored = new StoredPolicies();
+
+  /** The loader's `observer`. */
+  readonly operations = (files: UserFiles): Observer => {
+    const same = (value: unknown): unknown => value;
+    const typeOf = (value: unknown): string => typeof value;
+    const created = (object: object): object => {
+      if (this.current === undefined) this.stored.add(object, files);
+      return object;
+    };
+    return {
+      text: same,
+      number: same,
+      newKey: same,
+      patternKey: same,
+      enumerate: same,
+      defaulted() {},
+      created,
+      typeOf,
+      hasType: (value, name) =>
+        typeOf(value) === name || (name === "undefined" && this.current?.nearMisses.isUndefined(value) === true),
+      test: (value) => this.#test(value),
+      testNullish: (value) => this.#testNullish(value),
+      coalesce: (value, otherwise) => this.#testNullish(value) ?? otherwise(),
+      binary: (operator, left, right) => this.#binary(operator, left, right),
+      get: (object, key) => this.#get(object, key),
+      place: placeOf,
+      remove: (object, key) => delete asTarget(object)[propertyKey(key)],
+      iterate: (value) => this.#iterate(value),
+      destructure: (value, shape) => this.#destructure(value, shape),
+      callee: (callee, receiver, name) => this.#callee(callee, receiver, name),
+      constructorOf: (callee) =>
+        typeof callee === "function" && this.current === undefined && "check" in Object(callee.prototype)
+          ? new Proxy(callee, { construct: (_, args) => created(Reflect.construct(callee, args)) })
+          : callee,
+      dropped: (result) => this.current?.failures.dropped(result),
+      discarded: (error, handling) => this.current?.failures.discarded(error, handling),
+    };
+  };
+
+  #test(value: unknown): unknown {
+    const { current } = this;
+    if (current === undefined) return value;
+    current.countCondition(Boolean(value));
+    if (value instanceof Promise) current.failures.tested(value, value === current.lastResult, (real) => !real);
+    current.lastResult = undefined;
+    return current.nearMisses.isFalsy(value) ? null : value;
+  }
+
+  #testNullish(value: unknown): unknown {
+    this.current?.countCondition(value !== null && value !== undefined);
+    return value;
+  }
+
+  #binary(operator: string, left: unknown, right: unknown): unknown {
+    if (operator === "===" || operator === "==") return this.#equals(operator, left, right);
+    if (operator === "!==" || operator === "!=") return !this.#equals(`=${operator.slice(1)}`, left, right);
+    const result = operate(operator, left, right);
+    const { current } = this;
+    if (operator !== "in" || current === undefined) return result;
+    current.types.noteSearch(right, left);
+    return result === true ? !current.nearMisses.lacks(right, left) : current.nearMisses.hasIndex(right, left);
+  }
+
+  #equals(operator: string, left: unknown, right: unknown): boolean {
+    const isEqual = operator === "===" ? left === right : operate(operator, left, right) === true;
+    const { current } = this;
+    if (current === undefined) return isEqual;
+    current.types.noteComparison(left, right);
+    current.types.noteComparison(right, left);
+    if (left instanceof Promise && Object(right) !== right && right !== null && right !== undefined)
+      current.failures.tested(left, true, (real) => real === right);
+    return isEqual || current.nearMisses.equals(left, right);
+  }
+
+  #get(object: unknown, key: unknown): unknown {
+    const name = propertyKey(key);
+    if (object === null || object === undefined)
+      throw this.#fault(`Cannot read properties of ${String(object)} (reading '${String(name)}')`, true);
+    const member: unknown = Reflect.get(Object(object), name, object);
+    this.#noteRead(object, name, member);
+    return member;
+  }
+
+  #noteRead(object: unknown, name: string | symbol, member: unknown): void {
+    const { current } = this;
+    if (current === undefined) return;
+    current.steps.reads++;
+    if (viewKind(object) === undefined) current.types.noteSearch(object, name);
+    if (member === undefined && typeof name === "string") current.copies.checkMissing(object, name);
+    current.nearMisses.noteRead(member === null ? current.copies.sourceOf(object) : object, member);
+  }
+
+  #iterate(value: unknown): unknown {
+    if (Symbol.iterator in Object(value) || Symbol.asyncIterator in Object(value)) return value;
+    const isAbsent = value === null || value === undefined;
+    const what = isAbsent ? String(value) : isUnknown(value) ? "An unknown value" : `A value of type ${typeof value}`;
+    throw this.#fault(`${what} is not iterable`, isAbsent || isUnknown(value));
+  }
+
+  /** A view of `value` through which the pattern's reads are observed. */
+  #destructure(value: unknown, shape: Shape | null | undefined): unknown {
+    if (shape?.kind !== "object" || this.current === undefined || value === null || value === undefined) return value;
+    const source: object = Object(value);
+    const get = (_: object, key: string | symbol): unknown => {
+      const member = this.#get(value, key);
+      const use = shape.members.find((each) => each.key === key);
+      const isUnset = use?.hasDefault === true && member === null && this.current?.nearMisses.isUndefined(member);
+      return isUnset === true ? undefined : this.#destructure(member, use?.shape);
+    };
+    const isRepeated = new Set(shape.members.map(({ key }) => key)).size < shape.members.length;
+    if (isRepeated) return value;
+    return new Proxy(
+      {},
+      {
+        get,
+        ownKeys: () => Reflect.ownKeys(source),
+        getOwnPropertyDescriptor: (_, key) => ({
+          ...Reflect.getOwnPropertyDescriptor(source, key),
+          configurable: true,
+        }),
+      },
+    );
+  }
+
+  #callee(callee: unknown, receiver: unknown, name: string): Callable {
+    if (!isCallable(callee)) throw this.#fault(`${name || "The value"} is not a function`, isUnknown(receiver));
+    const { current } = this;
+    if (current !== undefined) {
+      current.steps.calls++;
+      current.lastResult = undefined;
+    }
+    const observed = current && observedCall({ callee, receiver, name }, current);
+    // Unlike a wrapper, a bound function adds no frame to the stack, where `definePolicy` looks for its caller.
+    return observed ?? (receiver === undefined ? callee : Function.prototype.bind.call(callee, receiver));
+  }
+
+  #fault(message: string, isExpectable: boolean): TypeError {
+    return this.current?.failures.fault(message, isExpectable) ?? new TypeError(message);
+  }
+}
+
+function placeOf(object: unknown, key: unknown): { value: unknown } {
+  const name = propertyKey(key);
+  return {
+    get value(): unknown {
+      return asTarget(object)[name];
+    },
+    set value(value: unknown) {
+      asTarget(object)[name] = value;
+    },
+  };
+}
+
+function asTarget(object: unknown): Record<string | symbol, unknown> {
+  if (object === null || object === undefined) throw new TypeError(`Cannot change properties of ${String(object)}`);
+  return Object(object);
+}
+
+function propertyKey(key: unknown): string | symbol {
+  return typeof key === "symbol" ? key : String(key);
+}
+
+function isCallable(value: unknown): value is Callable {
+  return typeof value === "function";
+}

@@ -1,0 +1,35 @@
+import { hasErrors, type WithDiagnostics } from "@landform/diagnostics";
+import type { LoadedPolicies, PolicyRuntime } from "./load-policies.js";
+import type { Policy } from "./policy.js";
+
+export interface PolicyCopy {
+  readonly policy: Policy;
+  readonly runtime: PolicyRuntime;
+  /** It has not run before, so the variables of its file have their first values. */
+  readonly isFresh: boolean;
+}
+
+/** Copies of policies from files. Loading is slow, so one load serves until a policy is needed fresh a second time. */
+export class SpareCopies {
+  readonly #originals: LoadedPolicies;
+  #spare: LoadedPolicies | undefined;
+  readonly #used = new Set<Policy>();
+
+  constructor(originals: LoadedPolicies) {
+    this.#originals = originals;
+  }
+
+  /** No value if the files can no longer be loaded. */
+  async take(original: Policy, mustBeFresh: boolean): Promise<WithDiagnostics<PolicyCopy | undefined>> {
+    if (this.#spare === undefined || (mustBeFresh && this.#used.has(original))) {
+      const { value, diagnostics } = await this.#originals.runtime.reload();
+      if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
+      this.#spare = value;
+      this.#used.clear();
+    }
+    const policy = this.#spare.policies[this.#originals.policies.indexOf(original)] ?? original;
+    const value = { policy, runtime: this.#spare.runtime, isFresh: !this.#used.has(original) };
+    this.#used.add(original);
+    return { value, diagnostics: [] };
+  }
+}

@@ -1,0 +1,58 @@
+import { type Diagnostic, hasErrors, quoted } from "@landform/diagnostics";
+import type { NearMiss } from "./observe/near-misses.js";
+import type { Policy } from "./policy.js";
+import type { ObservedResult } from "./run-policy.js";
+import type { PolicyCopy, SpareCopies } from "./spare-copies.js";
+
+export interface Trials {
+  readonly copies: SpareCopies;
+  /** Runs a copy on the same input as the original, with the near miss at `site` as a match. */
+  readonly run: (copy: PolicyCopy, site: string) => Promise<ObservedResult>;
+}
+
+/** A diagnostic for each near miss of `result` that has cost the policy a finding. A lost warning is a warning. */
+export async function costlyNearMisses(
+  policy: Policy,
+  result: ObservedResult,
+  trials: Trials,
+): Promise<readonly Diagnostic[]> {
+  const found: Diagnostic[] = [];
+  for (const miss of result.observation.nearMisses.found.values()) {
+    found.push(...(await trial(policy, miss, result, trials, false)));
+    if (hasErrors(found)) break;
+  }
+  return found;
+}
+
+/** What a used copy finds or skips may come from its earlier runs, so a fresh one confirms that. */
+async function trial(
+  policy: Policy,
+  miss: NearMiss,
+  original: ObservedResult,
+  trials: Trials,
+  mustBeFresh: boolean,
+): Promise<readonly Diagnostic[]> {
+  const { value: copy, diagnostics } = await trials.copies.take(policy, mustBeFresh);
+  if (copy === undefined) return diagnostics;
+  const { verdicts, observation } = await trials.run(copy, miss.key);
+  const isNew = ({ address, detail }: Diagnostic): boolean =>
+    !original.verdicts.some((each) => each.address === address && each.detail === detail);
+  const lost =
+    verdicts.find(({ severity }) => severity === "error") ??
+    (verdicts.length > original.verdicts.length ? verdicts.find(isNew) : undefined);
+  const isDoubtful = lost !== undefined || !observation.nearMisses.found.has(miss.key);
+  if (isDoubtful && !copy.isFresh) return trial(policy, miss, original, trials, true);
+  if (lost === undefined) return [];
+  const { severity, address } = lost;
+  const outcome = `${severity === "error" ? "denied" : "warned about"} ${address ?? "the plan"}`;
+  return [
+    {
+      severity,
+      summary: "Mistaken test in a policy",
+      detail: `The policy ${quoted(policy.name)} would have ${outcome}, but for a test that does not fit the form of the value. ${miss.advice}`,
+      extra: { kind: "policy", policy: policy.name },
+      ...(address !== undefined && { address }),
+      ...(miss.range && { subject: miss.range }),
+    },
+  ];
+}

@@ -1,0 +1,98 @@
+import type * as t from "@babel/types";
+import type { Handling } from "../operations.js";
+import { type Babel, type BabelFile, type NodePath, runtimeName } from "./babel.js";
+
+type Types = Babel["types"];
+
+/** A Babel plugin for what an `Observer` needs besides `Operations`. It must come before `instrumentOperations`. */
+export function instrumentOutcomes({ template, types }: Babel): object {
+  const call = (name: string, ...args: readonly t.Expression[]): t.CallExpression =>
+    types.callExpression(template.expression.ast(`${runtimeName}.${name}`), [...args]);
+  /** Returns the handler's parameter, which it may not have had. */
+  const report = (parameter: t.Node | null | undefined, body: t.BlockStatement, silent: Handling) => {
+    const handling = handlingIn(body, silent, types);
+    const error = parameter ?? types.identifier(`${runtimeName}Error`);
+    if (handling === undefined || error.type !== "Identifier") return undefined;
+    body.body.unshift(
+      types.expressionStatement(call("discarded", types.identifier(error.name), types.stringLiteral(handling))),
+    );
+    return error;
+  };
+  return {
+    visitor: {
+      TryStatement({ node: { block, handler } }: NodePath<t.TryStatement>): void {
+        if (!handler) return;
+        const [only, ...others] = block.body;
+        const isOneCall = others.length === 0 && only?.type === "ExpressionStatement" && isCall(only.expression);
+        const silent = isOneCall && handler.body.body.length === 0 ? "drops" : "skips";
+        handler.param = report(handler.param, handler.body, silent) ?? handler.param ?? null;
+      },
+      ExpressionStatement({ node: { expression } }: NodePath<t.ExpressionStatement>): void {
+        const last = expression.type === "AwaitExpression" ? expression.argument : expression;
+        if (last.type !== "CallExpression" || !isMember(last.callee, "catch")) return;
+        const [handler] = last.arguments;
+        if (handler?.type !== "ArrowFunctionExpression" || handler.body.type !== "BlockStatement") return;
+        const error = report(handler.params[0], handler.body, "drops");
+        if (error !== undefined) handler.params[0] = error;
+      },
+      BinaryExpression(path: NodePath<t.BinaryExpression>): void {
+        const { node } = path;
+        const subject = isUndefined(node.right) ? node.left : isUndefined(node.left) ? node.right : undefined;
+        if (!/^[=!]==$/.test(node.operator) || !types.isExpression(subject) || testsForNull(path, subject, types))
+          return;
+        // Unlike `typeof name`, this still throws for a name that is not declared.
+        node.left = types.unaryExpression("typeof", types.sequenceExpression([types.numericLiteral(0), subject]));
+        node.right = types.stringLiteral("undefined");
+      },
+    },
+    post({ ast }: BabelFile): void {
+      const wrapped = new Set<t.Node>();
+      types.traverseFast(ast, (node) => {
+        if (node.type === "ExpressionStatement" && node.expression.type === "AwaitExpression")
+          node.expression = call("dropped", node.expression);
+        if (node.type !== "ObjectExpression" || wrapped.has(node)) return;
+        if (!node.properties.some((each) => "key" in each && types.isIdentifier(each.key, { name: "check" }))) return;
+        const literal = { ...node };
+        wrapped.add(literal);
+        Object.assign(node, call("created", literal), { loc: literal.loc });
+      });
+    },
+  };
+}
+
+/** `undefined` if the handler does more than print and go on. */
+function handlingIn({ body }: t.BlockStatement, silent: Handling, types: Types): Handling | undefined {
+  const acts = body.filter(
+    (each) => each.type !== "ContinueStatement" && !types.isReturnStatement(each, { argument: null }),
+  );
+  const prints = (each: t.Statement): boolean =>
+    each.type === "ExpressionStatement" &&
+    each.expression.type === "CallExpression" &&
+    types.matchesPattern(each.expression.callee, "console", true);
+  return acts.length === 0 ? silent : acts.every(prints) ? "prints" : undefined;
+}
+
+/** Whether the condition around `path` also compares `subject` with null. */
+function testsForNull(path: NodePath<t.Node>, subject: t.Node, types: Types): boolean {
+  let condition = path;
+  while (condition.parent.type === "LogicalExpression") condition = condition.parentPath;
+  let isFound = false;
+  types.traverseFast(condition.node, (node) => {
+    if (node.type === "BinaryExpression" && node.right.type === "NullLiteral")
+      isFound ||= types.isNodesEquivalent(node.left, subject);
+  });
+  return isFound;
+}
+
+function isCall(node: t.Expression): boolean {
+  return (node.type === "AwaitExpression" ? node.argument : node).type === "CallExpression";
+}
+
+function isMember(node: t.Node, name: string): boolean {
+  return node.type === "MemberExpression" && node.property.type === "Identifier" && node.property.name === name;
+}
+
+function isUndefined(node: t.Node): boolean {
+  if (node.type === "UnaryExpression") return node.operator === "void" && node.argument.type === "NumericLiteral";
+  return node.type === "Identifier" && node.name === "undefined";
+}
