@@ -20,8 +20,8 @@ export interface MemberHooks {
   readonly onRead?: (name: string, member: unknown) => void;
   /** A member that does not exist is read. */
   readonly onMissing?: (name: string) => void;
-  /** A member that does not exist is asked for with `valueAt` or `Object.hasOwn`. */
-  readonly onAbsent?: (name: string) => void;
+  /** A member that does not exist is asked for with `valueAt` or `Object.hasOwn`, or by Node's comparisons. */
+  readonly onAbsent?: (name: string, isByNode: () => boolean) => void;
   readonly onList?: Reader["listed"];
 }
 
@@ -54,8 +54,12 @@ export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T
     const member: unknown = Reflect.get(target, name);
     if (typeof name !== "string") return member;
     if (member !== undefined || !lacks(name)) onRead?.(name, member);
-    else if (!(probedByNode.test(name) && /[( ]node:/.test(callerOf(get)))) onMissing?.(name);
+    else if (!(probedByNode.test(name) && isCalledByNode(get))) onMissing?.(name);
     return member;
+  };
+  const getOwnPropertyDescriptor = (_: T, name: string | symbol): PropertyDescriptor | undefined => {
+    if (typeof name === "string" && lacks(name)) onAbsent?.(name, () => isCalledByNode(getOwnPropertyDescriptor));
+    return Reflect.getOwnPropertyDescriptor(target, name);
   };
   const hasValue = (name: string): boolean => {
     const member = Object.getOwnPropertyDescriptor(target, name);
@@ -67,12 +71,13 @@ export function watchMembers<T extends object>(target: T, hooks: MemberHooks): T
       onList?.(view, Array.isArray(target) ? [] : Object.keys(target).filter(hasValue));
       return Reflect.ownKeys(target);
     },
-    getOwnPropertyDescriptor(_, name) {
-      if (typeof name === "string" && lacks(name)) onAbsent?.(name);
-      return Reflect.getOwnPropertyDescriptor(target, name);
-    },
+    getOwnPropertyDescriptor,
   });
   return view;
+}
+
+function isCalledByNode(trap: (...args: never[]) => unknown): boolean {
+  return /[( ]node:/.test(callerOf(trap));
 }
 
 /** What lodash looks for, and the members by which a policy can tell items apart. */
@@ -89,7 +94,8 @@ export function strictMembers<T extends object>(target: T, what: string, reader:
   const view: T = watchMembers(target, {
     onRead: (name) => void (name === "type" && reader().typed.add(view)),
     onMissing,
-    onAbsent: (name) => void (Array.isArray(target) || askedOfAnyItem.test(name) || onMissing(name)),
+    onAbsent: (name, isByNode) =>
+      void (Array.isArray(target) || askedOfAnyItem.test(name) || isByNode() || onMissing(name)),
     onList: (...listing) => reader().listed(...listing),
   });
   return asView(view, "item");

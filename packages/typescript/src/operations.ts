@@ -77,6 +77,8 @@ export type Handling = "prints" | "drops" | "skips";
 export interface Observer extends Omit<Operations, "returned" | "capture" | "define" | "defineMember"> {
   /** Receives an error that a handler discards. */
   readonly discarded: (error: unknown, handling: Handling) => void;
+  /** Returns `value`, which is about to be awaited. */
+  readonly awaited: (value: unknown) => unknown;
   /** Returns `object`, a literal with a `check` that has just been created. */
   readonly created: (object: object) => object;
 }

@@ -150,6 +150,8 @@ it.each([
     'import c from "node:crypto"; const h = c.createHash("md5"); compute(late, () => h.copy().digest("hex")); h.update("a")',
     "reads h.copy",
   ],
+  ["const o = { n: 1 }, r = new WeakRef(o); compute(late, () => r.deref().n); o.n++", "reads r.deref"],
+  ['const r = /a/g; compute(late, (v) => r.test(v)); r.test("a")', "reads r.test"],
   ["const g = [1, 2, 3].values(); compute(late, () => g.next().value)", "It changes g.next"],
   ['import _ from "lodash"; compute(late, (v) => _.uniqueId(v))', "another result each time"],
   ['import _ from "lodash"; compute(late, (v) => _.template(v)()); _.templateSettings.variable = "a"', "_.template"],

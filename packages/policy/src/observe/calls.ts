@@ -1,4 +1,5 @@
 // The calls that make a test or lose a failure out of sight of the policy's own operations.
+import assert from "node:assert";
 import { types } from "node:util";
 import type { Callable } from "@landform/typescript";
 import { valueAt } from "../policy-value.js";
@@ -17,6 +18,11 @@ const searches = new Set<unknown>(
   ),
 );
 
+const assertions = new Set<unknown>([assert, assert.strict, assert.ok]);
+
+/** For a result of `Object.keys`, the object. */
+const listed = new WeakMap<object, unknown>();
+
 /** Methods of arrays, and functions of packages such as lodash. */
 const takesPredicate = /(?:^|\.)(?:every|filter|find(?:Last)?(?:Index)?|partition|reject|some)$/;
 
@@ -32,9 +38,24 @@ export function observedCall(call: Call, observation: Observation): Callable | u
       return observation.isTrial ? undefined : invoke(args);
     };
   if (searches.has(callee)) return (...args) => search(call, args, observation);
-  if (is(Object.hasOwn)) return (...args) => invoke(args) === true && !nearMisses.lacks(args[0], args[1]);
+  if (is(Object.hasOwn) || /(?:^|\.)has(?:In)?$/.test(name))
+    return (...args) => (nearMisses.lacks(args[0], args[1]) ? false : invoke(args));
   if (is(Reflect.get(Object.prototype, "hasOwnProperty")))
-    return (...args) => invoke(args) === true && !nearMisses.lacks(receiver, args[0]);
+    return (...args) => !nearMisses.lacks(receiver, args[0]) && invoke(args);
+  if (is(Object.keys))
+    return (...args) => {
+      const keys: object = Object(invoke(args));
+      listed.set(keys, args[0]);
+      return keys;
+    };
+  if (is(Boolean)) return (value) => Boolean(observation.test(value));
+  // Without a message, Node would quote the line of this wrapper.
+  if (assertions.has(callee) || name === "console.assert")
+    return (value, ...message) =>
+      invoke([observation.test(value), ...(message.length > 0 ? message : ["The value is falsy."])]);
+  if (is(assert.notStrictEqual))
+    return (value, ...rest) =>
+      invoke([rest[0] === undefined && nearMisses.isUndefined(value) ? undefined : value, ...rest]);
   if (name.endsWith("isUndefined")) return (...args) => invoke(args) || nearMisses.isUndefined(args[0]);
   if (is(valueAt) || is(Reflect.get(Map.prototype, "get")))
     return (...args) => {
@@ -56,6 +77,7 @@ function search({ callee, receiver }: Call, args: readonly unknown[], observatio
   const has = (element: unknown): boolean => find(element) !== false && find(element) !== -1;
   const result = find(sought);
   observation.types.noteSearch(receiver, sought);
+  if (result === true && observation.nearMisses.lacks(listed.get(Object(receiver)), sought)) return false;
   if ((result !== false && result !== -1) || !observation.nearMisses.contains(has, sought)) return result;
   return result === false ? true : 0;
 }

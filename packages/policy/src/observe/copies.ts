@@ -28,7 +28,7 @@ export class Copies {
   sourceOf(object: unknown): unknown {
     if (viewKind(object) !== undefined) return object;
     if (typeof object !== "object" || object === null) return undefined;
-    return [...this.#originals.values()].find(({ names }) => names.every((name) => name in object))?.view;
+    return [...this.#originals.values()].find(({ names }) => hasMostOf(object, names))?.view;
   }
 
   /** A policy may add members to its copy, so only a name that is nearly or elsewhere a real one fails. */
@@ -43,4 +43,10 @@ export class Copies {
     // The original knows the message, and which names other types have.
     if (isForeign || misspelledName(name, Object.keys(source)) !== undefined) Reflect.get(source, name);
   }
+}
+
+/** A copy may leave some members out, as the rest of a pattern does. */
+function hasMostOf(object: object, names: readonly string[]): boolean {
+  let missing = 0;
+  return names.every((name) => name in object || ++missing <= names.length / 4);
 }

@@ -1,12 +1,17 @@
 import { isRecord } from "@landform/diagnostics";
 import type { Handling } from "@landform/typescript";
+import { isUnknown } from "../policy-value.js";
+
+/** A later test of such a promise asks whether a variable holds one. */
+const awaited = new WeakSet<object>();
 
 const advice = "Report each finding with deny or warn.";
 
 /** The failures and verdicts that one call of a check produces, and then ignores. */
 export class LostFailures {
-  /** The errors that the policy's own operations have thrown, and whether careful code could expect them. */
-  readonly #faults = new WeakMap<object, { readonly isExpectable: boolean }>();
+  /** For the errors whose cause is known: the ways of discarding them that are mistakes. */
+  readonly #lostBy = new WeakMap<Error, readonly Handling[]>();
+  #hasAwaited = false;
   /** Each gives an error unless the policy has made up for it by the end. */
   readonly #suspects = new Map<unknown, (hasWarned: boolean) => Error | undefined>();
 
@@ -15,11 +20,21 @@ export class LostFailures {
     return Array.from(this.#suspects.values(), (find) => find(hasWarned)).find(Boolean);
   }
 
-  /** `isExpectable`: it comes from a value that is null or unknown, for which some policies use `try` as a test. */
-  fault(message: string, isExpectable: boolean): TypeError {
-    const error = new TypeError(message);
-    this.#faults.set(error, { isExpectable });
-    return error;
+  /** An operation of the policy has failed for `operand`. */
+  noteFault(error: TypeError, operand: unknown): void {
+    // It runs again with the real value of an unknown one, and some policies use `try` as a test for null.
+    const isAbsent = operand === null || operand === undefined;
+    this.#lostBy.set(error, isUnknown(operand) ? [] : isAbsent ? ["prints"] : ["prints", "drops", "skips"]);
+  }
+
+  /** Until the policy has waited for something, an error that it creates is about the plan. */
+  noteOwnError(error: Error): void {
+    if (!this.#hasAwaited && !isViolation(error)) this.#lostBy.set(error, ["prints"]);
+  }
+
+  noteAwait(value: unknown): void {
+    this.#hasAwaited = true;
+    if (value instanceof Promise) awaited.add(value);
   }
 
   discarded(error: unknown, handling: Handling): void {
@@ -34,12 +49,8 @@ export class LostFailures {
   }
 
   #lossOf(error: unknown, handling: Handling): Error | undefined {
-    const fault = this.#faults.get(Object(error));
-    const isLost =
-      fault === undefined
-        ? error instanceof ReferenceError || (handling !== "skips" && isViolation(error))
-        : handling === "prints" || !fault.isExpectable;
-    if (!isLost || !(error instanceof Error)) return undefined;
+    if (!(error instanceof Error)) return undefined;
+    if (!(this.#lostBy.get(error) ?? lostBy(error)).includes(handling)) return undefined;
     const lost = new Error(`It catches this error and goes on: ${error.message}\n\n${advice}`);
     lost.stack = `${error.stack}\n${lost.stack}`;
     return lost;
@@ -76,7 +87,7 @@ export class LostFailures {
    * not awaited afterwards. `isDirect`: it comes straight from a call. `isWrongFor` takes the value that was meant.
    */
   tested(promise: Promise<unknown>, isDirect: boolean, isWrongFor: (value: unknown) => boolean): void {
-    if (this.#suspects.has(promise)) return;
+    if (awaited.has(promise) || this.#suspects.has(promise)) return;
     const mistake = new Error("It uses a promise as a condition, without its value. Await it, in a loop if need be.");
     let isWrong = false;
     void promise.then(
@@ -93,7 +104,14 @@ export class LostFailures {
   }
 }
 
-/** From an assertion or a validator. Other errors may be those of work that is optional, such as a notification. */
+/** Other errors may be those of work that is optional, such as a notification. A failed `fetch` has a cause. */
+function lostBy(error: Error): readonly Handling[] {
+  if (error instanceof ReferenceError) return ["prints", "drops", "skips"];
+  if (isViolation(error)) return ["prints", "drops"];
+  return error instanceof TypeError && !("cause" in error) && !("code" in error) ? ["prints"] : [];
+}
+
+/** From an assertion or a validator. */
 function isViolation(error: unknown): boolean {
   return error instanceof Error && /Assertion|Validation|Violation|Zod/.test(`${error.name} ${error.constructor.name}`);
 }

@@ -33,6 +33,14 @@ export class Observation {
     this.isTrial = trialSite !== undefined;
   }
 
+  /** Returns what to take for `value` as a condition. */
+  test(value: unknown): unknown {
+    this.countCondition(Boolean(value));
+    if (value instanceof Promise) this.failures.tested(value, value === this.lastResult, (real) => !real);
+    this.lastResult = undefined;
+    return this.nearMisses.isFalsy(value) ? null : value;
+  }
+
   countCondition(isMet: boolean): void {
     this.steps[isMet ? "met" : "unmet"]++;
   }

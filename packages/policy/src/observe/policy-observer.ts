@@ -19,6 +19,7 @@ export class PolicyObserver {
     const typeOf = (value: unknown): string => typeof value;
     const created = (object: object): object => {
       if (this.current === undefined) this.stored.add(object, files);
+      else if (object instanceof Error) this.current.failures.noteOwnError(object);
       return object;
     };
     return {
@@ -32,7 +33,7 @@ export class PolicyObserver {
       typeOf,
       hasType: (value, name) =>
         typeOf(value) === name || (name === "undefined" && this.current?.nearMisses.isUndefined(value) === true),
-      test: (value) => this.#test(value),
+      test: (value) => (this.current === undefined ? value : this.current.test(value)),
       testNullish: (value) => this.#testNullish(value),
       coalesce: (value, otherwise) => this.#testNullish(value) ?? otherwise(),
       binary: (operator, left, right) => this.#binary(operator, left, right),
@@ -42,23 +43,21 @@ export class PolicyObserver {
       iterate: (value) => this.#iterate(value),
       destructure: (value, shape) => this.#destructure(value, shape),
       callee: (callee, receiver, name) => this.#callee(callee, receiver, name),
-      constructorOf: (callee) =>
-        typeof callee === "function" && this.current === undefined && "check" in Object(callee.prototype)
+      constructorOf(callee) {
+        if (typeof callee !== "function") return callee;
+        const isWatched = callee === Error || callee.prototype instanceof Error || "check" in Object(callee.prototype);
+        return isWatched
           ? new Proxy(callee, { construct: (_, args) => created(Reflect.construct(callee, args)) })
-          : callee,
+          : callee;
+      },
+      awaited: (value) => {
+        this.current?.failures.noteAwait(value);
+        return value;
+      },
       dropped: (result) => this.current?.failures.dropped(result),
       discarded: (error, handling) => this.current?.failures.discarded(error, handling),
     };
   };
-
-  #test(value: unknown): unknown {
-    const { current } = this;
-    if (current === undefined) return value;
-    current.countCondition(Boolean(value));
-    if (value instanceof Promise) current.failures.tested(value, value === current.lastResult, (real) => !real);
-    current.lastResult = undefined;
-    return current.nearMisses.isFalsy(value) ? null : value;
-  }
 
   #testNullish(value: unknown): unknown {
     this.current?.countCondition(value !== null && value !== undefined);
@@ -89,7 +88,7 @@ export class PolicyObserver {
   #get(object: unknown, key: unknown): unknown {
     const name = propertyKey(key);
     if (object === null || object === undefined)
-      throw this.#fault(`Cannot read properties of ${String(object)} (reading '${String(name)}')`, true);
+      throw this.#fault(`Cannot read properties of ${String(object)} (reading '${String(name)}')`, object);
     const member: unknown = Reflect.get(Object(object), name, object);
     this.#noteRead(object, name, member);
     return member;
@@ -108,7 +107,7 @@ export class PolicyObserver {
     if (Symbol.iterator in Object(value) || Symbol.asyncIterator in Object(value)) return value;
     const isAbsent = value === null || value === undefined;
     const what = isAbsent ? String(value) : isUnknown(value) ? "An unknown value" : `A value of type ${typeof value}`;
-    throw this.#fault(`${what} is not iterable`, isAbsent || isUnknown(value));
+    throw this.#fault(`${what} is not iterable`, value);
   }
 
   /** A view of `value` through which the pattern's reads are observed. */
@@ -137,7 +136,7 @@ export class PolicyObserver {
   }
 
   #callee(callee: unknown, receiver: unknown, name: string): Callable {
-    if (!isCallable(callee)) throw this.#fault(`${name || "The value"} is not a function`, isUnknown(receiver));
+    if (!isCallable(callee)) throw this.#fault(`${name || "The value"} is not a function`, receiver ?? false);
     const { current } = this;
     if (current !== undefined) {
       current.steps.calls++;
@@ -148,8 +147,10 @@ export class PolicyObserver {
     return observed ?? (receiver === undefined ? callee : Function.prototype.bind.call(callee, receiver));
   }
 
-  #fault(message: string, isExpectable: boolean): TypeError {
-    return this.current?.failures.fault(message, isExpectable) ?? new TypeError(message);
+  #fault(message: string, operand: unknown): TypeError {
+    const error = new TypeError(message);
+    this.current?.failures.noteFault(error, operand);
+    return error;
   }
 }
 

@@ -14,6 +14,8 @@ export function copyOfBuiltIn(value: object): object | undefined {
 export function stateOfBuiltIn(value: unknown): string | number | undefined {
   if (value instanceof Date) return value.getTime();
   if (value instanceof URL || value instanceof URLSearchParams) return value.toString();
+  if (value instanceof RegExp) return value.lastIndex;
+  if (value instanceof ArrayBuffer) return stateOfBuiltIn(new Uint8Array(value));
   if (!ArrayBuffer.isView(value)) return undefined;
   return createHash("sha256")
     .update(new Uint8Array(value.buffer, value.byteOffset, value.byteLength))

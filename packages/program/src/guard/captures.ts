@@ -1,6 +1,7 @@
 // What a callback uses of the variables around it. That matters where it does not run when and as often as JavaScript
 // would run it: the engine calls the function of `compute` later, and that of `map` stands for all elements.
 import { EventEmitter } from "node:events";
+import { types } from "node:util";
 import type { Readers } from "@landform/typescript";
 import { stateOfBuiltIn } from "../api/built-in-values.js";
 import { isPlainObject, isSymbolic } from "../api/real-values.js";
@@ -142,7 +143,7 @@ function resolve(read: Readers[string], receiver: unknown, withInstances = false
     const member = memberOf(value, key);
     const isInherited = member !== undefined && !Object.hasOwn(value, key);
     if (isInherited && (isCollection(value) || (withInstances && isForeignInstance(value)))) break;
-    if (stateOfBuiltIn(value) !== undefined) break;
+    if (stateOfBuiltIn(value) !== undefined || (types.isProxy(value) && keptBy(value) !== undefined)) break;
     owner = value;
     if (definitions.has(Object(member?.get))) return { value: member?.get, owner };
     // The exports of a module are getters.

@@ -42,6 +42,9 @@ export function packageRevision(value: unknown, packageOf: PackageOf): number | 
 const readers =
   /^(?:get|has|is|to|format|listener|resolved)(?:[A-Z]|s?$)|^(?:address|catch|compare|copy|debug|decode|deref|encode|entries|equals|error|eventNames|exec|export|finally|forEach|info|keys|log|select|slice|test|then|valueOf|values|warn)$/;
 
+/** Their results give access to their arguments, and show them in no member. */
+const wrappers = new Set<unknown>([Proxy, WeakMap, WeakRef, Reflect.get(Promise, "resolve")]);
+
 /** How packages usually name the functions that change their settings. */
 const setters = /^(?:add|config|define|extend|mixin|register|remove|reset|seed|set|unregister|use)/;
 
@@ -59,8 +62,17 @@ export class HiddenState {
     this.#last = undefined;
   }
 
-  afterBuiltInCall({ callee, receiver, args, name, isConstruction }: Call, result: unknown): void {
+  afterBuiltInCall(call: Call, result: unknown): void {
+    const { callee, receiver, args, name, isConstruction } = call;
+    // It only looks built-in. Some packages bind all methods of their instances.
+    if (String(callee.name).startsWith("bound ")) {
+      this.afterPackageCall(call, result, false);
+      return;
+    }
     this.#last = undefined;
+    if (wrappers.has(callee) && isObject(result)) kept.set(result, { args });
+    if (receiver instanceof WeakMap && lastName(name) === "set")
+      kept.set(receiver, { args: [kept.get(receiver)?.args, args[1]] });
     if (callee === Function.prototype.bind && isObject(result))
       kept.set(result, { bound: { callee: receiver, receiver: args[0] }, args: args.slice(1) });
     if (callee === Object.assign || callee === Object.defineProperty) this.write(args[0]);
@@ -73,7 +85,9 @@ export class HiddenState {
     const { callee, receiver, args } = call;
     this.#last = undefined;
     for (const value of args) this.iterate(value);
-    if (args.includes(result) && result !== undefined) return;
+    // It has checked or changed its argument, and not itself.
+    if (typeof result === "boolean" || (result === undefined ? args.indexOf(result) === 0 : args.includes(result)))
+      return;
     if (!isObject(result) || result === receiver) {
       const isSetter = (result === undefined || result === receiver) && setters.test(lastName(call.name));
       if (isSetter) this.#change(call);

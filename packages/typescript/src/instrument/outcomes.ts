@@ -50,6 +50,7 @@ export function instrumentOutcomes({ template, types }: Babel): object {
       types.traverseFast(ast, (node) => {
         if (node.type === "ExpressionStatement" && node.expression.type === "AwaitExpression")
           node.expression = call("dropped", node.expression);
+        if (node.type === "AwaitExpression") node.argument = call("awaited", node.argument);
         if (node.type !== "ObjectExpression" || wrapped.has(node)) return;
         if (!node.properties.some((each) => "key" in each && types.isIdentifier(each.key, { name: "check" }))) return;
         const literal = { ...node };
