@@ -309,7 +309,7 @@ it.each([
   ["let p; for (const _ of [1, 2]) { if (!p) p = Promise.resolve(false); report(await p); }", undefined],
   ["let p; for (const _ of [1, 2]) if (!p) report(await (p = Promise.resolve(false)))", undefined],
   ["try { report(disk.encrypted.a); } catch {}", undefined],
-  ['try { await Promise.reject(new TypeError("fetch failed", { cause: 1 })); } catch { console.debug(); }', undefined],
+  ['try { await null; throw new TypeError("fetch failed", { cause: 1 }); } catch { console.debug(); }', undefined],
   [
     "const [a] = await Promise.allSettled([(async () => assert.equal(1, 2))()]); report(a.status !== 'rejected')",
     undefined,
