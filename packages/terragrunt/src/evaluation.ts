@@ -16,6 +16,8 @@ export interface ReaderOptions {
   readonly args: readonly string[];
   /** Where a command on many units has been started. */
   readonly startDirectory?: string;
+  /** What the functions put between the steps of a relative path. Defaults to the system's, as in Terragrunt since 1.0. */
+  readonly separator?: string;
   /** Receives what the programs of `run_cmd` print. */
   readonly onOutput?: (text: string) => void;
   readonly signal?: AbortSignal | undefined;
@@ -35,6 +37,8 @@ export interface Evaluation extends ReaderOptions {
   readonly load: (file: string, from?: SourceRange) => ConfigFile | undefined;
   /** The arguments of a file of values, as an object. Undefined if there is no such file. */
   readonly loadValues: (file: string) => Value | undefined;
+  /** A relative path with the separator of this evaluation. */
+  readonly joinSteps: (steps: readonly string[]) => string;
   readonly noteRead: (file: string) => void;
   /** A function would read a file whose path is not known yet. */
   readonly noteUnknownPath: () => void;

@@ -46,15 +46,23 @@ const identity = (part: "Account" | "Arn" | "UserId"): Definition => [
 
 const definitions: Readonly<Record<string, Definition>> = {
   find_in_parent_folders: [0, 2, findInParents],
-  path_relative_to_include: [0, 1, (caller, name) => withInclude(caller, name, (top, own) => relative(top, own))],
-  path_relative_from_include: [0, 1, (caller, name) => withInclude(caller, name, (top, own) => relative(own, top))],
+  path_relative_to_include: [
+    0,
+    1,
+    (caller, name) => withInclude(caller, name, (top, own) => relative(caller, top, own)),
+  ],
+  path_relative_from_include: [
+    0,
+    1,
+    (caller, name) => withInclude(caller, name, (top, own) => relative(caller, own, top)),
+  ],
   get_parent_terragrunt_dir: [0, 1, (caller, name) => withInclude(caller, name, (top) => top)],
   get_terragrunt_dir: [0, 0, ({ scope }) => scope.directory],
   get_original_terragrunt_dir: [0, 0, ({ scope }) => path.dirname(scope.evaluation.unitFile)],
   get_working_dir: [0, 0, ({ scope }) => scope.workingDirectory()],
   get_repo_root: [0, 0, (caller) => withRepository(caller, (top) => top)],
-  get_path_from_repo_root: [0, 0, (caller) => withRepository(caller, (top, own) => relative(top, own))],
-  get_path_to_repo_root: [0, 0, (caller) => withRepository(caller, (top, own) => relative(own, top))],
+  get_path_from_repo_root: [0, 0, (caller) => withRepository(caller, (top, own) => relative(caller, top, own))],
+  get_path_to_repo_root: [0, 0, (caller) => withRepository(caller, (top, own) => relative(caller, own, top))],
   get_env: [1, 2, environmentVariable],
   get_platform: [0, 0, () => (process.platform === "win32" ? "windows" : process.platform)],
   get_terraform_command: [0, 0, ({ scope }) => scope.evaluation.command],
@@ -154,8 +162,8 @@ function withRepository({ scope }: Caller, use: (top: string, own: string) => st
   }
 }
 
-function relative(from: string, to: string): string {
-  return path.relative(from, to).replaceAll(path.sep, "/") || ".";
+function relative({ scope }: Caller, from: string, to: string): string {
+  return scope.evaluation.joinSteps(path.relative(from, to).split(path.sep)) || ".";
 }
 
 function environmentVariable({ scope }: Caller, name: string, fallback?: string): Result {

@@ -7,14 +7,14 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { inputText } from "./input-text.js";
 import { UnitReader } from "./unit-reader.js";
 
-async function read(files, { env = {}, outputsOf, command = "plan", isOfMany = false } = {}) {
+async function read(files, { env = {}, outputsOf, command = "plan", isOfMany = false, separator = "/" } = {}) {
   const top = realpathSync(mkdtempSync(path.join(tmpdir(), "landform-unit-")));
   onTestFinished(() => rmSync(top, { recursive: true }));
   for (const [name, text] of Object.entries(typeof files === "string" ? { "u/terragrunt.hcl": files } : files)) {
     mkdirSync(path.dirname(path.join(top, name)), { recursive: true });
     writeFileSync(path.join(top, name), text);
   }
-  const options = { dialect: dialects.tofu, command, args: [], ...(isOfMany && { startDirectory: top }) };
+  const options = { dialect: dialects.tofu, command, args: [], separator, ...(isOfMany && { startDirectory: top }) };
   const reader = new UnitReader({ env: { PATH: process.env.PATH, ...env }, ...options });
   const { value: unit, diagnostics } = await reader.read(path.join(top, "u/terragrunt.hcl"), { outputsOf });
   const inputs = Object.fromEntries([...(unit?.inputs ?? [])].map(([name, value]) => [name, inputText(value)]));
@@ -23,6 +23,35 @@ async function read(files, { env = {}, outputsOf, command = "plan", isOfMany = f
 }
 
 describe("reading a unit", () => {
+  const relative = "path_relative_to_include()";
+  const state = (key, type = "s3") => `remote_state {\nbackend = "${type}"\nconfig = { path = ${key} }\n}`;
+  const refused = ["1: State depends on the path separator"];
+  it.each([
+    [state(relative), refused],
+    [state(`sha1(${relative})`), refused],
+    [state(`replace(${relative}, "/", "-")`), refused],
+    [
+      `generate "b" {\npath = "b.tf"\nif_exists = "skip"\ncontents = "backend \\"gcs\\" { prefix = \\"\${${relative}}\\" }"\n}`,
+      refused,
+    ],
+    [
+      `terraform {\nextra_arguments "b" {\ncommands = ["init"]\narguments = ["-backend-config=key=\${${relative}}"]\n}\n}`,
+      ["2: State depends on the path separator"],
+    ],
+    [state(`replace(${relative}, "\\\\", "/")`), []],
+    [state(`replace(${relative}, "/", "\\\\")`), []],
+    [state(relative, "local"), []],
+  ])("gives Windows its backslashes, unless they would choose the state: %s", async (text, want) => {
+    const files = {
+      "far/above/root.hcl": `${text}\ninputs = { to = ${relative}, from = path_relative_from_include() }`,
+      "u/terragrunt.hcl": 'include { path = "../far/above/root.hcl" }',
+    };
+    const { inputs, errors } = await read(files, { separator: "\\" });
+    expect(errors).toEqual(want);
+    if (want.length === 0) expect(inputs).toEqual({ to: "..\\..\\u", from: "..\\far\\above" });
+    expect((await read(files)).inputs).toEqual({ to: "../../u", from: "../far/above" });
+  });
+
   it.each([
     ["shallow", { a: "1", list: "[2]", map: '{"y":2}' }],
     ["deep", { a: "1", list: "[1,2]", map: '{"x":1,"y":2}' }],

@@ -31,6 +31,7 @@ import type { Answer, Evaluation, ReaderOptions } from "./evaluation.js";
 import { notingSecrets } from "./noting-secrets.js";
 import { refusedOptions } from "./option-variables.js";
 import { abspathFunction } from "./path-functions.js";
+import { separatorProblems } from "./portable-state.js";
 import { unitError } from "./section.js";
 import type { OutputsOf, Unit, UnitOutline, UnitRole } from "./unit.js";
 import { UnitScope } from "./unit-scope.js";
@@ -46,6 +47,8 @@ interface Access {
   readonly role?: UnitRole | undefined;
   /** The functions that start programs or make requests return unknown values. */
   readonly isOffline?: boolean;
+  /** Replaces the reader's separator. */
+  readonly separator?: string;
 }
 
 /** Reads units for one command. It parses each file once, and keeps the results of functions that start programs. */
@@ -84,7 +87,12 @@ export class UnitReader {
     };
     // The role may itself be built from the caller's identity.
     const first = await this.#settle(file, { ...access, role: roleOf(undefined, this.#options.env) }, describe);
-    const { value, errors, ...found } = role ? await this.#settle(file, { ...access, role }, describe) : first;
+    const last = role ? await this.#settle(file, { ...access, role }, describe) : first;
+    const { value, errors, usesBackslash, ...found } = last;
+    if (value?.settings && usesBackslash && errors.length === 0) {
+      const other = (await this.#settle(file, { ...access, role, separator: "/" }, describe)).value?.settings;
+      errors.push(...(other ? separatorProblems(value.settings, other) : []));
+    }
     return { value: value && errors.length === 0 ? { ...value, ...found } : undefined, diagnostics: errors };
   }
 
@@ -119,7 +127,8 @@ export class UnitReader {
   }
 
   /** Evaluate until nothing more has to be awaited. */
-  async #settle<T>(file: string, { outputsOf, role, isOffline }: Access, use: (scope: UnitScope) => T) {
+  async #settle<T>(file: string, access: Access, use: (scope: UnitScope) => T) {
+    const { outputsOf, role, isOffline, separator = this.#options.separator ?? path.sep } = access;
     const outputs = new Map<string, Value>();
     for (let pass = 0; pass < mostPasses; pass++) {
       const diags = new DiagnosticList();
@@ -128,12 +137,17 @@ export class UnitReader {
       const secrets = new Set([...outputs.values()].filter((each) => containsMark(each, "sensitive")));
       const common = this.#evaluation(file, diags, read, pending);
       let readsUnknownPaths = false;
+      let usesBackslash = false;
       const evaluation: Evaluation = {
         ...common,
         ...(secrets.size > 0 && { builtIns: (each) => notingSecrets(common.builtIns(each), secrets) }),
         role,
         noteUnknownPath() {
           readsUnknownPaths = true;
+        },
+        joinSteps(steps) {
+          usesBackslash ||= separator === "\\" && steps.length > 1;
+          return steps.join(separator);
         },
         outputsOf(dependency, mocks) {
           const key = JSON.stringify([dependency.file, dependency.range.filename, dependency.range.start.byte]);
@@ -146,12 +160,12 @@ export class UnitReader {
       const value = loaded && use(new UnitScope(loaded, evaluation));
       const errors = [...new Set(diags.items)].filter(({ severity }) => severity === "error");
       if (pending.size === 0 || isOffline)
-        return { value, errors, filesRead: [...read].sort(), readsUnknownPaths, secrets: [...secrets] };
+        return { value, errors, filesRead: [...read].sort(), readsUnknownPaths, usesBackslash, secrets: [...secrets] };
       for (const start of pending.values()) await start();
     }
     const detail = `${file} still starts new programs after ${mostPasses} passes. Chain fewer calls of run_cmd.`;
     const errors = [unitError("Evaluation does not end", detail)];
-    return { value: undefined, errors, filesRead: [], readsUnknownPaths: false, secrets: [] };
+    return { value: undefined, errors, filesRead: [], readsUnknownPaths: false, usesBackslash: false, secrets: [] };
   }
 
   #evaluation(
@@ -159,7 +173,7 @@ export class UnitReader {
     diags: DiagnosticList,
     read: Set<string>,
     pending: Map<string, () => Promise<unknown>>,
-  ): Omit<Evaluation, "role" | "outputsOf" | "noteUnknownPath"> {
+  ): Omit<Evaluation, "role" | "outputsOf" | "noteUnknownPath" | "joinSteps"> {
     const counts = new Map<string, number>();
     const numbered = (key: readonly unknown[]): readonly unknown[] => {
       const text = JSON.stringify(key);

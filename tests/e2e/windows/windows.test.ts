@@ -278,8 +278,8 @@ inputs = { key = path_relative_to_include() }
       ),
     });
     expect(box.landform(["-chdir=live", ...apply, "-all"])).toContain("hook ran");
-    expect(outputsIn(box.read("live/.states/dev/app.tfstate"))).toEqual({ text: "dev/app: dev/net: net" });
-    expect(box.landform(["-chdir=live\\dev\\app", "output", "-raw", "text"])).toContain("dev/app: dev/net: net");
+    expect(outputsIn(box.read("live/.states/dev/app.tfstate"))).toEqual({ text: "dev\\app: dev\\net: net" });
+    expect(box.landform(["-chdir=live\\dev\\app", "output", "-raw", "text"])).toContain("dev\\app: dev\\net: net");
   });
 
   it("applies TypeScript, and names its lines in errors", () => {
