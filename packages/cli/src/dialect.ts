@@ -18,9 +18,12 @@ export async function dialectForCommand(
 ): Promise<DialectChoice> {
   const state = options.help || options.version ? undefined : stateAccess(options.rest, directory);
   const choice = await chooseDialect({ asked: options.dialect, program, directory, env, state });
-  const [name] = options.rest;
+  const [name, ...args] = options.rest;
+  // Each root chooses its own dialect, and reports what is wrong with it.
+  const isForAllRoots = args.some((argument) => /^--?all(?:=true)?$/.test(argument));
   const isAsked = Boolean(options.dialect ?? env.LANDFORM_DIALECT);
-  const ignoresFiles = !options.version && (options.help || name === undefined || withoutRootModule.has(name));
+  const ignoresFiles =
+    !options.version && (options.help || name === undefined || withoutRootModule.has(name) || isForAllRoots);
   return ignoresFiles && !isAsked ? { ...choice, diagnostics: [] } : choice;
 }
 
