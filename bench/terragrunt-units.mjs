@@ -2,7 +2,7 @@
 // Usage: node bench/terragrunt-units.mjs [UNITS=100] [AWS_UNITS=20] [RUNS=3]
 // Needs `terragrunt` and `tofu` on the PATH, and for the AWS units the provider in the mirror LANDFORM_TEST_MIRROR.
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -51,14 +51,33 @@ function seconds(directory, ...command) {
   return { wall: (performance.now() - start) / 1000, cpu: parts.reduce((sum, each) => sum + each, 0) };
 }
 
-/** Write the units anew, and time one command in them. */
-function fromCheckout(module, length, ...command) {
+/** Write the units anew, each with `lockFile` if there is one, and time one command in them. */
+function fromCheckout({ module, length, lockFile }, ...command) {
   rmSync(path.join(base, "live"), { recursive: true, force: true });
   write("live/root.hcl", "inputs = { name = path_relative_to_include() }");
   const unit = `include "root" { path = find_in_parent_folders("root.hcl") }
     terraform { source = "git::file://${base}/modules//${module}?ref=v1" }`;
-  for (let index = 0; index < length; index++) write(`live/unit-${index}/terragrunt.hcl`, unit);
+  for (let index = 0; index < length; index++) {
+    write(`live/unit-${index}/terragrunt.hcl`, unit);
+    if (lockFile) write(`live/unit-${index}/.terraform.lock.hcl`, lockFile);
+  }
   return seconds("live", ...command);
+}
+
+const ours = [process.execPath, landform, "plan", "-all"];
+// Both run eight units at once. Without a limit, Terragrunt starts a provider for every unit.
+const theirs = ["terragrunt", "run", "--all", "--parallelism", "8", "plan"];
+
+/**
+ * Let each tool fill its caches with one unit, and return the lock file that a team would commit. Without one, every
+ * OpenTofu process installs the provider into the shared cache again, and fails if another removes it meanwhile.
+ */
+function warmUp(module) {
+  fromCheckout({ module, length: 1 }, ...theirs);
+  const file = path.join(base, "live/unit-0/.terraform.lock.hcl");
+  const lockFile = existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  fromCheckout({ module, length: 1, lockFile }, ...ours);
+  return lockFile;
 }
 
 try {
@@ -72,15 +91,13 @@ try {
   );
   for (const [module, length] of Object.entries({ "built-in": count, aws: awsCount })) {
     if (length === 0) continue;
+    const units = { module, length, lockFile: warmUp(module) };
     // The two run in turn, because the machine's speed varies.
-    const pairs = Array.from({ length: runs }, () => [
-      fromCheckout(module, length, process.execPath, landform, "plan", "-all"),
-      fromCheckout(module, length, "terragrunt", "run", "--all", "plan"),
-    ]);
+    const pairs = Array.from({ length: runs }, () => [fromCheckout(units, ...ours), fromCheckout(units, ...theirs)]);
     for (const clock of ["wall", "cpu"]) {
       const times = pairs.map((pair) => pair.map((each) => each[clock]));
-      const [ours, theirs] = times.sort(([a, b], [c, d]) => a / b - c / d)[Math.floor(runs / 2)];
-      const figures = `${ours.toFixed(2)} s against ${theirs.toFixed(2)} s, ratio ${(ours / theirs).toFixed(3)}`;
+      const [own, other] = times.sort(([a, b], [c, d]) => a / b - c / d)[Math.floor(runs / 2)];
+      const figures = `${own.toFixed(2)} s against ${other.toFixed(2)} s, ratio ${(own / other).toFixed(3)}`;
       console.log(`${length} units, ${module}, ${clock}: ${figures}`);
     }
   }
