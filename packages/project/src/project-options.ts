@@ -4,12 +4,13 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, Log } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { FindEncryption } from "@landform/encryption";
-import type { AskProviderArgument, OperationContext } from "@landform/engine";
+import type { AskProviderArgument } from "@landform/engine";
 import type { CliConfig, EmbeddedProvider, LockFile, ModuleInstaller } from "@landform/installer";
 import type { FileAccess } from "@landform/lang";
 import type { InlineProgram } from "@landform/program";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { State } from "@landform/state";
+import type { OtherStates } from "./other-states.js";
 import type { AskVariable, VariableOption } from "./variable-option.js";
 
 export interface ProjectOptions {
@@ -66,7 +67,7 @@ export interface ProjectOptions {
   /** Called with warnings that must not wait for the end of a step, such as a backend that does not answer. */
   readonly onNotice?: (warning: Diagnostic) => void;
   /** Where the secrets of other states enter the configuration. */
-  readonly otherStates?: OperationContext["otherStates"];
+  readonly otherStates?: OtherStates;
   /** The debug log. Nothing is logged by default. */
   readonly log?: Log;
   /** Receives the logs of provider plugins. */

@@ -4,11 +4,12 @@ import type { Value } from "@landform/cty";
 import type { Diagnostic, Log, SourceLookup, WithDiagnostics } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import type { FindEncryption } from "@landform/encryption";
-import type { OperationContext, ProviderInputs, ProviderSource } from "@landform/engine";
+import type { ProviderInputs, ProviderSource } from "@landform/engine";
 import type { CliConfig, DataDirectory, EmbeddedProvider, LockFile, SelectedPackages } from "@landform/installer";
 import type { PlanBackend } from "@landform/plan";
 import type { PluginLog } from "@landform/provider-protocol";
 import type { functionAccess } from "./function-access.js";
+import type { OtherStates } from "./other-states.js";
 import type { ProjectOptions } from "./project-options.js";
 import type { ProviderResolver } from "./provider-resolver.js";
 import type { StrayErrors } from "./stray-errors.js";
@@ -22,7 +23,7 @@ export interface Project extends ProjectEnvironment, ProjectConfig {
   /** The encryption of states and plans, resolved on first use. */
   readonly encryption: FindEncryption;
   /** Set for one of many roots, which takes values from the others. */
-  readonly otherStates?: OperationContext["otherStates"];
+  readonly otherStates?: OtherStates;
 }
 
 /** The configuration, and the means to evaluate it and to load more. */

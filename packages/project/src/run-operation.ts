@@ -111,7 +111,12 @@ export async function planProject(
   project.log.info?.("backend/local: plan calling Plan");
   const context = operationContext(project, options);
   const access = { ...project.functionAccess, isConsole: options.inspect !== undefined };
-  const origin = { ...storedVersion(session), sources: project.sources, inputs: options.variables };
+  const origin = {
+    ...storedVersion(session),
+    marks: session.marks,
+    sources: project.sources,
+    inputs: options.variables,
+  };
   const { value, diagnostics } = await plan(
     { ...context, functionAccess: access, ...(options.foreseeRead && { foreseeRead: options.foreseeRead }) },
     {

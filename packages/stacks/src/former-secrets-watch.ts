@@ -1,5 +1,5 @@
 import type { EngineEvent } from "@landform/engine";
-import { sensitiveTexts } from "@landform/plan";
+import { keysOf, sensitiveTexts } from "@landform/plan";
 import type { State } from "@landform/state";
 import { mayBeFormerSecret } from "./former-secrets.js";
 import type { LinkedRoot, LinkedRoots } from "./link-roots.js";
@@ -9,45 +9,62 @@ import type { RootLink } from "./roots-plan.js";
 import { keyBlocksOf } from "./secret-keys.js";
 import { redactingRun, type Secrets, withKeys } from "./secrets.js";
 import type { HiddenPlan } from "./shown-plan.js";
-import { storedReads } from "./stored-reads.js";
+import { hasMarks, type StoredMarks } from "./stored-marks.js";
+import { type StoredRead, storedReads } from "./stored-reads.js";
+import type { Upstream } from "./upstream.js";
 import type { UpstreamRoots } from "./upstream-roots.js";
 
-/** A data source that only the state still has, and the root that it has read. */
+/** The stored result of a data source that the configuration has lost, or that has outputs which its root has lost. */
 interface FormerRead {
   readonly address: string;
   readonly root: LinkedRoot;
+  readonly isDeclared: boolean;
+  readonly lostOutputs: readonly string[];
 }
 
 /** Follows the planning of one root, to keep the secrets that only its state still has out of the views. */
 export class FormerSecretsWatch {
   readonly #root: LinkedRoot;
   readonly #set: LinkedRoots;
+  readonly #offers: ReadonlyMap<string, Upstream>;
   readonly #receivesSecrets: boolean;
   readonly #held: EngineEvent[] = [];
   #reads: readonly FormerRead[] = [];
+  #marks: StoredMarks | undefined;
 
-  constructor(root: LinkedRoot, set: LinkedRoots, receivesSecrets: boolean) {
+  constructor(root: LinkedRoot, set: LinkedRoots, offers: ReadonlyMap<string, Upstream>, receivesSecrets: boolean) {
     this.#root = root;
     this.#set = set;
+    this.#offers = offers;
     this.#receivesSecrets = receivesSecrets;
   }
 
   /** Call this with the root's state before it is planned. */
-  noteState(state: State): void {
+  noteState(state: State, marks: StoredMarks): void {
     const { name, reads, project, inputs } = this.#root;
-    const declared = new Set(reads.map(({ address }) => address));
-    this.#reads = storedReads(state).flatMap(({ address, reader, attribute }) => {
-      const location = declared.has(address) ? undefined : reader.locate(attribute, readerPlace(project, inputs.value));
-      const root = this.#set.roots.get((location && this.#set.rootAt(location)) ?? "");
-      return root === undefined || root.name === name ? [] : { address, root };
+    const declared = new Map(reads.map(({ address, root }) => [address, root]));
+    this.#marks = marks;
+    this.#reads = storedReads(state).flatMap((read) => {
+      const { address, reader, attribute } = read;
+      const isDeclared = declared.has(address);
+      const location = isDeclared ? undefined : reader.locate(attribute, readerPlace(project, inputs.value));
+      const root = this.#set.roots.get(declared.get(address) ?? (location && this.#set.rootAt(location)) ?? "");
+      if (root === undefined || root.name === name) return [];
+      const offered = this.#offers.get(root.name)?.outputs;
+      const lostOutputs = marks.isCurrent ? [] : outputsRead(read).filter((output) => offered?.has(output) !== true);
+      return isDeclared && lostOutputs.length === 0 ? [] : { address, root, isDeclared, lostOutputs };
     });
   }
 
   /** A run that holds back the events which could show such a secret. */
   holding(run: RootsRun): RootsRun {
-    const isHeld = (event: EngineEvent): boolean =>
-      "address" in event &&
-      (this.#reads.length > 0 || (this.#receivesSecrets && mayBeFormerSecret(this.#root.project.root, event.address)));
+    const isHeld = (event: EngineEvent): boolean => {
+      const [marks, receivesSecrets] = [this.#marks, this.#receivesSecrets];
+      if (!("address" in event) || marks === undefined) return false;
+      return (
+        this.#reads.length > 0 || mayBeFormerSecret(this.#root.project.root, event.address, { marks, receivesSecrets })
+      );
+    };
     return { ...run, onEvent: (name, event) => (isHeld(event) ? this.#held.push(event) : run.onEvent?.(name, event)) };
   }
 
@@ -56,24 +73,42 @@ export class FormerSecretsWatch {
     if (this.#held.length === 0) return;
     const { name, project } = this.#root;
     const blocks = keyBlocksOf(project.root, links);
-    const texts = blocks && hidden ? sensitiveTexts(hidden.shown, () => undefined, []) : [];
+    const hasSecrets =
+      this.#receivesSecrets || blocks !== undefined || (this.#marks !== undefined && hasMarks(this.#marks));
+    const texts = hasSecrets && hidden ? sensitiveTexts(hidden.shown, () => undefined, []) : [];
     // Without a whole plan, any key may be a former secret.
     const isWhole = hidden !== undefined && !hidden.shown.errored;
-    const keys = isWhole ? withKeys(blocks, hidden.keys) : () => this.#receivesSecrets || blocks !== undefined;
+    const keys = isWhole ? withKeys(blocks, hidden.keys) : () => hasSecrets;
     const { onEvent } = redactingRun(run, new Set([...received, ...texts]), project.root, keys);
     for (const event of this.#held.splice(0)) onEvent?.(name, event);
   }
 
-  /** The links that the plan has found, and one for each former read of a root that has secrets. */
+  /**
+   * The links that the plan has found, and one for each former read of a root that has secrets. An output that even the
+   * state of its root has lost counts as one, because nothing says any more whether it was sensitive.
+   */
   async withFormerLinks(links: readonly RootLink[], upstreams: UpstreamRoots): Promise<readonly RootLink[]> {
     const all = [...links];
-    for (const { address, root } of this.#reads) {
-      if (links.some((link) => link.kind === "remoteState" && link.address === address)) continue;
+    for (const { address, root, isDeclared, lostOutputs } of this.#reads) {
+      const index = all.findIndex((link) => link.kind === "remoteState" && link.address === address);
+      const link = all[index];
+      if (link ? lostOutputs.length === 0 : isDeclared) continue;
+      const stored = await upstreams.stored(root);
+      const lost = lostOutputs.filter((name) => stored?.outputs.has(name) === false);
       const declared = [...root.project.root.module.outputs].flatMap(([name, each]) => (each.sensitive ? name : []));
-      const secretOutputs = [...new Set([...declared, ...((await upstreams.stored(root))?.secretOutputs ?? [])])];
-      if (secretOutputs.length > 0)
-        all.push({ kind: "remoteState", address, root: root.name, secretOutputs, isFormer: true });
+      const known = link ? (link.secretOutputs ?? []) : [...declared, ...(stored?.secretOutputs ?? [])];
+      const secretOutputs = [...new Set([...known, ...lost])];
+      if (secretOutputs.length === 0) continue;
+      if (link) all[index] = { ...link, secretOutputs };
+      else all.push({ kind: "remoteState", address, root: root.name, secretOutputs, isFormer: true });
     }
     return all;
   }
+}
+
+/** The names of the outputs that came from the other state, and not from the data source's `defaults`. */
+function outputsRead({ outputs, attribute }: StoredRead): readonly string[] {
+  const given = attribute("defaults");
+  const defaults = given ? keysOf(given) : [];
+  return [...outputs()].flatMap(([name, { kind }]) => (kind === "null" || defaults.includes(name) ? [] : name));
 }

@@ -1,97 +1,102 @@
 import { type AbsResourceInstance, formatAbsResource } from "@landform/addrs";
 import { declaresResource, type ModuleNode } from "@landform/config";
-import { isSecret, type Value, walkValue } from "@landform/cty";
-import { isPlainWord, keysOf, type Plan, type ResourceInstanceChange, textOf } from "@landform/plan";
-import { blockOf, receivedSecrets } from "./other-states.js";
+import { isPlainWord, type Plan, type ResourceInstanceChange } from "@landform/plan";
+import type { ProjectPlan } from "@landform/project";
+import type { StoredObject } from "@landform/state";
+import { storedAddresses, stringKeys } from "./instance-keys.js";
+import { isLeaving, ordinaryTexts } from "./ordinary-texts.js";
+import { blockOf, offeredSecrets, receivedSecrets } from "./received-secrets.js";
 import type { RootLink } from "./roots-plan.js";
-import { storedReads } from "./stored-reads.js";
+import { decodeMarks, hasMarks, isMarkedKey, markedPaths, type StoredMarks } from "./stored-marks.js";
 
-// Marks follow today's configuration, and a state has none for another root's secrets. So when a block or a key has
-// gone, nothing proves that its stored values are not secrets, and they are hidden if a secret could have reached them.
+// Marks on values follow today's configuration, and a state has none for another root's secrets. The stored marks say
+// where the last apply has put them. Where these are missing or outdated, whatever a secret could have reached is hidden.
 
-/** What a plan takes out of the state that may have been derived from a secret. */
+/** What a plan takes out of the state that has been, or may have been, derived from a secret. */
 export interface FormerSecrets {
+  readonly marks: StoredMarks;
   /** The instance keys that go out of use. */
   readonly keys: readonly string[];
-  /** Whether the values that a change drops are in doubt. */
+  /** Whether a change has lost its block, key or data source, so that all its values are in doubt. */
   readonly isDoubtful: (change: ResourceInstanceChange) => boolean;
   readonly isDoubtfulOutput: (change: Plan["outputChanges"][number]) => boolean;
-  /** Whether the plan still has this text as an ordinary value, or the root has read it as one. */
+  /** Whether a secret could have reached an object without a mark, so that the values which it drops are in doubt. */
+  readonly isUnrecorded: (change: ResourceInstanceChange) => boolean;
+  readonly hasUnrecordedOutputs: boolean;
+  /** Whether the plan or its configuration still has this text as an ordinary value, or the root has read it as one. */
   readonly isOrdinary: (text: string) => boolean;
 }
 
-export function formerSecrets(plan: Plan, root: ModuleNode, links: readonly RootLink[]): FormerSecrets {
+/** Whether a plan can have anything from another root's secrets. */
+export function involvesSecrets({ origin }: ProjectPlan, links: readonly RootLink[]): boolean {
+  return origin.marks !== undefined || links.some(({ secretOutputs }) => secretOutputs !== undefined);
+}
+
+export function formerSecrets(plan: ProjectPlan, root: ModuleNode, links: readonly RootLink[]): FormerSecrets {
+  const marks = decodeMarks(plan.origin.marks, plan.origin);
   const received = receivedSecrets(links);
   const planned = [...plan.changes, ...plan.deferred.map(({ change }) => change)];
-  const ordinary = ordinaryTexts(plan, planned, links);
+  const ordinary = ordinaryTexts(plan, root, links);
   const formerReads = new Set(
-    links.flatMap((link) => (link.kind === "remoteState" && link.isFormer ? blockOf(link.address) : [])),
+    links.flatMap((link) =>
+      link.kind === "remoteState" && link.isFormer && !marks.isCurrent ? blockOf(link.address) : [],
+    ),
   );
   // A state records the data sources that an object has used, but no variables.
-  const dependenciesOf = ({ address, deposedKey }: ResourceInstanceChange): readonly string[] => {
-    const stored = plan.previousRunState.resources.get(formatAbsResource(address))?.instances.get(address.key);
-    return (deposedKey === undefined ? stored?.current : stored?.deposed.get(deposedKey))?.dependencies ?? [];
-  };
+  const dependenciesOf = (change: ResourceInstanceChange) => storedObject(plan, change)?.dependencies ?? [];
   const variables = [...(received?.variables ?? [])];
   const takesSecret = variables.some((name) => root.module.variables.get(name)?.sensitive === false);
+  // When all links have gone, only the marks show that the root has had secrets.
+  const mayHaveTakenSecret = received ? variables.includes(offeredSecrets.variable) : hasMarks(marks);
   const isRemoved = ({ module, resource }: AbsResourceInstance): boolean =>
     resource.mode === "managed" && !declaresResource(root, module, resource);
   const isReached = (change: ResourceInstanceChange): boolean =>
     takesSecret ||
     (variables.length > 0 && isRemoved(change.address)) ||
     dependenciesOf(change).some((block) => received?.reads.has(block));
+  const isUnrecorded = (change: ResourceInstanceChange): boolean =>
+    !marks.isCurrent && (mayHaveTakenSecret || isReached(change));
   const inUse = new Set(planned.flatMap((each) => (isLeaving(each) ? [] : stringKeys(each.address))));
-  const leaving = plan.mode === "normal" ? [...planned, ...plan.drift] : [];
-  const keys = new Set(
-    leaving
-      .filter(isReached)
-      .flatMap(({ address }) => stringKeys(address))
-      .filter((key) => !inUse.has(key) && !ordinary.has(key) && !isPlainWord(key)),
+  const doubtfulKeys = [...planned, ...plan.drift].flatMap((change) =>
+    stringKeys(change.address).filter(
+      (key) =>
+        !ordinary.has(key) &&
+        (isUnrecorded(change) || (plan.mode === "normal" && isReached(change) && !isPlainWord(key))),
+    ),
   );
+  const stored = [...storedAddresses(plan.previousRunState), ...planned.map((each) => each.previousAddress)];
+  const markedKeys = stored.flatMap(stringKeys).filter((key) => isMarkedKey(marks, key));
+  const keys = new Set([...doubtfulKeys, ...markedKeys].filter((key) => !inUse.has(key)));
   return {
+    marks,
     keys: [...keys],
     isDoubtful: (change) =>
       (isRemoved(change.address) && isReached(change)) ||
       stringKeys(change.address).some((key) => keys.has(key)) ||
       dependenciesOf(change).some((block) => formerReads.has(block)),
     isDoubtfulOutput: ({ name }) => received !== undefined && (formerReads.size > 0 || !root.module.outputs.has(name)),
+    isUnrecorded,
+    hasUnrecordedOutputs: !marks.isCurrent && (takesSecret || mayHaveTakenSecret || (received?.reads.size ?? 0) > 0),
     isOrdinary: (text) => ordinary.has(text),
   };
 }
 
 /** Whether only the finished plan can tell if the key or the id of this object is a former secret. */
-export function mayBeFormerSecret(root: ModuleNode, address: AbsResourceInstance): boolean {
-  const { module, resource } = address;
-  return stringKeys(address).some((key) => !isPlainWord(key)) || !declaresResource(root, module, resource);
+export function mayBeFormerSecret(
+  root: ModuleNode,
+  address: AbsResourceInstance,
+  { marks, receivesSecrets }: { readonly marks: StoredMarks; readonly receivesSecrets: boolean },
+): boolean {
+  if (!receivesSecrets && !hasMarks(marks)) return false;
+  return (
+    !marks.isCurrent ||
+    markedPaths(marks, address).length > 0 ||
+    stringKeys(address).some((key) => !isPlainWord(key) || isMarkedKey(marks, key)) ||
+    !declaresResource(root, address.module, address.resource)
+  );
 }
 
-function isLeaving({ change: { action } }: ResourceInstanceChange): boolean {
-  return action === "delete" || action === "forget";
-}
-
-function stringKeys({ module, key }: AbsResourceInstance): readonly string[] {
-  return [...module.map((call) => call.key), key].filter((each) => typeof each === "string");
-}
-
-function ordinaryTexts(
-  { outputChanges, previousRunState }: Plan,
-  planned: readonly ResourceInstanceChange[],
-  links: readonly RootLink[],
-): ReadonlySet<string> {
-  const linked = new Map(links.flatMap((link) => (link.kind === "remoteState" ? [[link.address, link]] : [])));
-  const values: readonly Value[] = [
-    ...planned.flatMap((each) => (isLeaving(each) ? [] : each.change.after)),
-    ...outputChanges.flatMap(({ after, sensitive, concealed }) => (sensitive || concealed ? [] : after)),
-    ...storedReads(previousRunState).flatMap(({ address, outputs }) =>
-      [...outputs()].flatMap(([name, value]) => (linked.get(address)?.secretOutputs?.includes(name) ? [] : value)),
-    ),
-  ];
-  const texts = new Set([""]);
-  for (const value of values)
-    walkValue(value, (_, part) => {
-      if (isSecret(part.marks)) return false;
-      for (const text of [textOf(part), ...keysOf(part)]) texts.add(text);
-      return true;
-    });
-  return texts;
+export function storedObject(plan: Plan, { address, deposedKey }: ResourceInstanceChange): StoredObject | undefined {
+  const stored = plan.previousRunState.resources.get(formatAbsResource(address))?.instances.get(address.key);
+  return deposedKey === undefined ? stored?.current : stored?.deposed.get(deposedKey);
 }

@@ -5,6 +5,8 @@ import type { InputValues } from "@landform/engine";
 import { collectInputs, openProject, type Project, StateSession, withBackend } from "@landform/project";
 import type { OutputState } from "@landform/state";
 import { backendOfRoot } from "./backend-arguments.js";
+import { MarksKeeper } from "./marks-keeper.js";
+import { withOtherStates } from "./other-states.js";
 import type { Root, RootSet, RootsRun } from "./root.js";
 import { copiedSecrets } from "./secrets.js";
 import { sketchRoot } from "./sketch-root.js";
@@ -89,18 +91,22 @@ async function readInputs({ options, settings }: Root, project: Project, shared:
 
 export type Outputs = ReadonlyMap<string, OutputState>;
 
-/** Read a root's stored outputs, without a lock. */
+/** Read a root's stored outputs, without a lock. Those that its marks name are concealed. */
 export async function readOutputs(
   { name, project }: NamedProject,
   run: Pick<RootsRun, "report">,
 ): Promise<StoredOutputs> {
-  const { value: session, diagnostics } = await StateSession.open(project, {
+  const marks = new MarksKeeper([]);
+  const { value: session, diagnostics } = await StateSession.open(withOtherStates(project, [], marks), {
     onNotice: (warning) => run.report(name, [warning]),
   });
   if (session === undefined) return { value: undefined, diagnostics };
   const found = [...diagnostics, ...session.journalWarnings];
   const { state } = session.manager;
-  const value = hasErrors(found) ? undefined : state.outputs;
+  const outputs = [...state.outputs].map(
+    ([key, each]) => [key, marks.hasOutput(key) ? { ...each, concealed: true } : each] as const,
+  );
+  const value = hasErrors(found) ? undefined : new Map(outputs);
   return { value, copiedSecrets: copiedSecrets(state), diagnostics: [...found, ...(await session.close())] };
 }
 

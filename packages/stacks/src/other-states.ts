@@ -1,5 +1,4 @@
 import { formatAbsResourceInstance } from "@landform/addrs";
-import type { ReceivedSecrets } from "@landform/config";
 import {
   asMap,
   dynamicNull,
@@ -12,6 +11,8 @@ import {
   withoutMarks,
 } from "@landform/cty";
 import type { Project } from "@landform/project";
+import { MarksKeeper } from "./marks-keeper.js";
+import { receivedSecrets } from "./received-secrets.js";
 import type { RootLink } from "./roots-plan.js";
 import { stateReaders } from "./state-readers.js";
 
@@ -19,10 +20,11 @@ import { stateReaders } from "./state-readers.js";
  * The project with what `links` say about the values of other roots. Secrets get the mark "concealed", which follows
  * them through every expression but reaches no state. A plan adds to `links` as it reads data sources.
  */
-export function withOtherStates(project: Project, links: readonly RootLink[]): Project {
+export function withOtherStates(project: Project, links: readonly RootLink[], marks = new MarksKeeper(links)): Project {
   return {
     ...project,
     otherStates: {
+      marks,
       secrets: () => receivedSecrets(links),
       completeRead(instance, result) {
         const reader = stateReaders.get(instance.resource.type);
@@ -58,29 +60,4 @@ function edited(marked: Value, edit: (attributes: Map<string, Value>) => void): 
   const attributes = new Map(asMap(value));
   edit(attributes);
   return withMarks(objectValue(attributes), marks);
-}
-
-/** An address without its instance keys. */
-export function blockOf(address: string): string {
-  return address.replace(/\[(?:\d+|"(?:[^"\\]|\\.)*")\]/g, "");
-}
-
-/** Stands for secrets that a root is offered, but that no variable takes. One may have taken them before. */
-export const offeredSecrets: RootLink = { kind: "variable", variable: "", root: "", output: "", secretOutputs: [""] };
-
-/** Undefined if no link carries a secret. */
-export function receivedSecrets(links: readonly RootLink[]): ReceivedSecrets | undefined {
-  const variables = new Set<string>();
-  const reads = new Map<string, { readonly attribute: string; readonly outputs: readonly string[] }>();
-  for (const link of links) {
-    const { secretOutputs = [] } = link;
-    if (link.kind === "variable") {
-      if (secretOutputs.includes(link.output)) variables.add(link.variable);
-    } else if (secretOutputs.length > 0) {
-      const block = blockOf(link.address);
-      const attribute = stateReaders.get(block.split(".").at(-2) ?? "")?.attribute ?? "";
-      reads.set(block, { attribute, outputs: [...(reads.get(block)?.outputs ?? []), ...secretOutputs] });
-    }
-  }
-  return variables.size + reads.size === 0 ? undefined : { variables, reads };
 }

@@ -18,6 +18,7 @@ import { withKeptObjectsChecked } from "./kept-objects.js";
 import { staleNotes, survivorNotes } from "./left-out-roots.js";
 import type { LinkedRoot } from "./link-roots.js";
 import { changesObjects, replacesObjects } from "./lookups.js";
+import { MarksKeeper } from "./marks-keeper.js";
 import { withOtherStates } from "./other-states.js";
 import type { RootsRun } from "./root.js";
 import { ownAddresses } from "./root-addresses.js";
@@ -28,6 +29,7 @@ import { redactDiagnostics, redactingRun, withKeys } from "./secrets.js";
 import type { SelectedRoots } from "./select-roots.js";
 import { withoutSharedFiles } from "./shared-files.js";
 import { deferAll, hideReceived } from "./shown-plan.js";
+import type { StoredMarks } from "./stored-marks.js";
 import { planWithUnits } from "./units/unit-runs.js";
 import { linksBeforePlan, plannedUpstream, secretsFrom, variableLinks, wiredInputs } from "./upstream.js";
 import { UpstreamRoots } from "./upstream-roots.js";
@@ -49,7 +51,7 @@ interface Planning {
   /** For each planned root, the roots at or above it that change objects. */
   readonly changing: Map<string, readonly string[]>;
   /** Receives the state of the root that is about to be planned. */
-  readonly onState?: (state: State) => void;
+  readonly onState?: (state: State, marks: StoredMarks) => void;
 }
 
 /**
@@ -129,8 +131,8 @@ async function planRoot(
   run.report(name, unread.items, root.project.lookup);
   if (unread.hasErrors) return failure(redactDiagnostics(unread.items, received, config, keyBlocks), []);
   const changing = [...new Set(before.flatMap((each) => planning.changing.get(each.name) ?? []))];
-  const watch = new FormerSecretsWatch(root, planning.set, keyBlocks !== undefined);
-  const watched = { ...planning, run: watch.holding(run), onState: (state: State) => watch.noteState(state) };
+  const watch = new FormerSecretsWatch(root, planning.set, upstreams, keyBlocks !== undefined);
+  const watched = { ...planning, run: watch.holding(run), onState: watch.noteState.bind(watch) };
   const { attempt, awaited, policies } = await attemptPlan(root, before, { upstreams, changing }, watched);
   const { project, diags, result, postponed } = attempt;
   const { plan } = result;
@@ -146,7 +148,7 @@ async function planRoot(
     planning.upstreams.setPlanned(name, plannedUpstream({ project, plan }, shown, secrets));
   if (planning.mode === "normal")
     planning.changing.set(name, changesObjects(plan, project.root) ? [...changing, name] : changing);
-  const notes = leftOutNotes(root, plan, planning);
+  const notes = [...leftOutNotes(root, plan, planning), ...hidden.notes];
   if (awaited.length > 0) {
     const note = `This root waits for the next round, in which ${awaited.join(" and ")} will be completed.`;
     const preview = { project, plan: deferAll(shown) };
@@ -233,7 +235,8 @@ async function startRun(
       isChanging &&
       (root.settings.dependsOn.length > 0 || [...outputs.values()].some(({ value }) => !isWhollyKnown(value))),
   );
-  const linked = upstreams.size === 0 ? root.project : withOtherStates(root.project, foresight.links);
+  const marks = new MarksKeeper(foresight.links);
+  const linked = withOtherStates(root.project, foresight.links, marks);
   const project = hasUnknowns || postponesLookups ? withDeferringProviders(linked) : linked;
   const [diags, findings] = [new DiagnosticList(), new DiagnosticList()];
   const isDestroy = mode === "destroy";
@@ -242,7 +245,7 @@ async function startRun(
   const variables = wiredInputs(root, upstreams, { isPlanned, mayBeMissing: isDestroy }, diags);
   const foreseeRead = foreseeReads(root, set, foresight, diags);
   const acceptsState = (state: State): boolean => {
-    onState?.(state);
+    onState?.(state, marks.stored);
     return true;
   };
   const result: RunResult = diags.hasErrors

@@ -14,6 +14,8 @@ import {
 } from "@landform/project";
 import type { Environment } from "@landform/system";
 import { withDeferringProviders } from "./deferring-providers.js";
+import { formerSecrets } from "./former-secrets.js";
+import { withMaskedTexts } from "./former-values.js";
 import { sharedVariableNames } from "./load-root.js";
 import { withOtherStates } from "./other-states.js";
 import { type Root, type RootSet, type RootsRun, rootError } from "./root.js";
@@ -122,7 +124,11 @@ async function openRoot(
   };
   const { plan, shown: shownText, ...fields } = saved;
   const content = await open(plan, use === "apply");
-  const shown = (await open(shownText, false)) ?? content;
+  const hidden = await open(shownText, false);
+  // A plan file has the marks of its values, but not the texts that are masked without one.
+  const shown = hidden
+    ? { ...hidden, plan: withMaskedTexts(hidden.plan, formerSecrets(hidden.plan, hidden.project.root, saved.links)) }
+    : content;
   return hasFailed
     ? undefined
     : { ...fields, findings: [], ...(unit && { unit }), ...(content && { content }), ...(shown && { shown }) };

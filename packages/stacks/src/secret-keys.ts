@@ -3,15 +3,15 @@ import { type ModuleNode, secretKeyBlocks } from "@landform/config";
 import { isPlainWord, type Plan, textsIn } from "@landform/plan";
 import type { CauseStep, ReviewedPlan } from "@landform/plan-view/review";
 import { hiddenTexts } from "./check-roots.js";
-import { formerSecrets } from "./former-secrets.js";
-import { receivedSecrets } from "./other-states.js";
+import { formerSecrets, involvesSecrets } from "./former-secrets.js";
+import { receivedSecrets } from "./received-secrets.js";
 import type { RootLink, RootPlan } from "./roots-plan.js";
 import { createKeyMask, type KeyBlocks, type KeyMask, quotedKey } from "./secrets.js";
 
 // Terraform drops sensitivity between states, so it accepts another root's secret as a `for_each` key.
 
 /** The blocks whose keys come from the secrets that `links` carry, and the removed ones, of which nothing can tell. */
-export function keyBlocksOf(root: ModuleNode, links: readonly RootLink[]): KeyBlocks {
+export function keyBlocksOf(root: ModuleNode, links: readonly RootLink[], ofMaps?: "withPlainWords"): KeyBlocks {
   const received = receivedSecrets(links);
   if (received === undefined) return undefined;
   const whole = receivedSecrets(links.filter((link) => link.kind !== "variable" || link.hasPlainKeys !== true));
@@ -19,7 +19,7 @@ export function keyBlocksOf(root: ModuleNode, links: readonly RootLink[]): KeyBl
   const declared = new Set(blocksIn(root));
   return (block, key) =>
     computed.has(block) ||
-    (ofSecretMaps?.has(block) === true && !isPlainWord(key)) ||
+    (ofSecretMaps?.has(block) === true && (ofMaps !== undefined || !isPlainWord(key))) ||
     (mayBeBlock.test(block) && !declared.has(block));
 }
 
@@ -37,12 +37,14 @@ function blocksIn({ module, children }: ModuleNode): readonly string[] {
 /** The instance keys in a root's plan that hold secrets of other roots, with the other keys of the same blocks. */
 export function secretKeys(root: RootPlan): readonly string[] {
   const { shown, links } = root;
-  if (shown === undefined || links.every(({ secretOutputs }) => secretOutputs === undefined)) return [];
+  if (shown === undefined || !involvesSecrets(shown.plan, links)) return [];
   const { variables } = shown.plan;
   const inputs = links.flatMap((link) =>
     link.kind === "variable" && link.secretOutputs?.includes(link.output) ? (variables.get(link.variable) ?? []) : [],
   );
-  const texts = [...hiddenTexts(root), ...inputs.flatMap(textsIn)];
+  // A text that is only in doubt says nothing about the keys that it contains.
+  const doubtful = new Set(shown.plan.maskedTexts);
+  const texts = [...hiddenTexts(root).filter((text) => !doubtful.has(text)), ...inputs.flatMap(textsIn)];
   const { project, plan } = shown;
   const maskKey = createKeyMask(texts, keyBlocksOf(project.root, links));
   // A key that is only in doubt says nothing about the others of its block.

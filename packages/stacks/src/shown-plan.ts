@@ -5,19 +5,17 @@ import {
   type DeferredChange,
   hasEffect,
   hideConcealed,
-  isPlainWord,
   isSecretCopy,
-  keysOf,
   markedMapMatcher,
   type ResourceInstanceChange,
   sensitiveTexts,
   showsSecret,
-  somePart,
   textOf,
   textsIn,
 } from "@landform/plan";
 import type { PlanToReview, ProjectPlan } from "@landform/project";
-import { type FormerSecrets, formerSecrets } from "./former-secrets.js";
+import { formerSecrets, involvesSecrets } from "./former-secrets.js";
+import { hideDoubtful, hideMarked } from "./former-values.js";
 import type { Outputs } from "./load-root.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { keyBlocksOf, maskedKeys } from "./secret-keys.js";
@@ -29,6 +27,8 @@ export interface HiddenPlan {
   readonly shown: ProjectPlan;
   readonly secrets: Secrets;
   readonly keys: readonly string[];
+  /** What reviewers need to know about that. */
+  readonly notes: readonly string[];
 }
 
 /**
@@ -40,49 +40,23 @@ export function hideReceived(
   links: readonly RootLink[],
   received: Secrets,
 ): HiddenPlan {
-  if (received.size === 0 && links.every(({ secretOutputs }) => secretOutputs === undefined))
-    return { shown: plan, secrets: received, keys: [] };
+  if (received.size === 0 && !involvesSecrets(plan, links))
+    return { shown: plan, secrets: received, keys: [], notes: [] };
   const isSecret = (root: string, output: string): boolean =>
     links.some((link) => link.root === root && link.secretOutputs?.includes(output));
-  const marked = { ...hideConcealed(plan), origin: plan.origin };
+  const former = formerSecrets(plan, project.root, links);
+  const marked = hideMarked({ ...hideConcealed(plan), origin: plan.origin }, former.marks);
   // Providers copy arguments to other attributes, where only the text gives them away.
   const derived = sensitiveTexts(marked, () => undefined, []);
   const keys = maskedKeys(plan, createKeyMask([...received], keyBlocksOf(project.root, links)));
   const secrets: Secrets = new Set([...received, ...previousSecrets(plan, links, isSecret), ...derived, ...keys]);
-  const former = formerSecrets(plan, project.root, links);
-  const shown = hideFormer(hideSecrets(marked, secrets, links, isSecret), former);
-  return { shown, secrets, keys: [...keys, ...former.keys] };
+  const shown = hideDoubtful(hideSecrets(marked, secrets, links, isSecret), former);
+  const isInDoubt = !former.marks.isCurrent && (shown.maskedTexts !== undefined || former.keys.length > 0);
+  return { shown, secrets, keys: [...keys, ...former.keys], notes: isInDoubt ? [doubtNote] : [] };
 }
 
-/** An `id` stays, so that reviewers can tell which object goes. Views mask it if it repeats a hidden text. */
-function hideFormer(plan: ProjectPlan, { isDoubtful, isDoubtfulOutput, isOrdinary }: FormerSecrets): ProjectPlan {
-  const isUnexplained = (value: Value): boolean =>
-    !isOrdinary(textOf(value)) || keysOf(value).some((key) => !isOrdinary(key) && !isName(key, value));
-  const hide = (value: Value): Value =>
-    transformValue(value, ([first], each) => {
-      const isKept = first === undefined || (first.kind === "attribute" && first.name === "id");
-      return !isKept && isUnexplained(each) ? withMark(each, "sensitive") : each;
-    });
-  const hideChange = (planned: ResourceInstanceChange): ResourceInstanceChange => {
-    const { change } = planned;
-    if (!isDoubtful(planned)) return planned;
-    return { ...planned, change: { ...change, before: hide(change.before), after: hide(change.after) } };
-  };
-  return {
-    ...plan,
-    changes: plan.changes.map(hideChange),
-    drift: plan.drift.map(hideChange),
-    deferred: plan.deferred.map((each) => ({ ...each, change: hideChange(each.change) })),
-    outputChanges: plan.outputChanges.map((each) =>
-      isDoubtfulOutput(each) && somePart(each.before, isUnexplained) ? { ...each, sensitive: true } : each,
-    ),
-  };
-}
-
-/** Whether a key is a plain word, or has the form of a schema's attribute. */
-function isName(key: string, { type }: Value): boolean {
-  return isPlainWord(key) || (type.kind === "object" && /^[a-z][a-z\d]*(?:_[a-z\d]+)+$/.test(key));
-}
+const doubtNote =
+  "Old values are hidden, because the last write of this state did not record which of them come from another root's secret. -show-sensitive shows them, and the next apply records it.";
 
 function hideSecrets(
   plan: ProjectPlan,

@@ -6,10 +6,12 @@ import { isApplyable, type Plan, stateSecrets, textsIn } from "@landform/plan";
 import { type PlanToReview, planSecrets } from "@landform/project";
 import type { LinkedRoot } from "./link-roots.js";
 import type { Outputs } from "./load-root.js";
-import { nullOf, offeredSecrets, receivedSecrets } from "./other-states.js";
+import { nullOf } from "./other-states.js";
+import { offeredSecrets, receivedSecrets } from "./received-secrets.js";
 import { rootError } from "./root.js";
 import { type RootLink, remoteStateSources } from "./roots-plan.js";
 import { passedOn, type Secrets, secretsOf } from "./secrets.js";
+import { decodeMarks } from "./stored-marks.js";
 import { storedReads } from "./stored-reads.js";
 
 /** The outputs and secrets that a root supplies to its dependents. */
@@ -29,10 +31,14 @@ export interface Upstream {
 /** `shown` is the plan as reviewers see it. */
 export function plannedUpstream({ project, plan }: PlanToReview, shown: Plan, received: Secrets): Upstream {
   const { mode, outputChanges, priorState, origin } = plan;
+  const marks = decodeMarks(origin.marks, origin);
+  const wasSecret = (name: string): boolean => marks.outputs.has(name);
   const secret = [
     ...outputChanges.filter(({ sensitive, concealed }) => sensitive || concealed),
-    // No expression is left to conceal a removed output.
-    ...shown.outputChanges.filter(({ action, sensitive }) => action === "delete" && sensitive),
+    // No expression is left to conceal an output that is removed, or stops using a secret.
+    ...shown.outputChanges.filter(
+      ({ name, action, sensitive }) => sensitive && (action === "delete" || wasSecret(name)),
+    ),
   ];
   // A targeted plan has changes for only some outputs.
   const outputs = new Map(priorState.outputs);
@@ -74,7 +80,7 @@ export function storedUpstream(
     .flatMap(([name, each]) => (each.sensitive ? (root.inputs.value.get(name)?.value ?? each.default ?? []) : []))
     .flatMap(textsIn);
   const values = [...outputs.values()].flatMap(({ value, sensitive }) => (sensitive ? [] : [value]));
-  const derived = [...outputs.keys()].filter((name) => parts?.hasOutput(name));
+  const derived = [...outputs].flatMap(([name, { concealed }]) => (concealed || parts?.hasOutput(name) ? name : []));
   return {
     outputs,
     isChanging: false,

@@ -65,9 +65,9 @@ export interface StateLocking {
 export type LockStatus = "held" | "lost" | "unknown";
 
 /**
- * Small objects that belong to one workspace's state: the remote journal and the lock's heartbeat. Terraform and
- * OpenTofu do not list them as workspaces, and deleting the workspace deletes them. Names match `[a-z0-9-]{1,63}`,
- * and an object holds at most `maxSideObjectBytes`.
+ * Small objects that belong to one workspace's state: the remote journal, the lock's heartbeat and the marks of secrets.
+ * Terraform and OpenTofu do not list them as workspaces, and deleting the workspace deletes them. Names match
+ * `[a-z0-9-]{1,63}`, and an object holds at most `maxSideObjectBytes`.
  */
 export interface SideObjects {
   /** True if no tool can delete the state and leave these, so a journal beside a missing state is that of a first apply. */

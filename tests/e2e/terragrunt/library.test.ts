@@ -154,21 +154,23 @@ describe("Terragrunt units in openAll", () => {
   it("hides a former secret in every view of one unit's plan", async () => {
     const keyed = (key) => `variable "key" {}\nresource "terraform_data" "r" { for_each = toset([${key}]) }\n`;
     const box = sandbox({
-      "a/main.tf": 'output "v" {\nvalue = "hunter2-old"\nsensitive = true\n}',
+      "a/main.tf": 'output "v" {\nvalue = "swordfish"\nsensitive = true\n}',
       "a/terragrunt.hcl": "",
-      "b/main.tf": `${keyed("strrev(var.key)")}resource "terraform_data" "gone" { input = "x\${strrev(var.key)}" }`,
+      "b/main.tf": `${keyed("strrev(var.key)")}resource "terraform_data" "gone" { input = { (strrev(var.key)) = 1 } }`,
       "b/terragrunt.hcl": 'dependency "a" { config_path = "../a" }\ninputs = { key = dependency.a.outputs.v }',
     });
     await (await openAll({ directory: box.directory })).apply();
-    writeFileSync(path.join(box.directory, "b/main.tf"), keyed('"new-1"'));
+    writeFileSync(path.join(box.directory, "b/main.tf"), keyed('"new-1"').replace("{}", "{ default = 1 }"));
+    writeFileSync(path.join(box.directory, "b/terragrunt.hcl"), "");
     for (const [args, want] of [
       [["plan", "-no-color", "-out=p"], 'terraform_data.r["(sensitive value 1)"]: Refreshing state'],
       [["show", "-html", "p"], "new-1"],
       [["state", "show", "terraform_data.gone"], "(sensitive value)"],
+      [["show"], 'terraform_data.r["(sensitive value 1)"]'],
     ]) {
       const { stdout } = await box.run(["-chdir=b", ...args]);
       expect(stdout).toContain(want);
-      expect(stdout).not.toContain("2retnuh");
+      expect(stdout).not.toContain("hsifdrows");
     }
   });
 

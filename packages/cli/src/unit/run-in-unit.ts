@@ -54,8 +54,7 @@ export async function runInUnit(
   process.chdir(directory);
   const extra = takeViewFlags(command === "apply" && appliesSavedPlan(args) ? withoutVariables(unit.args) : unit.args);
   let printed = "";
-  const hasSecrets = unit.secrets.length > 0 || unit.keyBlocks !== undefined;
-  const masker = hasSecrets && !context.showSensitive ? createUnitMasker(unit, terminal.out) : undefined;
+  const masker = context.showSensitive ? undefined : createUnitMasker(unit, terminal);
   const own = program === "landform" ? { ...dialect, command: program } : dialect;
   const inner: CommandContext = {
     ...context,
@@ -69,7 +68,8 @@ export async function runInUnit(
     forProjects: { ...context.forProjects, ...(otherStates && { otherStates }) },
     originalDirectory: directory,
     compactWarnings: context.compactWarnings || extra.compactWarnings,
-    ...(hasSecrets && { shownPlan: masker?.shownPlan ?? ((plan) => unit.hide(plan).shown) }),
+    shownPlan: masker?.shownPlan ?? ((plan) => unit.hide(plan).shown),
+    ...(masker && { shownReview: masker.shownReview }),
     terminal: {
       ...terminal,
       out: masker && !isVerbatim ? masker.out : terminal.out,

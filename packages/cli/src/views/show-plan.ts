@@ -39,11 +39,12 @@ export type ReviewFormat = "summary" | "markdown" | "html";
 export async function reviewText(
   format: ReviewFormat,
   planned: PlanOfProject,
-  { terminal }: ViewContext,
+  { terminal, shownReview }: ViewContext,
   options: ReviewOptions = {},
 ): Promise<string> {
   const views = await loadReviewViews();
-  const plans = [await views.reviewedPlan(planned, { ...options, withGraph: format === "html" })];
+  const reviewed = await views.reviewedPlan(planned, { ...options, withGraph: format === "html" });
+  const plans = [shownReview?.(reviewed) ?? reviewed];
   if (format === "html") return views.renderHtml(plans);
   return format === "summary" ? views.renderSummary(plans, terminal) : views.renderMarkdown(plans);
 }

@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { quietEnv, rootsDirectory } from "../../../stacks/src/testdata/roots-directory.js";
 import { openAll } from "../index.js";
@@ -33,18 +35,88 @@ const links = [
 ];
 
 /** Apply `before`, and return the plan of b after the edit, with all that planning, saving and applying it shows. */
-async function edited(before, after) {
+async function edited(before, after, between = () => {}) {
   const { directory, write } = rootsDirectory({ "a/main.tf": upstream("hunter2-old"), ...before });
   await (await openAll({ directory, env: quietEnv })).apply();
   write(after);
+  await between(directory);
   const events = [];
   const roots = await openAll({ directory, env: quietEnv, onEvent: (event) => events.push(event) });
   const plan = await roots.plan();
   const saved = await roots.loadPlan(await plan.bytes());
   const views = [await plan.markdown(), await plan.explain(), saved.roots.map((root) => root.plan.text())];
   await roots.apply(saved);
-  return { text: plan.roots.find(({ name }) => name === "b").plan.text(), shown: JSON.stringify([views, events]) };
+  return {
+    directory,
+    text: plan.roots.find(({ name }) => name === "b").plan.text(),
+    shown: JSON.stringify([views, events]),
+  };
 }
+
+const filesIn = (directory, pattern) =>
+  readdirSync(directory, { recursive: true }).flatMap((name) => (pattern.test(name) ? path.join(directory, name) : []));
+const dropMarks = (directory) => {
+  for (const file of filesIn(directory, /\.marks$/)) rmSync(file);
+};
+
+/** The secret is a plain word, so that no rule for odd texts finds it. */
+const plainSecret = { "a/main.tf": upstream("swordfish") };
+const using = (
+  value,
+  size,
+) => `resource "terraform_data" "x" { input = { text = "x\${strrev(${value})}", size = "${size}" } }
+  resource "terraform_data" "m" { input = { (strrev(${value})) = 1 } }
+  output "o" { value = upper(strrev(${value})) }
+  ${keyed(`toset([strrev(${value})])`, "1")}`;
+const [usesSecret, usesNone] = [using("local.s", "small"), using('"other"', "large")];
+
+describe("an argument that stops using another root's secret", { timeout: 120_000 }, () => {
+  it.each(links)("is hidden, and nothing else, after $link is removed", async ({ linked }) => {
+    const before = { ...plainSecret, ...linked(usesSecret) };
+    const unlinked = Object.keys(linked("")).map((name) => [name, name === "b/main.tf" ? usesNone : ""]);
+    const { directory, text, shown } = await edited(before, Object.fromEntries(unlinked), (applied) => {
+      const [marks, state] = [/\.marks$/, /^b.*\.tfstate$/].map((name) => filesIn(applied, name));
+      expect(marks).toEqual([`${state[0]}.marks`]);
+      expect(readFileSync(marks[0], "utf8")).not.toMatch(/hsifdrows/i);
+      expect(readFileSync(state[0], "utf8")).not.toMatch(/"get_attr"|"sensitive":|marks/);
+    });
+    expect(text).toContain('"small" -> "large"');
+    expect(text).toContain('terraform_data.k["rehto"] will be created');
+    expect(shown).not.toMatch(/hsifdrows/i);
+    expect(filesIn(directory, /\.marks$/)).toEqual([]);
+  });
+
+  it.each(links)("is hidden with all other old values if $link has no marks", async ({ linked }) => {
+    const { text, shown } = await edited({ ...plainSecret, ...linked(usesSecret) }, linked(usesNone), dropMarks);
+    expect(text).toMatch(/size = "\(sensitive value \d\)" -> "large"/);
+    expect(shown).toContain("Old values are hidden");
+    expect(shown).not.toMatch(/hsifdrows/i);
+  });
+
+  it.each([
+    ["marks", () => {}],
+    ["no marks", dropMarks],
+    ["damaged marks", (directory) => writeFileSync(filesIn(directory, /\.marks$/)[0], '{"version":1}')],
+  ])("is hidden with %s after an earlier apply has removed the output", async (_, spoil) => {
+    const after = {
+      "a/main.tf": 'output "p" { value = "plain-1" }',
+      "b/main.tf": reads.replace(".v }", ".p }") + usesNone,
+    };
+    const { shown } = await edited({ ...plainSecret, "b/main.tf": reads + usesSecret }, after, async (directory) => {
+      await (await openAll({ directory, env: quietEnv })).apply({ roots: ["a"] });
+      spoil(directory);
+    });
+    expect(shown).not.toMatch(/swordfish|hsifdrows/i);
+  });
+
+  it("stays hidden after a targeted apply that leaves it as it is", async () => {
+    const before = { ...plainSecret, "b/main.tf": reads + usesSecret };
+    const { shown } = await edited(before, { "b/main.tf": usesNone }, async (directory) => {
+      await (await openAll({ directory, env: quietEnv })).apply({ targets: ["b:terraform_data.m"] });
+    });
+    expect(shown).not.toMatch(/hsifdrows|Old values are hidden/i);
+  });
+});
 
 describe("what only the state has left of another root's secret", { timeout: 120_000 }, () => {
   it.each(links)("is hidden after an edit of the blocks that $link feeds", async ({ linked }) => {

@@ -20,6 +20,8 @@ export interface PlanFileContent {
   readonly serial: number;
   /** Names the part of a journal that the plan added to that state in memory. */
   readonly recovery?: string | undefined;
+  /** Says which parts of that state come from the secrets of other states. */
+  readonly marks?: string | undefined;
   readonly config: ConfigSnapshot;
   /** The text of the dependency lock file. */
   readonly lockFile: string;
@@ -31,7 +33,7 @@ export async function formatPlanFile(
   schemas: SchemaLookup,
   dialect: Dialect,
 ): Promise<Uint8Array | PlanFileError> {
-  const { plan, lineage, serial, recovery } = content;
+  const { plan, lineage, serial, recovery, marks } = content;
   const message = encodePlan(plan, schemas, dialect);
   if (typeof message === "string") return planFileError("write", message);
   const unstorable = unstorableOutputs(plan.priorState);
@@ -50,6 +52,7 @@ export async function formatPlanFile(
       ...pendingPolicyEntries(plan),
       ...ruleEntries(plan),
       ...(recovery === undefined ? [] : [text(recoveryName, recovery)]),
+      ...(marks === undefined ? [] : [text(marksName, marks)]),
     ],
     plan.timestamp,
   );
@@ -63,6 +66,7 @@ function unstorableText(problems: readonly Diagnostic[]): string {
 const nowhere = { lineage: "", serial: 0 };
 const lockFileName = ".terraform.lock.hcl";
 const recoveryName = "landform-recovery.v1";
+const marksName = "landform-marks.v1";
 
 /** A plan file that was read. `plan` still needs schemas: see `decodePlan`. */
 export interface PlanFile {
@@ -75,6 +79,8 @@ export interface PlanFile {
   readonly lockFile: string | undefined;
   /** See `PlanFileContent.recovery`. */
   readonly recovery?: string;
+  /** See `PlanFileContent.marks`. */
+  readonly marks?: string;
 }
 
 /**
@@ -120,6 +126,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
   if (rules === undefined) return planFileError("read", "the plan's lifecycle rules are damaged or of a later version");
   const lockFile = entries.get(lockFileName);
   const recovery = entries.get(recoveryName);
+  const marks = entries.get(marksName);
   return {
     plan: { ...plan, ...readNotes(entries), ...pending, ...rules, terraformVersion },
     priorState,
@@ -127,6 +134,7 @@ export async function readPlanFile(bytes: Uint8Array, dialect: Dialect): Promise
     config: readConfigSnapshot(entries),
     lockFile: lockFile && new TextDecoder().decode(lockFile),
     ...(recovery && { recovery: new TextDecoder().decode(recovery) }),
+    ...(marks && { marks: new TextDecoder().decode(marks) }),
   };
 }
 

@@ -37,7 +37,8 @@ export function sensitiveTexts(
   const inOutputs = outputs.flatMap((value) => textsOutside(value, (part) => isResource(attributeNames(part))));
   const marked = [...objects, ...plan.invocations.map(({ config }) => config)].flatMap(markedParts);
   const imported = plan.changes.flatMap(({ change }) => importSecrets(change.importing));
-  return [...new Set([...[...marked, ...sensitiveVariables].flatMap(textsIn), ...inOutputs, ...imported])];
+  const texts = [...marked, ...sensitiveVariables].flatMap(textsIn);
+  return [...new Set([...texts, ...inOutputs, ...imported, ...(plan.maskedTexts ?? [])])];
 }
 
 /** The texts of an import's id or identity, if that is concealed. */

@@ -65,6 +65,7 @@ export async function encodeProjectPlan(
     lineage: plan.origin.lineage,
     serial: plan.origin.serial,
     recovery: plan.origin.recovery,
+    marks: plan.origin.marks,
     config: relocateSnapshot(snapshotOf(project), root),
     lockFile: (await readFileIfExists(path.join(project.directory, lockFileName))) ?? "",
   };
@@ -232,7 +233,7 @@ async function decodeOpened(
     [...read.plan.variables].map(([name, value]) => [name, { value, source: "plan" }]),
   );
   const { lineage, serial } = read.priorState;
-  const origin = { lineage, serial, recovery: read.recovery, sources: opened.value.sources };
+  const origin = { lineage, serial, recovery: read.recovery, marks: read.marks, sources: opened.value.sources };
   const plan = { ...decoded.value, origin: isDirectoryKnown ? origin : { ...origin, problem: unknownDirectory } };
   const value: OpenedPlan = {
     plan,

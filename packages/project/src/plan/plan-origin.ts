@@ -15,6 +15,8 @@ export interface PlanOrigin {
   readonly serial: number;
   /** Set if the plan recovered an interrupted run in memory. It fits the state in which the same has been recovered. */
   readonly recovery?: string | undefined;
+  /** The text of that state's `StateMarks`. */
+  readonly marks?: string | undefined;
   readonly sources: Project["sources"];
   /** The variables that the plan was created with, ephemeral ones included. A saved plan has none. */
   readonly inputs?: InputValues;

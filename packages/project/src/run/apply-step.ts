@@ -1,6 +1,7 @@
 import type { Value } from "@landform/cty";
 import type { Diagnostic } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
+import type { AppliedState } from "../other-states.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import { saveRefreshed } from "../run-operation.js";
 import type { AppliedPlan } from "../state/change-state.js";
@@ -29,6 +30,19 @@ export async function refreshStep({ plan }: ApprovedPlan, session: StateSession)
   const saved = await saveRefreshed(session, plan);
   const diagnostics = hasObjects ? saved.diagnostics : [nothingToRefresh, ...saved.diagnostics];
   return { ...saved, diagnostics, counts: countApplied().counts };
+}
+
+/** Record which parts of the stored state now come from other roots' secrets. */
+export async function saveMarks(
+  { project: { root, otherStates }, abandon }: PlanRequest,
+  hooks: RunHooks,
+  session: StateSession,
+  outcome: Pick<AppliedState, "plan" | "hasFailed">,
+): Promise<void> {
+  const { stored } = session.manager;
+  if (otherStates === undefined || stored === undefined || abandon?.aborted) return;
+  const warnings = await session.saveMarks(otherStates.marks.afterApply({ ...outcome, root, stored }));
+  if (warnings.length > 0) hooks.report(warnings, "apply");
 }
 
 const nothingToRefresh: Diagnostic = {

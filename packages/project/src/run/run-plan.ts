@@ -3,7 +3,7 @@ import { operationCanceled } from "../cancellation.js";
 import type { ProjectPlan } from "../plan/plan-origin.js";
 import { missingPolicies } from "../plan/policy-checks.js";
 import type { StateSession } from "../state/state-session.js";
-import { applyStep, refreshStep, withResolvedVariables } from "./apply-step.js";
+import { applyStep, refreshStep, saveMarks, withResolvedVariables } from "./apply-step.js";
 import { withLockedState } from "./lock-step.js";
 import { maskingListener, maskRunDiagnostics } from "./mask-run.js";
 import type { PausedRun, PlanRequest, RunHooks, RunResult, StoppedRun } from "./plan-request.js";
@@ -83,6 +83,7 @@ async function reviewAndApply(
   const { state, counts, stateJson, diagnostics: found } = await step;
   if (stateJson !== undefined) hooks.onUnsavedState(stateJson);
   hooks.report(maskRunDiagnostics(found, request, { state, plan }), "apply");
+  await saveMarks(request, hooks, session, { plan, hasFailed: hasErrors(found) });
   return hasErrors(found)
     ? { kind: "failed", plan, counts }
     : { kind: "applied", project: request.project, plan, state, counts };

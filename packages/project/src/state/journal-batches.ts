@@ -39,7 +39,14 @@ const requestsAtOnce = 16;
 export type BatchList = StoreResult<readonly string[]>;
 
 export async function listBatches(sideObjects: SideObjects | undefined): Promise<BatchList> {
-  const listed = (await sideObjects?.list()) ?? { kind: "done", value: [] };
+  return batchesIn(await listSideObjects(sideObjects));
+}
+
+export async function listSideObjects(sideObjects: SideObjects | undefined): Promise<StoreResult<readonly string[]>> {
+  return (await sideObjects?.list()) ?? { kind: "done", value: [] };
+}
+
+export function batchesIn(listed: StoreResult<readonly string[]>): BatchList {
   return listed.kind === "done"
     ? { kind: "done", value: listed.value.filter((name) => namePattern.test(name)) }
     : listed;

@@ -15,8 +15,9 @@ import type { Project } from "../project.js";
 import { journalFiles, journalStatus } from "./find-journal.js";
 import { HeldLock, lockLost } from "./held-lock.js";
 import { unreadJournal } from "./interrupted-run.js";
-import { type BatchList, listBatches } from "./journal-batches.js";
+import { type BatchList, batchesIn, listBatches, listSideObjects } from "./journal-batches.js";
 import { removeJournal } from "./journal-file.js";
+import { type MarksPlaces, marksFile, readMarks, writeMarks } from "./marks-store.js";
 import { type OpenedStore, openStore, type StoreOptions, usableEncryption } from "./open-store.js";
 import {
   hasRemoteJournal,
@@ -89,6 +90,7 @@ export class StateSession {
   #journal: RunJournal | undefined;
   /** The side objects can be listed, so a later run would find a journal in them. */
   #hasSideObjects = false;
+  #marks: string | undefined;
   #recovery: RecoveredState | undefined;
   /** The journal of another run that this session has not recovered. */
   #unreadJournal: "none" | "active" | "abandoned" = "none";
@@ -140,6 +142,7 @@ export class StateSession {
     const readProblems = await session.#read();
     if (hasErrors(readProblems))
       return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
+    project.otherStates?.marks.onRead(session.#marks, session.manager.stored);
     return {
       value: session,
       diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
@@ -161,6 +164,18 @@ export class StateSession {
     return this.#recovery;
   }
 
+  /** The text of the state's `StateMarks`. It is read only for a project with `otherStates`. */
+  get marks(): string | undefined {
+    return this.#marks;
+  }
+
+  /** Replace that text, or delete it. A failure is a warning. */
+  async saveMarks(text: string | undefined): Promise<readonly Diagnostic[]> {
+    if (text === this.#marks) return [];
+    this.#marks = text;
+    return writeMarks(this.#marksPlaces(this.#parts.settings.remoteJournal === "auto", []), text);
+  }
+
   /** Where the journals of this state are now. */
   async journalPlaces(): Promise<Recovery> {
     return this.#places(await listBatches(this.#store.sideObjects));
@@ -179,10 +194,10 @@ export class StateSession {
     });
   }
 
-  /** Call when the workspace has been deleted: its journal must not outlive it into another one of the same name. */
+  /** Call when the workspace has been deleted: its journal and marks must not outlive it into another one of the same name. */
   discardJournal(): void {
     const { target } = this.#parts;
-    if (target !== undefined) for (const file of journalFiles(target)) removeJournal(file);
+    if (target !== undefined) for (const file of [...journalFiles(target), marksFile(target)]) removeJournal(file);
   }
 
   /** Check the store and obtain the encryption keys before any change is made, so that neither can prevent saving it. */
@@ -276,7 +291,8 @@ export class StateSession {
   async #read(): Promise<readonly Diagnostic[]> {
     const { manager } = this;
     const { project, options, target } = this.#parts;
-    const [problems, batches] = await Promise.all([manager.refresh(), listBatches(this.#store.sideObjects)]);
+    const [problems, listed] = await Promise.all([manager.refresh(), listSideObjects(this.#store.sideObjects)]);
+    const batches = batchesIn(listed);
     if (hasErrors(problems)) return problems;
     // An encrypted state does not show its release, so it has no say.
     if (project.dialect.unconfirmed && manager.stored && this.#parts.encryption.state === undefined) {
@@ -285,6 +301,7 @@ export class StateSession {
       if (mismatch.length > 0) return mismatch;
     }
     this.#hasSideObjects = batches.kind === "done";
+    if (project.otherStates) await this.#readMarks(listed.kind === "done" ? listed.value : []);
     const status = target === undefined ? "none" : journalStatus(target, project.dialect);
     if (status === "active") this.#unreadJournal = status;
     if (options.recovers === false) return problems;
@@ -303,6 +320,17 @@ export class StateSession {
     const reminders = await readReminders({ ...places, target: status === "reminder" ? target : undefined });
     this.#journalWarnings = [...unread, ...reminders];
     return problems;
+  }
+
+  async #readMarks(listed: readonly string[]): Promise<void> {
+    const { value, diagnostics } = await readMarks(this.#marksPlaces(true, listed));
+    for (const warning of diagnostics) this.#notify(warning);
+    this.#marks = value;
+  }
+
+  #marksPlaces(usesSideObjects: boolean, listed: readonly string[]): MarksPlaces {
+    const sideObjects = usesSideObjects && this.#hasSideObjects ? this.#store.sideObjects : undefined;
+    return { sideObjects, listed, target: this.#parts.target, encryption: this.#parts.encryption.state };
   }
 
   async #recover(places: Recovery): Promise<WithDiagnostics<RecoveredState | undefined>> {

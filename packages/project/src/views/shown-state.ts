@@ -8,7 +8,8 @@ import type { SchemaCatalog } from "../providers/schema-catalog.js";
 type ShownProject = Pick<Project, "root" | "dialect" | "otherStates">;
 
 /** `state` for display, with the sensitive marks that the dialect's release has lost. It must never be saved. */
-export function shownState(state: State, { root, dialect, otherStates }: ShownProject, schemas: SchemaCatalog): State {
+export function shownState(stored: State, { root, dialect, otherStates }: ShownProject, schemas: SchemaCatalog): State {
+  const state = otherStates?.marks.hide(stored) ?? stored;
   const received = otherStates?.secrets();
   const parts = concealedParts(root, dialect, {
     received,
@@ -36,7 +37,9 @@ export function withConcealedOutputs(
   { root, dialect, otherStates }: ShownProject,
 ): State["outputs"] {
   const parts = concealedParts(root, dialect, { received: otherStates?.secrets() });
-  return mapValues(outputs, (output, name) => (parts?.hasOutput(name) ? { ...output, concealed: true } : output));
+  return mapValues(outputs, (output, name) =>
+    parts?.hasOutput(name) || otherStates?.marks.hasOutput(name) ? { ...output, concealed: true } : output,
+  );
 }
 
 function withSensitive(resource: ResourceState, names: readonly string[]): ResourceState {

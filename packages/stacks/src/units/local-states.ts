@@ -18,7 +18,7 @@ const defaultName = "terraform.tfstate";
 /** A backend's `path` can be any name, so the content decides where the name leaves doubt. */
 export function isStateFile(file: string): boolean {
   const name = path.basename(file);
-  if (/\.tfstate(?:\.backup)?$/.test(name)) return true;
+  if (/\.tfstate(?:\.backup|\.marks)?$/.test(name)) return true;
   if (!/state|\.json$|^[^.]+$/i.test(name) || /\.tf(?:vars)?(?:\.json)?$/.test(name)) return false;
   const start = readFileSync(file).toString("utf8", 0, 400);
   return /^\s*\{/.test(start) && /"serial":/.test(start) && /"lineage":/.test(start);
@@ -55,7 +55,7 @@ export async function adoptStates(unit: Unit, states: FoundStates, project: Proj
   const [main, workspaces] = [place("path", defaultName), place("workspace_dir", `${defaultName}.d`)];
   const isOwn = (file: string): boolean => file === main || file.startsWith(workspaces + path.sep);
   const problems = [...states].flatMap(([target, from]) => {
-    if (target.endsWith(".backup")) return [];
+    if (/\.(?:backup|marks)$/.test(target)) return [];
     if (!isOwn(target)) return target === path.join(workingDirectory, defaultName) ? [] : copyState(from, target);
     if (!isLocal || (existsSync(target) && isEqual(from, target))) return [];
     if (!existsSync(target)) return copyState(from, target);

@@ -1,12 +1,16 @@
 import { parseAbsResourceInstance } from "@landform/addrs";
 import { type Diagnostic, DiagnosticList, type SourceLookup, type WithDiagnostics } from "@landform/diagnostics";
-import { openProject, type ProjectPlan } from "@landform/project";
+import { openProject, type Project, type ProjectPlan } from "@landform/project";
+import type { Unit } from "@landform/terragrunt";
 import { mayBeFormerSecret } from "../former-secrets.js";
+import { MarksKeeper } from "../marks-keeper.js";
+import { knownTexts } from "../ordinary-texts.js";
 import { withOtherStates } from "../other-states.js";
 import { rootError } from "../root.js";
+import type { RootLink } from "../roots-plan.js";
 import { keyBlocksOf } from "../secret-keys.js";
-import type { KeyBlocks } from "../secrets.js";
 import { type HiddenPlan, hideReceived } from "../shown-plan.js";
+import { hasMarks, isMarkedKey } from "../stored-marks.js";
 import { ignoreFailure, withRetries } from "./error-rules.js";
 import { extraArguments } from "./unit-arguments.js";
 import { runAfterHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -31,8 +35,10 @@ export interface OpenUnit extends Pick<PreparedUnit, "options" | "dialectReason"
   readonly args: readonly string[];
   /** The texts of sensitive outputs, and those that its inputs derive from them. */
   readonly secrets: readonly string[];
-  /** The blocks whose instance keys its module derives from those. */
-  readonly keyBlocks: KeyBlocks;
+  /** Whether there is anything to hide. That can turn true when the command opens the state. */
+  readonly hasSecrets: () => boolean;
+  /** Whether an instance key of `TYPE.NAME` or `module.NAME` is derived from a secret. */
+  readonly isSecretKey: (block: string, key: string) => boolean;
   /** Hide those secrets in a plan that is only shown. */
   readonly hide: (plan: ProjectPlan) => HiddenPlan;
   /** Whether the progress of the object at this address must wait for `hide`, as it may show a former secret. */
@@ -94,7 +100,10 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
   const overrides = command === "init" ? (prepared.settings.backend?.overrides ?? []) : [];
   const marked = (needs.showsState && (await outputs.withStoredSecrets(file))) || prepared.unit;
   const links = secretLinks(marked);
-  const { otherStates } = links.length === 0 ? project : withOtherStates(project, links);
+  const marks = new MarksKeeper(links, false);
+  const { otherStates } = withOtherStates(project, links, marks);
+  const isFormerKey = needs.showsState ? formerKeyTest(project, marked, links, marks) : undefined;
+  const keyBlocks = keyBlocksOf(project.root, links);
   const secrets = [...outputs.secrets, ...secretTexts(marked)];
   const value: OpenUnit = {
     options: { ...prepared.options, ...(otherStates && { otherStates }) },
@@ -104,11 +113,13 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
       ...extraArguments(prepared.unit, prepared.settings, command),
     ],
     secrets,
-    keyBlocks: keyBlocksOf(project.root, links),
+    hasSecrets: () => secrets.length + links.length > 0 || hasMarks(marks.stored),
+    isSecretKey: (block, key) => keyBlocks?.(block, key) === true || isFormerKey?.(block, key) === true,
     hide: (plan) => hideReceived({ project, plan }, links, new Set(secrets)),
     awaitsPlan(text) {
-      const address = links.length === 0 ? undefined : parseAbsResourceInstance(text);
-      return address !== undefined && mayBeFormerSecret(project.root, address);
+      const address = parseAbsResourceInstance(text);
+      const known = { marks: marks.stored, receivesSecrets: links.length > 0 };
+      return address !== undefined && mayBeFormerSecret(project.root, address, known);
     },
     async run(attempt, signal) {
       const { exitCode, failure } = await withRetries(prepared, attempt, (result) => result.failure, signal);
@@ -122,4 +133,22 @@ export async function openOneUnit(file: string, needs: UnitNeeds, options: Runne
     },
   };
   return { ...stop(), value };
+}
+
+/**
+ * Recognizes the stored keys that an earlier `for_each` has derived from a secret. Without current marks, that may be any
+ * key which neither the module nor the unit's inputs spell out.
+ */
+function formerKeyTest({ root, sources }: Project, { inputs }: Unit, links: readonly RootLink[], keeper: MarksKeeper) {
+  const isOfSecretMap = keyBlocksOf(root, links, "withPlainWords");
+  let known: ReadonlySet<string> | undefined;
+  return (block: string, key: string): boolean => {
+    const { stored: marks } = keeper;
+    // The plain words among those stay visible while they are in use.
+    if (isOfSecretMap?.(block, key)) return false;
+    if (isMarkedKey(marks, key)) return true;
+    if (marks.isCurrent || (links.length === 0 && !hasMarks(marks))) return false;
+    known ??= knownTexts([...(inputs?.values() ?? [])], sources);
+    return !known.has(key);
+  };
 }

@@ -22,7 +22,7 @@ import {
 import { openProject, type Project } from "@landform/project";
 import { membersOf, type OutputsOf, type Unit } from "@landform/terragrunt";
 import { type Outputs, readOutputs } from "../load-root.js";
-import { receivedSecrets } from "../other-states.js";
+import { receivedSecrets } from "../received-secrets.js";
 import { rootError } from "../root.js";
 import { secretsOf } from "../secrets.js";
 import { hasHooks, runBeforeHooks } from "./unit-hooks.js";
@@ -168,7 +168,10 @@ export class UnitOutputs {
     const received = unit && receivedSecrets(secretLinks(unit));
     const parts = received && concealedParts(root, dialect, { received });
     return new Map(
-      [...outputs].map(([name, each]) => [name, parts?.hasOutput(name) ? { ...each, sensitive: true } : each]),
+      [...outputs].map(([name, each]) => [
+        name,
+        each.concealed || parts?.hasOutput(name) ? { ...each, sensitive: true } : each,
+      ]),
     );
   }
 }

@@ -4,7 +4,7 @@ import { DiagnosticList } from "@landform/diagnostics";
 import { evaluate } from "@landform/hcl";
 import { createSecretMasker, keysOf, markedParts, markedTexts, textsIn } from "@landform/plan";
 import { type GeneratedFile, membersOf, type Unit, type UnitSettings } from "@landform/terragrunt";
-import { offeredSecrets } from "../other-states.js";
+import { offeredSecrets } from "../received-secrets.js";
 import type { RootLink } from "../roots-plan.js";
 
 /** A link for each variable that receives a secret. It may combine the outputs of several units, so it names no root. */

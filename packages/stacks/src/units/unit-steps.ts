@@ -150,7 +150,7 @@ export function unitSteps(described: Unit, tree: UnitTree): Steps {
       if (root !== linked) diags.addAll(root.diagnostics.filter(({ severity }) => severity === "error"));
       const isKnown = [...unit.inputs.values()].every(isWhollyKnown);
       const links = secretLinks(unit);
-      const project = links.length === 0 ? root.project : withOtherStates(root.project, links);
+      const { project } = root;
       return {
         root: {
           ...root,

@@ -1,0 +1,30 @@
+import type { ModuleNode } from "@landform/config";
+import type { OperationContext } from "@landform/engine";
+import type { Plan } from "@landform/plan";
+import type { State, StateFile } from "@landform/state";
+
+/** What a root that takes values from other roots knows about them. */
+export interface OtherStates extends NonNullable<OperationContext["otherStates"]> {
+  readonly marks: StateMarks;
+}
+
+/**
+ * Keeps track of the parts of a state that come from other roots' secrets. The state must not mark them, so they are
+ * stored beside it, as a text.
+ */
+export interface StateMarks {
+  /** Called whenever the state is opened. */
+  onRead(text: string | undefined, stored: StateFile | undefined): void;
+  /** The text for the snapshot that an apply has left. Undefined if none is needed. */
+  afterApply(applied: AppliedState): string | undefined;
+  /** The state with those parts sensitive, for display. */
+  hide(state: State): State;
+  hasOutput(name: string): boolean;
+}
+
+export interface AppliedState {
+  readonly root: ModuleNode;
+  readonly plan: Plan;
+  readonly stored: StateFile;
+  readonly hasFailed: boolean;
+}

@@ -1,0 +1,116 @@
+import { createHash } from "node:crypto";
+import { type AbsResourceInstance, formatAbsResourceInstance } from "@landform/addrs";
+import { indexStep, type Path, plainKey } from "@landform/cty";
+import { groupBy, isRecord } from "@landform/diagnostics";
+import type { StateFile } from "@landform/state";
+
+/**
+ * The parts of a state that come from other roots' secrets, as the last apply that knew of them has recorded. They hold no
+ * values. Addresses and keys are digests, because a key may be a secret.
+ */
+export interface StoredMarks {
+  /** They are complete for the snapshot. Otherwise it has been written without them, and may hold further secrets. */
+  readonly isCurrent: boolean;
+  readonly objects: ReadonlyMap<string, readonly Path[]>;
+  readonly keys: ReadonlySet<string>;
+  readonly outputs: ReadonlySet<string>;
+}
+
+/** The lineage is empty if there is no state. */
+type Snapshot = Pick<StateFile, "lineage" | "serial">;
+
+type Steps = readonly (string | number)[];
+
+interface MarksDocument {
+  readonly version: 1;
+  /** `LINEAGE/SERIAL` of the snapshot for which the marks are complete, or empty. */
+  readonly snapshot: string;
+  readonly objects: readonly { readonly paths: readonly Steps[]; readonly addresses: readonly string[] }[];
+  readonly keys: readonly string[];
+  readonly outputs: readonly string[];
+}
+
+export function digestOf(text: string): string {
+  return createHash("sha256").update(text).digest("base64url").slice(0, 12);
+}
+
+export function markedPaths({ objects }: StoredMarks, address: AbsResourceInstance): readonly Path[] {
+  return (objects.size > 0 && objects.get(digestOf(formatAbsResourceInstance(address)))) || [];
+}
+
+export function isMarkedKey({ keys }: StoredMarks, key: string): boolean {
+  return keys.size > 0 && keys.has(digestOf(key));
+}
+
+export function hasMarks({ objects, keys, outputs }: StoredMarks): boolean {
+  return objects.size + keys.size + outputs.size > 0;
+}
+
+export function encodeMarks({ isCurrent, objects, keys, outputs }: StoredMarks, snapshot: Snapshot): string {
+  const entries = [...objects].map(([address, paths]) => {
+    const distinct = new Map(paths.map(stepsOf).map((steps) => [JSON.stringify(steps), steps]));
+    return { address, paths: [...distinct.values()] };
+  });
+  const document: MarksDocument = {
+    version: 1,
+    snapshot: isCurrent ? nameOf(snapshot) : "",
+    objects: [...groupBy(entries, ({ paths }) => JSON.stringify(paths)).values()].map((group) => ({
+      paths: group[0]?.paths ?? [],
+      addresses: group.map(({ address }) => address).sort(),
+    })),
+    keys: [...keys].sort(),
+    outputs: [...outputs].sort(),
+  };
+  return `${JSON.stringify(document)}\n`;
+}
+
+/** A text that is damaged or of a later version counts as none, which leaves everything in doubt. */
+export function decodeMarks(text: string | undefined, snapshot: Snapshot): StoredMarks {
+  const document = text === undefined ? undefined : parseDocument(text);
+  const objects = (document?.objects ?? []).flatMap(({ paths, addresses }) => {
+    const decoded = paths.map(pathOf);
+    return addresses.map((address) => [address, decoded] as const);
+  });
+  return {
+    isCurrent: snapshot.lineage === "" || document?.snapshot === nameOf(snapshot),
+    objects: new Map(objects),
+    keys: new Set(document?.keys),
+    outputs: new Set(document?.outputs),
+  };
+}
+
+function nameOf({ lineage, serial }: Snapshot): string {
+  return `${lineage}/${serial}`;
+}
+
+function stepsOf(path: Path): Steps {
+  return path.flatMap((step) => plainKey(step) ?? []);
+}
+
+function pathOf(steps: Steps): Path {
+  return steps.map(indexStep);
+}
+
+function parseDocument(text: string): MarksDocument | undefined {
+  try {
+    const document: unknown = JSON.parse(text);
+    return isDocument(document) ? document : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isDocument(value: unknown): value is MarksDocument {
+  const listOf = (isItem: (item: unknown) => boolean) => (list: unknown) => Array.isArray(list) && list.every(isItem);
+  const areTexts = listOf((item) => typeof item === "string");
+  const arePaths = listOf(listOf((step) => typeof step === "string" || Number.isSafeInteger(step)));
+  const areObjects = listOf((item) => isRecord(item) && arePaths(item.paths) && areTexts(item.addresses));
+  return (
+    isRecord(value) &&
+    value.version === 1 &&
+    typeof value.snapshot === "string" &&
+    areObjects(value.objects) &&
+    areTexts(value.keys) &&
+    areTexts(value.outputs)
+  );
+}
