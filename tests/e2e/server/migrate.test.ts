@@ -72,7 +72,7 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
         - variable set cloud: set the sensitive env variable KEY
         - workspace app: it stays locked until its variables are complete and you repeat the copy, or unlock it
 
-      Teams, policies, notifications, run triggers, runs and uploads are not copied.
+      Teams, policies, notifications, run triggers, connections to repositories, runs and uploads are not copied.
       "
     `);
     const [newNetwork, newApp] = [await copied("network"), await copied("app")];
@@ -112,7 +112,7 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
     await server.api("PATCH", `/projects/${project}/tag-bindings`, {
       data: [{ attributes: { key: "k", value: "v" } }],
     });
-    await create("/organizations/a/workspaces", { name: "heir", "speculative-enabled": false });
+    const heir = await create("/organizations/a/workspaces", { name: "heir", "speculative-enabled": false });
     const old = await create("/organizations/a/workspaces", {
       name: "old",
       operations: true,
@@ -125,6 +125,9 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
       `update variables set key = 'TF_DATA_DIR' where key = 'A'; update workspaces set working_directory = '/infra', notes = '{"trigger-patterns":["{a,b}/*"]}' where id = '${old}'`,
     );
 
+    const rehearsed = await migrateBetween("a", "b", 1, "-dry-run");
+    expect(rehearsed).toContain("workspace old: env variable TF_DATA_DIR: HOST would refuse it");
+    expect(rehearsed).toContain("workspace old: it stays locked");
     const output = await migrateBetween("a", "b", 1);
     expect(output).toContain("workspace old: env variable Z\nCopied workspace old: 1 state version");
     expect(output).toContain("it has no trigger-patterns");
@@ -138,6 +141,13 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
     const projects = await server.api("GET", "/organizations/b/projects");
     expect(projects).toMatchObject([{ attributes: { name: "General", "default-execution-mode": "local" } }]);
     expect(await server.api("GET", `/projects/${projects[0].id}/tag-bindings`)).toHaveLength(1);
+
+    await server.api("PATCH", `/workspaces/${old}`, resource({ name: "renamed" }));
+    await server.api("POST", `/workspaces/${heir}/actions/lock`, { reason: "frozen" });
+    const repeated = await migrateBetween("a", "b", 1);
+    expect(repeated).toContain("workspace renamed: its state has the lineage of old");
+    expect(repeated).toContain("workspace heir: its lock on HOST (frozen) is not copied");
+    expect(await server.api("GET", "/organizations/b/workspaces")).toHaveLength(2);
   });
 
   it("reports what has changed on either side, and gives no right back", async () => {
@@ -172,7 +182,7 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
         - workspace owner: the right of reader to read its state exists only on HOST. Add it, unless it was removed on purpose
         - workspace owner: the terraform variable gone exists only on HOST, and stays
 
-      Teams, policies, notifications, run triggers, runs and uploads are not copied.
+      Teams, policies, notifications, run triggers, connections to repositories, runs and uploads are not copied.
       "
     `);
     expect(await server.api("GET", `/workspaces/${newReader.id}/varsets`)).toEqual([]);

@@ -2,6 +2,7 @@ import { CopyError, copyOrganization, Side, TfeClient } from "@landform/backends
 import { escapeLine, silentLog } from "@landform/diagnostics";
 import { emptyCliConfig } from "@landform/installer";
 import { createServiceFinder } from "@landform/project";
+import { variableRefusal } from "@landform/server/variable-rules";
 import { flag, parseFlags } from "../arguments/flags.js";
 import type { Command, CommandContext } from "../command.js";
 import { reportError } from "../views/report.js";
@@ -70,6 +71,7 @@ async function copy(context: CommandContext, source: Side, target: Side): Promis
   await copyOrganization({
     source,
     target,
+    variableRefusal,
     onChange(text) {
       changes++;
       out(`${target.isDry ? "Would copy" : "Copied"} ${escapeLine(text)}\n`);
@@ -79,6 +81,10 @@ async function copy(context: CommandContext, source: Side, target: Side): Promis
   });
   if (changes === 0) out("Nothing was copied.\n");
   if (tasks.length > 0) out(`\nLeft for you:\n${list(tasks)}`);
-  out("\nTeams, policies, notifications, run triggers, runs and uploads are not copied.\n");
-  return failures.length === 0 ? 0 : reportError(context, "Some objects were not copied", list(failures));
+  out(
+    "\nTeams, policies, notifications, run triggers, connections to repositories, runs and uploads are not copied.\n",
+  );
+  return failures.length === 0
+    ? 0
+    : reportError(context, `Some objects ${target.isDry ? "would not be" : "were not"} copied`, list(failures));
 }

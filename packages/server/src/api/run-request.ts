@@ -1,6 +1,7 @@
 import { decodeRunOptions, type RunAttribute, runAttributes } from "@landform/http";
 import { z } from "zod";
 import { dialectOfClient } from "../dialect-names.js";
+import { variableName } from "../environment/variable-rules.js";
 import { RequestError } from "../errors.js";
 import { withWorkspace } from "../http/finders.js";
 import { type AuthenticatedRequest, forbidden } from "../http/route.js";
@@ -8,7 +9,6 @@ import type { RunOptions } from "../job/protocol.js";
 import { currentInputs, type RunRequest } from "../runs/create-run.js";
 import { may } from "../security/access.js";
 import { type Configuration, findConfiguration } from "../store/configurations.js";
-import { variableName } from "../store/variables.js";
 import { newestCommit } from "../vcs/connect-workspace.js";
 import { linkedId, only, readResource } from "./read-document.js";
 

@@ -1,9 +1,8 @@
-import { parseConfig } from "@landform/hcl";
 import { sql } from "kysely";
 import type { Store } from "../database/database.js";
 import { anyOf } from "../database/expressions.js";
 import type { VariableCategory } from "../database/schema.js";
-import { variableProblem } from "../environment/special-variables.js";
+import { variableRefusal } from "../environment/variable-rules.js";
 import { RequestError } from "../errors.js";
 import { newId } from "../ids.js";
 import { type Changes, withChanges } from "./changes.js";
@@ -83,8 +82,6 @@ export async function deleteVariable(store: Store, { id }: Variable): Promise<vo
   await store.query.deleteFrom("variables").where("id", "=", id).execute();
 }
 
-export const variableName = /^[\p{L}\p{N}_][\p{L}\p{N}_-]{0,127}$/u;
-
 function selectVariables(store: Store) {
   return store.query.selectFrom("variables").selectAll().orderBy("category", "desc").orderBy("key");
 }
@@ -94,22 +91,7 @@ async function open(store: Store, row: Row): Promise<Variable> {
 }
 
 async function rowOf(store: Store, variable: Variable): Promise<Row> {
-  const { id, key, category, value, isHcl } = variable;
-  if (!variableName.test(key))
-    throw new RequestError(422, `${JSON.stringify(key)} cannot name a variable. Use letters, digits, "_" and "-".`);
-  if (category === "env" && value.includes("\0"))
-    throw new RequestError(422, "An environment variable cannot contain a NUL character.");
-  const problem = category === "env" ? variableProblem(key, value) : undefined;
-  if (problem !== undefined) throw new RequestError(422, problem);
-  if (category === "terraform" && isHcl) checkExpression(key, value);
-  return { ...variable, value: await store.keys.seal(`variable ${id}`, value) };
-}
-
-/** A run reads the value as one line of a variables file. The message has no part of it, because it may be secret. */
-function checkExpression(key: string, value: string): void {
-  const { value: body, diagnostics } = parseConfig(`${key} = ${value}\n`, key);
-  const error = diagnostics.find(({ severity }) => severity === "error");
-  if (error === undefined && body.attributes.size === 1 && body.blocks.length === 0) return;
-  const reason = error === undefined ? "it is followed by more" : error.summary;
-  throw new RequestError(422, `The value of ${key} is not an HCL expression (${reason}). Correct it, or turn hcl off.`);
+  const refusal = variableRefusal(variable);
+  if (refusal !== undefined) throw new RequestError(422, refusal);
+  return { ...variable, value: await store.keys.seal(`variable ${variable.id}`, variable.value) };
 }

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { memberAt, parseDocument } from "../../json-document.js";
 import { type ApiResource, textOf } from "../json-api.js";
 import { type Copy, CopyError, type Side } from "./side.js";
 
@@ -34,6 +35,14 @@ export async function appendVersions(
     const created = await target.create(`workspaces/${targetId}/state-versions`, "state-versions", attributes);
     await target.upload(textOf(created, "hosted-state-upload-url"), content);
   }
+}
+
+/** Undefined if the workspace has no state. */
+export async function lineageOf(side: Side, { id }: ApiResource): Promise<string | undefined> {
+  const current = await side.find(`workspaces/${id}/current-state-version`);
+  if (current === undefined) return undefined;
+  const lineage = memberAt(parseDocument(await contentOf(side, current)), "lineage");
+  return typeof lineage === "string" && lineage !== "" ? lineage : undefined;
 }
 
 /** Newest first. It lacks the versions that were never uploaded, or whose content has been deleted. */

@@ -1,5 +1,5 @@
 import { type ApiResource, textOf } from "../json-api.js";
-import { attempt, attributesOf, type Copy } from "./side.js";
+import { attempt, attributesOf, type Copy, CopyError } from "./side.js";
 
 const copied = ["key", "value", "category", "description", "hcl", "sensitive"];
 
@@ -23,9 +23,7 @@ export async function copyVariables(copy: Copy, owner: string, paths: { from: st
     } else if (variable.attributes.sensitive === true) {
       isComplete = false;
       copy.onTask(`${owner}: set the sensitive ${name}${variable.attributes.hcl === true ? " (HCL)" : ""}`);
-    } else if (
-      await attempt(copy, `${owner}: ${name}`, () => target.create(paths.to, "vars", attributesOf(variable, copied)))
-    ) {
+    } else if (await attempt(copy, `${owner}: ${name}`, () => createVariable(copy, paths.to, variable))) {
       copy.onChange(`${owner}: ${name}`);
     } else {
       isComplete = false;
@@ -33,6 +31,19 @@ export async function copyVariables(copy: Copy, owner: string, paths: { from: st
   }
   for (const name of unmatched.keys()) copy.onTask(`${owner}: the ${name} exists only on ${target.host}, and stays`);
   return isComplete;
+}
+
+async function createVariable(
+  { target, variableRefusal }: Copy,
+  path: string,
+  from: ApiResource,
+): Promise<ApiResource> {
+  const [key, value, category] = [textOf(from, "key"), textOf(from, "value"), textOf(from, "category")];
+  const refusal = target.isDry
+    ? variableRefusal({ key, value, category, isHcl: from.attributes.hcl === true })
+    : undefined;
+  if (refusal !== undefined) throw new CopyError(`${target.host} would refuse it: ${refusal}`);
+  return target.create(path, "vars", attributesOf(from, copied));
 }
 
 function differenceOf(from: ApiResource, to: ApiResource): string | undefined {

@@ -1,6 +1,7 @@
+import { memberAt } from "../../json-document.js";
 import { type ApiResource, textOf } from "../json-api.js";
 import { projectOf } from "./copy-projects.js";
-import { appendVersions, missingVersions } from "./copy-states.js";
+import { appendVersions, lineageOf, missingVersions } from "./copy-states.js";
 import { copyVariables } from "./copy-variables.js";
 import { bindingLinks, bindingsOf, executionModeOf, ownExecutionMode, type Settings } from "./settings.js";
 import { attributesOf, type Copy, CopyError, linkedIds, type Side } from "./side.js";
@@ -28,7 +29,6 @@ const settings = [
 ];
 
 const leftBehind = {
-  "vcs-repo": "its repository starts no runs",
   "auto-destroy-at": "it is not destroyed automatically",
   "auto-destroy-activity-duration": "it is not destroyed automatically",
 };
@@ -58,9 +58,18 @@ export async function copyWorkspaces(
     tags: await bindingsOf(side, `workspaces/${each.id}`),
     ...(project !== undefined && { project }),
   });
-  return twinsOf(copy, "workspace", await source.list(`${source.path}/workspaces`), present, {
-    create: (from) =>
-      createWorkspace(copy, from, settingsOf(from, organization), projectOf(projects, linkedIds(from, "project"))),
+  const originals = await source.list(`${source.path}/workspaces`);
+  const checkNotRenamed = renameGuard(copy, originals, present);
+  return twinsOf(copy, "workspace", originals, present, {
+    async create(from) {
+      await checkNotRenamed(from);
+      return createWorkspace(
+        copy,
+        from,
+        settingsOf(from, organization),
+        projectOf(projects, linkedIds(from, "project")),
+      );
+    },
     async compare(from, to) {
       const project = projectOf(projects, linkedIds(from, "project"));
       const [id] = linkedIds(to, "project");
@@ -70,6 +79,35 @@ export async function copyWorkspaces(
       ];
     },
   });
+}
+
+/** A workspace that has been renamed on either side must not be copied again, or two would manage the same objects. */
+function renameGuard(
+  { source, target }: Copy,
+  originals: readonly ApiResource[],
+  present: readonly ApiResource[],
+): (from: ApiResource) => Promise<void> {
+  const names = new Set(originals.map((each) => textOf(each, "name")));
+  const unmatched = present.filter((each) => !names.has(textOf(each, "name")));
+  let lineages: Promise<ReadonlyMap<string, string>> | undefined;
+  return async (from) => {
+    lineages ??= namesByLineage(target, unmatched);
+    const byLineage = await lineages;
+    const other = byLineage.size > 0 ? byLineage.get((await lineageOf(source, from)) ?? "") : undefined;
+    if (other !== undefined)
+      throw new CopyError(
+        `its state has the lineage of ${other} on ${target.host}. If it has been renamed, give both one name. Otherwise create it there, and repeat the copy`,
+      );
+  };
+}
+
+async function namesByLineage(side: Side, workspaces: readonly ApiResource[]): Promise<ReadonlyMap<string, string>> {
+  const names = new Map<string, string>();
+  for (const each of workspaces) {
+    const lineage = await lineageOf(side, each);
+    if (lineage !== undefined) names.set(lineage, textOf(each, "name"));
+  }
+  return names;
 }
 
 /** Whether the target's workspace still has the lock under which it was created, so that nobody has used it. */
@@ -130,6 +168,27 @@ function lossesOf(from: ApiResource): ReadonlySet<string> {
   return new Set(losses);
 }
 
+/** What is reported in every copy for as long as it holds. */
+function openTasks({ source, target }: Copy, from: ApiResource, to: ApiResource): readonly string[] {
+  const tasks: string[] = [];
+  const [repository, branch] = ["identifier", "branch"]
+    .map((name) => memberAt(from.attributes, "vcs-repo", name))
+    .map((text) => (typeof text === "string" ? text : ""));
+  if (repository && !to.attributes["vcs-repo"])
+    tasks.push(
+      `connect it to the repository ${repository}${branch ? `, branch ${branch}` : ""}. Until then commits start no runs on ${target.host}`,
+    );
+  if (from.attributes.locked !== true) return tasks;
+  const reason = textOf(from, "locked-reason");
+  if (memberAt(from.relationships, "locked-by", "data", "type") === "runs")
+    tasks.push(`it is locked on ${source.host}. Repeat the copy when that run has ended`);
+  else
+    tasks.push(
+      `its lock on ${source.host}${reason && ` (${reason})`} is not copied. Repeat the copy if the holder writes a state, and lock it on ${target.host} if it must stay locked`,
+    );
+  return tasks;
+}
+
 /**
  * Add the variables and the states. A new workspace stays locked until it has all of them, because an apply would
  * otherwise use an old state, or a variable's default in place of a secret. `isReady` is false if its sets lack something.
@@ -144,8 +203,7 @@ export async function fillWorkspace(copy: Copy, from: ApiResource, to: ApiResour
   if (needsLock && to.attributes.locked === true)
     throw new CopyError(`it is locked on ${target.host}, so its newer states were not copied`);
   if (needsLock) await target.post(`${path}/actions/lock`, { reason: lockReason });
-  if (from.attributes.locked === true)
-    copy.onTask(`${owner}: it is locked on ${copy.source.host}. Repeat the copy when that run has ended`);
+  for (const task of openTasks(copy, from, to)) copy.onTask(`${owner}: ${task}`);
   if (!isIncomplete && !needsLock) return;
   // Again, because only the lock keeps the answer true.
   const versions = await missingVersions(copy, name, to.id);

@@ -16,6 +16,13 @@ export interface CopyListener {
 export interface Copy extends CopyListener {
   readonly source: Side;
   readonly target: Side;
+  /** Why the target would refuse a variable. A dry run cannot ask it. */
+  readonly variableRefusal: (variable: {
+    key: string;
+    value: string;
+    category: string;
+    isHcl: boolean;
+  }) => string | undefined;
 }
 
 /** In a dry run, the ID of what would have been created. */
