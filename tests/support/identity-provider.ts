@@ -4,6 +4,8 @@ import Provider from "oidc-provider";
 
 /** An OpenID Connect provider on loopback. `groups` has the people, by their logins, and can be changed. */
 export async function startIdentityProvider(groups: Map<string, string[]>) {
+  // As with some real providers, a refreshed ID token repeats the first groups.
+  const first = new Map(groups);
   const server = createServer();
   await once(server.listen(0, "127.0.0.1"), "listening");
   const issuer = `http://127.0.0.1:${server.address().port}`;
@@ -18,9 +20,17 @@ export async function startIdentityProvider(groups: Map<string, string[]>) {
       clients: [client],
       claims: { openid: ["sub"], email: ["email"], profile: ["groups"] },
       rotateRefreshToken: true,
+      conformIdTokenClaims: false,
       findAccount: (_, id) =>
         groups.has(id)
-          ? { accountId: id, claims: () => ({ sub: id, email: `${id}@example.test`, groups: groups.get(id) }) }
+          ? {
+              accountId: id,
+              claims: (use) => ({
+                sub: id,
+                email: `${id}@example.test`,
+                groups: (use === "id_token" ? first : groups).get(id),
+              }),
+            }
           : undefined,
     });
     server.on("request", provider.callback());

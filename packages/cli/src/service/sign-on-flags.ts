@@ -16,7 +16,10 @@ export const signOnOptions = [
   { flag: "-oidc-issuer=URL", text: "The OpenID Connect provider that people sign in with." },
   { flag: "-oidc-client-id=ID", text: "This server's client there. Its secret is in LANDFORM_OIDC_CLIENT_SECRET." },
   { flag: "-oidc-scopes=SCOPES", text: `Defaults to "${defaultScopes}".` },
-  { flag: "-oidc-groups-claim=groups", text: "The claim that lists a person's groups." },
+  {
+    flag: "-oidc-groups-claim=groups",
+    text: "The claim that lists a person's groups, or a path such as realm_access.roles.",
+  },
   { flag: "-oidc-recheck=10m", text: "How long a person's groups are used before the provider is asked again." },
 ] as const;
 

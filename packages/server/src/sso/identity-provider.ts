@@ -5,6 +5,7 @@ import { dialects } from "landform/dialects";
 import * as oidc from "openid-client";
 import { RequestError } from "../errors.js";
 import type { Identity } from "../store/people.js";
+import { groupsIn, withholdsGroups } from "./groups-claim.js";
 
 export interface SingleSignOnSettings {
   readonly issuer: URL;
@@ -68,11 +69,14 @@ export class IdentityProvider {
   }
 
   /** Undefined if the provider no longer confirms the person. Throws if it cannot be asked. */
-  async recheck({ issuer, subject, refreshToken }: Identity): Promise<Identity | undefined> {
+  async recheck({ issuer, subject, groups, refreshToken }: Identity): Promise<Identity | undefined> {
     const configuration = await this.#discover();
     if (refreshToken === undefined || issuer !== configuration.serverMetadata().issuer) return undefined;
     try {
-      const identity = await this.#identityOf(await oidc.refreshTokenGrant(configuration, refreshToken), subject);
+      const tokens = await oidc.refreshTokenGrant(configuration, refreshToken);
+      const identity = await this.#identityOf(tokens, subject);
+      // The groups may be only in ID tokens, which a provider need not issue again.
+      if (tokens.id_token === undefined && identity.groups.length === 0 && groups.length > 0) return undefined;
       return { ...identity, refreshToken: identity.refreshToken ?? refreshToken };
     } catch (error) {
       if (error instanceof oidc.ResponseBodyError && error.error === "invalid_grant") return undefined;
@@ -80,25 +84,37 @@ export class IdentityProvider {
     }
   }
 
-  /** Some providers put the groups only into the ID token, and others only into the user's information. */
+  /**
+   * Some providers put the groups only into the ID token, and others only into the user's information. If both have them
+   * the latter counts, because a refreshed ID token can repeat the claims of the first.
+   */
   async #identityOf(tokens: Tokens, subject: string): Promise<Identity> {
     const configuration = await this.#discover();
     const { issuer, userinfo_endpoint: endpoint } = configuration.serverMetadata();
     const { groupsClaim } = this.settings;
     const signed = tokens.claims();
     if (signed !== undefined && signed.sub !== subject) throw new Error("the ID token is that of somebody else");
-    const asks = signed?.[groupsClaim] === undefined && endpoint !== undefined;
-    const claims = {
-      ...signed,
-      ...(asks ? await oidc.fetchUserInfo(configuration, tokens.access_token, subject) : {}),
-    };
+    const signedGroups = groupsIn(signed ?? {}, groupsClaim);
+    const asked =
+      endpoint === undefined
+        ? {}
+        : await oidc.fetchUserInfo(configuration, tokens.access_token, subject).catch((error: unknown) => {
+            // Some providers do not admit every client's token there.
+            if (signedGroups !== undefined && error instanceof oidc.WWWAuthenticateChallengeError) return {};
+            throw error;
+          });
+    const claims: Readonly<Record<string, unknown>> = { ...signed, ...asked };
     const name = [claims.email, claims.preferred_username].find((each) => typeof each === "string") ?? subject;
-    const groups = [claims[groupsClaim]].flat().filter((group) => typeof group === "string");
+    const groups = groupsIn(asked, groupsClaim) ?? signedGroups;
+    if (groups === undefined && withholdsGroups(claims, groupsClaim))
+      throw new Error(
+        "it has left your groups out. An administrator can make it send only those that are assigned to this server",
+      );
     return {
       issuer,
       subject,
       name: name.replace(/\p{C}/gu, "").slice(0, 90),
-      groups,
+      groups: groups ?? [],
       refreshToken: tokens.refresh_token,
     };
   }
