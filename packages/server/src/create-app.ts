@@ -56,7 +56,7 @@ export function createApp(database: Database, settings: AppSettings, log: Log): 
     database,
     url,
     identityProvider,
-    trail: { members: [], id: "" },
+    trail: { members: [], links: [], result: [] },
   });
   const forwarded = new WeakMap<Request, Token>();
   const callApi: CallApi = async ({ http, token }, endpoint, body) => {

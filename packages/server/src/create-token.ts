@@ -1,5 +1,6 @@
 import { type DatabaseSettings, openDatabase } from "./database/open-database.js";
 import { type Log, RequestError, SetupError } from "./errors.js";
+import { recordAuditEvent } from "./store/audit-events.js";
 import { createOrganization, findOrganization } from "./store/organizations.js";
 import { expiryAfter, issueToken } from "./store/tokens.js";
 
@@ -17,7 +18,18 @@ export async function createAdminToken(
     if (organization !== undefined && !(await findOrganization(database, organization)))
       await createOrganization(database, organization);
     const grant = { role: "admin", organization: organization ?? null, workspaceId: null } as const;
-    return (await issueToken(database, { ...grant, name, expiresAt: expiryAfter() })).secret;
+    return await database.transaction(async (transaction) => {
+      const { id, secret } = await issueToken(transaction, { ...grant, name, expiresAt: expiryAfter() });
+      await recordAuditEvent(transaction, {
+        organization: grant.organization,
+        actor: "command line",
+        tokenId: "",
+        request: "server -create-token",
+        subject: `${id} ${name} ${grant.role}`,
+        members: [],
+      });
+      return secret;
+    });
   } catch (error) {
     throw error instanceof RequestError ? new SetupError("Invalid -organization", error.message) : error;
   } finally {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dialectOfClient } from "./dialect-names.js";
+import { dialectConflict, dialectOfClient } from "./dialect-names.js";
 
 it.each([
   ["go-tfe", "1.5.7", "terraform-1.5"],
@@ -11,4 +11,16 @@ it.each([
   ["curl/8.0", undefined, undefined],
 ])("%s %s is %s", (userAgent, version, want) => {
   expect(dialectOfClient(userAgent, version)).toBe(want);
+});
+
+it.each([
+  [{ dialect: "terraform", isDialectFallback: false }, "tofu", true],
+  [{ dialect: "tofu-1.9.0", isDialectFallback: false }, "tofu", false],
+  [{ dialect: "tofu-1.9.0", isDialectFallback: false }, "tofu-1.9.0", false],
+  [{ dialect: "tofu-1.9.0", isDialectFallback: false }, "tofu-1.8.0", true],
+  [{ dialect: "terraform", isDialectFallback: true }, "tofu-1.8.0", false],
+  [{ dialect: "terraform", isDialectFallback: true, release: "1.9.0" }, "tofu", false],
+  [{ dialect: "terraform", isDialectFallback: true, release: "1.9.0" }, "terraform-1.5.7", true],
+] as const)("%j overrides LANDFORM_DIALECT=%s: %s", (run, variable, want) => {
+  expect(dialectConflict(run, variable) !== undefined).toBe(want);
 });

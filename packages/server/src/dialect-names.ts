@@ -32,3 +32,26 @@ export function pinnedDialect(tool: "terraform" | "tofu", version: string): Dial
   const dialect = dialectNamed(`${tool}-${version.replace(/^= */, "")}`) ?? usualReleases(tool).findLast(meets);
   return dialect && nameOfDialect(dialect);
 }
+
+interface RunDialect {
+  readonly dialect?: DialectName | undefined;
+  readonly isDialectFallback?: boolean | undefined;
+  readonly release?: string | undefined;
+}
+
+/** Why a run cannot honour the variable `LANDFORM_DIALECT`: a setting of its workspace would override it. */
+export function dialectConflict(
+  { dialect, isDialectFallback, release }: RunDialect,
+  variable = "",
+): string | undefined {
+  const asked = dialectNamed(variable);
+  if (asked === undefined) return undefined;
+  const set = isDialectFallback === false ? dialect : undefined;
+  const tool = (dialectNamed(set ?? "") ?? asked).name;
+  const name = release === undefined ? set : pinnedDialect(tool, release);
+  const used = dialectNamed(name ?? "");
+  // A variable that names only the tool agrees with any of its releases.
+  if (used === undefined || variable === used.name || nameOfDialect(asked) === nameOfDialect(used)) return undefined;
+  const setting = set === undefined ? "terraform-version" : "dialect";
+  return `LANDFORM_DIALECT is ${variable}, but the workspace's ${setting} selects ${name}. Change one of them.`;
+}

@@ -56,6 +56,7 @@ export async function serve(database: Database, settings: ServerSettings, log: L
   server.on("request", getRequestListener(createApp(database, { ...settings, url }, log).fetch));
   await publishSetting(database, "url", url);
   await publishSetting(database, "kept-run-days", String(settings.keptRunDays ?? 0));
+  await publishSetting(database, "recheck-seconds", String(settings.singleSignOn?.recheckSeconds ?? 0));
   return {
     url,
     async stop() {

@@ -34,6 +34,16 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     ["PATCH", "/organizations/default", { "session-timeout": 5 }, "does not support session-timeout"],
     ["PATCH", "/organizations/default", { "cost-estimation-enabled": true }, "cost-estimation-enabled"],
     ["PATCH", "/organizations/default", { "stacks-enabled": true }, "stacks-enabled"],
+    ["PATCH", "/organizations/default", { "aggregated-commit-status-enabled": false }, "aggregated-commit-status"],
+    ["PATCH", "/organizations/default", { "speculative-plan-management-enabled": false }, "speculative-plan"],
+    [
+      "POST",
+      "/organizations",
+      { name: "a", "send-passing-statuses-for-untriggered-speculative-plans": true },
+      "send-passing",
+    ],
+    ["POST", "/organizations/default/authentication-token", { "expired-at": "2999-02-30T00:00:00Z" }, "no such day"],
+    ["PATCH", "WS", { "working-directory": "//host/share" }, "working-directory"],
     ["GET", "/organizations/default/workspaces?filter[tagged][0][value]=a", undefined, "filter[tagged][0][value]:"],
     ["GET", "/organizations/default/workspaces?filter[tagged][env]=a", undefined, "filter[tagged][env]:"],
     ["POST", "WS/vars", { key: "a", value: "[1, secret", hcl: true }, "not an HCL expression"],
@@ -207,6 +217,42 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     expect(await server.log(runs[2], "plan")).toContain('changed to the execution mode "local"');
   });
 
+  it("keeps the variables of a run's creation, and holds an auto-apply that lacks a new one", async () => {
+    const workspace = await server.workspace({ "working-directory": "/infra/" });
+    const route = `/workspaces/${workspace.id}`;
+    const variables = [
+      await create(`${route}/vars`, { key: "size", value: "first" }),
+      await create(`${route}/vars`, { key: "REGION", value: "first", category: "env" }),
+    ];
+    const main = `variable "size" {}
+resource "terraform_data" "x" {
+  provisioner "local-exec" { command = "echo got \${var.size} $REGION" }
+}`;
+    await server.api("POST", `${route}/actions/lock`);
+    const run = await server.startRun(workspace, { "infra/main.tf": main }, { "auto-apply": true });
+    for (const id of variables) await server.api("PATCH", `${route}/vars/${id}`, resource({ value: "later" }));
+    await server.setEnvironment(workspace, { LATE: "1" });
+    await server.api("POST", `${route}/actions/unlock`);
+    expect((await server.settled(run)).status).toBe("planned");
+    await server.api("POST", `/runs/${run}/actions/apply`);
+    expect((await server.settled(run)).status).toBe("applied");
+    expect(await server.log(run, "apply")).toMatch(/planned without LATE.*got first first/s);
+    expect(server.sql(`SELECT count(*) FROM run_artifacts WHERE run_id = '${run}' AND name = 'variables'`).trim()).toBe(
+      "0",
+    );
+  });
+
+  it("says of a new organization what the server really does", async () => {
+    const asked = { name: "hopeful", "cost-estimation-enabled": true, "stacks-enabled": true };
+    expect((await server.api("POST", "/organizations", resource(asked))).attributes).toMatchObject({
+      "cost-estimation-enabled": false,
+      "stacks-enabled": false,
+      "aggregated-commit-status-enabled": true,
+      "send-passing-statuses-for-untriggered-speculative-plans": false,
+      "speculative-plan-management-enabled": true,
+    });
+  });
+
   it("keeps a speculative plan from becoming the current run", async () => {
     const workspace = await server.workspace();
     await server.api("POST", `/workspaces/${workspace.id}/actions/lock`);
@@ -228,7 +274,7 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     const workspace = await server.workspace();
     const team = await create("/organizations/default/teams", { name: "auditors" });
     const rights = { access: "custom", variables: "write", "state-versions": "read-outputs" };
-    await create("/team-workspaces", rights, { team, workspace: workspace.id });
+    const access = await create("/team-workspaces", rights, { team, workspace: workspace.id });
     const { token } = (await server.api("POST", `/teams/${team}/authentication-token`)).attributes;
     const ask = (method: string, route: string, body?: object) =>
       server.api(method, `/workspaces/${workspace.id}${route}`, body, token);
@@ -241,12 +287,24 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
     expect(attributes).toMatchObject({
       actor: "auditors",
       request: `POST /api/v2/workspaces/${workspace.id}/vars`,
-      subject: `${workspace.name} ${variable.id}`,
+      subject: `${workspace.name} ${variable.id} password`,
       members: ["key", "value"],
       status: 201,
     });
     expect(server.sql("SELECT audit_events FROM audit_events")).not.toMatch(/hunter2|\/signed\/\w+\/[\w-]+\//);
+    await ask("DELETE", `/vars/${variable.id}`);
     await server.api("DELETE", `/teams/${team}`);
     await expect(ask("GET", "")).rejects.toThrow("401");
+    const issued = await create("/organizations/default/tokens", { name: "eve", role: "read" });
+    await server.api("DELETE", `/authentication-tokens/${issued}`);
+    const events = await server.api("GET", "/organizations/default/audit-events");
+    const subjects = events.map((each) => each.attributes.subject);
+    expect(subjects.slice(0, 4)).toEqual([
+      `${issued} eve read`,
+      `${issued} eve read`,
+      "auditors",
+      `${workspace.name} password`,
+    ]);
+    expect(subjects).toContain(`${workspace.name} ${access} custom ${team} ${workspace.id}`);
   });
 });

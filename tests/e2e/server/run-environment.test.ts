@@ -75,7 +75,9 @@ output "all" {
     await expect(server.setEnvironment(workspace, { TF_CLI_ARGS: "-destroy" })).rejects.toThrow(/422.*-destroy/);
     await server.setEnvironment(workspace, { EARLIER: "x" });
     server.sql("update variables set key = 'TF_WORKSPACE' where key = 'EARLIER'");
-    expect(await failure(workspace)).toContain("cannot have the variable TF_WORKSPACE");
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ dialect: "terraform" }));
+    await server.setEnvironment(workspace, { LANDFORM_DIALECT: "tofu" });
+    expect(await failure(workspace)).toMatch(/cannot have the variable TF_WORKSPACE.*LANDFORM_DIALECT is tofu/s);
   });
 
   for (const [name, program, isInstalled] of [

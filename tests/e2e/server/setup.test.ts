@@ -18,6 +18,7 @@ const settings = {
 it.each([
   { line: "server", env: {}, want: "Missing database settings" },
   { line: "server", env: settings, want: "Missing certificate or key" },
+  { line: "server -retire-keys -create-token=x", env: settings, want: "cannot be used with -retire-keys" },
   { line: "server -data=x", env: settings, want: "-data needs -dev" },
   { line: "server -dev -listen=8443", env: {}, want: "Invalid -listen" },
   { line: "server -listen=:8443", env: settings, want: "Missing -url" },

@@ -134,6 +134,17 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (skipped without 
     await screenshot("audit");
   });
 
+  it("holds an auto-apply of a person whom the provider has not confirmed lately", async () => {
+    const workspace = await server.workspace();
+    await server.api("POST", `/workspaces/${workspace.id}/actions/lock`);
+    const run = await server.startRun(workspace, 'output "a" { value = 1 }', { "auto-apply": true }, token);
+    letTimePass();
+    await server.api("POST", `/workspaces/${workspace.id}/actions/unlock`);
+    expect((await server.settled(run)).status).toBe("planned");
+    expect(await server.log(run, "apply")).toContain("has not confirmed their groups lately");
+    expect(await statusOf(`/runs/${run}`)).toBe(200);
+  });
+
   it("changes the rights of a person's tokens with their groups, and ends them with the account", async () => {
     const workspaces = ["app", "network"].map((name) => `/organizations/default/workspaces/${name}`);
     const statuses = () => Promise.all(workspaces.map(statusOf));

@@ -86,6 +86,9 @@ export const server: Command = {
 function misplacedFlag(name: string, flags: Flags): string | undefined {
   if ((name === "data" || name in workerFlags) && !flags.dev) return `-${name} needs -dev.`;
   if (/^(tls-|create-token|retire-keys)/.test(name) && flags.dev) return `-${name} cannot be used with -dev.`;
+  if (name !== "retire-keys" && flags["retire-keys"]) return `-${name} cannot be used with -retire-keys.`;
+  if (/^(oidc-|keep-runs)/.test(name) && flags["create-token"] !== "")
+    return `-${name} cannot be used with -create-token.`;
   if (name.startsWith("oidc-") && flags["oidc-issuer"] === "") return `-${name} needs -oidc-issuer.`;
   return name === "organization" && flags["create-token"] === "" ? "-organization needs -create-token." : undefined;
 }

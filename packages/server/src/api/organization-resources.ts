@@ -9,7 +9,6 @@ import { effectiveBindingResources } from "./tags.js";
 export function organizationResource(record: Organization, token: Token): Resource {
   const can = (permission: Permission): boolean => may(token, permission, { organization: record.name });
   const attributes = {
-    "speculative-plan-management-enabled": true,
     ...record.notes,
     name: record.name,
     "external-id": record.id,
@@ -18,6 +17,9 @@ export function organizationResource(record: Organization, token: Token): Resour
     "allow-force-delete-workspaces": record.allowsForceDelete,
     "collaborator-auth-policy": "password",
     "user-tokens-enabled": true,
+    "aggregated-commit-status-enabled": true,
+    "send-passing-statuses-for-untriggered-speculative-plans": false,
+    "speculative-plan-management-enabled": true,
     "cost-estimation-enabled": false,
     "stacks-enabled": false,
     permissions: {

@@ -16,19 +16,18 @@ import { named, only, pick, readResource, switchable } from "./read-document.js"
 import { send, sendList, sendNothing } from "./send.js";
 import { executionMode } from "./workspace-settings.js";
 
-/** This server sends no mail, and a pull request always gets one status for all its workspaces. */
-const notes = {
-  email: z.string().max(255).optional(),
-  "send-passing-statuses-for-untriggered-speculative-plans": switchable,
-  "aggregated-commit-status-enabled": switchable,
-  "speculative-plan-management-enabled": switchable,
-};
+/** This server sends no mail. */
+const notes = { email: z.string().max(255).optional() };
 
 const attributes = {
   ...notes,
   name: z.string().optional(),
   "default-execution-mode": executionMode,
   "allow-force-delete-workspaces": switchable,
+  // A pull request gets one status for all its workspaces, and a new commit cancels the plans of the last.
+  "aggregated-commit-status-enabled": only(true),
+  "send-passing-statuses-for-untriggered-speculative-plans": only(false),
+  "speculative-plan-management-enabled": only(true),
   "cost-estimation-enabled": only(false),
   "stacks-enabled": only(false),
   "collaborator-auth-policy": only("password"),
@@ -53,6 +52,7 @@ export const organizationRoutes: readonly Route[] = [
   route("POST /organizations", "own", wholeServer, async (request) => {
     const given = await readResource(request, { attributes: newAttributes, relationships: {} });
     const record = await createOrganization(request.database, named(given.name, "An organization"), settingsOf(given));
+    request.trail.organization = record.name;
     return send(request, organizationResource(record, request.token), 201);
   }),
   route(`GET ${path}`, "read", organizationMember, (request) =>

@@ -2,6 +2,7 @@ import { isRecord } from "@landform/diagnostics";
 import { plainUtf8 } from "@landform/system";
 import { z } from "zod";
 import { RequestError } from "../errors.js";
+import { noteLinks } from "../http/audit-trail.js";
 import { readBody, validated } from "../http/input.js";
 import type { IncomingRequest } from "../http/route.js";
 import { parseJson } from "../store/state-file.js";
@@ -11,6 +12,7 @@ export async function readDocument<T>(request: IncomingRequest, schema: z.ZodTyp
   const body = Buffer.from(plainUtf8(await readBody(request, mostBytes)));
   const document = body.toString().trim() === "" ? {} : parseJson(body);
   if (document === undefined) throw new RequestError(400, "The request's body is not JSON.");
+  noteLinks(request.trail, document);
   return validated(schema, document ?? {});
 }
 
@@ -57,6 +59,15 @@ export function only<const Value extends string | boolean | number>(value: Value
 }
 
 export const switchable = z.boolean().optional();
+
+/** `Date` alone would read February 30 as a day of March. */
+export const timestamp = z
+  .unknown()
+  .refine((given) => {
+    const [day] = (typeof given === "string" && /^\d{4}-\d\d-\d\d/.exec(given)) || [];
+    return day === undefined || z.iso.date().safeParse(day).success;
+  }, "There is no such day")
+  .pipe(z.coerce.date());
 
 const identifier = z.object({ id: z.string() });
 

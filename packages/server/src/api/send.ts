@@ -1,5 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { noteResult } from "../http/audit-trail.js";
 import { pageRequest } from "../http/input.js";
 import type { AuthenticatedRequest, IncomingRequest } from "../http/route.js";
 import type { Page } from "../store/pages.js";
@@ -15,8 +16,9 @@ export async function send(
   resource: Resource | Promise<Resource>,
   status: 200 | 201 = 200,
 ): Promise<Response> {
-  const { data, included } = await withIncluded(request, [await resource]);
-  request.trail.id = data[0]?.id ?? "";
+  const result = await resource;
+  const { data, included } = await withIncluded(request, [result]);
+  noteResult(request.trail, result.id, result.attributes);
   return sendDocument(request, { data: data[0], included }, status);
 }
 

@@ -12,7 +12,7 @@ import {
   type TokenRecord,
   type TokenRequest,
 } from "../store/tokens.js";
-import { readResource } from "./read-document.js";
+import { readResource, timestamp } from "./read-document.js";
 import { send, sendList, sendNothing } from "./send.js";
 import { demandControl } from "./team-routes.js";
 import { sendIssued, tokenResource } from "./token-resources.js";
@@ -23,8 +23,7 @@ type Owner = Pick<TokenRequest, "name" | "role"> & { readonly organization: stri
 
 const attributes = {
   description: z.string().max(1000).optional(),
-  "expired-at": z.coerce
-    .date()
+  "expired-at": timestamp
     .refine((date) => date > new Date(), "Use a time in the future")
     .default(() => new Date(new Date().setUTCFullYear(new Date().getUTCFullYear() + 2))),
 };

@@ -73,7 +73,7 @@ export const teamAccessRoutes: readonly Route[] = kinds.flatMap((kind) => {
   const byId = async (request: AuthenticatedRequest) => {
     const found = await findTeamAccess(request.database, param(request, "access"));
     const scope = await kind.find(request, found?.[column] ?? "");
-    return found && scope && { ...scope, found };
+    return found && scope && { ...scope, found, label: found.teamId };
   };
   return [
     route(`GET /${type}?${filter}`, toRead, byFilter, async (request) => {

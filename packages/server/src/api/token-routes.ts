@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { noteToken } from "../http/audit-trail.js";
 import { anyToken, inTeam, inWorkspace, wholeOrganization, wholeServer } from "../http/finders.js";
 import { type AuthenticatedRequest, existing, notFound, param, type Route, route } from "../http/route.js";
 import type { Grant } from "../security/access.js";
@@ -12,19 +13,17 @@ import {
   revokeWithCopies,
   type TokenRecord,
 } from "../store/tokens.js";
-import { readResource } from "./read-document.js";
+import { readResource, timestamp } from "./read-document.js";
 import { send, sendList, sendNothing } from "./send.js";
 import { demandTokenControl } from "./shared-token-routes.js";
 import { sendIssued, tokenResource } from "./token-resources.js";
 
 const longestLifetimeDays = 730;
 
-const expiry = z.coerce
-  .date()
-  .refine(
-    (date) => date > new Date() && date <= expiryAfter(longestLifetimeDays),
-    `Use a time within the next ${longestLifetimeDays} days`,
-  );
+const expiry = timestamp.refine(
+  (date) => date > new Date() && date <= expiryAfter(longestLifetimeDays),
+  `Use a time within the next ${longestLifetimeDays} days`,
+);
 
 export const tokenAttributes = {
   name: z
@@ -62,7 +61,9 @@ export const tokenRoutes: readonly Route[] = [
   ),
   ...(["tokens", "authentication-tokens"] as const).map((name) =>
     route(`DELETE /${name}/:token`, "read", anyToken, async (request) => {
-      await revokeWithCopies(request.database, (await managedToken(request)).id);
+      const token = await managedToken(request);
+      noteToken(request.trail, token);
+      await revokeWithCopies(request.database, token.id);
       return sendNothing(request);
     }),
   ),

@@ -43,7 +43,9 @@ const [path, toRead, toChange] = ["/varsets/:set", "read-variable-sets", "manage
 async function inSetVariable(request: AuthenticatedRequest) {
   const found = await inVariableSet(request);
   const variable = await findVariable(request.database, param(request, "variable"));
-  return found && variable?.setId === found.set.id ? { ...found, variable } : undefined;
+  return found && variable?.setId === found.set.id
+    ? { ...found, variable, label: `${found.label} ${variable.key}` }
+    : undefined;
 }
 
 /** The owner of a new set is in the request's body. */

@@ -51,8 +51,9 @@ export const workspaceAttributes = {
   "working-directory": z
     .string()
     .max(1000)
+    // As in HCP Terraform, a leading slash stands for the top of the upload.
     .refine(
-      (text) => !path.win32.isAbsolute(text) && !text.split(/[/\\]/).includes(".."),
+      (text) => !path.win32.isAbsolute(text.replace(/^\//, "")) && !text.split(/[/\\]/).includes(".."),
       "Use a path inside the upload",
     )
     .optional(),

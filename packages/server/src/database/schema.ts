@@ -14,7 +14,7 @@ interface Narrowed {
   forgeConnections: Narrow<Tables["forgeConnections"], { kind: ForgeKind }>;
   organizations: Narrow<Tables["organizations"], { executionMode: ExecutionMode; notes: Notes }>;
   projects: Narrow<Tables["projects"], { executionMode: ExecutionMode; tags: Tags }>;
-  runArtifacts: Narrow<Tables["runArtifacts"], { name: ArtifactName }>;
+  runArtifacts: Narrow<Tables["runArtifacts"], { name: StoredArtifactName }>;
   runEvents: Narrow<Tables["runEvents"], { action: RunAction }>;
   runLogs: Narrow<Tables["runLogs"], { phase: Phase }>;
   runs: Narrow<
@@ -110,6 +110,9 @@ export type RunAction = RunStatus | "cancel_requested" | "force_cancel_requested
 export type Cancellation = "requested" | "forced";
 
 export type Phase = "plan" | "apply";
+
+/** A job can neither read nor write `variables`. */
+export type StoredArtifactName = ArtifactName | "variables";
 
 export type ExecutionMode = "remote" | "local";
 

@@ -61,7 +61,9 @@ export async function inStateVersion(request: AuthenticatedRequest, id = param(r
 export async function inVariable(request: AuthenticatedRequest) {
   const found = await inWorkspace(request);
   const variable = await findVariable(request.database, param(request, "variable"));
-  return found && variable?.workspaceId === found.workspace.id ? { ...found, variable } : undefined;
+  return found && variable?.workspaceId === found.workspace.id
+    ? { ...found, variable, label: variable.key }
+    : undefined;
 }
 
 export async function inProject(request: AuthenticatedRequest, id = param(request, "project")) {
@@ -73,13 +75,13 @@ export async function inProject(request: AuthenticatedRequest, id = param(reques
 export async function inVariableSet(request: AuthenticatedRequest) {
   const set = await findVariableSet(request.database, param(request, "set"));
   const project = await findProject(request.database, set?.projectId ?? "");
-  return set && { set, organization: set.organization, project };
+  return set && { set, organization: set.organization, project, label: set.name };
 }
 
 export async function inTeam(request: AuthenticatedRequest, id = param(request, "team")) {
   const team = await findTeam(request.database, id);
   if (team === undefined || !maySeeTeam(request.token, team)) return undefined;
-  return { team, organization: team.organization, admitsMembers: true };
+  return { team, organization: team.organization, admitsMembers: true, label: team.name };
 }
 
 export function maySeeTeam(token: Token, { id, organization, isSecret }: Team): boolean {

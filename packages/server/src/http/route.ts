@@ -6,6 +6,7 @@ import { type Permission, permissionsOfRole, roles } from "../security/permissio
 import type { IdentityProvider } from "../sso/identity-provider.js";
 import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
 import type { Token } from "../store/tokens.js";
+import type { AuditTrail } from "./audit-trail.js";
 
 /** A request, and what every handler needs. */
 export interface IncomingRequest {
@@ -15,8 +16,7 @@ export interface IncomingRequest {
   readonly url: string;
   /** Undefined without single sign-on. */
   readonly identityProvider: IdentityProvider | undefined;
-  /** For the audit log: the members of the request's body, and the ID of the resource in the answer. */
-  readonly trail: { members: readonly string[]; id: string };
+  readonly trail: AuditTrail;
 }
 
 /** A request with a valid token. */
@@ -34,6 +34,9 @@ export interface Route<Request = AuthenticatedRequest> {
   readonly answer: (request: Request) => Answer;
 }
 
+/** `label` names an object within the scope for the audit log, where its ID means nothing once it has been deleted. */
+type LabeledScope = Scope & { readonly label?: string | undefined };
+
 /** Loads what a request is about. Undefined if that does not exist. */
 export type Finder<Subject extends Scope> = (request: AuthenticatedRequest) => Promise<Subject | undefined>;
 
@@ -41,7 +44,7 @@ export type Finder<Subject extends Scope> = (request: AuthenticatedRequest) => P
  * A route whose handler runs only if the token has `permission` for the subject. No handler is reached any other way.
  * A route of the API lists the query parameters that it honours, as in `GET /teams?q&sort`. A name may end in `*`.
  */
-export function route<Subject extends Scope>(
+export function route<Subject extends LabeledScope>(
   declared: Endpoint,
   permission: Permission,
   find: Finder<Subject>,
@@ -80,24 +83,27 @@ function checkQuery({ http }: IncomingRequest, known: readonly string[]): void {
 
 async function audited(
   request: AuthenticatedRequest,
-  scope: Scope,
+  scope: LabeledScope,
   answer: () => Promise<Response>,
 ): Promise<Response> {
   const { database, http, token, trail } = request;
   const path = param(request, "ticket") === "" ? http.req.path : http.req.path.replace(/\/[^/]*$/, "");
-  const subject = (scope.workspace ?? scope.project)?.name ?? "";
+  const names = [(scope.workspace ?? scope.project)?.name, scope.label].filter((name) => name !== undefined);
   const id = await beginAuditEvent(database, {
     organization: organizationOf(scope) ?? token.organization,
     actor: token.name,
     tokenId: token.id,
     request: `${http.req.method} ${path}`,
-    subject,
+    subject: names.join(" "),
   });
   // The change stands even if its outcome cannot be recorded.
   const end = (status: number): Promise<void> =>
-    endAuditEvent(database, id, { status, members: trail.members, subject: `${subject} ${trail.id}`.trim() }).catch(
-      () => undefined,
-    );
+    endAuditEvent(database, id, {
+      status,
+      members: trail.members,
+      subject: [...new Set([...names, ...trail.result, ...trail.links])].join(" "),
+      ...(trail.organization !== undefined && { organization: trail.organization }),
+    }).catch(() => undefined);
   try {
     const response = await answer();
     await end(response.status);

@@ -1,12 +1,14 @@
 import { unreachable } from "@landform/diagnostics";
 import type { Outcome } from "../job/protocol.js";
 import { may } from "../security/access.js";
+import { isOverdue } from "../store/people.js";
 import { type SealedArtifact, saveArtifact } from "../store/run-artifacts.js";
-import { publishedUrl } from "../store/settings.js";
+import { publishedSetting, publishedUrl } from "../store/settings.js";
 import { deleteRunTokens, findToken } from "../store/tokens.js";
 import type { RunChange } from "./change-run.js";
 import { endCanceled } from "./decisions.js";
 import { recordDrift } from "./drift.js";
+import { variablesAddedSince } from "./frozen-variables.js";
 import { runPath } from "./notify.js";
 import { unreviewedChanges } from "./reviewed-changes.js";
 import { isStartedByCommit } from "./status.js";
@@ -19,6 +21,9 @@ export interface JobResult {
   /** The state version that the job last read or wrote. */
   readonly stateId: string | null;
 }
+
+/** Only servers ask the identity provider. A client that follows its run makes one do so within this time. */
+const pollingGraceSeconds = 30;
 
 type Planned = Extract<Outcome, { kind: "planned" }>;
 
@@ -78,10 +83,17 @@ async function concludePlan(change: RunChange, outcome: Planned, { artifacts, st
 async function objectionToAutoApply({ transaction, workspace, run }: RunChange): Promise<string | undefined> {
   if (run.options.mode === "destroy" && !workspace.allowsDestroy)
     return `${workspace.name} no longer allows destroy plans.`;
+  const added = await variablesAddedSince(transaction, run.id, workspace);
+  if (added.length > 0)
+    return `It was planned without ${added.join(", ")}, which ${workspace.name} got after the run was created.`;
   if (run.creatorTokenId === null) return undefined;
   const token = await findToken(transaction, run.creatorTokenId);
-  if (token !== undefined && may(token, "apply", { workspace })) return undefined;
-  return `${run.createdBy} approved it in advance, with a token that has since ended or lost the right to apply.`;
+  if (token === undefined || !may(token, "apply", { workspace }))
+    return `${run.createdBy} approved it in advance, with a token that has since ended or lost the right to apply.`;
+  if (token.personId === null) return undefined;
+  const recheckSeconds = Number(await publishedSetting(transaction, "recheck-seconds"));
+  if (!(await isOverdue(transaction, token.personId, recheckSeconds + pollingGraceSeconds))) return undefined;
+  return `${run.createdBy} approved it in advance, and the identity provider has not confirmed their groups lately.`;
 }
 
 /** A client that has approved the run is following the apply's log, so the reason goes there. */

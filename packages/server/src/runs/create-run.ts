@@ -11,6 +11,7 @@ import { readState } from "../store/state-versions.js";
 import type { Token } from "../store/tokens.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
+import { freezeVariables } from "./frozen-variables.js";
 
 export interface RunRequest extends Pick<Run, "kind" | "source" | "autoApply" | "message"> {
   readonly configuration: Configuration;
@@ -62,6 +63,7 @@ export async function createRun(transaction: Transaction, request: RunRequest): 
     { ...subject, ...author, kind, source, options, autoApply, message },
     variables,
   );
+  await freezeVariables(transaction, run.id, workspace);
   const change = new RunChange(transaction, workspace, run);
   // A proposal's plan says nothing about the workspace, so it does not become the current run.
   if (kind === "apply" || kind === "saved") await change.updateWorkspace({ latestRunId: run.id });

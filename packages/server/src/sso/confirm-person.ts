@@ -1,6 +1,6 @@
 import type { Database, Store } from "../database/database.js";
 import { RequestError } from "../errors.js";
-import { beginAuditEvent, endAuditEvent } from "../store/audit-events.js";
+import { recordAuditEvent } from "../store/audit-events.js";
 import { disownPerson, type Identity, isOverdue, overduePerson, savePerson } from "../store/people.js";
 import { findToken, type Token } from "../store/tokens.js";
 import type { IdentityProvider } from "./identity-provider.js";
@@ -32,6 +32,5 @@ export async function confirmPerson(
 
 export async function auditGroups(store: Store, request: string, identity: Identity, tokenId: string): Promise<void> {
   const { name, subject, groups } = identity;
-  const id = await beginAuditEvent(store, { organization: null, actor: name, tokenId, request, subject });
-  await endAuditEvent(store, id, { status: 200, subject, members: groups });
+  await recordAuditEvent(store, { organization: null, actor: name, tokenId, request, subject, members: groups });
 }

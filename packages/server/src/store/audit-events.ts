@@ -1,7 +1,7 @@
 import type { Store } from "../database/database.js";
 import { limitTo, type PageRequest } from "./pages.js";
 
-/** One request that was allowed to change something. It holds no value, because values can be secret. */
+/** One request that was allowed to change something. It holds no setting's value, because values can be secret. */
 export interface AuditEvent {
   readonly id: number;
   /** Null for the whole server, and after the organization has been deleted. */
@@ -10,7 +10,7 @@ export interface AuditEvent {
   readonly tokenId: string;
   /** The method and the path. */
   readonly request: string;
-  /** The name of the workspace, and the ID of what the answer was about. */
+  /** The names and IDs of the objects concerned, separated by spaces. */
   readonly subject: string;
   /** The names of the attributes and relationships in the request. */
   readonly members: readonly string[];
@@ -30,9 +30,20 @@ export async function beginAuditEvent(
 export async function endAuditEvent(
   store: Store,
   id: number,
-  result: Pick<AuditEvent, "status" | "subject" | "members">,
+  result: Pick<AuditEvent, "status" | "subject" | "members"> & { readonly organization?: string },
 ): Promise<void> {
   await store.query.updateTable("auditEvents").set(result).where("id", "=", id).execute();
+}
+
+/** For a change that is not a request. */
+export async function recordAuditEvent(
+  store: Store,
+  event: Omit<AuditEvent, "id" | "status" | "createdAt">,
+): Promise<void> {
+  await store.query
+    .insertInto("auditEvents")
+    .values({ ...event, status: 200 })
+    .execute();
 }
 
 /** Newest first. The log is never counted, so `hasMore` says whether another page follows. */

@@ -1,17 +1,17 @@
 import type { Store } from "../database/database.js";
-import type { ArtifactName } from "../job/protocol.js";
+import type { StoredArtifactName } from "../database/schema.js";
 import type { Keyring } from "../security/keyring.js";
 
 export interface SealedArtifact {
   readonly runId: string;
-  readonly name: ArtifactName;
+  readonly name: StoredArtifactName;
   readonly content: Buffer;
 }
 
 export async function sealArtifact(
   keys: Keyring,
   runId: string,
-  name: ArtifactName,
+  name: StoredArtifactName,
   content: Buffer,
 ): Promise<SealedArtifact> {
   return { runId, name, content: await keys.seal(`artifact ${runId} ${name}`, content) };
@@ -27,7 +27,7 @@ export async function saveArtifact(store: Store, { runId, name, content }: Seale
     .execute();
 }
 
-export async function readArtifact(store: Store, runId: string, name: ArtifactName): Promise<Buffer | undefined> {
+export async function readArtifact(store: Store, runId: string, name: StoredArtifactName): Promise<Buffer | undefined> {
   const row = await store.query
     .selectFrom("runArtifacts")
     .select("content")
@@ -42,6 +42,6 @@ export async function deleteApplyInputs(store: Store, runId: string): Promise<vo
   await store.query
     .deleteFrom("runArtifacts")
     .where("runId", "=", runId)
-    .where("name", "in", ["plan", "directory"])
+    .where("name", "in", ["plan", "directory", "variables"])
     .execute();
 }

@@ -1,6 +1,6 @@
 import type { Store } from "../database/database.js";
 
-type SettingName = "url" | "kept-run-days";
+type SettingName = "url" | "kept-run-days" | "recheck-seconds";
 
 /** Servers publish their settings for the workers. */
 export async function publishSetting(store: Store, name: SettingName, value: string): Promise<void> {

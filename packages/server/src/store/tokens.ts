@@ -146,11 +146,11 @@ export function listSharedTokens(store: Store, organization: string): Promise<re
     .execute();
 }
 
-/** Revoke a token and its copies. False if `actor` may not, or there is no such token. */
-export async function revokeToken(store: Store, actor: Token, id: string): Promise<boolean> {
-  if (!(await managedTokens(store, actor).select("id").where("id", "=", id).executeTakeFirst())) return false;
-  await revokeWithCopies(store, id);
-  return true;
+/** Revoke a token and its copies. Undefined if `actor` may not, or there is no such token. */
+export async function revokeToken(store: Store, actor: Token, id: string): Promise<TokenRecord | undefined> {
+  const token = await managedTokens(store, actor).select(selected).where("id", "=", id).executeTakeFirst();
+  if (token !== undefined) await revokeWithCopies(store, id);
+  return token;
 }
 
 export async function revokeWithCopies(store: Store, id: string): Promise<void> {

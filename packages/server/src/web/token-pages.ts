@@ -2,9 +2,10 @@ import { html } from "hono/html";
 import { z } from "zod";
 import { tokenAttributes } from "../api/token-routes.js";
 import { RequestError } from "../errors.js";
+import { noteToken } from "../http/audit-trail.js";
 import { anyToken } from "../http/finders.js";
 import { readForm, validated } from "../http/input.js";
-import { type AuthenticatedRequest, notFound, param, type Route, route } from "../http/route.js";
+import { type AuthenticatedRequest, existing, param, type Route, route } from "../http/route.js";
 import { type Grant, may } from "../security/access.js";
 import { findOrganization, listOrganizations } from "../store/organizations.js";
 import {
@@ -39,7 +40,7 @@ export const tokenPages: readonly Route[] = [
     );
   }),
   route(`POST ${path}/:token/revoke`, "read", anyToken, async (request) => {
-    if (!(await revokeToken(request.database, request.token, param(request, "token")))) throw notFound();
+    noteToken(request.trail, existing(await revokeToken(request.database, request.token, param(request, "token"))));
     return request.http.redirect(path, 303);
   }),
 ];
@@ -57,6 +58,7 @@ async function scopeOf(
 
 async function showTokens(request: AuthenticatedRequest, issued?: IssuedToken): Promise<Response> {
   const { database, token } = request;
+  if (issued !== undefined) noteToken(request.trail, issued);
   const rows = await Promise.all((await listTokens(database, token)).map((each) => rowOf(request, each)));
   const organizations = (await listOrganizations(database, token)).map(({ name }) => name);
   const secret = html`<div class="card" role="status"><h2>The token for ${issued?.name}</h2>

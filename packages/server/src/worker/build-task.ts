@@ -1,10 +1,11 @@
 import { invariant } from "@landform/diagnostics";
 import type { Store } from "../database/database.js";
+import { dialectConflict } from "../dialect-names.js";
 import { type CliArguments, readCliArguments } from "../environment/cli-arguments.js";
 import { runVariables, variableProblem } from "../environment/special-variables.js";
 import type { RunOptions, Task, TaskVariable } from "../job/protocol.js";
 import type { Claim } from "../runs/claim.js";
-import { effectiveVariables } from "../runs/effective-variables.js";
+import { variablesOfRun } from "../runs/frozen-variables.js";
 import { findConfiguration } from "../store/configurations.js";
 import { listPolicies } from "../store/policies.js";
 import { findProject } from "../store/projects.js";
@@ -15,10 +16,10 @@ import type { Variable } from "../store/variables.js";
 import { issueIdentities } from "./issue-identities.js";
 import type { WorkerSettings } from "./settings.js";
 
-/** Collect what a job needs. An apply gets the environment variables and policies of its own time, not of the plan's. */
+/** Collect what a job needs. An apply gets the policies of its own time, not of the plan's. */
 export async function buildTask(store: Store, claim: Claim, settings: WorkerSettings): Promise<Task> {
   const { action, run, workspace } = claim;
-  const own = await effectiveVariables(store, workspace);
+  const { frozen: own, present } = await variablesOfRun(store, run.id, workspace);
   const stored = (source: "workspace" | "priority"): readonly TaskVariable[] =>
     own
       .filter(({ category, hasPriority }) => category === "terraform" && hasPriority === (source === "priority"))
@@ -36,7 +37,10 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
   invariant(project !== undefined, "a workspace has a project");
   const { identities, problems } = await issueIdentities(store, { ...claim, project }, env, settings.jobTimeoutMs);
   const { ingress } = (await findConfiguration(store, run.configurationId)) ?? {};
-  const refused = Object.entries(env).flatMap(([key, value]) => variableProblem(key, value) ?? []);
+  const refused = [
+    ...Object.entries(env).map(([key, value]) => variableProblem(key, value)),
+    dialectConflict(run.options, env.LANDFORM_DIALECT),
+  ].filter((problem) => problem !== undefined);
   const planArguments = readCliArguments(env, "plan");
   // A client could not render the second plan that the log of an interrupted apply has.
   const isStructured = workspace.hasStructuredLogs && !run.options.needsTextLog && ["plan", "apply"].includes(action);
@@ -57,7 +61,8 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     secrets: [
       token,
       ...identities.map((each) => each.token),
-      ...own.filter(({ isSensitive }) => isSensitive).flatMap(secretsIn),
+      // A variable may have been marked as sensitive since the run was created.
+      ...new Set([...own, ...present].filter(({ isSensitive }) => isSensitive).flatMap(secretsIn)),
     ],
     policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
     cliConfig: settings.cliConfig,

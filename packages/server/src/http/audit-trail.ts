@@ -1,0 +1,36 @@
+import { isRecord } from "@landform/diagnostics";
+import { isId } from "../ids.js";
+import type { TokenRecord } from "../store/tokens.js";
+
+/** What a handler learns about a change, for its entry in the audit log. */
+export interface AuditTrail {
+  /** The names of the attributes and relationships in the request. */
+  members: readonly string[];
+  /** The IDs that the request's relationships name. */
+  links: readonly string[];
+  /** The ID and the name of the object that was created or changed. */
+  result: readonly string[];
+  /** Set if the route's scope does not say whose log the change belongs in. */
+  organization?: string | undefined;
+}
+
+/** These say what an object is, and are never secret. */
+const identifying = ["name", "key", "access", "role"];
+
+export function noteResult(trail: AuditTrail, id: string, attributes: object): void {
+  const values = new Map(Object.entries(attributes));
+  trail.result = [id, ...identifying.map((name) => values.get(name)).filter((text) => typeof text === "string")];
+}
+
+export function noteToken(trail: AuditTrail, { id, name, role, organization }: TokenRecord): void {
+  noteResult(trail, id, { name, role });
+  trail.organization = organization ?? undefined;
+}
+
+/** `document` is a JSON:API document that has a resource, or the members of a relationship. */
+export function noteLinks(trail: AuditTrail, document: unknown): void {
+  const data = isRecord(document) ? document.data : undefined;
+  const relationships = isRecord(data) && isRecord(data.relationships) ? Object.values(data.relationships) : [];
+  const linked = Array.isArray(data) ? data : relationships.flatMap((each) => (isRecord(each) ? each.data : []));
+  trail.links = linked.map((each) => (isRecord(each) ? each.id : undefined)).filter(isId);
+}
