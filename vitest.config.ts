@@ -3,8 +3,7 @@ import { defaultServerConditions, type Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 import { browserScripts, hasBrowserScript } from "./scripts/browser-scripts.mjs";
 
-/** No test mocks a module, so files can share the modules that their worker has loaded. */
-const units = { isolate: false, include: ["packages/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"] };
+const units = { include: ["packages/*/src/**/*.test.ts", "providers/*/src/**/*.test.ts"] };
 const conformance = {
   include: ["conformance", "equivalence", "browser", "manual"].map((name) => `tests/${name}/**/*.test.ts`),
 };
@@ -49,10 +48,13 @@ const uncachedBrowserScripts: Plugin = {
 /** The limits only end a test that hangs, so they leave room for a busy machine. */
 const patience = { testTimeout: 300_000, hookTimeout: 600_000, expect: { poll: { timeout: 30_000 } } };
 
+/** No test mocks a module, so files can share the modules that their worker has loaded. */
+const sharedWorkers = { isolate: false, setupFiles: ["tests/reset-process.ts"] };
+
 const project = (name: string, options: object) => ({
   plugins: [directExports, uncachedBrowserScripts],
   ssr: { resolve: { conditions } },
-  test: { name, ...patience, ...options },
+  test: { name, ...patience, ...sharedWorkers, ...options },
 });
 
 export default defineConfig({

@@ -56,6 +56,7 @@ run(
   path.join("node_modules", "typescript", "bin", "tsc"),
   "-p",
   "tsconfig.packages.json",
+  "--noCheck",
   "--outDir",
   compiled,
 );

@@ -21,6 +21,7 @@ import { haveMoto } from "../../support/moto-server.js";
 import { npm } from "../../support/npm.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { cleanEnvironment } from "../../support/sandbox.js";
+import { skipsSlowTests } from "../../support/slow.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const scratch = mkdtempSync(path.join(tmpdir(), "landform-install-"));
@@ -113,7 +114,7 @@ const git = (cwd: string, ...argv: string[]) => execFileSync("git", argv, { cwd,
 /** The last commit, which npm clones and builds. */
 const gitUrl = (clone = root) =>
   `git+${pathToFileURL(clone).href.replace(/\/$/, "")}#${git(clone, "rev-parse", "HEAD")}`;
-const withoutGit = !process.env.CI || !existsSync(path.join(root, ".git"));
+const withoutGit = skipsSlowTests || !existsSync(path.join(root, ".git"));
 
 /** Like `gitUrl`, but the build only copies ours. The two ways to install from Git differ in what comes before it. */
 function gitUrlWithoutBuild(): string {
@@ -143,7 +144,7 @@ function install(source: string, isGlobal: boolean) {
 /** The tarball in a project. The other ways to install must give the same files, so they need few tests of their own. */
 let installed: ReturnType<typeof install>;
 beforeAll(() => {
-  installed = install(tarball(), false);
+  if (!skipsSlowTests) installed = install(tarball(), false);
 });
 
 /** A new directory below `project`, from which Node finds the package. */
@@ -171,7 +172,7 @@ function expectLibraryAndCommand({ project, directory, command }: typeof install
 }
 
 for (const { name, source, isGlobal, skip } of [
-  { name: "a tarball, with -g", source: tarball, isGlobal: true, skip: false },
+  { name: "a tarball, with -g (slow: needs CI to be set)", source: tarball, isGlobal: true, skip: skipsSlowTests },
   {
     name: "a Git URL, into a project (slow: needs CI to be set)",
     source: gitUrlWithoutBuild,
@@ -189,7 +190,7 @@ for (const { name, source, isGlobal, skip } of [
   });
 }
 
-describe("the installed package", () => {
+describe.skipIf(skipsSlowTests)("the installed package (slow: needs CI to be set)", () => {
   const read = (file: string) => readFileSync(path.join(installed.directory, file), "utf8");
 
   it("has at most 50 MB, and brings no other package", () => {
@@ -241,7 +242,7 @@ for (const [name, node] of [
   ["this Node", process.execPath],
   ["Node 24 (needs LANDFORM_NEWER_NODE)", process.env.LANDFORM_NEWER_NODE ?? ""],
 ]) {
-  describe.skipIf(node === "")(`the installed package on ${name}`, () => {
+  describe.skipIf(skipsSlowTests || node === "")(`the installed package on ${name} (slow: needs CI to be set)`, () => {
     const runProgram = (source: string) =>
       runWith(node, directoryWith(installed.project, { "program.mjs": source }), "program.mjs");
 

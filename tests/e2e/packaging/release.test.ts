@@ -12,6 +12,7 @@ import { isOnPath } from "../../support/loopback-service.js";
 import { havePostgres } from "../../support/postgres-server.js";
 import { removeDirectory } from "../../support/remove-directory.js";
 import { RunServer } from "../../support/run-server.js";
+import { skipsSlowTests } from "../../support/slow.js";
 
 const version = releaseVersion(repository);
 const release = (...argv: string[]) =>
@@ -32,7 +33,7 @@ it.skipIf(!isOnPath("actionlint"))("has valid workflows (needs actionlint)", () 
   });
 });
 
-const canRelease = process.env.CI && isOnPath("unzip") && describeNode(process.execPath).problem === undefined;
+const canRelease = !skipsSlowTests && isOnPath("unzip") && describeNode(process.execPath).problem === undefined;
 
 describe.skipIf(!canRelease)("a release (slow: needs CI to be set, unzip, and a Node that is one file)", () => {
   const archive = `landform_${version}_${process.platform}_${process.arch.replace("x64", "amd64")}.zip`;
