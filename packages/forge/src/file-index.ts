@@ -13,12 +13,14 @@ export interface Reach {
   readonly isComplete: boolean;
   /** It may read other files outside of those directories. */
   readonly mayLeave: boolean;
+  /** It calls a module from elsewhere, which can read any file by a path that starts at the root. */
+  readonly downloads: boolean;
 }
 
 export const configurationFile = /\.(?:tf|tofu)(?:\.json)?$|\.tf\.ts$/;
 
 /** `..` as a step of a path, the other ways to name a parent, and programs, which can read anything. */
-export const wayOut = /(?<!\.)\.\.(?!\.)|\bdirname\b|"external"|\\u002e/i;
+export const wayOut = /(?<!\.)\.\.(?!\.)|\b(?:dirname|abspath|path\.cwd)\b|"external"|\\u002e/i;
 
 const mostParsedBytes = 1024 * 1024;
 
@@ -62,14 +64,15 @@ export class FileIndex {
 
   reachOf(root: string): Reach {
     const modules = new Set([root]);
-    let [isComplete, mayLeave] = [true, false];
+    let [isComplete, mayLeave, downloads] = [true, false, false];
     for (const module of modules) {
       const calls = this.#callsOf(module);
       for (const called of calls.modules) modules.add(called);
       isComplete &&= calls.isComplete && !this.#opaque.has(module) && !this.#isBehindLink(module);
       mayLeave ||= calls.mayLeave || this.#open.has(module);
+      downloads ||= calls.downloads;
     }
-    return { modules: [...modules], isComplete, mayLeave };
+    return { modules: [...modules], isComplete, mayLeave, downloads };
   }
 
   /** False only if the commit certainly has no such directory. */
@@ -96,6 +99,7 @@ export class FileIndex {
       modules: files.flatMap((each) => each.modules),
       isComplete: files.every((each) => each.isComplete),
       mayLeave: files.some((each) => each.mayLeave),
+      downloads: files.some((each) => each.downloads),
     };
     this.#calls.set(directory, calls);
     return calls;
@@ -127,6 +131,7 @@ function callsIn(name: string, text: string): Reach {
     modules: local.map((source) => path.posix.join(path.posix.dirname(name), source).replace(/\/$/, "")),
     isComplete: !hasErrors(diagnostics) && !sources.includes(undefined),
     mayLeave: wayOut.test(rest),
+    downloads: local.length < sources.length,
   };
 }
 

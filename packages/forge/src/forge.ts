@@ -35,7 +35,7 @@ export interface PullRequest {
   readonly mergeCommit?: string;
   /** ISO 8601, in UTC. */
   readonly mergedAt?: string;
-  /** Also true if the head's repository has been deleted. */
+  /** Its head is on no branch of this repository, so somebody who may not push could have written it. */
   readonly fromFork: boolean;
 }
 
@@ -109,6 +109,8 @@ export interface Forge {
   commit(id: string): Promise<Commit>;
   /** A tar.gz file with one top directory. Like `git archive`, it lacks submodules and files marked `export-ignore`. */
   archive(commit: string): Promise<Uint8Array>;
+  /** The paths of all files, links and submodules of a commit. */
+  files(commit: string): Promise<string[]>;
 
   /** Oldest first, without the forge's own notes and without comments on lines. */
   comments(pull: number): Promise<Comment[]>;
@@ -121,6 +123,8 @@ export interface Forge {
    * this body. Undefined if the forge cannot tell, as Gitea never can.
    */
   editedByOthers(pull: number, comment: Comment): Promise<boolean | undefined>;
+  /** Whether the comment has not been edited since the second in which it was written. Only where editors have no names. */
+  isUnedited?(comment: Comment): Promise<boolean>;
 
   setStatus(commit: string, status: NewStatus): Promise<void>;
   /** Newest first, including those that a later status of the same context has replaced. */

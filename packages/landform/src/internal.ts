@@ -1,3 +1,4 @@
 // For our packages above the library. The published package does not have this entry.
 
-export { contentOf } from "./api/plan.js";
+export { failedPlans } from "./api/failed-plan.js";
+export { contentOf, LandformPlan } from "./api/plan.js";

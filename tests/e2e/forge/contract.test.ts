@@ -103,6 +103,7 @@ for (const { name, isAvailable, start } of forges) {
 
     it("downloads an archive with one top directory", async () => {
       expect(gunzipSync(await bot.archive(base)).toString()).toMatch(/\0infra[^/\0]*\/old\.tf\0/);
+      expect((await bot.files(head)).sort()).toEqual(["README.md", "net work/né.tf"]);
     });
 
     it("creates, lists, updates and deletes comments", async () => {

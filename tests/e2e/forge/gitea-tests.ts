@@ -21,6 +21,22 @@ export function giteaTests(site: () => ReturnType<typeof JSON.parse>): void {
     expect(changed.sort()).toEqual(["README.md", "gone.tf", "net work/né.tf", "old.tf"]);
   });
 
+  it("takes a reader's pull request without a branch for a fork's, and notices an edit", async () => {
+    const { repository, users } = site();
+    const url = new URL(repository.cloneUrl());
+    [url.username, url.password] = ["reader", users.reader.token];
+    const script = `git clone -q ${url} . && git -c user.name=a -c user.email=a@example.test commit -qm A --allow-empty
+      git push -q origin HEAD:refs/for/main/idea`;
+    expect(await sandbox().run(["-ec", script], { program: "sh" })).toMatchObject({ code: 0 });
+    const forge = await connectForge(repository.settings(), { env: {} });
+    const pull = (await forge.openPullRequests()).at(-1);
+    expect(pull).toMatchObject({ author: "reader", fromFork: true });
+    const comment = await forge.createComment(pull.number, "0");
+    expect(await forge.isUnedited(comment)).toBe(true);
+    const edit = () => forge.updateComment(pull.number, comment.id, String(Date.now()));
+    await expect.poll(async () => forge.isUnedited(await edit()), { interval: 500, timeout: 60_000 }).toBe(false);
+  });
+
   it("gets signed deliveries, and lets a job of Gitea Actions comment and unblock the merge", async () => {
     const { gitea, users, repository } = site();
     const receiver = await startJsonService(() => [200, {}]);

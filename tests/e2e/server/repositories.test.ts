@@ -130,7 +130,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
     it("plans a shared module in each workspace, blocks what a policy denies, and applies the corrected version", async () => {
       const { pull, commit } = await propose("resize", { "modules/app/main.tf": app("huge") });
       const denied = await commentOn(pull, "Denied by a policy", commit);
-      expect(denied).toContain("Too large");
+      expect(denied).toMatch(/Too large[\s\S]*size += "huge"/);
       expect(await status(commit)).toBe("failure");
       await expect(repository.merge(pull)).rejects.toThrow(/status checks/i);
 

@@ -133,6 +133,10 @@ function routesOf(model: RepositoryModel, { url, json }: Call, { login }: Accoun
       const html_url = `${web}/commit/${sha}`;
       return [200, { sha, html_url, message, author: { name: "owner" }, parents: parents.map((sha) => ({ sha })) }];
     },
+    "GET /git/trees/{tree_sha}": ({ tree_sha: sha }) => {
+      const tree = Object.keys(commitAt(sha).files).map((path) => ({ path, mode: "100644", type: "blob", sha }));
+      return [200, { sha, truncated: false, tree }];
+    },
     "GET /tarball/{ref}": ({ ref }) => [302, undefined, { location: `${downloadOrigin}/${commitAt(ref).id}?token=1` }],
 
     "GET /issues/{issue_number}/comments": ({ issue_number }) => {

@@ -3,7 +3,7 @@ import type { Commit, PullRequest, Status } from "../forge.js";
 import { decode, optionalText, timestamp, utcTime } from "./answers.js";
 import { author } from "./issue-answers.js";
 
-const branchSchema = z.object({ label: z.string(), sha: z.string(), repo_id: z.number() });
+const branchSchema = z.object({ label: z.string(), ref: z.string(), sha: z.string(), repo_id: z.number() });
 const pullSchema = z.object({
   number: z.number(),
   state: z.enum(["open", "closed"]),
@@ -31,7 +31,8 @@ export function decodePull(json: unknown): PullRequest {
     baseBranch: pull.base.label,
     ...(pull.merged && pull.merge_commit_sha !== "" && { mergeCommit: pull.merge_commit_sha }),
     ...(pull.merged && pull.merged_at && { mergedAt: utcTime(pull.merged_at) }),
-    fromFork: pull.head.repo_id !== pull.base.repo_id,
+    // Any reader can open a pull request without a branch, by pushing to `refs/for/BRANCH`.
+    fromFork: pull.head.repo_id !== pull.base.repo_id || (pull.state === "open" && pull.head.ref !== pull.head.label),
   };
 }
 

@@ -40,7 +40,7 @@ const treeSchema = z.object({
 });
 
 /** The mode and content hash of each file. */
-async function filesOf(api: GiteaApi, commit: string): Promise<Map<string, string>> {
+export async function filesOf(api: GiteaApi, commit: string): Promise<Map<string, string>> {
   const files = new Map<string, string>();
   for (let page = 1, seen = 0; ; page++) {
     const json = await api.get(`git/trees/${encodeURIComponent(commit)}?recursive=true&page=${page}`);

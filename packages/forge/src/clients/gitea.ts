@@ -4,7 +4,7 @@ import { decode, isSameBody, listSchema, unlessMissing } from "./answers.js";
 import type { ForgeClient } from "./forge-client.js";
 import { decodeCommit, decodePull, decodeStatuses } from "./gitea-answers.js";
 import { GiteaApi } from "./gitea-api.js";
-import { changedFiles } from "./gitea-changes.js";
+import { changedFiles, filesOf } from "./gitea-changes.js";
 import { mayWrite } from "./gitea-permissions.js";
 import { decodeComment, decodeIssue, userSchema } from "./issue-answers.js";
 
@@ -32,6 +32,7 @@ export function createGiteaClient(settings: ForgeSettings, options: ForgeOptions
     commit: async (id) =>
       decodeCommit(await api.get(`git/commits/${segment(id)}?stat=false&files=false&verification=false`)),
     archive: (commit) => api.download(`archive/${segment(commit)}.tar.gz`),
+    files: async (commit) => [...(await filesOf(api, commit)).keys()],
 
     // This list has no pages.
     comments: async (pull) => decode(listSchema, await api.get(`issues/${pull}/comments`)).map(decodeComment),
@@ -44,6 +45,11 @@ export function createGiteaClient(settings: ForgeSettings, options: ForgeOptions
     async editedByOthers(_, comment) {
       const current = await unlessMissing(api.get(`issues/comments/${comment.id}`));
       return current !== undefined && isSameBody(decodeComment(current).body, comment.body) ? undefined : true;
+    },
+    async isUnedited({ id }) {
+      const json = await unlessMissing(api.get(`issues/comments/${id}`));
+      const times = json === undefined ? undefined : decode(timesSchema, json);
+      return times !== undefined && times.created_at === times.updated_at;
     },
 
     async setStatus(commit, { url: target_url, ...status }) {
@@ -79,6 +85,7 @@ export function createGiteaClient(settings: ForgeSettings, options: ForgeOptions
 const segment = encodeURIComponent;
 
 const branchSchema = z.object({ commit: z.object({ id: z.string() }) });
+const timesSchema = z.object({ created_at: z.string(), updated_at: z.string() });
 const webhookSchema = z.object({ id: z.number(), config: z.object({ url: z.string() }) });
 
 /** Gitea reports the present tip of the head branch, which may have moved on since the merge. */

@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import type { Commit, PullRequest, Status } from "../forge.js";
+import { ForgeError } from "../forge-error.js";
 import { decode, optionalText, timestamp, utcTime } from "./answers.js";
 import { author } from "./issue-answers.js";
 
@@ -64,4 +65,15 @@ export function decodeChangedFiles(json: unknown): string[] | undefined {
   const { files } = decode(comparisonSchema, json);
   if (files === undefined || files.length >= 300) return undefined;
   return [...new Set(files.flatMap(({ filename, previous_filename: previous }) => [previous ?? filename, filename]))];
+}
+
+const treeSchema = z.object({
+  truncated: z.boolean(),
+  tree: z.array(z.object({ path: z.string(), type: z.string() })),
+});
+
+export function decodeFiles(json: unknown): string[] {
+  const { truncated, tree } = decode(treeSchema, json);
+  if (truncated) throw new ForgeError("invalid", "The commit has more files than GitHub can list.");
+  return tree.filter(({ type }) => type !== "tree").map(({ path }) => path);
 }

@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 import type { Comment, ForgeOptions, ForgeSettings } from "../forge.js";
 import { decode, isSameBody, unlessMissing } from "./answers.js";
 import type { ForgeClient } from "./forge-client.js";
-import { decodeChangedFiles, decodeCommit, decodePull, decodeStatus } from "./github-answers.js";
+import { decodeChangedFiles, decodeCommit, decodeFiles, decodePull, decodeStatus } from "./github-answers.js";
 import { GitHubApi } from "./github-api.js";
 import { decodeComment, decodeIssue, userSchema } from "./issue-answers.js";
 
@@ -39,6 +39,8 @@ export function createGitHubClient(settings: ForgeSettings, options: ForgeOption
     defaultBranch: async () => decode(repositorySchema, await api.send(`GET ${repo}`, {})).default_branch,
     commit: async (commit_sha) => decodeCommit(await api.send(`GET ${repo}/git/commits/{commit_sha}`, { commit_sha })),
     archive: (ref) => api.download(`GET ${repo}/tarball/{ref}`, { ref }),
+    files: async (tree_sha) =>
+      decodeFiles(await api.send(`GET ${repo}/git/trees/{tree_sha}`, { tree_sha, recursive: "true" })),
 
     comments: async (issue_number) =>
       (await api.list(`GET ${repo}/issues/{issue_number}/comments`, { issue_number })).map(decodeComment),

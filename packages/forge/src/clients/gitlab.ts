@@ -46,6 +46,10 @@ export function createGitLabClient(settings: ForgeSettings, options: ForgeOption
       const path = `projects/${encodeURIComponent(project)}/repository/archive.tar.gz?${new URLSearchParams({ sha })}`;
       return (await connection.send({ method: "GET", url: `${settings.url}/api/v4/${path}`, isDownload: true })).body;
     },
+    files: async (ref) =>
+      decode(treeSchema, await api.repositories.allRepositoryTrees(project, { ref, recursive: true, perPage: 100 }))
+        .filter(({ type }) => type !== "tree")
+        .map(({ path }) => path),
 
     comments: async (pull) =>
       decode(z.array(noteSchema), await api.notes.all(project, pull, oldestFirst))
@@ -86,6 +90,7 @@ const oldestFirst = { orderBy: "created_at", sort: "asc", perPage: 100 } as cons
 const webhook = { pushEvents: true, mergeRequestsEvents: true, enableSslVerification: true };
 
 const branchSchema = z.object({ commit: z.object({ id: z.string() }) });
+const treeSchema = z.array(z.object({ path: z.string(), type: z.string() }));
 const projectSchema = z.object({ default_branch: z.string() });
 const webhookSchema = z.object({ id: z.number(), url: z.string() });
 const noteSchema = z.object({

@@ -3,8 +3,8 @@ import { formatJson } from "@landform/json-output";
 import { createSecretMasker, type Plan } from "@landform/plan";
 import { loadReviewViews } from "@landform/project";
 import { createKeyMask, maskedKeys, maskerOfKeys, maskKeys, withoutKeys } from "@landform/stacks";
-import { type Diagnostic, LandformError, type LandformPlan } from "landform";
-import { contentOf } from "landform/internal";
+import { type Diagnostic, LandformError } from "landform";
+import { contentOf, failedPlans, LandformPlan } from "landform/internal";
 import { recordRoot } from "../review/compare-changes.js";
 import { changesOfPlan } from "../review/root-changes.js";
 import { isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
@@ -49,8 +49,13 @@ function digestsOf(plan: Plan): StoredChanges {
   return { version: 1, digest, changes };
 }
 
-/** An error can quote anything, so only a policy's keeps its detail. */
-export function storeFailure(error: unknown, secrets: readonly string[]): StoredReview {
+/** An error can quote anything, so only a policy's keeps its detail. A denied plan keeps its changes too. */
+export async function storeFailure(error: unknown, secrets: readonly string[]): Promise<StoredReview> {
+  const denied = error instanceof LandformError && failedPlans.get(error);
+  if (denied && error.diagnostics.every((each) => each.severity !== "error" || isOfPolicy(each))) {
+    const plan = new LandformPlan(denied.content, error.diagnostics);
+    return (await storePlan(plan, denied.secrets, plan.redactedJsonText({ secrets: denied.secrets }))).review;
+  }
   const [{ maskMessage }, maskKey] = [createSecretMasker(secrets), createKeyMask(secrets)];
   const findings = (error instanceof LandformError ? error.diagnostics : [])
     .filter((each) => each.severity === "error" || isOfPolicy(each))

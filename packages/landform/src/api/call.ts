@@ -29,8 +29,10 @@ import { joinablePath } from "@landform/system";
 import { optionProblems } from "./check-options.js";
 import { errorDiagnostic, LandformError } from "./error.js";
 import type { ProjectEvent } from "./events.js";
+import { failedPlans } from "./failed-plan.js";
 import { maskedDiagnosticLine } from "./json-lines.js";
 import type { CallOptions, OpenOptions } from "./options.js";
+import type { PlanContent } from "./plan.js";
 
 /** The lines of a rendered diagnostic that quote a file. */
 const sourceLines = /^ *\d+: .*$/gm;
@@ -49,6 +51,8 @@ interface CallOwner extends Pick<OpenOptions, "onEvent" | "onOutput" | "secrets"
 export class Call {
   /** The texts of the files that diagnostics point into. */
   sources: SourceLookup | undefined;
+  /** The plan that has been made, if its policies have found errors. */
+  deniedPlan: PlanContent | undefined;
   /** Undefined if nobody reads the output as text, which then need not be formatted. */
   readonly print: ((text: string) => void) | undefined;
   /** Takes the place of `print` if the output is JSON. */
@@ -185,11 +189,13 @@ export class Call {
   #failure(error: unknown): LandformError {
     const isExpected = error instanceof CallFailed;
     if (!isExpected) this.record([errorDiagnostic("Unexpected error", messageOf(error))]);
-    return new LandformError(withoutRepeats(this.#diagnostics), {
+    const failure = new LandformError(withoutRepeats(this.#diagnostics), {
       sources: this.sources && fromDirectory(this.sources, this.#directory),
       unsavedState: this.#unsavedState,
       cause: isExpected ? undefined : error,
     });
+    if (this.deniedPlan) failedPlans.set(failure, { content: this.deniedPlan, secrets: this.secrets });
+    return failure;
   }
 }
 

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import path from "node:path";
 import { parsePattern } from "@landform/addrs";
 import { valueToJson, withoutMarksDeep } from "@landform/cty";
-import { type Diagnostic, plain } from "@landform/diagnostics";
+import { type Diagnostic, hasErrors, plain } from "@landform/diagnostics";
 import type { InputValues } from "@landform/engine";
 import { stateSecrets } from "@landform/plan";
 import {
@@ -138,8 +138,9 @@ function runFromStart(runner: Runner, call: Call, goal: PlanRequest["goal"], opt
   for (const address of addresses) if (typeof address === "string") parsed(call, parsePattern, address);
   return withProject(runner, call, options, async (loaded, acceptsState) => {
     call.check(addressProblems(options, loaded.project.dialect));
-    const showPlan: RunHooks["showPlan"] = async (planned) => {
+    const showPlan: RunHooks["showPlan"] = async (planned, findings) => {
       if (planned.plan.errored) return;
+      if (hasErrors(findings)) call.deniedPlan = await contentFor(planned);
       call.print?.(new LandformPlan(await contentFor(planned), []).text({ secrets: call.secrets }));
       if (call.jsonLog) for (const line of maskedPlanLines(planned, call.secrets)) call.jsonLog.line(line);
     };

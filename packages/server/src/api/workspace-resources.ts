@@ -25,7 +25,9 @@ export async function workspaceResources(
   return workspaces.map((workspace) => {
     const [resource, found] = [resourceOf(request, workspace, details.get(workspace.id)), linked.get(workspace.id)];
     const repository = { "vcs-repo": found ? vcsRepoAttribute(found, request.url) : null };
-    return { ...resource, attributes: { ...resource.attributes, ...repository } };
+    // Unless it has been turned off, merges start runs.
+    const defaults = found && { "queue-all-runs": workspace.notes["queue-all-runs"] ?? true };
+    return { ...resource, attributes: { ...resource.attributes, ...defaults, ...repository } };
   });
 }
 

@@ -17,7 +17,7 @@ export async function runJob(directory: string, input: Readable, output: Writabl
       channel.log(`\nError: The run failed\n\n${createSecretMasker(task.secrets).maskMessage(messageOf(error))}\n`);
     if (task.keepsReview && task.action === "plan") {
       const { storeFailure } = await import("@landform/forge/review");
-      const review = Buffer.from(JSON.stringify(storeFailure(error, task.secrets)));
+      const review = Buffer.from(JSON.stringify(await storeFailure(error, task.secrets)));
       await channel.request({ kind: "writeArtifact", name: "review" }, review);
     }
     return { kind: channel.stopSignal.aborted ? "stopped" : "failed" };

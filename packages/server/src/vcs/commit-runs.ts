@@ -58,10 +58,7 @@ export async function startCommitRun(
   });
   if (snapshot.kind === "refused") {
     const change = await RunChange.begin(transaction, run.id);
-    await change?.fail(
-      `The commit's files were refused: ${snapshot.reason}`,
-      "They must keep the rules for an upload.",
-    );
+    await change?.fail(`The commit's files were refused: ${snapshot.reason}`, "Nothing has been planned.");
     await transaction.query
       .updateTable("configurations")
       .set({ status: "archived", archive: null })

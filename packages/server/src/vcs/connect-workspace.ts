@@ -7,7 +7,7 @@ import { deleteLink, findLink, type RepositoryLink, saveLink } from "../store/re
 import type { Workspace } from "../store/workspaces.js";
 import { type Origin, saveCommit, startCommitRun } from "./commit-runs.js";
 import { askForge } from "./open-forge.js";
-import { type Snapshot, takeSnapshot } from "./snapshot.js";
+import { type Snapshot, takeSnapshot, usableBy } from "./snapshot.js";
 import { triggersOf } from "./triggers.js";
 
 type Target = Pick<RepositoryLink, "connectionId" | "identifier" | "branch">;
@@ -41,6 +41,7 @@ export async function saveWithLink(
       await saveLink(transaction, { ...link, seenCommit: before.seenCommit });
       return workspace;
     }
+    checkUsable(usableBy(workspace, head.snapshot), head.origin);
     await deleteLink(transaction, workspace.id);
     await saveLink(transaction, { ...link, seenCommit: head.snapshot.commit.id });
     await hintWorkspace(transaction, workspace.id);
@@ -60,6 +61,7 @@ export async function newestCommit(
   const link = await findLink(database, workspace.id);
   if (link === undefined) return undefined;
   const { snapshot, origin } = await readHead(database, workspace.organization, link);
+  checkUsable(usableBy(workspace, snapshot), origin);
   const current = await currentConfiguration(database, workspace.id);
   if (current?.ingress?.commit === snapshot.commit.id) return current;
   return database.transaction((transaction) => saveCommit(transaction, workspace, snapshot, origin, isSpeculative));
@@ -82,10 +84,15 @@ async function readHead(
     const defaultBranch = await forge.defaultBranch();
     const branch = given || defaultBranch;
     const snapshot = await takeSnapshot(forge, await forge.branchHead(branch));
-    if (snapshot.kind === "refused")
-      throw new RequestError(422, `The archive of ${identifier} at ${branch} was refused: ${snapshot.reason}.`);
-    return { snapshot, origin: { connection, identifier, branch, isDefaultBranch: branch === defaultBranch } };
+    const origin = { connection, identifier, branch, isDefaultBranch: branch === defaultBranch };
+    checkUsable(snapshot, origin);
+    return { snapshot, origin };
   });
+}
+
+function checkUsable(snapshot: Snapshot, { identifier, branch }: Origin): void {
+  if (snapshot.kind === "refused")
+    throw new RequestError(422, `The archive of ${identifier} at ${branch} was refused: ${snapshot.reason}.`);
 }
 
 async function connectionOf(database: Database, organization: string, id: string): Promise<ForgeConnection> {

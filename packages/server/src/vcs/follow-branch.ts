@@ -8,7 +8,7 @@ import { findLink, recordSeenCommit } from "../store/repository-links.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { Check, Follower } from "./check.js";
 import { saveCommit, startCommitRun } from "./commit-runs.js";
-import type { Snapshot } from "./snapshot.js";
+import { type Snapshot, usableBy } from "./snapshot.js";
 import { trackPull } from "./track-pulls.js";
 import { triggersOf } from "./triggers.js";
 
@@ -80,7 +80,9 @@ async function advance(
     const workspace = await workspaceForUpdate(transaction, id);
     const now = await findLink(transaction, id);
     if (now?.seenCommit !== from || now.repositoryId !== link.repositoryId || now.branch !== link.branch) return;
-    const problem = needsRun ? await startRun(transaction, check, workspace, snapshot, branch) : null;
+    const problem = needsRun
+      ? await startRun(transaction, check, workspace, usableBy(workspace, snapshot), branch)
+      : null;
     await recordSeenCommit(transaction, id, { seenCommit: commit, problem });
   });
 }

@@ -26,7 +26,9 @@ export async function runEntry(store: Store, run: Run): Promise<RunEntry> {
     const reason = (await listEvents(store, id)).findLast(({ action }) => action === "errored")?.comment;
     const note = run.hasStartedApply
       ? "The apply has failed, so only a part of this may be done."
-      : "There is no plan.";
+      : plan
+        ? "This plan cannot be applied."
+        : "There is no plan. The run's log says why.";
     return entry(errors.length > 0 && errors.every(isOfPolicy) ? "denied" : "failed", reason ? `${reason}.` : note);
   }
   if (plan === undefined) return entry("failed", "The run has left no plan that can be shown.");

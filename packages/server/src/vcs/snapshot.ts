@@ -1,21 +1,92 @@
+import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
 import { type Commit, FileIndex, type Forge } from "@landform/forge";
 import tar from "tar-stream";
-import { ArchiveError, checkArchive, readArchiveEntries } from "../archive/read-archive.js";
+import { type ArchiveEntry, ArchiveError, checkArchive, readArchiveEntries } from "../archive/read-archive.js";
 import { formatSize, limits } from "../limits.js";
+import type { Workspace } from "../store/workspaces.js";
+import { isAffected, triggersOf } from "./triggers.js";
 
-/** The files of one commit, in the form of an upload, or why an upload of them would be refused. */
-export type Snapshot = { readonly commit: Commit } & (
-  | { readonly kind: "files"; readonly archive: Buffer; readonly index: FileIndex }
-  | { readonly kind: "refused"; readonly reason: string }
-);
+/** The files of one commit, in the form of an upload, or why there can be no run with them. */
+export type Snapshot = { readonly commit: Commit } & (Files | { readonly kind: "refused"; readonly reason: string });
+
+interface Files extends Packed {
+  readonly kind: "files";
+  /** The paths that the commit has and the forge's archive lacks. */
+  readonly missing: readonly string[];
+  /** The files that a pull request and its base have changed in different ways. */
+  readonly conflicts: readonly string[];
+}
+
+interface Packed {
+  readonly archive: Buffer;
+  readonly index: FileIndex;
+  /** Of each file and link, by path. */
+  readonly digests: ReadonlyMap<string, string>;
+}
 
 export async function takeSnapshot(forge: Forge, id: string): Promise<Snapshot> {
   const commit = await forge.commit(id);
   const bytes = await forge.archive(id);
+  const paths = await forge.files(id);
+  return unlessRefused(commit, async () => {
+    const packed = await repack(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+    return { ...packed, kind: "files", missing: paths.filter((name) => !packed.digests.has(name)), conflicts: [] };
+  });
+}
+
+/** What one side has changed since the merge base. Undefined if the forge cannot list it. */
+type Changed = readonly string[] | undefined;
+
+/** The head of a pull request, with the files that only its base has changed. */
+export async function mergeSnapshots(
+  head: Snapshot,
+  base: Snapshot,
+  ofHead: Changed,
+  ofBase: Changed,
+): Promise<Snapshot> {
+  const { commit } = head;
+  if (head.kind === "refused") return head;
+  if (base.kind === "refused") return { ...base, commit };
+  const differing = [...new Set([...head.digests.keys(), ...base.digests.keys()])].filter(
+    (name) => head.digests.get(name) !== base.digests.get(name),
+  );
+  const [own, others] = [new Set(ofHead ?? differing), new Set(ofBase ?? differing)];
+  const isOfBase = (name: string): boolean => others.has(name) && !own.has(name);
+  async function* entries(archive: Buffer, fromBase: boolean): AsyncGenerator<ArchiveEntry> {
+    for await (const entry of readArchiveEntries(archive))
+      if (entry.kind !== "directory" && isOfBase(entry.name) === fromBase) yield entry;
+  }
+  return unlessRefused(commit, async () => ({
+    ...(await pack(entries(head.archive, false), entries(base.archive, true))),
+    kind: "files",
+    missing: [...head.missing.filter((name) => !isOfBase(name)), ...base.missing.filter(isOfBase)],
+    conflicts: differing.filter((name) => own.has(name) && others.has(name)),
+  }));
+}
+
+/** `snapshot`, or a refusal if the workspace may read a file that it does not have as the commit or the merge would. */
+export function usableBy(workspace: Pick<Workspace, "notes" | "workingDirectory">, snapshot: Snapshot): Snapshot {
+  if (snapshot.kind === "refused") return snapshot;
+  const { commit, index, missing, conflicts } = snapshot;
+  const triggers = { ...triggersOf(workspace), "file-triggers-enabled": true };
+  const reads = (file: string): boolean => isAffected(triggers, { files: [file], index, values: [] });
+  const refuse = (reason: string): Snapshot => ({ commit, kind: "refused", reason });
+  const absent = missing.find((file) => !/(?:^|\/)\.git|\.md$/.test(file) && reads(file));
+  if (absent !== undefined)
+    return refuse(
+      `the forge's archive lacks ${JSON.stringify(absent)}, which is a submodule or is marked export-ignore. Call a module by its Git address, remove the mark, or set trigger-patterns if the workspace does not read it`,
+    );
+  const conflict = conflicts.find(reads);
+  return conflict === undefined
+    ? snapshot
+    : refuse(`the base branch may have changed ${JSON.stringify(conflict)} too. Update the branch of the pull request`);
+}
+
+async function unlessRefused(commit: Commit, read: () => Promise<Files>): Promise<Snapshot> {
   try {
-    return { commit, kind: "files", ...(await repack(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length))) };
+    return { commit, ...(await read()) };
   } catch (error) {
     if (!(error instanceof ArchiveError)) throw error;
     return { commit, kind: "refused", reason: error.message };
@@ -23,34 +94,47 @@ export async function takeSnapshot(forge: Forge, id: string): Promise<Snapshot> 
 }
 
 /** Remove the top directory of a forge's archive, and index the files. Throws an `ArchiveError`. */
-export async function repack(given: Buffer): Promise<{ readonly archive: Buffer; readonly index: FileIndex }> {
+export async function repack(given: Buffer): Promise<Packed> {
   if (given.length > limits.uploadBytes) throw new ArchiveError(`it is larger than ${formatSize(limits.uploadBytes)}`);
+  return pack(belowTop(given));
+}
+
+async function* belowTop(archive: Buffer): AsyncGenerator<ArchiveEntry> {
+  for await (const entry of readArchiveEntries(archive)) {
+    const name = entry.name.replace(/^[^/]*\/?/, "").replace(/\/$/, "");
+    if (name !== "") yield { ...entry, name };
+  }
+}
+
+async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): Promise<Packed> {
   const index = new FileIndex();
-  const pack = tar.pack();
-  const packed = buffer(pack.pipe(createGzip()));
+  const digests = new Map<string, string>();
+  const output = tar.pack();
+  const packed = buffer(output.pipe(createGzip()));
   const add = (header: tar.Headers, content: Buffer = Buffer.alloc(0)): Promise<unknown> =>
-    new Promise((resolve) => pack.entry(header, content, resolve));
-  try {
-    for await (const entry of readArchiveEntries(given)) {
-      const name = entry.name.replace(/^[^/]*\/?/, "").replace(/\/$/, "");
-      if (name === "") continue;
-      if (entry.kind === "directory") await add({ name, type: "directory" });
-      else if (entry.kind === "link") {
-        index.addLink(name);
-        await add({ name, type: "symlink", linkname: entry.target });
-      } else {
-        const content = await contentOf(name, entry.content);
-        index.addFile(name, content);
-        await add({ name, mode: entry.isExecutable ? 0o755 : 0o644 }, content);
-      }
+    new Promise((resolve) => output.entry(header, content, resolve));
+  const addEntry = async (entry: ArchiveEntry): Promise<unknown> => {
+    const { name } = entry;
+    if (entry.kind === "directory") return add({ name, type: "directory" });
+    if (entry.kind === "link") {
+      index.addLink(name);
+      digests.set(name, `link ${entry.target}`);
+      return add({ name, type: "symlink", linkname: entry.target });
     }
+    const [content, mode] = [await contentOf(name, entry.content), entry.isExecutable ? 0o755 : 0o644];
+    index.addFile(name, content);
+    digests.set(name, `${mode} ${createHash("sha256").update(content).digest("base64")}`);
+    return add({ name, mode }, content);
+  };
+  try {
+    for (const source of sources) for await (const entry of source) await addEntry(entry);
   } finally {
-    pack.finalize();
+    output.finalize();
   }
   const archive = await packed;
   // A link that stayed inside the forge's archive may still leave its top directory.
   await checkArchive(archive);
-  return { archive, index };
+  return { archive, index, digests };
 }
 
 /** Each file is in memory for a moment. */

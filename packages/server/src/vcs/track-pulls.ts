@@ -1,5 +1,13 @@
 import { createHash } from "node:crypto";
-import { type Comment, ForgeError, ownComments, type PullRequest } from "@landform/forge";
+import {
+  type Comment,
+  ForgeError,
+  keepComment,
+  ownComments,
+  type PullRequest,
+  renderReport,
+  roomOf,
+} from "@landform/forge";
 import type { Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { RunChange } from "../runs/change-run.js";
@@ -18,7 +26,7 @@ import { findLink } from "../store/repository-links.js";
 import { type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import type { Check } from "./check.js";
 import { saveCommit, startCommitRun } from "./commit-runs.js";
-import type { Snapshot } from "./snapshot.js";
+import { mergeSnapshots, type Snapshot, takeSnapshot, usableBy } from "./snapshot.js";
 import { triggersOf } from "./triggers.js";
 
 /** Record a pull request that is open or merged, if a workspace that plans pull requests follows its base. */
@@ -62,7 +70,17 @@ export async function followUp(check: Check, known: Pull): Promise<void> {
   if (pull !== undefined && (await trackPull(check, pull))) return;
   for (const { runId } of await listPullPlans(check.database, known))
     await check.write((transaction) => cancelPlan(transaction, runId, "The pull request has been closed."));
+  if (pull !== undefined) await endReport(check, known);
   await check.write((transaction) => deletePull(transaction, known));
+}
+
+/** Nothing else would end a comment and a status that wait for a plan. */
+async function endReport({ forge, context }: Check, { number, headCommit: commit }: Pull): Promise<void> {
+  if ((await forge.statuses(commit)).find((each) => each.context === context)?.state !== "pending") return;
+  const verdict = { state: "failure", title: "Closed before the plan ended" } as const;
+  const { body, state, description } = renderReport({ commit, entries: [], verdict }, roomOf(forge, context));
+  const { url } = await keepComment(forge, number, context, body);
+  await forge.setStatus(commit, { context, state, description, url });
 }
 
 /** Whether the decision was made for this commit and the workspace's present settings. */
@@ -80,12 +98,9 @@ export async function planPull(check: Check, pull: PullRequest): Promise<void> {
     .filter(({ workspace }) => !isCurrent(planOf(plans, workspace), pull, workspace));
   if (undecided.length === 0) return;
   const base = await check.headOf(pull.baseBranch);
-  const files = await check.forge.changedFiles(base, pull.headCommit).catch((error: unknown) => {
-    if (error instanceof ForgeError && ["not-found", "invalid"].includes(error.reason)) return undefined;
-    throw error;
-  });
+  const files = await changedFiles(check, base, pull.headCommit);
   // The server does not even download the files of a fork.
-  const snapshot = await check.snapshotOf(pull.fromFork ? base : pull.headCommit);
+  const snapshot = await (pull.fromFork ? check.snapshotOf(base) : mergedSnapshot(check, pull.headCommit, base, files));
   for (const { workspace, link } of undecided) {
     const isAffected = await check.affects(workspace, files, snapshot);
     await check.write(async (transaction) => {
@@ -97,11 +112,27 @@ export async function planPull(check: Check, pull: PullRequest): Promise<void> {
       const { notes } = (await findOrganization(transaction, workspace.organization)) ?? {};
       if (before !== undefined && notes?.["speculative-plan-management-enabled"] !== false)
         await cancelPlan(transaction, before.runId, "The pull request is planned again.");
-      const decision = isAffected ? await startPlan(transaction, check, workspace, pull, snapshot) : {};
+      const decision = isAffected
+        ? await startPlan(transaction, check, workspace, pull, usableBy(workspace, snapshot))
+        : {};
       const subject = { workspaceId: workspace.id, commitId: pull.headCommit, settings: settingsOf(workspace) };
       await savePullPlan(transaction, { ...key, ...subject, runId: null, refusal: null, ...decision });
     });
   }
+}
+
+function changedFiles({ forge }: Check, from: string, to: string): Promise<readonly string[] | undefined> {
+  return forge.changedFiles(from, to).catch((error: unknown) => {
+    if (error instanceof ForgeError && ["not-found", "invalid"].includes(error.reason)) return undefined;
+    throw error;
+  });
+}
+
+/** A plan of the head alone would undo what the base branch has applied since. */
+async function mergedSnapshot(check: Check, head: string, base: string, ofHead: readonly string[] | undefined) {
+  const ofBase = await changedFiles(check, head, base);
+  if (ofBase?.length === 0) return check.snapshotOf(head);
+  return mergeSnapshots(await takeSnapshot(check.forge, head), await check.snapshotOf(base), ofHead, ofBase);
 }
 
 async function startPlan(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { archiveOf } from "../../../../tests/support/run-server.js";
 import { readArchiveEntries } from "../archive/read-archive.js";
-import { repack } from "./snapshot.js";
+import { mergeSnapshots, repack, usableBy } from "./snapshot.js";
 import { isAffected, matchesPattern, triggersOf } from "./triggers.js";
 
 const call = (source) => `module "m" {\n  source = "${source}"\n}\n`;
@@ -16,7 +16,7 @@ const tree = {
   "modules/net/main.tf": call("hashicorp/subnets/cidr"),
   "modules/other/main.tf": "",
 };
-const extra = (text) => ({ "modules/net/extra.tf": text });
+const extra = (text) => ({ "modules/net/main.tf": text });
 const patterns = { "trigger-patterns": ["/envs/prod/*.tf", "config/**/*.yaml"] };
 const prefixes = { "trigger-prefixes": ["/config/"] };
 
@@ -39,12 +39,15 @@ describe("isAffected", () => {
     { file: "a.yaml", files: extra('locals { a = file("../../a.yaml") }'), want: true },
     { file: "a.yaml", files: extra("locals { a = dirname(path.cwd) }"), want: true },
     { file: "a.yaml", files: extra('data "external" "a" {}'), want: true },
+    { file: "a.yaml", want: true },
+    { file: "a.yaml", files: extra(""), want: false },
+    { file: "README.md", files: extra("locals { a = abspath(path.root) }"), want: true },
     { file: "a.yaml", files: extra("locals { a = max([1]...) }"), want: false },
     { file: "a.yaml", files: extra('module "m" { source = var.place }'), want: true },
     { file: "a.yaml", files: extra('module "m" {'), want: true },
     { file: "a.yaml", files: extra(`${call("../other")}locals { a = "../other" }`), want: true },
-    { file: "a.yaml", files: { "envs/prod/run.sh": "cat ../../a.yaml" }, want: true },
-    { file: "a.yaml", files: { "envs/prod/main.tf.ts": "" }, want: true },
+    { file: "a.yaml", files: { ...extra(""), "envs/prod/run.sh": "cat ../../a.yaml" }, want: true },
+    { file: "a.yaml", files: { ...extra(""), "envs/prod/main.tf.ts": "" }, want: true },
     { file: "shared.tf", files: { "envs/prod/shared.tf": link("../../shared.tf") }, want: true },
     { file: "envs/test/main.tf", directory: "now/test", files: { now: link("envs") }, want: true },
     { file: "prod.tfvars", values: ["-var-file=../../prod.tfvars"], want: true },
@@ -79,6 +82,35 @@ it.each([
   [`${"*a".repeat(100)}b`, "a".repeat(250), false],
 ])("the pattern %s and %s", (pattern, file, want) => {
   expect(matchesPattern(file, pattern)).toBe(want);
+});
+
+describe("the files of a run", () => {
+  const snapshot = async (files, missing = []) => ({
+    ...(await snapshotOf(files)),
+    kind: "files",
+    missing,
+    conflicts: [],
+  });
+  const reasonFor = (workingDirectory, given) => usableBy({ notes: {}, workingDirectory }, given).reason;
+
+  it("are those of both sides of a pull request, unless both changed one that the workspace reads", async () => {
+    const head = await snapshot({ "a/own.tf": "#new", "a/base.tf": "#old", "a/dropped.tf": "", "b/both.tf": "#1" });
+    const base = await snapshot({ "a/own.tf": "#old", "a/base.tf": "#new", "a/gone.tf": "", "b/both.tf": "#2" });
+    const ofHead = ["a/own.tf", "a/gone.tf", "b/both.tf"];
+    const merged = await mergeSnapshots(head, base, ofHead, ["a/base.tf", "a/dropped.tf", "b/both.tf"]);
+    const want = await snapshotOf({ "a/own.tf": "#new", "a/base.tf": "#new", "b/both.tf": "#1" });
+    expect(merged.digests).toEqual(want.digests);
+    expect([reasonFor("a", merged), reasonFor("b", merged)]).toEqual([undefined, expect.stringContaining("b/both.tf")]);
+    expect(reasonFor("a", await mergeSnapshots(head, base, ofHead, undefined))).toContain("Update the branch");
+  });
+
+  it("are refused if the archive lacks one that the workspace reads", async () => {
+    const given = await snapshot({ "a/main.tf": call("../vendor/m/net"), "b/main.tf": "" }, [
+      "vendor/m",
+      "b/README.md",
+    ]);
+    expect([reasonFor("a", given), reasonFor("b", given)]).toEqual([expect.stringContaining('"vendor/m"'), undefined]);
+  });
 });
 
 describe("repack", () => {

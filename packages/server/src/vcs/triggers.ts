@@ -27,6 +27,9 @@ export interface Change {
   readonly values: readonly string[];
 }
 
+/** Documents, and the files of Git and of the tools themselves. */
+const notData = /\.(?:md|tfvars|hcl)$|^\.git/;
+
 /**
  * Whether a change needs a run. Patterns and prefixes replace the doubt about what else the configuration reads, but the
  * modules that it calls count even so.
@@ -36,7 +39,7 @@ export function isAffected(triggers: Triggers, { files, index, values }: Change)
   if (!triggers["file-triggers-enabled"] || files === undefined) return true;
   if (files.length === 0) return false;
   if (index === undefined) return true;
-  const { modules, isComplete, mayLeave } = index.reachOf(directory);
+  const { modules, isComplete, mayLeave, downloads } = index.reachOf(directory);
   const isListed = (file: string): boolean =>
     patterns.some((pattern) => matchesPattern(file, pattern)) ||
     prefixes.some((prefix) => fromTop(prefix) === "." || file.startsWith(fromTop(prefix)));
@@ -55,6 +58,7 @@ export function isAffected(triggers: Triggers, { files, index, values }: Change)
   const pins = pinsOf(directory);
   if (files.some((file) => pins.includes(file))) return true;
   if (patterns.length + prefixes.length > 0) return !isComplete && files.some((file) => configurationFile.test(file));
+  if (downloads && files.some((file) => !configurationFile.test(file) && !notData.test(file))) return true;
   return !isComplete || mayLeave || values.some((value) => wayOut.test(value));
 }
 

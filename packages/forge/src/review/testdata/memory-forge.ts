@@ -67,6 +67,7 @@ export function memoryForge(history: History) {
       const { author, editor = author } = found(state.comments.find((each) => each.id === id));
       return state.knowsEditors ? editor !== author : undefined;
     },
+    isUnedited: async ({ id }) => found(state.comments.find((each) => each.id === id)).editor === undefined,
     async setStatus(commit, status) {
       state.statuses.unshift({ ...status, commit, author: state.account });
     },
@@ -83,6 +84,7 @@ export function memoryForge(history: History) {
     openPullRequests: unused,
     changedFiles: unused,
     archive: unused,
+    files: unused,
     ensureWebhook: unused,
     deleteWebhook: unused,
   };
