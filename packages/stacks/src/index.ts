@@ -10,7 +10,7 @@ export type { Outputs } from "./load-root.js";
 export { openRoots } from "./open-roots.js";
 export { type PlanRootsOptions, planRoots } from "./plan-roots.js";
 export { explainRoots, type RootExplanation, reviewedRoots, rootsDocument } from "./review-roots.js";
-export { defaultRootParallelism, type RootSet, type RootsRun, rootError } from "./root.js";
+export { defaultRootParallelism, type Root, type RootSet, type RootsRun, rootError } from "./root.js";
 export { splitRootAddress } from "./root-addresses.js";
 export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 export { encodeRootsPlan, openRootsPlan } from "./saved-roots-plan.js";

@@ -65,7 +65,9 @@ function diagnosticText({ severity, summary, detail }: Diagnostic): string {
 }
 
 /** Left out if the plans below say it all. */
-function outcomeTable(entries: readonly ReportEntry[]): readonly string[] {
+function outcomeTable(all: readonly ReportEntry[]): readonly string[] {
+  // A root that has been removed has only a note.
+  const entries = all.filter(({ outcome, plan, url }) => outcome !== "planned" || (plan ?? url) !== undefined);
   const outcomes = new Set(entries.map(({ outcome }) => outcome));
   const isRedundant =
     entries.every(({ url }) => url === undefined) &&

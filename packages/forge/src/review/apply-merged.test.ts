@@ -50,6 +50,8 @@ describe("applyMerged", () => {
     repo.addComment(1, `Do not write: ${approval}`, "maintainer");
     repo.editComment(repo.addComment(1, "Hello", "maintainer").id, approval, "stranger");
     expect((await repo.apply()).result).toBe(false);
+    repo.state.knowsEditors = false;
+    expect((await repo.apply()).result).toBe(false);
     repo.addComment(1, approval, "maintainer");
     repo.push("main", root("a", object("x", "2"), object("z", "4")));
     expect((await repo.apply()).result).toBe(false);

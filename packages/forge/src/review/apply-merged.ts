@@ -8,7 +8,7 @@ import { judge } from "./apply-gate.js";
 import { type Refusal, refusalParagraphs } from "./approval.js";
 import { applyStatus, type Backlog, newerCommits, readBacklog, supersedingCommit } from "./branch-history.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
-import { type CiJob, type CiRequest, runJob } from "./ci-job.js";
+import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { withCommittedPolicies } from "./committed-policies.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import type { StartedRoot } from "./record.js";
@@ -29,7 +29,7 @@ export interface ApplyMergedRequest extends CiRequest, Pick<RootsReview, "onProg
 export async function applyMerged(request: ApplyMergedRequest): Promise<boolean> {
   const hasSucceeded = await runJob(request, async (job) => {
     const branch = await appliedBranch(job);
-    if ((await applyStatus(job, job.checkout.head))?.state === "success") {
+    if ((await applyStatus(job, branch, job.checkout.head))?.state === "success") {
       job.say("This commit has already been applied.");
       return true;
     }
@@ -41,7 +41,7 @@ export async function applyMerged(request: ApplyMergedRequest): Promise<boolean>
 
 async function appliedBranch(job: CiJob): Promise<string> {
   const { forge } = job;
-  if (job.pull === undefined) return job.branch ?? forge.defaultBranch();
+  if (job.pull === undefined) return job.branch ?? job.defaultBranch;
   const { number, state, baseBranch, mergeCommit = "" } = await forge.pullRequest(job.pull);
   if (state !== "merged")
     throw new CiFailure(
@@ -118,7 +118,7 @@ class MergedApply {
     if (since !== undefined) await job.checkout.fetch(since);
     // A rebase may have changed these in commits that no job has seen.
     const also = this.#reviews.flatMap(({ record }) => record?.reviewed ?? []).map(({ name }) => name);
-    const planned = await planAffected(job, { since, also }, policies, this.#run);
+    const planned = await planAffected(job, { since, also, policyCommit: job.checkout.head }, policies, this.#run);
     if (planned === undefined) return undefined;
     const { first, replan } = planned;
     const onPlan = async (plan: RootsPlan): Promise<void> => {
@@ -224,7 +224,8 @@ class MergedApply {
   }
 
   #setStatus(state: StatusState, description: string): Promise<void> {
-    const { forge, checkout, context, runUrl: url } = this.#job;
-    return forge.setStatus(checkout.head, { context: `${context}/apply`, state, description, url });
+    const { forge, checkout, runUrl: url } = this.#job;
+    const context = statusName(this.#job, "apply", this.#branch);
+    return forge.setStatus(checkout.head, { context, state, description, url });
   }
 }

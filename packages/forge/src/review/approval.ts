@@ -27,8 +27,9 @@ const phrase = (approval: string): string => `landform approve ${approval}`;
 export async function findApprover({ forge }: CiJob, reviews: readonly PullReview[], approval: string) {
   for (const { pull, comments } of reviews) {
     for (const comment of comments.filter(({ body }) => body.trim() === phrase(approval))) {
-      const counts = (await forge.mayWrite(comment.author)) && !(await forge.editedByOthers(pull.number, comment));
-      if (counts) return comment.author;
+      if (!(await forge.mayWrite(comment.author))) continue;
+      const isEdited = await forge.editedByOthers(pull.number, comment);
+      if (isEdited === undefined ? await forge.isUnedited?.(comment) : !isEdited) return comment.author;
     }
   }
   return undefined;

@@ -1,6 +1,6 @@
 import type { PullRequest, Status } from "../forge.js";
 import { CiFailure } from "./ci-failure.js";
-import type { CiJob } from "./ci-job.js";
+import { type CiJob, statusName } from "./ci-job.js";
 import { readReview } from "./recorded-comment.js";
 
 // The apply statuses of a branch's commits say how far it has been applied. The forge is asked, so a shallow clone will do.
@@ -19,9 +19,9 @@ export interface Backlog {
 }
 
 /** The latest apply status that our account has set on a commit. */
-export async function applyStatus({ forge, context }: CiJob, commit: string): Promise<Status | undefined> {
-  const account = await forge.account();
-  return (await forge.statuses(commit)).find((each) => each.context === `${context}/apply` && each.author === account);
+export async function applyStatus(job: CiJob, branch: string, commit: string): Promise<Status | undefined> {
+  const [name, account] = [statusName(job, "apply", branch), await job.forge.account()];
+  return (await job.forge.statuses(commit)).find(({ context, author }) => context === name && author === account);
 }
 
 /** The commits that `branch` has after the checkout, newest first. */
@@ -38,7 +38,7 @@ export async function newerCommits(job: CiJob, branch: string): Promise<readonly
 
 /** A newer commit whose job has begun to apply, or has ended. That job is responsible for all commits before it. */
 export async function supersedingCommit(job: CiJob, branch: string): Promise<string | undefined> {
-  for (const commit of await newerCommits(job, branch)) if (await applyStatus(job, commit)) return commit;
+  for (const commit of await newerCommits(job, branch)) if (await applyStatus(job, branch, commit)) return commit;
   return undefined;
 }
 
@@ -55,7 +55,7 @@ export async function readBacklog(job: CiJob, branch: string): Promise<Backlog> 
   });
   let seen = 1;
   for await (const id of firstParents(job, checkout.head, mostCommits)) {
-    const status = await applyStatus(job, id);
+    const status = await applyStatus(job, branch, id);
     if (status?.state === "success") return upTo(commits.length, id);
     if (id === previousCommit) seen = Math.max(seen, commits.length);
     const pulls = await mergedInto(job, branch, id);

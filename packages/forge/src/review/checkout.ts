@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { realpath } from "node:fs/promises";
 import path from "node:path";
 import { type Environment, type FinishedProgram, mergeEnvironments, runProgram } from "@landform/system";
@@ -6,6 +7,9 @@ import { CiFailure } from "./ci-failure.js";
 
 /** Tracked files that a run itself may rewrite. */
 const workingFiles = /(?:^|\/)(?:\.terraform\.lock\.hcl|[^/]*\.tfstate[^/]*)$/;
+
+/** A merge changes only the commits that the index names. This leaves out the submodules that are not checked out. */
+const updateSubmodules = ["submodule", "--quiet", "update", "--checkout", "--recursive"];
 
 /** The Git working tree of a job. Its methods reject with a `CiFailure`. */
 export class Checkout {
@@ -43,6 +47,40 @@ export class Checkout {
       .filter((name) => name !== "" && !workingFiles.test(name));
   }
 
+  /** The roots that a sparse checkout lacks would count as unchanged. */
+  async checkComplete(): Promise<void> {
+    const listed = outputOf(await git(this.directory, ["ls-files", "-t", "-z"], this.#env), "list the files");
+    const absent = Array.from(listed.matchAll(/(?:^|\0)S ([^\0]+)/g), ([, name = ""]) => name).find(
+      (name) => !existsSync(path.join(this.directory, name)),
+    );
+    if (absent === undefined) return;
+    const detail = `It lacks ${absent}, so some roots could be missed. Check out everything below the job's directory.`;
+    throw new CiFailure("Checkout is sparse", detail);
+  }
+
+  /** The absolute paths of the submodules that are not checked out. */
+  async emptySubmodules(): Promise<readonly string[]> {
+    if (!this.#hasSubmodules()) return [];
+    const listed = outputOf(await this.#git(["ls-files", "--stage", "-z"]), "list the files");
+    return Array.from(listed.matchAll(/(?:^|\0)160000 [^\t]+\t([^\0]+)/g), ([, name = ""]) =>
+      path.join(this.top, name),
+    ).filter((directory) => !existsSync(path.join(directory, ".git")));
+  }
+
+  /** The absolute paths of the files, links and submodules of `commit`. */
+  async filesOf(commit: string): Promise<readonly string[]> {
+    const listed = await this.#git(["ls-tree", "-r", "--name-only", "-z", "--end-of-options", commit]);
+    return outputOf(listed, "read a commit")
+      .split("\0")
+      .flatMap((name) => (name === "" ? [] : path.join(this.top, name)));
+  }
+
+  /** Whether one of `paths` differs from `commit`, and matches the pattern on either side. */
+  async hasChangeIn(commit: string, paths: readonly string[], pattern: RegExp): Promise<boolean> {
+    const whole = ["diff", "--no-color", "--no-ext-diff", "--no-renames", "--unified=100000", "--end-of-options"];
+    return pattern.test(outputOf(await this.#git([...whole, commit, "--", ...paths]), "compare files"));
+  }
+
   /** Fetch `commit` unless it is here. A complete clone stays complete. */
   async fetch(commit: string): Promise<void> {
     if ((await this.#git(["cat-file", "-e", "--end-of-options", `${commit}^{commit}`])).exitCode === 0) return;
@@ -55,11 +93,15 @@ export class Checkout {
     const identity = ["-c", "user.name=landform", "-c", "user.email=landform@localhost"];
     const merged = await this.#git([...identity, "merge", "--no-commit", "--no-ff", "--end-of-options", base]);
     try {
-      if (merged.exitCode === 0) return await work();
+      if (merged.exitCode === 0) {
+        if (this.#hasSubmodules()) outputOf(await this.#git(updateSubmodules), "update the submodules");
+        return await work();
+      }
       const detail = `Its plan would not be that of the merged code. Update the branch. Git says: ${`${merged.stdout}\n${merged.stderr}`.trim()}`;
       throw new CiFailure("Pull request cannot be merged with its base branch", detail);
     } finally {
       await this.#git(["merge", "--abort"]);
+      if (this.#hasSubmodules()) await this.#git(updateSubmodules);
     }
   }
 
@@ -95,6 +137,10 @@ export class Checkout {
       await this.#fetch([more], [base, this.head]);
     }
     throw new CiFailure("Pull request has no merge base", "It shares no history with its base branch. Rebase it.");
+  }
+
+  #hasSubmodules(): boolean {
+    return existsSync(path.join(this.top, ".gitmodules"));
   }
 
   async #isShallow(): Promise<boolean> {

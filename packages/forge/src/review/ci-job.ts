@@ -36,6 +36,12 @@ export interface CiJob extends CiRequest {
   readonly key: ReviewKey;
   /** `landform`, or `landform/NAME`. It marks the comment, and starts the names of the statuses. */
   readonly context: string;
+  readonly defaultBranch: string;
+}
+
+/** A status belongs to a commit, which can be proposed or applied to several branches. So each branch has its own. */
+export function statusName({ context, defaultBranch }: CiJob, command: "plan" | "apply", branch: string): string {
+  return `${context}/${command}${branch === defaultBranch ? "" : `@${branch}`}`;
 }
 
 /** Run a command. Undefined if Git, the forge or the settings have ended it, which has been reported. */
@@ -44,11 +50,12 @@ export async function runJob<T>(request: CiRequest, work: (job: CiJob) => Promis
   try {
     const env = withoutCredentials(request.env, settings.token);
     const checkout = await Checkout.open(request.directory, env, settings);
+    await checkout.checkComplete();
     const name = request.name || path.relative(checkout.top, checkout.directory).replaceAll(path.sep, "/");
     const context = name === "" ? "landform" : `landform/${name}`;
     const scope = `${settings.repository.toLowerCase()} ${context}`;
     const key = reviewKey(request.env, settings.token, await forge.account(), scope);
-    return await work({ ...request, env, checkout, key, context });
+    return await work({ ...request, env, checkout, key, context, defaultBranch: await forge.defaultBranch() });
   } catch (error) {
     request.run.report(undefined, [diagnosticOf(error)]);
     return undefined;

@@ -49,6 +49,23 @@ export async function withCommittedPolicies<T>(
   });
 }
 
+/** Policies that lie beside some of the roots, below the job's directory, would check nothing. */
+export async function checkPolicyPlaces(job: CiJob, commit: string, roots: readonly string[]): Promise<void> {
+  const { directory } = job.checkout;
+  const given = job.policies.map((each) => path.resolve(directory, each));
+  const above = roots.flatMap((root) => ancestors(root, directory).slice(1));
+  const places = new Set(above.map((each) => path.join(each, standardDirectory)));
+  if (places.size === 0) return;
+  const ignored = (await job.checkout.filesOf(commit))
+    .filter((file) => file.includes(standardDirectory))
+    .flatMap((file) => ancestors(file, directory))
+    .find((each) => places.has(each) && !given.includes(each));
+  if (ignored === undefined) return;
+  const name = path.relative(directory, ignored);
+  const detail = `${name} is not read, because it is below the job's directory. To check all roots with it, move it to ${standardDirectory} or add -policy=${name}. Otherwise give its roots a job of their own.`;
+  throw new CiFailure("Policies would be ignored", detail);
+}
+
 /** `directory` and those above it, up to `top`. */
 function ancestors(directory: string, top: string): readonly string[] {
   return directory.length <= top.length ? [top] : [...ancestors(path.dirname(directory), top), directory];

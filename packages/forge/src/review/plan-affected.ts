@@ -1,7 +1,6 @@
 import { addToGroup, type Diagnostic, hasErrors } from "@landform/diagnostics";
 import type { Policies } from "@landform/project";
 import {
-  affectedRoots,
   initRoots,
   planRoots,
   type RootPlan,
@@ -12,7 +11,10 @@ import {
   selectRoots,
 } from "@landform/stacks";
 import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
+import { isOfPolicy } from "../stored/stored-plan.js";
 import type { CiJob } from "./ci-job.js";
+import { checkPolicyPlaces } from "./committed-policies.js";
+import { checkSubmodules, directoryOf, findAffected } from "./find-affected.js";
 
 /** A run that also keeps the errors that it reports, by root, for the comment. */
 export interface RecordingRun extends RootsRun {
@@ -35,6 +37,8 @@ export interface Scope {
   readonly also?: readonly string[];
   /** Plan the other roots if some cannot be initialized or loaded. */
   readonly skipsBroken?: boolean;
+  /** The commit that the policies come from, if there are any to check. */
+  readonly policyCommit?: string;
 }
 
 export interface AffectedPlan {
@@ -47,17 +51,20 @@ export interface AffectedPlan {
 /** Find, initialize and plan the roots that a change affects, with their dependents. Undefined after errors. */
 export async function planAffected(
   job: CiJob,
-  { since, also = [], skipsBroken = false }: Scope,
+  { since, also = [], skipsBroken = false, policyCommit }: Scope,
   policies: Policies,
   run: RecordingRun,
 ): Promise<AffectedPlan | undefined> {
   const { value: set, diagnostics } = await job.openRoots(job.env);
   run.report(undefined, diagnostics, set.sources);
   if (hasErrors(diagnostics)) return undefined;
-  const affected = await affectedRoots(set, since, also, run);
+  const affected = await findAffected(job, set, since, also, run);
   if (affected === undefined) return undefined;
   const { names, removed, unread = [] } = affected;
   job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
+  const roots = names.flatMap((name) => set.roots.get(name) ?? []);
+  await checkSubmodules(job, roots);
+  if (policyCommit !== undefined) await checkPolicyPlaces(job, policyCommit, roots.map(directoryOf));
   await initRoots(set, { names }, { onlyIfNeeded: true }, run);
   const linked = await (skipsBroken
     ? selectUsable(set, names, run)
@@ -92,7 +99,7 @@ function outcomeOf(root: RootPlan | undefined): ReportOutcome {
   return root.status === "failed" && isDenied ? "denied" : root.status;
 }
 
-/** `entries` with the errors of `run` that they do not have, such as those of initializing and applying. */
+/** `entries` with the errors of `run` that they do not have, such as those of initializing and applying, for publishing. */
 export function withErrors(
   entries: readonly ReportEntry[],
   { errors }: RecordingRun,
@@ -105,5 +112,14 @@ export function withErrors(
   const others = [...errors].flatMap(([name, diagnostics]): readonly ReportEntry[] =>
     name === undefined || named.has(name) ? [] : [{ name, outcome: "failed", diagnostics }],
   );
-  return { entries: [...known, ...others], diagnostics: errors.get(undefined) ?? [] };
+  const published = [...known, ...others].map((each) => ({
+    ...each,
+    diagnostics: each.diagnostics.map(withoutQuotes),
+  }));
+  return { entries: published, diagnostics: errors.get(undefined) ?? [] };
+}
+
+/** A provider or a program can print the job's secrets. CI systems mask those in the log, but nowhere else. */
+function withoutQuotes(diagnostic: Diagnostic): Diagnostic {
+  return isOfPolicy(diagnostic) ? diagnostic : { ...diagnostic, detail: "The job's log has the details." };
 }

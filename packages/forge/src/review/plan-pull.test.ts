@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
@@ -33,6 +34,48 @@ describe("planPull", () => {
     expect(repo.comment(pull).body).toMatch(/^<!-- landform -->\n## Denied by a policy/);
     expect((await repo.plan(pull, { policies: ["own"] })).log).toContain("Policies are not on the base branch");
     expect(repo.status("pull-1")).toBe("failure");
+  });
+
+  it("keeps the statuses of one commit apart by base branch", async () => {
+    const repo = repository(root("a"));
+    repo.open({});
+    repo.push("main", { ".landform/policies/p.ts": policy("true") });
+    const pull = repo.open(root("a", object("x", "1")));
+    await repo.plan(pull);
+    repo.state.pulls[1] = { ...repo.pullRequest(pull), baseBranch: "pull-1" };
+    await repo.plan(pull);
+    expect([repo.status("pull-2"), repo.status("pull-2", "landform/plan@pull-1")]).toEqual(["failure", "success"]);
+  });
+
+  it("plans what the pipeline's variables and a downloaded module read", async () => {
+    const module = repository({ "main.tf": object("x", 'file("${path.root}/../data.txt")') });
+    const call = `module "m" { source = "git::file://${module.top}/origin" }`;
+    const workflow = (value) => ({ ".github/workflows/a.yml": `env:\n  TF_VAR_a: |\n    ${value}\n` });
+    const repo = repository({ ...root("a", call), ...root("b"), "data.txt": "1", ...workflow(1) });
+    expect((await repo.plan(repo.open({ "data.txt": "2" }))).log).toContain("Planning 1 of 2 roots: a");
+    expect((await repo.plan(repo.open({ "other.txt": "2" }))).log).toContain("Planning 0 of 2 roots");
+    expect((await repo.plan(repo.open(workflow(2)))).log).toContain("Planning 2 of 2 roots");
+  });
+
+  it("plans a submodule as the merge has it, and refuses an empty one", async () => {
+    const module = repository({ "main.tf": object("old", "1") });
+    const repo = repository(root("a", 'module "m" { source = "../modules/m" }'));
+    repo.git(path.join(repo.top, "origin"), "submodule", "add", `${module.top}/origin`, "modules/m");
+    repo.push("main", {});
+    const pull = repo.open({ "a/x.tf": object("x", "1") });
+    module.push("main", { "main.tf": object("new", "1") });
+    repo.git(path.join(repo.top, "origin/modules/m"), "pull");
+    repo.push("main", {});
+    expect((await repo.plan(pull, { isShallow: true })).log).toContain("Submodule is not checked out");
+    await repo.plan(pull, { isShallow: true, prepare: (clone) => repo.git(clone, "submodule", "update", "--init") });
+    expect(repo.comment(pull).body).toContain("module.m.terraform_data.new");
+  });
+
+  it("leaves the text of an error to the log", async () => {
+    const repo = repository(root("a"));
+    const pull = repo.open(root("a", 'variable "v" {}', object("x", "tonumber(var.v)")));
+    expect((await repo.plan(pull, { env: { TF_VAR_v: "masked-by-ci" } })).log).toContain("masked-by-ci");
+    expect(repo.comment(pull).body).not.toContain("masked-by-ci");
   });
 
   it("runs nothing of a fork", async () => {
@@ -74,6 +117,12 @@ describe("planPull", () => {
       options: { prepare: (clone) => writeFileSync(path.join(clone, "a/main.tf"), "") },
     },
     { problem: "Review key is too short", options: { env: { LANDFORM_REVIEW_KEY: "short" } }, isSilent: true },
+    {
+      problem: "Checkout is sparse",
+      options: { prepare: (cwd) => execFileSync("git", ["sparse-checkout", "set", "b"], { cwd }) },
+      isSilent: true,
+    },
+    { problem: "Policies would be ignored", base: { "a/.landform/policies/p.ts": policy("true") } },
     { problem: "may not comment", forge: { mayComment: false } },
     { problem: "Review key is needed", forge: { account: "gitea-actions", knowsEditors: false } },
     {

@@ -5,7 +5,7 @@ import type { PullRequest, StatusState } from "../forge.js";
 import { type RenderedReport, reviewedOf } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
-import { type CiJob, type CiRequest, runJob } from "./ci-job.js";
+import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { withCommittedPolicies } from "./committed-policies.js";
 import { recordRoot } from "./compare-changes.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
@@ -98,7 +98,8 @@ async function planMerged(job: CiJob, pull: PullRequest, run: RecordingRun, with
   const base = await forge.branchHead(pull.baseBranch);
   return checkout.whileMerged(base, () =>
     withCommittedPolicies(job, base, async (policies) => {
-      const { first: plan, unread = [] } = (await planAffected(job, { since: base }, policies, run)) ?? {};
+      const { first: plan, unread = [] } =
+        (await planAffected(job, { since: base, policyCommit: base }, policies, run)) ?? {};
       if (plan === undefined) return { entries: [] };
       await job.showPlan(plan);
       const entries = await entriesOf(plan, withGraph);
@@ -156,7 +157,8 @@ async function publish(job: CiJob, pull: PullRequest, report: Report, content: R
 }
 
 function setStatus(job: CiJob, pull: PullRequest, state: StatusState, description: string, url = job.runUrl) {
-  return job.forge.setStatus(pull.headCommit, { context: `${job.context}/plan`, state, description, url });
+  const context = statusName(job, "plan", pull.baseBranch);
+  return job.forge.setStatus(pull.headCommit, { context, state, description, url });
 }
 
 function waitingNote(entries: readonly ReportEntry[]): readonly string[] {

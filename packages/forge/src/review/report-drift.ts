@@ -18,7 +18,7 @@ const titles = { none: "No drift", drifted: "Drift found", failed: "Some roots c
 
 async function checkDrift(job: CiJob): Promise<DriftResult> {
   const { forge, checkout, context } = job;
-  const branch = job.branch ?? (await forge.defaultBranch());
+  const branch = job.branch ?? job.defaultBranch;
   const isOutdated = async (): Promise<boolean> => {
     const newer = await supersedingCommit(job, branch);
     if (newer !== undefined)

@@ -16,6 +16,8 @@ export class Reads {
   doubt: string | undefined;
   /** Not even its configuration files are all known. */
   isIncomplete = false;
+  /** It calls a module that is not installed, so what that reads by itself is not known. */
+  lacksModule = false;
 
   /** Add the argument of a function that reads a file. `directories` are where a relative path starts. */
   addPath(text: string, directories: readonly string[], place: string): void {

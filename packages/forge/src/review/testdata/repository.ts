@@ -40,7 +40,7 @@ export function repository(files: Files) {
   onTestFinished(() => rmSync(top, { recursive: true, force: true }));
   const origin = path.join(top, "origin");
   const baseEnv = { PATH: process.env.PATH, HOME: top, GIT_CONFIG_NOSYSTEM: "1" };
-  const settings = "[user]\nname = Test\nemail = test@example.test\n[gc]\nauto = 0\n[maintenance]\nauto = false\n";
+  const settings = "[user]\nname = Test\nemail = test@example.test\n[gc]\nauto = 0\n[protocol \"file\"]\nallow = always\n[maintenance]\nauto = false\n";
   writeFileSync(path.join(top, ".gitconfig"), settings);
   const gitIn = (cwd: string, ...args: string[]) =>
     execFileSync("git", args, { cwd, env: baseEnv, encoding: "utf8", stdio: "pipe" }).trim();
@@ -101,6 +101,7 @@ export function repository(files: Files) {
   const self = {
     ...hosted,
     top,
+    git: gitIn,
     tip,
     push,
     /** Open a pull request with a commit for each of `commits`. */
