@@ -10,6 +10,7 @@ import {
   type Value,
   walkValue,
   withMark,
+  withoutMarks,
   withoutMarksDeep,
 } from "@landform/cty";
 import { isRecord } from "@landform/diagnostics";
@@ -48,13 +49,14 @@ export function hideMarked(plan: ProjectPlan, marks: StoredMarks): ProjectPlan {
 }
 
 export function isUnchangedAt({ before, after }: Change, path: Path): boolean {
-  const [old, planned] = [before, after].map((value) => partAt(withoutMarksDeep(value).value, path));
+  const [old, planned] = [before, after].map((value) => partAt(value, path));
   return old?.kind === "known" && planned !== undefined && rawEquals(old, planned);
 }
 
-/** Stored paths do not tell attributes from keys, and a set is marked as a whole. */
-function partAt(value: Value, [step, ...rest]: Path): Value | undefined {
-  if (step === undefined || value.type.kind === "set") return value;
+/** The part without its marks. Stored paths do not tell attributes from keys, and a set is marked as a whole. */
+function partAt(marked: Value, [step, ...rest]: Path): Value | undefined {
+  if (step === undefined || marked.type.kind === "set") return withoutMarksDeep(marked).value;
+  const { value } = withoutMarks(marked);
   const key = plainKey(step);
   if (value.kind !== "known" || key === undefined) return undefined;
   const isList = value.type.kind === "list" || value.type.kind === "tuple";

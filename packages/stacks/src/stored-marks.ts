@@ -47,10 +47,7 @@ export function hasMarks({ objects, keys, outputs }: StoredMarks): boolean {
 }
 
 export function encodeMarks({ isCurrent, objects, keys, outputs }: StoredMarks, snapshot: Snapshot): string {
-  const entries = [...objects].map(([address, paths]) => {
-    const distinct = new Map(paths.map(stepsOf).map((steps) => [JSON.stringify(steps), steps]));
-    return { address, paths: [...distinct.values()] };
-  });
+  const entries = [...objects].map(([address, paths]) => ({ address, paths: outermost(paths.map(stepsOf)) }));
   const document: MarksDocument = {
     version: 1,
     snapshot: isCurrent ? nameOf(snapshot) : "",
@@ -77,6 +74,14 @@ export function decodeMarks(text: string | undefined, snapshot: Snapshot): Store
     keys: new Set(document?.keys),
     outputs: new Set(document?.outputs),
   };
+}
+
+/** A path into a marked map would spell out its key, which may be a secret. */
+function outermost(paths: readonly Steps[]): readonly Steps[] {
+  const distinct = new Map(paths.map((steps) => [JSON.stringify(steps), steps]));
+  return [...distinct.values()].filter(
+    (steps) => !steps.some((_, end) => distinct.has(JSON.stringify(steps.slice(0, end)))),
+  );
 }
 
 function nameOf({ lineage, serial }: Snapshot): string {

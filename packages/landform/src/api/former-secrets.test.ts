@@ -35,7 +35,7 @@ const links = [
 ];
 
 /** Apply `before`, and return the plan of b after the edit, with all that planning, saving and applying it shows. */
-async function edited(before, after, between = () => {}) {
+async function edited(before, after, between = () => Promise.resolve()) {
   const { directory, write } = rootsDirectory({ "a/main.tf": upstream("hunter2-old"), ...before });
   await (await openAll({ directory, env: quietEnv })).apply();
   write(after);
@@ -65,7 +65,7 @@ const using = (
   value,
   size,
 ) => `resource "terraform_data" "x" { input = { text = "x\${strrev(${value})}", size = "${size}" } }
-  resource "terraform_data" "m" { input = { (strrev(${value})) = 1 } }
+  resource "terraform_data" "m" { input = { (strrev(${value})) = ${value} } }
   output "o" { value = upper(strrev(${value})) }
   ${keyed(`toset([strrev(${value})])`, "1")}`;
 const [usesSecret, usesNone] = [using("local.s", "small"), using('"other"', "large")];
