@@ -120,6 +120,9 @@ it.each([
   ["let i = 0; compute(late, (v) => v + i); i++", "reads i, which changes"],
   ["const all = []; compute(late, (v) => all.join(v)); all.push(1)", "reads all.join"],
   ["const c = { a: { n: 1 } }; compute(late, () => JSON.stringify(c)); c.a.n = 2", "reads c,"],
+  ["function f() {} f.n = 1; const g = (x) => x.n; compute(late, (v) => v + g(f)); f.n = 2", "reads f,"],
+  ["class K { static n = 1; } compute(late, (v) => { const { n } = K; return v + n; }); K.n = 2", "reads K,"],
+  ["let i = 0; const f = () => i; compute([late, f], ([v, g]) => v + g()); i++", "a function in its input"],
   ["let i = 0; function add(v) { return v + i; } compute(late, add); i++", "reads i,"],
   ["new (class { n = 0; add() { compute(late, () => this.n); this.n++; } })().add()", "reads this.n"],
   ['resource("terraform_data", "a", { input: { a: none ?? undefined } })', '"a" is undefined'],
@@ -185,6 +188,7 @@ describe("with other files", () => {
       "node_modules/pack/index.js",
       `exports.all = (items, get) => Promise.all(items.map((item) => get(item)));
       exports.sorted = async (items, get) => (await exports.all(items, get)).sort();
+      exports.tag = ({ raw }, value) => raw.join(value).trim();
       exports.count = () => (globalThis.packageCount = (global.packageCount ?? 0) + 1);`,
     );
     writeFileSync(
@@ -196,6 +200,7 @@ describe("with other files", () => {
 
   it.each([
     ['import { all } from "pack"; output("o", await all([1, 2], async (n) => (n === 1 ? late : none)))', ["x", null]],
+    ['import { tag } from "pack"; output("o", tag` a${late}b `)', "axb"],
     ['import { name, next } from "./counter.js"; next(); output("o", compute(late, (v) => name(v)))', "x1"],
   ])("gives the value of %s", async (program, value) => {
     expect(await outcome(program, ".")).toEqual({ value });

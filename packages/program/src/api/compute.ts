@@ -19,9 +19,11 @@ export function compute(input: unknown, transform: unknown, ...extra: readonly u
   if (typeof transform !== "function" || expressionOf(transform) !== undefined)
     throw new Error(`compute takes a value and a function. ${form}`);
   checkArity("compute", extra, form);
-  const { inputs, withValues } = snapshotOf(input);
+  const { inputs, functions: passedFunctions, withValues } = snapshotOf(input);
   const run = (values: readonly unknown[]): unknown => transform(withValues(values));
-  return reference(collector().defer({ what: "The function of compute", inputs, run, callback: transform }));
+  return reference(
+    collector().defer({ what: "The function of compute", inputs, run, callback: transform, passedFunctions }),
+  );
 }
 
 /** The real value of a variable of the root module, or of `ref("terraform.workspace")`, now. */

@@ -58,6 +58,8 @@ export function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown): 
 
 /** An instance of another class is copied only if it has to be. */
 function emptyLike(item: object): object | undefined {
+  // The texts of a tagged template never change, and a copy would lack `raw`.
+  if (Array.isArray(item) && Object.isFrozen(item) && "raw" in item) return undefined;
   if (Array.isArray(item)) return Object.assign([], { length: item.length });
   if (item instanceof Map) return new Map();
   if (item instanceof Set) return new Set();
@@ -70,6 +72,8 @@ function emptyLike(item: object): object | undefined {
 export interface Snapshot {
   /** The expressions that it refers to. */
   readonly inputs: readonly string[];
+  /** The functions in it, which the copies share. */
+  readonly functions: readonly unknown[];
   /** A new copy, given the values of `inputs`. */
   withValues(values: readonly unknown[]): unknown;
 }
@@ -77,7 +81,9 @@ export interface Snapshot {
 export function snapshotOf(value: unknown): Snapshot {
   const positions = new Map<string, number>();
   const note = (code: string): void => void positions.set(code, positions.get(code) ?? positions.size);
+  const functions: unknown[] = [];
   const data = mapLeaves(value, (leaf) => {
+    if (typeof leaf === "function" && !isSymbolic(leaf)) functions.push(leaf);
     substitute(leaf, note);
     return leaf;
   });
@@ -87,7 +93,7 @@ export function snapshotOf(value: unknown): Snapshot {
     const values = given.map((value, index) => (isOptional[index] ? (value ?? undefined) : value));
     return mapLeaves(data, (leaf) => substitute(leaf, (code) => values[positions.get(code) ?? -1]));
   };
-  return { inputs, withValues };
+  return { inputs, functions, withValues };
 }
 
 function substitute(leaf: unknown, valueFor: (code: string) => unknown): unknown {

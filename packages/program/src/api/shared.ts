@@ -25,6 +25,8 @@ export interface Computation {
   run(values: readonly unknown[]): unknown;
   /** The program's function that `run` calls. It runs even if nothing uses its result, because it may throw. */
   readonly callback?: object;
+  /** The functions in the input of `callback`, which unlike data are not copied. */
+  readonly passedFunctions?: readonly unknown[];
   /** An expression with which Terraform gets the same result for ordinary values. */
   readonly approximation?: string | undefined;
 }

@@ -60,9 +60,18 @@ export interface Watch {
  * packages and of their instances counts only with `packageOf`, because a call of the callback may fill their caches.
  */
 export function watchCaptures(callback: object, packageOf?: PackageOf): Watch {
-  const withInstances = packageOf !== undefined;
   const own = captures.get(callback) ?? definitions.get(callback)?.();
-  const uses: Use[] = [{ readers: own ?? { "its bound values": () => [callback] }, receiver: undefined }];
+  return watch(own ?? { "its bound values": () => [callback] }, packageOf);
+}
+
+/** The same for the functions that a callback gets in its argument. */
+export function watchInput(functions: readonly unknown[], packageOf: PackageOf): Watch {
+  return watch({ "a function in its input": () => [functions] }, packageOf);
+}
+
+function watch(own: Readers, packageOf: PackageOf | undefined): Watch {
+  const withInstances = packageOf !== undefined;
+  const uses: Use[] = [{ readers: own, receiver: undefined }];
   const receivers = new Map<unknown, Set<unknown>>();
   const noted: { readonly path: string; readonly hasChanged: () => boolean }[] = [];
   let usesPackage = false;
@@ -204,7 +213,9 @@ function partsOf(value: unknown, withInstances: boolean): readonly unknown[] {
   const state = stateOfBuiltIn(value);
   if (state !== undefined) return [state];
   if (!isObject(value)) return [];
-  const isOwn = isPlainObject(value) || isOwnPrototype(Object.getPrototypeOf(value));
+  const isOwn = isCallable(value)
+    ? isChecked(value)
+    : isPlainObject(value) || isOwnPrototype(Object.getPrototypeOf(value));
   if (!isOwn && !(withInstances && isForeignInstance(value))) return [];
   return Object.keys(value).flatMap((name) => [name, heldBy(Object.getOwnPropertyDescriptor(value, name))]);
 }

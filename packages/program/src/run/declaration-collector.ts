@@ -4,7 +4,7 @@ import { checkLocalPrefix } from "@landform/config";
 import type { Loader, Operations, SourceLine, UserFiles } from "@landform/typescript";
 import { computeFunction } from "../api/function-names.js";
 import { type Collector, type Computation, type Facts, type Json, refuse } from "../api/shared.js";
-import { type Watch, watchCaptures } from "../guard/captures.js";
+import { type Watch, watchCaptures, watchInput } from "../guard/captures.js";
 import { functionName } from "../guard/rule-table.js";
 import { Checks, scopedNames } from "./checks.js";
 import { computationsSelectedBy } from "./original-results.js";
@@ -82,7 +82,10 @@ export class DeclarationCollector implements Collector {
   }
 
   defer(computation: Computation): string {
-    const usesPackage = computation.callback !== undefined && this.#holdCaptures(computation.callback).usesPackage;
+    const { callback, passedFunctions = [] } = computation;
+    const { packageOf } = this.#surroundings.loader.modules;
+    const usesPackage = callback !== undefined && this.#hold(watchCaptures(callback, packageOf)).usesPackage;
+    if (passedFunctions.length > 0) this.#hold(watchInput(passedFunctions, packageOf));
     const inputs = computation.inputs.map((input) => this.#substituted(input));
     const code = `${computeFunction}(${this.#computations.length}, [${inputs.join(", ")}])`;
     const moment = this.#surroundings.loader.fileChanges.now();
@@ -211,8 +214,7 @@ export class DeclarationCollector implements Collector {
     return code;
   }
 
-  #holdCaptures(callback: object): Watch {
-    const watch = watchCaptures(callback, this.#surroundings.loader.modules.packageOf);
+  #hold(watch: Watch): Watch {
     this.checkAtEnd(() => {
       const changed = watch.findChange();
       return (

@@ -63,8 +63,9 @@ function capturedPaths(
     if (path === undefined) return;
     if (isMember(node)) types.traverseFast(node.object, (inner) => void covered.add(inner));
     const helper = helperOf(node);
-    if (helper === undefined) paths.set(path.text, path.steps);
-    else if (!followed.has(helper)) {
+    if (helper === undefined || (node.type === "Identifier" && getsMembers(scope.getBinding(node.name), types)))
+      paths.set(path.text, path.steps);
+    if (helper !== undefined && !followed.has(helper)) {
       followed.add(helper);
       types.traverseFast(helper, visit);
     }
@@ -119,6 +120,15 @@ function functionOf(binding: Binding | undefined): t.Node | undefined {
   const { node } = binding.path;
   const value = node.type === "VariableDeclarator" ? node.init : node;
   return value?.type.includes("Function") === true ? value : undefined;
+}
+
+/** Whether the program gives members to the value of the variable, as in `format.width = 2`. */
+function getsMembers(binding: Binding | undefined, types: Babel["types"]): boolean {
+  return (binding?.referencePaths ?? []).some(({ parent, parentPath }) =>
+    parent.type === "CallExpression"
+      ? types.matchesPattern(parent.callee, "Object.assign")
+      : isMember(parent) && parentPath.parent.type === "AssignmentExpression" && parentPath.key === "left",
+  );
 }
 
 /** Those of the classes around `place`, by name. */
