@@ -29,11 +29,16 @@ export function exportedPolicies(exports: Readonly<Record<string, unknown>>): Ex
       const isEmpty = members.length > 0 && found.policies.length + found.problems.length === count;
       if (isRequired && isEmpty) found.problems.push(`The export ${quoted(name)} is not a policy.`);
     } else if (isRequired) found.problems.push(`The export ${quoted(name)} is not a policy.`);
-    else if (typeof value === "function" && !isNested && /\b(?:definePolicy|deny)\b/.test(String(value)))
-      found.functions.push(name);
+    else if (!isNested && looksLikeCheck(value)) found.functions.push(name);
   };
   for (const [name, value] of Object.entries(exports)) visit(value, name, name === "default");
   return found;
+}
+
+/** A class may inherit its check. */
+function looksLikeCheck(value: unknown): boolean {
+  if (typeof value !== "function") return false;
+  return /\b(?:definePolicy|deny)\b/.test(String(value)) || "check" in Object(value.prototype);
 }
 
 /** It has a `check`, or a name and some other function. */

@@ -7,6 +7,7 @@ import type { Definitions } from "./definitions.js";
 import { exportedPolicies } from "./exported-policies.js";
 import type { PolicyObserver } from "./observe/policy-observer.js";
 import { definitionProblem, isPolicy, type Policy, unusedMembers } from "./policy.js";
+import { PolicySource } from "./policy-source.js";
 
 export interface PolicyRuntime {
   /** Its files get their `definePolicy` from `definitions`. */
@@ -19,8 +20,8 @@ export interface PolicyRuntime {
   readonly limiter: Limiter;
   /** The policies that were passed as objects, and are in none of the loader's files. */
   readonly objects: ReadonlySet<unknown>;
-  /** Loads the same policies in another runtime, where the variables of their files start afresh. */
-  readonly reload: () => Promise<WithDiagnostics<LoadedPolicies>>;
+  /** Loads the same policies in another runtime, where the variables of their files start afresh. A dry one has no effects. */
+  readonly reload: (isDry: boolean) => Promise<WithDiagnostics<LoadedPolicies>>;
 }
 
 export interface LoadedPolicies {
@@ -47,7 +48,7 @@ export async function loadPolicies(
     else addError(diags, "Invalid policy", `Neither a path nor a policy was given. ${definitionProblem(source)}`);
   }
   runtime.definitions.endLoading();
-  reportUnusedFunctions(loaded, runtime.loader, diags);
+  await reportUnusedFunctions(loaded, runtime.loader, diags);
   const distinct = [...new Set(policies)];
   for (const policy of distinct) warnAboutUnusedMembers(policy, diags);
   return { value: distinct, diagnostics: diags.items };
@@ -119,19 +120,38 @@ async function loadFile(
 const skipping = 'In a directory of policies, files whose names start with "_" are skipped.';
 
 /** A check that is in no policy, or a function that would make one, shows in having its name only where it is declared. */
-function reportUnusedFunctions(loaded: readonly LoadedFile[], { files }: Loader, diags: DiagnosticSink): void {
+async function reportUnusedFunctions(
+  loaded: readonly LoadedFile[],
+  loader: Loader,
+  diags: DiagnosticSink,
+): Promise<void> {
   if (loaded.every(({ functions }) => functions.length === 0)) return;
-  const words = [...files.sources.values()].flatMap((bytes) =>
-    Buffer.from(bytes)
-      .toString()
-      .split(/[^\p{ID_Continue}$]+/u),
-  );
+  const texts = Array.from(loader.files.sources.values(), (bytes) => Buffer.from(bytes).toString());
+  const words = texts.flatMap((text) => text.split(/[^\p{ID_Continue}$]+/u));
   for (const { file, functions } of loaded) {
-    for (const name of functions.filter((each) => words.indexOf(each) === words.lastIndexOf(each))) {
+    if (functions.length === 0) continue;
+    const isUnusedVariable = await unusedVariablesOf(file, texts, loader);
+    const isUnused = (name: string): boolean =>
+      words.indexOf(name) === words.lastIndexOf(name) || isUnusedVariable(name);
+    for (const name of functions.filter(isUnused)) {
       const detail = `${quoted(file)} exports ${quoted(name)}, which looks like a policy, but nothing uses it. Call it, or give it to definePolicy({ name, check }).`;
       addError(diags, "Invalid policy", detail);
     }
   }
+}
+
+/** A name such as `check` is also that of members. It is told apart from those only in a file that no other may import. */
+async function unusedVariablesOf(
+  file: string,
+  texts: readonly string[],
+  loader: Loader,
+): Promise<(name: string) => boolean> {
+  const { name: stem } = path.parse(file);
+  const endings = [".", '"', "'", "`"].map((end) => `/${stem}${end}`);
+  const isImported = stem === "index" || texts.some((text) => endings.some((ending) => text.includes(ending)));
+  const tree = isImported ? undefined : await loader.syntaxTree(await readFile(file, "utf8"));
+  const nodes = tree === undefined ? [] : new PolicySource(tree).nodes;
+  return (name) => nodes.filter((node) => node.type === "Identifier" && node.name === name).length === 1;
 }
 
 /** A member such as `level: "advisory"` may be a note for people, but it changes nothing. */

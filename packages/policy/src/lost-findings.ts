@@ -77,6 +77,9 @@ function resultInForEach(node: Node, source: PolicySource): string | undefined {
     : undefined;
 }
 
+/** The names of lists of what has given no finding. */
+const holdsNoFindings = /^"(?:checked|excluded|exempt|ignored|passed|seen|skipped|visited)/;
+
 /** An error that is only stored, or a list that is only added to. */
 function unreadVariable(node: Node, source: PolicySource): string | undefined {
   if (node.type !== "VariableDeclarator" || !node.init) return undefined;
@@ -91,7 +94,7 @@ function unreadVariable(node: Node, source: PolicySource): string | undefined {
   };
   const isOwn =
     node.init.type === "ArrayExpression" || (node.init.type === "NewExpression" && nameOf(node.init.callee) === "Set");
-  return isOwn && uses !== undefined && uses.length > 0 && uses.every(isAddition)
+  return isOwn && !holdsNoFindings.test(name) && uses !== undefined && uses.length > 0 && uses.every(isAddition)
     ? `A policy adds to ${name} and never reads it. ${advice}`
     : undefined;
 }

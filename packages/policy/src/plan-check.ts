@@ -5,6 +5,7 @@ import { createSecretMasker, type Plan, sensitiveTexts } from "@landform/plan";
 import { schemaOf } from "./add-changes.js";
 import { type ApplyCheck, Rechecks } from "./apply-check.js";
 import { buildInput } from "./build-input.js";
+import { keptStateOf } from "./kept-state.js";
 import type { PolicyRuntime } from "./load-policies.js";
 import type { PlanToCheck } from "./plan-to-check.js";
 import type { Policy } from "./policy.js";
@@ -24,6 +25,7 @@ export class PlanCheck {
   /** For each policy, the keys of the slots in which it has read an unknown value. */
   readonly #unknowns = new Map<Policy, Set<string>>();
   readonly #copies: SpareCopies;
+  readonly #dryCopies: SpareCopies;
   /** The policies that have taken the same steps as a fresh copy, for the whole plan. */
   readonly #stateless = new Set<Policy>();
   /** For a policy that is an object, the keys of the slots that it reads when it is shown the plan once more. */
@@ -36,7 +38,8 @@ export class PlanCheck {
     this.#subject = subject;
     this.#runtime = runtime;
     this.#input = buildInput(subject);
-    this.#copies = new SpareCopies({ policies, runtime });
+    this.#copies = new SpareCopies({ policies, runtime }, { isDry: false });
+    this.#dryCopies = new SpareCopies({ policies, runtime }, { isDry: true });
   }
 
   get names(): readonly string[] {
@@ -101,26 +104,41 @@ export class PlanCheck {
         onLate: (finding) => void (trialSite === undefined && this.#late.push(finding)),
         trialSite,
       });
-    let result = await run({ policy, runtime: this.#runtime });
-    if (hasErrors(result.findings)) return result;
+    const runOriginal = (): Promise<ObservedResult> => run({ policy, runtime: this.#runtime });
     if (this.#runtime.objects.has(policy)) {
-      if (unread.size === 0) return result;
-      const reread = await this.#rereadBy(policy);
+      const kept = await keptStateOf(policy, this.#subject.plan, this.#runtime.loader);
+      const result = await kept.without(runOriginal);
+      if (hasErrors(result.findings) || unread.size === 0) return result;
+      const reread = await kept.without(() => this.#rereadBy(policy));
       return [...unread].every((key) => reread.has(key)) ? result : keepsState(policy);
     }
+    let result = await runOriginal();
+    if (hasErrors(result.findings)) return result;
     // A policy may remember what it has checked, or a value that was unknown, so a fresh copy decides.
     if (learned.length > 0 && !this.#stateless.has(policy)) {
-      const { value: copy, diagnostics } = await this.#copies.take(policy, true);
-      if (copy === undefined) return { findings: diagnostics, hasFailed: true };
+      const { value: fresh, diagnostics } = await this.#runAfresh(policy, run);
+      if (fresh === undefined) return { findings: diagnostics, hasFailed: true };
       const { steps } = result.observation;
-      result = await run(copy);
+      result = fresh;
       if (hasErrors(result.findings)) return result;
       if (items === this.#input.whole && isDeepStrictEqual(steps, result.observation.steps))
         this.#stateless.add(policy);
     }
     const types = learned.length === 0 ? result.observation.types.problems(this.#subject) : [];
-    const misses = await costlyNearMisses(policy, result, { copies: this.#copies, run });
+    const misses = await costlyNearMisses(policy, result, { copies: this.#dryCopies, run });
     return { findings: [...result.findings, ...types, ...misses], hasFailed: false };
+  }
+
+  /** The original has just had the policy's effects, so the copy repeats them only if it cannot decide without. */
+  async #runAfresh(
+    policy: Policy,
+    run: (copy: PolicyCopy) => Promise<ObservedResult>,
+  ): Promise<WithDiagnostics<ObservedResult | undefined>> {
+    const { value: dryCopy } = await this.#dryCopies.take(policy, true);
+    const dry = dryCopy && (await run(dryCopy));
+    if (dry?.observation.isCutShort === false) return { value: dry, diagnostics: [] };
+    const { value: copy, diagnostics } = await this.#copies.take(policy, true);
+    return { value: copy && (await run(copy)), diagnostics };
   }
 
   /** An object cannot be loaded again. If it skips a value for the plan that it first read it in, it has kept state. */

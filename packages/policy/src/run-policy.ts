@@ -43,7 +43,7 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
   const name = quoted(policy.name);
   const extra = { kind: "policy", policy: policy.name } as const;
   const findings: Diagnostic[] = [];
-  let report = (finding: Diagnostic): void => void findings.push(finding);
+  let report = (finding: Diagnostic): void => void (observation.isCutShort || findings.push(finding));
   let mistake: Error | undefined;
   const fail = (message: string): never => {
     mistake ??= new Error(message);
@@ -77,7 +77,7 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
   };
   let hasThrownVerdict = false;
   const noteThrown = (error: unknown): never => {
-    hasThrownVerdict = mistake === undefined && !(error instanceof TypeError);
+    hasThrownVerdict = mistake === undefined && !observation.isCutShort && !(error instanceof TypeError);
     throw error;
   };
   const listed: Reader["listed"] = (view, names) => observation.copies.noteListing(view, names);
@@ -88,7 +88,7 @@ export async function runPolicy(policy: Policy, run: PolicyRun): Promise<Observe
   );
   observer.current = undefined;
   input.setReader(undefined);
-  report = run.onLate;
+  if (!observation.isCutShort) report = run.onLate;
   const failures = diagnostics.map((failure) => ({
     ...failure,
     extra,

@@ -14,15 +14,22 @@ export class SpareCopies {
   readonly #originals: LoadedPolicies;
   #spare: LoadedPolicies | undefined;
   readonly #used = new Set<Policy>();
+  readonly #isDry: boolean;
+  #needsEffects = false;
 
-  constructor(originals: LoadedPolicies) {
+  /** Dry copies print, write and send nothing. */
+  constructor(originals: LoadedPolicies, { isDry }: { readonly isDry: boolean }) {
     this.#originals = originals;
+    this.#isDry = isDry;
   }
 
-  /** No value if the files can no longer be loaded. */
+  /** No value if the files can no longer be loaded. No value and no error if they cannot be loaded without an effect. */
   async take(original: Policy, mustBeFresh: boolean): Promise<WithDiagnostics<PolicyCopy | undefined>> {
+    if (this.#needsEffects) return { value: undefined, diagnostics: [] };
     if (this.#spare === undefined || (mustBeFresh && this.#used.has(original))) {
-      const { value, diagnostics } = await this.#originals.runtime.reload();
+      const { value, diagnostics } = await this.#originals.runtime.reload(this.#isDry);
+      this.#needsEffects = value.runtime.observer.hasBlockedEffect;
+      if (this.#needsEffects) return { value: undefined, diagnostics: [] };
       if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
       this.#spare = value;
       this.#used.clear();

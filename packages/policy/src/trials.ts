@@ -5,6 +5,7 @@ import type { ObservedResult } from "./run-policy.js";
 import type { PolicyCopy, SpareCopies } from "./spare-copies.js";
 
 export interface Trials {
+  /** Dry ones: a trial must not repeat what the policy does, or announce a finding that it has not made. */
   readonly copies: SpareCopies;
   /** Runs a copy on the same input as the original, with the near miss at `site` as a match. */
   readonly run: (copy: PolicyCopy, site: string) => Promise<ObservedResult>;
@@ -34,13 +35,14 @@ async function trial(
 ): Promise<readonly Diagnostic[]> {
   const { value: copy, diagnostics } = await trials.copies.take(policy, mustBeFresh);
   if (copy === undefined) return diagnostics;
-  const { verdicts, observation } = await trials.run(copy, miss.key);
+  const { verdicts, observation, hasFailed } = await trials.run(copy, miss.key);
+  if (hasFailed && verdicts.length === 1 && original.observation.nearMisses.shapeTests.has(miss.key)) return [];
   const isNew = ({ address, detail }: Diagnostic): boolean =>
     !original.verdicts.some((each) => each.address === address && each.detail === detail);
   const lost =
     verdicts.find(({ severity }) => severity === "error") ??
     (verdicts.length > original.verdicts.length ? verdicts.find(isNew) : undefined);
-  const isDoubtful = lost !== undefined || !observation.nearMisses.found.has(miss.key);
+  const isDoubtful = lost !== undefined || !(observation.isCutShort || observation.nearMisses.found.has(miss.key));
   if (isDoubtful && !copy.isFresh) return trial(policy, miss, original, trials, true);
   if (lost === undefined) return [];
   const { severity, address } = lost;

@@ -4,6 +4,7 @@ import path from "node:path";
 import type { Program } from "@babel/types";
 import { fileProblem, type WithDiagnostics } from "@landform/diagnostics";
 import { BackgroundWork } from "./background-work.js";
+import { type BlockEffect, DryRun } from "./dry-run.js";
 import { FileChanges } from "./file-changes.js";
 import { Compiler } from "./modules/compiler.js";
 import type { FunctionCopies } from "./modules/function-copies.js";
@@ -41,6 +42,11 @@ export interface LoaderOptions {
   readonly awaitsConnections?: boolean;
   /** With `awaitsBackgroundWork`: a failed `console.assert` is a failure. */
   readonly enforcesAssertions?: boolean;
+  /**
+   * With `awaitsBackgroundWork`: makes this a dry run. What the code prints or appends to a file is discarded. In place of
+   * any other write, a connection or a process, this is called. The `observer` has to do that for the user's own `fetch`.
+   */
+  readonly blockEffect?: BlockEffect | undefined;
   /** The entries of `landform` that `require` can also load. */
   readonly preload?: readonly string[];
   /** The files for which `import.meta.main` and `require.main === module` are true. */
@@ -76,6 +82,8 @@ export interface Loader {
   waitFor(promise: Promise<void>): void;
   /** Parse a text, and run none of it. `undefined` if it is invalid. */
   syntaxTree(source: string): Promise<Program | undefined>;
+  /** For a function that Node has loaded: the values of the variables that it uses, also through others of its file. */
+  capturedValues(callee: object): Promise<ReadonlySet<unknown>>;
   /** For an inline program, which diagnostics call `file`. */
   functionCopies(file: string): Promise<FunctionCopies>;
 }
@@ -97,6 +105,7 @@ export async function createLoader(options: LoaderOptions = {}): Promise<Loader>
     syntaxTree: (source) => syntaxTree(source, options.cacheDirectory),
     fail: (error) => work?.fail(error),
     waitFor: (promise) => work?.track(promise),
+    capturedValues: async (callee) => (await import("./modules/closures.js")).capturedValues(callee),
     functionCopies: async (file) => new (await import("./modules/function-copies.js")).FunctionCopies(loader, file),
     async load(file, { source, ...run }) {
       let bytes: Uint8Array;
@@ -122,6 +131,7 @@ async function createModuleSystem(
   {
     modules: entries = {},
     installationUrl = (url) => url,
+    blockEffect,
     cacheDirectory,
     env,
     enforcesAssertions,
@@ -135,10 +145,12 @@ async function createModuleSystem(
   fileChanges: FileChanges,
 ): Promise<ModuleSystem> {
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
-  const process = userProcess(env, work, (): string | undefined => modules.mainFile);
+  const dryRun = blockEffect && new DryRun(blockEffect);
+  const process = userProcess(env, work, (): string | undefined => modules.mainFile, dryRun?.output);
+  const console = dryRun?.globals.console ?? errorConsole;
   const runtime = {
     checkTimeLimit,
-    console: enforcesAssertions === true && work !== undefined ? assertingConsole(work) : errorConsole,
+    console: enforcesAssertions === true && work !== undefined ? assertingConsole(console, work) : console,
     process,
     structuredClone,
     work,
@@ -154,7 +166,8 @@ async function createModuleSystem(
     files,
     runtime,
     fileChanges: operations && fileChanges,
-    global: work === undefined ? globalThis : userGlobal(process),
+    dryRun,
+    global: work === undefined ? globalThis : userGlobal({ process, ...dryRun?.globals }),
     mainFiles: new Set(mainFiles.map(realPathOf)),
     treatment: operations ? "checked" : observer ? "observed" : "plain",
     sharesPackages: work === undefined,

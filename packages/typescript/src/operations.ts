@@ -69,9 +69,9 @@ export interface Operations {
 
 /**
  * How a handler discards an error: it prints it, it does nothing for a single statement whose only result was that error,
- * or it does nothing for code that may expect the error.
+ * or it does nothing for code that may expect the error. With `fallsBack`, it prints the error of code that only assigns a value.
  */
-export type Handling = "prints" | "drops" | "skips";
+export type Handling = "prints" | "drops" | "skips" | "fallsBack";
 
 /** For code that gets real values, and is only watched. `value === undefined` reaches it as `hasType`. */
 export interface Observer extends Omit<Operations, "returned" | "capture" | "define" | "defineMember"> {

@@ -3,6 +3,7 @@ import { Console } from "node:console";
 import { realpathSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
+import type { Writable } from "node:stream";
 import { format } from "node:util";
 import type { BackgroundWork } from "./background-work.js";
 
@@ -18,22 +19,23 @@ export const errorConsole: Console = new Proxy(console, {
   },
 });
 
-/** `errorConsole`, whose `assert` fails `work` in place of printing. */
-export function assertingConsole(work: BackgroundWork): Console {
+/** `base`, whose `assert` fails `work` in place of printing. */
+export function assertingConsole(base: Console, work: BackgroundWork): Console {
   const assert = (condition: unknown, ...message: readonly unknown[]): void => {
     if (!condition) work.fail(new Error(`console.assert does not hold. ${format(...message)}`.trim()));
   };
-  return new Proxy(errorConsole, { get: (target, name) => (name === "assert" ? assert : Reflect.get(target, name)) });
+  return new Proxy(base, { get: (target, name) => (name === "assert" ? assert : Reflect.get(target, name)) });
 }
 
 /**
  * `process` with the variables of `env`, and with `mainFile` as the script that was started. With `work`, exiting,
- * changing the directory or setting a failing exit code fails that.
+ * changing the directory or setting a failing exit code fails that. `output` replaces the standard streams.
  */
 export function userProcess(
   env: Environment | undefined,
   work: BackgroundWork | undefined,
   mainFile: () => string | undefined,
+  output?: Writable,
 ): NodeJS.Process {
   if (work === undefined) return process;
   const refuse = (message: string): never => {
@@ -56,6 +58,7 @@ export function userProcess(
       if (realpathSync(directory) !== realpathSync("."))
         refuse("process.chdir would move landform itself. Build paths from import.meta.dirname.");
     },
+    ...(output && { stdout: output, stderr: output }),
     exitCode: undefined,
     exit: () => refuse("process.exit would end landform itself. Return, or throw an error."),
   };
@@ -76,19 +79,21 @@ interface ChangedGlobal {
 /** The globals that users' code and its packages have set. Each is on the real object, where plain names find it. */
 const changedGlobals = new Map<PropertyKey, ChangedGlobal>();
 
-/** `globalThis` for a new run, without what other runs have added or will add. */
-export function userGlobal(ownProcess: NodeJS.Process): object {
+/** `globalThis` for a new run, without what other runs have added or will add. `replaced` are its own members. */
+export function userGlobal(replaced: object): object {
   for (const [name, { value, original }] of changedGlobals) {
     if (!Object.is(Reflect.get(globalThis, name), value)) continue;
     if (original === undefined) Reflect.deleteProperty(globalThis, name);
     else Reflect.defineProperty(globalThis, name, original);
   }
   changedGlobals.clear();
-  const own = new Map<PropertyKey, unknown>([["process", ownProcess]]);
+  const own = new Map<PropertyKey, unknown>(Object.entries(replaced));
   const isForeign = (name: PropertyKey): boolean =>
     changedGlobals.has(name) && changedGlobals.get(name)?.original === undefined;
   const isReal = (name: PropertyKey): boolean => !own.has(name) && !isForeign(name) && name in globalThis;
   const change = (name: PropertyKey, write: () => boolean): boolean => {
+    // A wrapper of a replaced member must not reach other code.
+    if (Object.hasOwn(replaced, name)) return true;
     const { original } = changedGlobals.get(name) ?? { original: Object.getOwnPropertyDescriptor(globalThis, name) };
     const isWritten = write();
     const value: unknown = Reflect.get(globalThis, name);

@@ -35,7 +35,7 @@ export function observedCall(call: Call, observation: Observation): Callable | u
   if (/^console\.(?!assert)/.test(name))
     return (...args) => {
       for (const value of args) failures.printed(value);
-      return observation.isTrial ? undefined : invoke(args);
+      return invoke(args);
     };
   if (searches.has(callee)) return (...args) => search(call, args, observation);
   if (is(Object.hasOwn) || /(?:^|\.)has(?:In)?$/.test(name))
@@ -60,8 +60,9 @@ export function observedCall(call: Call, observation: Observation): Callable | u
   if (is(valueAt) || is(Reflect.get(Map.prototype, "get")))
     return (...args) => {
       const result = invoke(args);
-      if (!is(valueAt)) observation.types.noteSearch(receiver, args[0]);
-      if (result === null) nearMisses.noteRead(args[0], result);
+      if (is(valueAt)) failures.notePlanRead();
+      else observation.types.noteSearch(receiver, args[0]);
+      if (result === null) nearMisses.noteRead(args[0], args[1], result);
       return result;
     };
   if (is(Reflect.get(Promise, "allSettled")) && receiver === Promise)

@@ -11,7 +11,11 @@ const advice = "Report each finding with deny or warn.";
 export class LostFailures {
   /** For the errors whose cause is known: the ways of discarding them that are mistakes. */
   readonly #lostBy = new WeakMap<Error, readonly Handling[]>();
-  #hasAwaited = false;
+  /** The policy has read from the plan since it last waited for something. */
+  #hasReadPlan = false;
+  /** That was so at its last condition. */
+  #isDecidedByPlan = false;
+  readonly #own = new WeakSet<Error>();
   /** Each gives an error unless the policy has made up for it by the end. */
   readonly #suspects = new Map<unknown, (hasWarned: boolean) => Error | undefined>();
 
@@ -27,18 +31,37 @@ export class LostFailures {
     this.#lostBy.set(error, isUnknown(operand) ? [] : isAbsent ? ["prints"] : ["prints", "drops", "skips"]);
   }
 
-  /** Until the policy has waited for something, an error that it creates is about the plan. */
+  /** An error that follows a test of the plan is a finding. One that follows a test of some answer is about that work. */
   noteOwnError(error: Error): void {
-    if (!this.#hasAwaited && !isViolation(error)) this.#lostBy.set(error, ["prints"]);
+    if (!this.#isDecidedByPlan || isViolation(error)) return;
+    this.#lostBy.set(error, ["prints"]);
+    this.#own.add(error);
+  }
+
+  notePlanRead(): void {
+    // Several async functions may take turns, and one that ends does not await.
+    if (!this.#hasReadPlan) queueMicrotask(() => this.#forgetReads());
+    this.#hasReadPlan = true;
+  }
+
+  noteCondition(): void {
+    this.#isDecidedByPlan = this.#hasReadPlan;
+  }
+
+  #forgetReads(): void {
+    this.#hasReadPlan = false;
+    this.#isDecidedByPlan = false;
   }
 
   noteAwait(value: unknown): void {
-    this.#hasAwaited = true;
+    this.#forgetReads();
     if (value instanceof Promise) awaited.add(value);
   }
 
   discarded(error: unknown, handling: Handling): void {
-    const lost = this.#lossOf(error, handling);
+    const isFallback = handling === "fallsBack";
+    if (isFallback && error instanceof Error && this.#own.has(error)) this.#lostBy.delete(error);
+    const lost = this.#lossOf(error, isFallback ? "prints" : handling);
     if (lost !== undefined) this.#suspects.set(error, () => lost);
   }
 

@@ -20,6 +20,10 @@ export interface NearMiss extends Site {
 export class NearMisses {
   /** By the key of their site. */
   readonly found = new Map<string, NearMiss>();
+  /** The sites that ask whether an object has a member, which the policy then reads: they check its shape, not its value. */
+  readonly shapeTests = new Set<string>();
+  /** For each object and name that a test for a member was about, its site. */
+  readonly #asked = new Map<unknown, Map<unknown, string>>();
   readonly #files: UserFiles;
   readonly #trialSite: string | undefined;
   /** The last null that the policy read was in its own data, where it may differ from `undefined` on purpose. */
@@ -32,7 +36,9 @@ export class NearMisses {
   }
 
   /** `source` is the value of the plan that `member` was read from, or of which its owner is a copy. */
-  noteRead(source: unknown, member: unknown): void {
+  noteRead(source: unknown, name: unknown, member: unknown): void {
+    const site = this.#asked.get(source)?.get(name);
+    if (site !== undefined) this.shapeTests.add(site);
     if (member === null) this.#isOwnNull = viewKind(source) === undefined;
     this.#isAfterAbsentKey = member === undefined && viewKind(source) === "data";
   }
@@ -57,7 +63,10 @@ export class NearMisses {
   lacks(object: unknown, key: unknown): boolean {
     if (viewKind(object) !== "attributes") return false;
     const member: unknown = Object.getOwnPropertyDescriptor(object, String(key))?.value;
-    return member === null ? this.#meet(advice.unset) : this.isFalsy(member);
+    if (member !== null && !hasNoBlocks(member)) return false;
+    const site = currentSite(this.#files);
+    this.#asked.set(object, (this.#asked.get(object) ?? new Map()).set(key, site.key));
+    return this.#meet(member === null ? advice.unset : advice.blocks, site);
   }
 
   hasIndex(list: unknown, key: unknown): boolean {
@@ -70,9 +79,9 @@ export class NearMisses {
     return otherForms(sought).some(has) && this.#meet(Array.isArray(sought) ? advice.list : advice.type);
   }
 
-  #meet(text: string | undefined): boolean {
+  #meet(text: string | undefined, knownSite?: Site): boolean {
     if (text === undefined) return false;
-    const site = currentSite(this.#files);
+    const site = knownSite ?? currentSite(this.#files);
     this.found.set(site.key, { ...site, advice: text });
     return site.key === this.#trialSite;
   }

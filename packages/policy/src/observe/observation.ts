@@ -20,7 +20,8 @@ export class Observation {
   readonly failures = new LostFailures();
   readonly copies: Copies;
   readonly types: SoughtTypes;
-  readonly isTrial: boolean;
+  /** In a dry run: it has come to an effect that was blocked, so what it does from there on means nothing. */
+  isCutShort = false;
   /** The promise of the async function that has just been called. */
   lastResult: unknown;
   /** How often it has taken each kind of step. A check without state takes the same ones for the same plan. */
@@ -30,7 +31,6 @@ export class Observation {
     this.nearMisses = new NearMisses(files, trialSite);
     this.copies = new Copies(fail);
     this.types = new SoughtTypes(types, files);
-    this.isTrial = trialSite !== undefined;
   }
 
   /** Returns what to take for `value` as a condition. */
@@ -43,5 +43,6 @@ export class Observation {
 
   countCondition(isMet: boolean): void {
     this.steps[isMet ? "met" : "unmet"]++;
+    this.failures.noteCondition();
   }
 }

@@ -12,6 +12,18 @@ export class PolicyObserver {
   /** That of the check that is running. */
   current: Observation | undefined;
   readonly stored = new StoredPolicies();
+  /** For a dry run: the loader's option of this name. */
+  readonly blockEffect: (() => never) | undefined;
+  hasBlockedEffect = false;
+
+  constructor(isDry: boolean) {
+    const block = (): never => {
+      this.hasBlockedEffect = true;
+      if (this.current !== undefined) this.current.isCutShort = true;
+      throw new Error("A dry run of a policy has no effects.");
+    };
+    this.blockEffect = isDry ? block : undefined;
+  }
 
   /** The loader's `observer`. */
   readonly operations = (files: UserFiles): Observer => {
@@ -99,8 +111,9 @@ export class PolicyObserver {
     if (current === undefined) return;
     current.steps.reads++;
     if (viewKind(object) === undefined) current.types.noteSearch(object, name);
+    else current.failures.notePlanRead();
     if (member === undefined && typeof name === "string") current.copies.checkMissing(object, name);
-    current.nearMisses.noteRead(member === null ? current.copies.sourceOf(object) : object, member);
+    current.nearMisses.noteRead(member === null ? current.copies.sourceOf(object) : object, name, member);
   }
 
   #iterate(value: unknown): unknown {
@@ -137,7 +150,8 @@ export class PolicyObserver {
 
   #callee(callee: unknown, receiver: unknown, name: string): Callable {
     if (!isCallable(callee)) throw this.#fault(`${name || "The value"} is not a function`, receiver ?? false);
-    const { current } = this;
+    const { current, blockEffect } = this;
+    if (blockEffect !== undefined && [callee, receiver].includes(globalThis.fetch)) return blockEffect;
     if (current !== undefined) {
       current.steps.calls++;
       current.lastResult = undefined;

@@ -30,10 +30,7 @@ export class SoughtTypes {
     for (const name of names) this.noteComparison(key, name);
   }
 
-  /**
-   * A diagnostic for each type that its provider does not have. Another version of the provider may have it, so it is an
-   * error only if the plan has a type of the same last word, and the policy looks for no real type like that.
-   */
+  /** A warning for each type that its provider does not have. It is no error, because another version may have it. */
   problems(subject: PlanToCheck): readonly Diagnostic[] {
     const planned = [...this.#planned].map(String);
     const names = [...this.#sought.keys()].filter((name) => /^[a-z\d]+(?:_[a-z\d]+)+$/.test(name));
@@ -46,8 +43,7 @@ export class SoughtTypes {
       const guess = meant.length > 0 ? ` Did you mean ${meant.join(" or ")}?` : "";
       const detail = `A policy looks for the type ${quoted(name)}, which no provider of the plan has.${guess} If another version of the provider has it, match it with a regular expression.`;
       const range = this.#sought.get(name)?.range;
-      const severity = meant.length > 0 ? "error" : "warning";
-      return [{ severity, summary: "Unknown type in a policy", detail, ...(range && { subject: range }) }];
+      return [{ severity: "warning", summary: "Unknown type in a policy", detail, ...(range && { subject: range }) }];
     });
   }
 }

@@ -202,14 +202,31 @@ it("refuses an object that has cached only some unknown values", async () => {
   expect(await project.state.list()).toEqual(["terraform_data.a", "terraform_data.setting"]);
 });
 
-it("refuses an object that skips the changes that it has seen", async () => {
+it("checks again with an object that skips the changes that it has seen", async () => {
   const seen = new Set();
   const check = ({ changes }) =>
     !changes.some((each) => !seen.has(each.address) && seen.add(each.address) && isPublic(each));
   writeFileSync("main.tf", setting + bucket("a", late));
   const project = await open({ directory: ".", policies: [{ name: "p", check }] });
-  expect(await findingsOf(project.apply(await project.plan()))).toEqual([
-    expect.stringContaining("does not read it again"),
-  ]);
+  expect(await findingsOf(project.apply(await project.plan()))).toEqual(["error The check returned false."]);
   expect(await project.state.list()).toEqual(["terraform_data.setting"]);
+});
+
+it("hides from an object what it has stored for the plan, and keeps that and the caller's additions", async () => {
+  const kept = { acls: new Map(), byName: {}, log: ["start"] };
+  const banned = new Set();
+  const aclOf = ({ name, after }) => {
+    kept.byName[name] ??= after.input.acl;
+    if (!kept.acls.has(name)) kept.acls.set(name, kept.byName[name]);
+    kept.log.push(`${kept.log.length} ${isUnknown(after.input.acl)}`);
+    return kept.acls.get(name);
+  };
+  const check = ({ changes }) => !banned.has(aclOf(changes.find(({ name }) => name === "a")));
+  writeFileSync("main.tf", setting + bucket("a", late));
+  const project = await open({ directory: ".", policies: [{ name: "p", check }] });
+  await project.plan();
+  const plan = await project.plan();
+  banned.add("public");
+  expect(await findingsOf(project.apply(plan))).toEqual(["error The check returned false."]);
+  expect(kept.log.slice(0, 5)).toEqual(["start", "1 true", "2 true", "2 true", "2 false"]);
 });

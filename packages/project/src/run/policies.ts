@@ -49,11 +49,15 @@ export async function openPolicies(
   return { value: { reviewers: [reviewer], withSources }, diagnostics };
 }
 
-async function load(sources: readonly PolicySource[], env: Environment): Promise<WithDiagnostics<LoadedPolicies>> {
+async function load(
+  sources: readonly PolicySource[],
+  env: Environment,
+  isDry = false,
+): Promise<WithDiagnostics<LoadedPolicies>> {
   const { openLoader, timeLimitMs } = await import("../typescript-loader.js");
   const { cloneValue, Definitions, loadPolicies, PolicyObserver } = await import("@landform/policy/check");
   const definitions = new Definitions();
-  const observer = new PolicyObserver();
+  const observer = new PolicyObserver(isDry);
   const entry = { ...(await import("@landform/policy")), definePolicy: definitions.define };
   const loader = await openLoader(env, {
     awaitsBackgroundWork: true,
@@ -61,8 +65,9 @@ async function load(sources: readonly PolicySource[], env: Environment): Promise
     modules: { "landform/policy": async () => entry },
     structuredClone: cloneValue,
     observer: observer.operations,
+    blockEffect: observer.blockEffect,
   });
-  const reload = (): Promise<WithDiagnostics<LoadedPolicies>> => load(sources, env);
+  const reload = (isCopyDry: boolean): Promise<WithDiagnostics<LoadedPolicies>> => load(sources, env, isCopyDry);
   const runtime = {
     loader,
     definitions,

@@ -1,10 +1,12 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { valueAt } from "@landform/policy";
 import { attr, block, defineProvider, defineResource, types } from "@landform/provider-sdk";
 import { open } from "landform";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { useOwnFolders } from "../../../../tests/own-folder.js";
 
 useOwnFolders();
@@ -137,6 +139,9 @@ it.each([
   [{ "a.ts": `export const make = () => ${denying};\nmake();` }, "It ran."],
   [{ "a.ts": `${fine}export const make = () => ${denying};` }, "nothing uses it"],
   [{ "a.ts": `${fine}export function check2({ deny }) { deny("No."); }` }, "nothing uses it"],
+  [{ "a.ts": `${fine}export function check({ deny }) { deny("No."); }` }, "nothing uses it"],
+  [{ "a.ts": `${fine}class Rule { check() {} }\nexport class Mine extends Rule {}` }, "nothing uses it"],
+  [{ "a.ts": 'export function check({ deny }) { deny("It ran."); }\nexport default { name: "p", check };' }, "It ran."],
   [{ "a.ts": 'export default { name: "p", check(_, report) { report?.("No."); } };' }, "gets only one argument"],
   [
     { "a.ts": 'export default { name: "p", check: ({ workspace }) => workspace.name !== "a" };' },
@@ -256,6 +261,7 @@ it.each([
   [each("if (c.isImport) deny;"), "without calling it"],
   [`const found: string[] = []; ${each("found.push(c.name);")}`, "never reads it"],
   [`const found = []; ${each("found.push(c.name);")} if (found.length > 9) deny("No.")`, undefined],
+  [`const skipped = []; ${each("skipped.push(c.name);")}`, undefined],
   ['const timer = setTimeout(() => deny("No."), 9e6); timer.unref()', "Remove unref"],
   ['const timer = setTimeout(() => deny("Too slow."), 9e6); timer.unref(); clearTimeout(timer)', undefined],
   ['setTimeout(() => console.warn("slow"), 9e6).unref()', undefined],
@@ -290,14 +296,22 @@ it.each([
   ["report(![1].every(async () => false))", "promise as a condition"],
   ["try { disk.zones[0].some(); } catch {}", "some is not a function"],
   ["try { disk.encrypted.a; } catch (error) { console.debug(); }", "goes on"],
-  ['try { throw new Error("No."); } catch { console.debug(); }', "goes on"],
+  ['try { if (disk.zones.length > 0) throw new Error("No."); } catch { console.debug(); }', "goes on"],
+  ['try { await null; if (disk.zones.length > 0) throw new Error("No."); } catch { console.debug(); }', "goes on"],
+  ['assert("encrypted" in disk)', "never undefined"],
+  ['assert("encrypted" in disk); report(disk.encrypted === false)', undefined],
+  ["try { if (!(await false)) throw new Error(`Not sent: ${c.address}`); } catch { console.debug(); }", undefined],
+  [
+    'let n = 1; const get = () => { if (n) throw new Error("No."); }; try { n = get(); } catch { console.debug(); }',
+    undefined,
+  ],
   ["assert(disk.backup)", "Test its length"],
   ["await Promise.allSettled([(async () => assert.equal(1, 2))()])", "goes on"],
   ["const parse = (v) => JSON.parse(v); parse('{\"success\": false}')", "validation that has failed"],
   ['report({ ...c }.action === "create")', 'no member "action"'],
   ['report(valueAt(c, "tags"))', 'no member "tags"'],
   ["for (const key in changes) report(key.type)", "of an index"],
-  ['const is = (type) => c.type === type; report(is("demo_storage_bucket"))', 'Did you mean "demo_bucket"?'],
+  ['const is = (type) => c.type === type; report(is("demo_storage_bucket"))', /^warning .*Did you mean "demo_bucket"/],
   ["report({ demo_queue: true }[c.type])", /^warning .*"demo_queue"/],
   ["if (disk.encrypted === undefined) warn('No.')", /^warning .*would have warned/],
   ["report(disk.encrypted !== undefined && disk.encrypted !== null)", undefined],
@@ -326,6 +340,34 @@ it.each([
   const text = await outcome([path.resolve("policies")], disk);
   expect(text).toMatch(typeof want === "string" ? /^error / : (want ?? /^$/));
   if (typeof want === "string") expect(text).toContain(want);
+});
+
+it.each([
+  ["", 'fs.appendFileSync("log", "x"); TEST', ""],
+  ["", 'fs.appendFileSync("log", "x"); if (!disk.backup) deny("No.")', "Test its length"],
+  ['fs.writeFileSync("log", "");', 'await fs.promises.appendFile("log", "x"); TEST', ""],
+  ["", 'TEST execSync("echo x >> log")', ""],
+  ["", "try { await fetch(url); } catch { deny('Unreachable.'); } TEST", ""],
+  ["", "TEST await send(url)", ""],
+  ["", "TEST await new Promise((done) => http.get(url, (answer) => answer.resume().on('end', done)))", ""],
+])("has the effect of %s %s once, although a test nearly holds", async (start, body, want) => {
+  const server = createServer((_, response) => {
+    appendFileSync("log", "x");
+    response.setHeader("connection", "close").end();
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  write({
+    "a.ts": `import { execSync } from "node:child_process"; import fs from "node:fs"; import http from "node:http"; import send from "pack";
+    const url = "http://127.0.0.1:${Object(server.address()).port}"; ${start}
+    export default { name: "p", async check({ changes: [, { after: disk }], deny }) {
+      ${body.replace("TEST", 'if (typeof disk.encrypted !== "undefined" && disk.encrypted) deny("No.");')} } };`,
+  });
+  mkdirSync("policies/node_modules/pack", { recursive: true });
+  writeFileSync("policies/node_modules/pack/index.js", "module.exports = (url) => fetch(url).then(() => {});");
+  const text = await outcome([path.resolve("policies")], { "disk.tf": 'resource "demo_disk" "d" {}' });
+  expect(text).toEqual(want && expect.stringContaining(want));
+  expect(readFileSync("log", "utf8").trim()).toBe("x");
 });
 
 it("lists a provider that has no block", async () => {

@@ -4,13 +4,19 @@ import { type Babel, type BabelFile, type NodePath, runtimeName } from "./babel.
 
 type Types = Babel["types"];
 
+/** What to call a handler that does nothing, and one that only prints. */
+interface Kinds {
+  readonly silent: Handling;
+  readonly printing: Handling;
+}
+
 /** A Babel plugin for what an `Observer` needs besides `Operations`. It must come before `instrumentOperations`. */
 export function instrumentOutcomes({ template, types }: Babel): object {
   const call = (name: string, ...args: readonly t.Expression[]): t.CallExpression =>
     types.callExpression(template.expression.ast(`${runtimeName}.${name}`), [...args]);
   /** Returns the handler's parameter, which it may not have had. */
-  const report = (parameter: t.Node | null | undefined, body: t.BlockStatement, silent: Handling) => {
-    const handling = handlingIn(body, silent, types);
+  const report = (parameter: t.Node | null | undefined, body: t.BlockStatement, kinds: Kinds) => {
+    const handling = handlingIn(body, kinds, types);
     const error = parameter ?? types.identifier(`${runtimeName}Error`);
     if (handling === undefined || error.type !== "Identifier") return undefined;
     body.body.unshift(
@@ -25,14 +31,15 @@ export function instrumentOutcomes({ template, types }: Babel): object {
         const [only, ...others] = block.body;
         const isOneCall = others.length === 0 && only?.type === "ExpressionStatement" && isCall(only.expression);
         const silent = isOneCall && handler.body.body.length === 0 ? "drops" : "skips";
-        handler.param = report(handler.param, handler.body, silent) ?? handler.param ?? null;
+        const printing = block.body.every(isAssignment) ? "fallsBack" : "prints";
+        handler.param = report(handler.param, handler.body, { silent, printing }) ?? handler.param ?? null;
       },
       ExpressionStatement({ node: { expression } }: NodePath<t.ExpressionStatement>): void {
         const last = expression.type === "AwaitExpression" ? expression.argument : expression;
         if (last.type !== "CallExpression" || !isMember(last.callee, "catch")) return;
         const [handler] = last.arguments;
         if (handler?.type !== "ArrowFunctionExpression" || handler.body.type !== "BlockStatement") return;
-        const error = report(handler.params[0], handler.body, "drops");
+        const error = report(handler.params[0], handler.body, { silent: "drops", printing: "prints" });
         if (error !== undefined) handler.params[0] = error;
       },
       BinaryExpression(path: NodePath<t.BinaryExpression>): void {
@@ -62,7 +69,7 @@ export function instrumentOutcomes({ template, types }: Babel): object {
 }
 
 /** `undefined` if the handler does more than print and go on. */
-function handlingIn({ body }: t.BlockStatement, silent: Handling, types: Types): Handling | undefined {
+function handlingIn({ body }: t.BlockStatement, { silent, printing }: Kinds, types: Types): Handling | undefined {
   const acts = body.filter(
     (each) => each.type !== "ContinueStatement" && !types.isReturnStatement(each, { argument: null }),
   );
@@ -70,7 +77,7 @@ function handlingIn({ body }: t.BlockStatement, silent: Handling, types: Types):
     each.type === "ExpressionStatement" &&
     each.expression.type === "CallExpression" &&
     types.matchesPattern(each.expression.callee, "console", true);
-  return acts.length === 0 ? silent : acts.every(prints) ? "prints" : undefined;
+  return acts.length === 0 ? silent : acts.every(prints) ? printing : undefined;
 }
 
 /** Whether the condition around `path` also compares `subject` with null. */
@@ -87,6 +94,10 @@ function testsForNull(path: NodePath<t.Node>, subject: t.Node, types: Types): bo
 
 function isCall(node: t.Expression): boolean {
   return (node.type === "AwaitExpression" ? node.argument : node).type === "CallExpression";
+}
+
+function isAssignment(node: t.Statement): boolean {
+  return node.type === "ExpressionStatement" && node.expression.type === "AssignmentExpression";
 }
 
 function isMember(node: t.Node, name: string): boolean {

@@ -29,7 +29,8 @@ export function withWatchedFiles(id: string, exports: object, changes: FileChang
 
 type Original = (...args: unknown[]) => unknown;
 
-function adapted(exports: object, names: RegExp, adapt: (original: Original) => object): object {
+/** A copy of `exports` in which the functions with these names are replaced. */
+export function adapted(exports: object, names: RegExp, adapt: (original: Original) => object): object {
   const members = Object.entries(Object.getOwnPropertyDescriptors(exports)).map(([name, member]) => {
     const isAdapted = typeof member.value === "function" && names.test(name);
     return [name, isAdapted ? { ...member, value: adapt(member.value) } : member];

@@ -18,21 +18,48 @@ export function closureOf(callee: object): Closure {
   if (text.endsWith("[native code] }")) return { file: undefined, isBuiltIn: true, variables: new Map() };
   const inspector = new Inspector();
   try {
-    const slots = inspector.properties(inspector.remote(callee)).internalProperties ?? [];
-    const slot = (name: string): Runtime.RemoteObject | undefined => slots.find((each) => each.name === name)?.value;
-    const url = inspector.urlOf(slot("[[FunctionLocation]]")?.value?.scriptId);
+    const { scriptId, variables } = inspect(callee, inspector);
+    const url = inspector.urlOf(scriptId);
     const file = url.startsWith("file:") ? fileURLToPath(url) : path.isAbsolute(url) ? url : undefined;
-    const words = new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
-    const variables = new Map<string, unknown>();
-    for (const { value: scope } of inspector.properties(slot("[[Scopes]]")).result) {
-      if (scope?.objectId === undefined || scope.description === "Global") continue;
-      for (const { name, value } of inspector.properties(scope).result)
-        if (words.has(name) && !variables.has(name)) variables.set(name, inspector.local(value));
-    }
-    return { file, isBuiltIn: url.startsWith("node:"), variables };
+    return { file, isBuiltIn: url.startsWith("node:"), variables: variables() };
   } finally {
     inspector.close();
   }
+}
+
+/** The values of the variables that `callee` uses, also through other functions of its file. */
+export function capturedValues(callee: object): ReadonlySet<unknown> {
+  const inspector = new Inspector();
+  try {
+    const file = inspect(callee, inspector).scriptId;
+    const reached = new Set<unknown>([callee]);
+    for (const each of reached) {
+      const found = typeof each === "function" ? inspect(each, inspector) : undefined;
+      if (found?.scriptId === file) for (const value of found?.variables().values() ?? []) reached.add(value);
+    }
+    return reached;
+  } finally {
+    inspector.close();
+  }
+}
+
+function inspect(
+  callee: object,
+  inspector: Inspector,
+): { readonly scriptId: unknown; readonly variables: () => Closure["variables"] } {
+  const slots = inspector.properties(inspector.remote(callee)).internalProperties ?? [];
+  const slot = (name: string): Runtime.RemoteObject | undefined => slots.find((each) => each.name === name)?.value;
+  const variables = (): Closure["variables"] => {
+    const words = new Set(Function.prototype.toString.call(callee).match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
+    const found = new Map<string, unknown>();
+    for (const { value: scope } of inspector.properties(slot("[[Scopes]]")).result) {
+      if (scope?.objectId === undefined || scope.description === "Global") continue;
+      for (const { name, value } of inspector.properties(scope).result)
+        if (words.has(name) && !found.has(name)) found.set(name, inspector.local(value));
+    }
+    return found;
+  };
+  return { scriptId: slot("[[FunctionLocation]]")?.value?.scriptId, variables };
 }
 
 /** Script numbers are never reused in a process. */

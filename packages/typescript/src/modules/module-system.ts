@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import vm from "node:vm";
 import type { ModuleCache } from "jiti";
 import type { BackgroundWork } from "../background-work.js";
+import type { DryRun } from "../dry-run.js";
 import type { FileChanges } from "../file-changes.js";
 import { importPrefix, runtimeSpecifier } from "../instrument/babel.js";
 import type { ImportedName } from "../instrument/imports.js";
@@ -20,6 +21,7 @@ export interface ModuleSystemOptions {
   readonly files: UserFiles;
   /** Receives the uses of files, if they matter. */
   readonly fileChanges: FileChanges | undefined;
+  readonly dryRun: DryRun | undefined;
   /** How the user's own files and packages of components are compiled. */
   readonly treatment: "checked" | "observed" | "plain";
   /** Loads an entry of `landform`. */
@@ -132,11 +134,11 @@ export class ModuleSystem {
       throw new Error(`${id} is not a TypeScript, JavaScript or JSON file. Read it with readFileSync.`);
     const source = readFileSync(id, "utf8");
     const isTypeScript = /\.[cm]?tsx?$/.test(id);
-    const { sharesPackages, compiler, treatment, runtime, global } = this.#options;
+    const { sharesPackages, compiler, treatment, runtime, global, dryRun } = this.#options;
     if (sharesPackages && packageDirectory(id) !== undefined && !isTypeScript && !this.#needsOurEntries(id, source))
       return async ? compiler.importShared(id, import.meta.url).then(asCompiled) : nativeRequire(id);
     if (this.#isUsersCode(id, source)) return this.#compile(id, source, treatment, async && !/\.c[jt]s$/.test(id));
-    const globals = { process: runtime.process, global, globalThis: global };
+    const globals = { process: runtime.process, global, globalThis: global, ...dryRun?.globals };
     const script = isTypeScript || id.endsWith(".mjs") ? undefined : compileScript(id, source, globals);
     return script === undefined ? this.#compile(id, source, "package", async) : this.#runScript(id, source, script);
   }
@@ -236,7 +238,8 @@ export class ModuleSystem {
     if (work === undefined) return nativeRequire(id);
     if (id !== "node:module") {
       const exports = withWatchedFiles(id, nativeRequire(id), this.#options.fileChanges);
-      return this.#remember(id, adaptBuiltIn(id, exports, work, process.env));
+      const adapted = adaptBuiltIn(id, exports, work, process.env);
+      return this.#remember(id, this.#options.dryRun?.builtIn(id, adapted) ?? adapted);
     }
     const ownRequire = (file: string | URL): object =>
       this.#requireFor(String(file).startsWith("file:") ? fileURLToPath(file) : String(file));
@@ -269,7 +272,7 @@ function compileScript(filename: string, source: string, globals: object): Scrip
   try {
     const parameters = ["exports", "require", "module", "__filename", "__dirname"];
     // Unlike a parameter, this lets the file declare its own `process`.
-    const contextExtensions = /\b(?:process|global|globalThis)\b/.test(source)
+    const contextExtensions = new RegExp(`\\b(?:${Object.keys(globals).join("|")})\\b`).test(source)
       ? [Object.assign(Object.create(null), globals)]
       : [];
     return vm.compileFunction(source.replace(/^#!/, "//"), parameters, { filename, contextExtensions });

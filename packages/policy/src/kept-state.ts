@@ -1,0 +1,92 @@
+// A policy that is an object cannot be loaded afresh. Without this, a set of what it has seen would make it skip real values.
+import type { Plan } from "@landform/plan";
+import type { Loader } from "@landform/typescript";
+import type { Policy } from "./policy.js";
+import { isUnknown } from "./policy-value.js";
+
+/** A set, a map, a list or a plain object. */
+interface Collection {
+  entries(): Iterable<readonly [unknown, unknown]>;
+  remove(key: unknown): unknown;
+  /** Put back entries that were removed, and keep what has been added since. */
+  restore(entries: ReadonlyMap<unknown, unknown>): void;
+}
+
+/** By the list of changes, which all copies of a plan share: applying a plan checks it once more. */
+const states = new WeakMap<Plan["changes"], Map<Policy, KeptState>>();
+
+export async function keptStateOf(policy: Policy, { changes }: Plan, loader: Loader): Promise<KeptState> {
+  const ofPlan = states.get(changes) ?? new Map<Policy, KeptState>();
+  const state = ofPlan.get(policy) ?? new KeptState(policy, await loader.capturedValues(policy.check));
+  states.set(changes, ofPlan.set(policy, state));
+  return state;
+}
+
+/** What the runs of a policy for one plan have added to the collections outside of its check. */
+class KeptState {
+  /** The keys of the added entries. */
+  readonly #added = new Map<Collection, Set<unknown>>();
+
+  /** `captured` are the values of the variables that its check uses. */
+  constructor(policy: Policy, captured: Iterable<unknown>) {
+    const reached = new Set<unknown>([...Object.values(policy), ...captured]);
+    for (const holder of [...reached].filter(isPlainData)) for (const each of Object.values(holder)) reached.add(each);
+    for (const value of reached) {
+      const collection = Object.isExtensible(value) ? collectionOf(value) : undefined;
+      if (collection !== undefined) this.#added.set(collection, new Set());
+    }
+  }
+
+  /** Await one run of the policy, during which the collections lack what its earlier runs have added. */
+  async without<T>(run: () => Promise<T>): Promise<T> {
+    const restores = Array.from(this.#added, ([collection, added]) => hide(collection, added));
+    try {
+      return await run();
+    } finally {
+      for (const restore of restores) restore();
+    }
+  }
+}
+
+/** Returns the function that undoes this, and extends `added` by the entries that are new by then. */
+function hide(collection: Collection, added: Set<unknown>): () => void {
+  const before = new Map(collection.entries());
+  // An unknown value may be left from another plan.
+  const hidden = new Map([...before].filter(([key, member]) => added.has(key) || isUnknown(member)));
+  for (const key of [...hidden.keys()].reverse()) collection.remove(key);
+  return () => {
+    collection.restore(hidden);
+    for (const [key] of collection.entries()) if (!before.has(key)) added.add(key);
+  };
+}
+
+function collectionOf(value: unknown): Collection | undefined {
+  if (Array.isArray(value)) {
+    const restore: Collection["restore"] = (entries) => {
+      for (const [index, element] of entries) value.splice(Number(index), 0, element);
+    };
+    return { entries: () => value.entries(), remove: (index) => value.splice(Number(index), 1), restore };
+  }
+  if (value instanceof Set || value instanceof Map) {
+    const restore: Collection["restore"] = (entries) => {
+      for (const [key, member] of entries) {
+        if (value instanceof Set) value.add(key);
+        else if (!value.has(key)) value.set(key, member);
+      }
+    };
+    return { entries: () => value.entries(), remove: (key) => value.delete(key), restore };
+  }
+  if (!isPlainData(value)) return undefined;
+  return {
+    entries: () => Object.entries(value),
+    remove: (key) => Reflect.deleteProperty(value, String(key)),
+    restore: (entries) => void Object.assign(value, { ...Object.fromEntries(entries), ...value }),
+  };
+}
+
+/** Without getters, which could do anything when they are read. */
+function isPlainData(value: unknown): value is object {
+  if (typeof value !== "object" || value === null) return false;
+  if (![null, Object.prototype].includes(Object.getPrototypeOf(value))) return false;
+  return Object.values(Object.getOwnPropertyDescriptors(value)).every((each) => each.writable === true);
+}
