@@ -52,6 +52,7 @@ export { pullState, pushState, readPushedState } from "./operations/push-state.j
 export { editProblems, type StateAccess, type StateOperation, stateOptionsFor } from "./operations/state-access.js";
 export { deleteWorkspace } from "./operations/workspaces.js";
 export type { AppliedState, StateMarks } from "./other-states.js";
+export { concealingVariables } from "./other-states.js";
 export {
   encodeVariables,
   isPlainObject,

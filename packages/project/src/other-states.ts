@@ -5,7 +5,13 @@ import type { State, StateFile } from "@landform/state";
 
 /** What a root that takes values from other roots knows about them. */
 export interface OtherStates extends NonNullable<OperationContext["otherStates"]> {
-  readonly marks: StateMarks;
+  readonly marks?: StateMarks;
+}
+
+/** Conceals these root variables, and all that is derived from them, as if they came from another state's secrets. */
+export function concealingVariables(names: readonly string[]): OtherStates {
+  const received = { variables: new Set(names), reads: new Map() };
+  return { secrets: () => received, completeRead: (_, result) => result };
 }
 
 /**

@@ -2,7 +2,7 @@ import path from "node:path";
 import { Limiter } from "@landform/dag";
 import type { Diagnostic, WithDiagnostics } from "@landform/diagnostics";
 import { ChangeIndex } from "./changes/change-index.js";
-import { ancestorsOf, FileTree, isWithin } from "./changes/file-tree.js";
+import { FileTree, isWithin } from "./changes/file-tree.js";
 import { type GitChanges, GitFailure, gitChanges } from "./changes/git-changes.js";
 import { configurationFiles, removedRoots } from "./changes/removed-roots.js";
 import { readsOf, settingsFiles } from "./changes/root-reads.js";
@@ -17,8 +17,10 @@ export interface ChangedRoots {
   readonly removed: readonly string[];
   /** The changed configuration files below the set's directory that no root reads, relative to it. */
   readonly unread?: readonly string[];
-  /** The roots whose downloaded modules are not installed, and could read a changed file outside of all modules. */
+  /** The roots whose downloaded modules are not installed, and could read a changed file. */
   readonly uninstalled?: readonly string[];
+  /** The roots that read a file which Git ignores, and which may have been built from a changed one. */
+  readonly withBuiltFiles?: readonly string[];
 }
 
 /**
@@ -31,7 +33,7 @@ export async function changedRoots(set: RootSet, revision: string): Promise<With
     const changes = await gitChanges(set.directory, revision, first?.options.env ?? {});
     if (changes.files.length === 0) return { value: { names: [], removed: [] }, diagnostics: [] };
     const removed = await removedRoots(set, changes);
-    const { names, doubts, unread, uninstalled } = await findReaders(set, changes);
+    const { names, doubts, unread, ...unclear } = await findReaders(set, changes);
     const others = unread
       .filter((file) => !removed.some((name) => isWithin(file, path.join(changes.base, name))))
       .map((file) => path.relative(changes.base, file));
@@ -49,16 +51,13 @@ export async function changedRoots(set: RootSet, revision: string): Promise<With
       ),
     ];
     const configuration = others.filter((file) => configurationFiles.test(file) && !file.startsWith(`..${path.sep}`));
-    return { value: { names, removed, unread: configuration, uninstalled }, diagnostics };
+    return { value: { names, removed, unread: configuration, ...unclear }, diagnostics };
   } catch (error) {
     if (!(error instanceof GitFailure)) throw error;
     const detail = `The changes since "${revision}" cannot be listed: ${error.message}\n\nRun in a Git repository that has this revision. In a shallow clone, fetch it first, and for a range with three dots also the history back to the merge base.`;
     return { value: { names: [], removed: [] }, diagnostics: [rootError("Failed to find changed roots", detail)] };
   }
 }
-
-/** Documents, and the files of Git and of the tools themselves. */
-const notData = /\.(?:md|tfvars|hcl)$|^\.git/;
 
 async function findReaders(set: RootSet, changes: GitChanges) {
   const tree = new FileTree();
@@ -67,11 +66,8 @@ async function findReaders(set: RootSet, changes: GitChanges) {
   const readers = await Promise.all(
     roots.map((root) => limiter.run(async () => ({ root, reads: await readsOf(root, tree) }))),
   );
-  const index = new ChangeIndex(
-    changes,
-    readers.flatMap(({ reads }) => [...reads.modules]),
-    tree,
-  );
+  const modules = readers.flatMap(({ reads }) => [...reads.modules]);
+  const index = new ChangeIndex(changes, modules, tree);
   const ofInstances = instanceFiles(roots, tree);
   const hasOtherFiles = changes.files.some((file) => !configurationFiles.test(file));
   const unread = new Set(changes.files);
@@ -84,13 +80,17 @@ async function findReaders(set: RootSet, changes: GitChanges) {
     if (isInDoubt) doubts.push(`${root.name} (${reads.doubt?.replaceAll(changes.base + path.sep, "")})`);
     if (isInDoubt || read.length > 0) names.push(root.name);
   }
-  const modules = new Set(readers.flatMap(({ reads }) => [...reads.modules]).filter((each) => each !== changes.base));
-  const hasSharedData = changes.files
-    .filter((file) => !configurationFiles.test(file) && !notData.test(path.relative(changes.top, file)))
-    .some((file) => !ancestorsOf(file).some((each) => modules.has(each)));
-  // The relative paths of a unit start in its working copy.
-  const lacking = hasSharedData ? readers.filter(({ root, reads }) => reads.lacksModule && !root.unit) : [];
-  return { names, doubts, unread: [...unread], uninstalled: lacking.map(({ root }) => root.name) };
+  const ignored = new ChangeIndex({ ...changes, files: changes.ignored }, modules, tree);
+  const namesWhere = (test: (each: (typeof readers)[number]) => boolean): readonly string[] =>
+    hasOtherFiles ? readers.filter(test).map(({ root }) => root.name) : [];
+  return {
+    names,
+    doubts,
+    unread: [...unread],
+    // The relative paths of a unit start in its working copy.
+    uninstalled: namesWhere(({ root, reads }) => reads.lacksModule && !root.unit),
+    withBuiltFiles: namesWhere(({ reads }) => changes.ignored.length > 0 && ignored.readBy(reads, []).length > 0),
+  };
 }
 
 /** By directory, the files that are named for some of its instances. The others do not load them. */

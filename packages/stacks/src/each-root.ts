@@ -1,10 +1,14 @@
 import { Limiter } from "@landform/dag";
 import { hasErrors } from "@landform/diagnostics";
+import { writeModuleManifest } from "@landform/installer";
 import {
+  defaultTestDirectory,
   type InitOptions,
   initProject,
+  installProjectModules,
   lacksEmbeddedLocks,
   needsInit,
+  openModuleInstaller,
   openProject,
   operationCanceled,
   validateProject,
@@ -53,6 +57,18 @@ export function initRoots(set: RootSet, selection: RootSelection, options: InitR
     return { value: true, diagnostics: [...diagnostics, ...unrecorded], sources: value.lookup };
   };
   return eachRoot(set, selection, { ...run, rootParallelism: 1 }, init);
+}
+
+/** Install only the modules, which needs neither a backend nor providers. */
+export function fetchModules(set: RootSet, selection: RootSelection, run: RootsRun): Promise<ByRoot<boolean>> {
+  const downloads = downloadsBelow(set.directory);
+  return eachRoot(set, selection, { ...run, rootParallelism: 1 }, async ({ options }) => {
+    const installer = await openModuleInstaller({ ...options, downloads, mayFetch: true, signal: run.signal });
+    const { value: project, diagnostics } = await installProjectModules(options, installer, defaultTestDirectory);
+    const { modulesManifest } = project.dataDirectory;
+    const problems = installer.hasFailed ? [] : await writeModuleManifest(modulesManifest, installer.records);
+    return { value: true, diagnostics: [...diagnostics, ...problems], sources: project.lookup };
+  });
 }
 
 export function validateRoots(set: RootSet, selection: RootSelection, run: RootsRun): Promise<ByRoot<boolean>> {

@@ -4,7 +4,7 @@
 export { planSchemas, writePlanBytes } from "@landform/project";
 export { applyRoots, type RootOutcome, type RootsProgress, type RootsResult, type RootsReview } from "./apply-roots.js";
 export { checkPolicies } from "./check-roots.js";
-export { initRoots, outputsOfRoots, validateRoots } from "./each-root.js";
+export { fetchModules, initRoots, outputsOfRoots, validateRoots } from "./each-root.js";
 export { initUsableRoots } from "./init-usable-roots.js";
 export type { Outputs } from "./load-root.js";
 export { openRoots } from "./open-roots.js";
@@ -14,10 +14,10 @@ export { defaultRootParallelism, type Root, type RootSet, type RootsRun, rootErr
 export { splitRootAddress } from "./root-addresses.js";
 export { hasChanges, isUnfinished, isUnplanned, type RootPlan, type RootsPlan } from "./roots-plan.js";
 export { encodeRootsPlan, openRootsPlan } from "./saved-roots-plan.js";
-export { keyMasker, maskedKeys, maskerOfKeys, withoutKeys, withoutSecretKeys } from "./secret-keys.js";
+export { keyBlocksOf, keyMasker, maskedKeys, maskerOfKeys, withoutKeys, withoutSecretKeys } from "./secret-keys.js";
 export { createKeyMask, maskKeys } from "./secrets.js";
 export { affectedRoots, type RootSelection, selectRoots } from "./select-roots.js";
 export { shownOutputs } from "./shown-outputs.js";
-export { isSameLocation, stateLocation } from "./state-location.js";
+export { isSameLocation, type StateLocation, stateLocation } from "./state-location.js";
 export type { OpenUnit, UnitNeeds } from "./units/one-unit.js";
 export { openUnit } from "./units/open-unit.js";

@@ -28,6 +28,8 @@ export interface RootsOptions {
   /** Set by a caller that has already read the CLI configuration from this directory and reported its problems. */
   readonly launchDirectory?: string;
   readonly variables: readonly VariableOption[];
+  /** `-backend-config` options for all roots that are no units. Files have absolute paths. */
+  readonly backendConfig?: readonly string[];
   /** Read no remote state to choose the dialects. */
   readonly offline?: boolean;
   readonly units: UnitCommand;
@@ -147,7 +149,11 @@ async function placeOf(root: RootInstance, options: RootsOptions) {
     env,
     workspace: workspace ?? (await currentWorkspace(env, directory)),
     variables: [...own, ...options.variables],
-    backendConfig: [...backendFiles.map((each) => path.resolve(directory, each)), ...backendArguments],
+    backendConfig: [
+      ...(options.backendConfig ?? []),
+      ...backendFiles.map((each) => path.resolve(directory, each)),
+      ...backendArguments,
+    ],
   };
 }
 

@@ -17,6 +17,8 @@ export interface StateLocation {
   readonly key: string;
   /** Empty unless the configuration names the server. */
   readonly server: string;
+  /** Set for a local state, in the form of `comparablePath`. */
+  readonly file?: string;
 }
 
 /** A backend's arguments, from a `backend` block or a `terraform_remote_state`. */
@@ -51,7 +53,9 @@ export function stateLocation(address: StateAddress): StateLocation | undefined 
   const { names, server = "" } = locate?.(text, address) ?? {
     names: [valueToJson(config, config.type), address.workspace],
   };
-  return isKnown ? { key: JSON.stringify([type, ...names]), server: server.replace(/^\w+:\/\/|\/$/g, "") } : undefined;
+  if (!isKnown) return undefined;
+  const key = JSON.stringify([type, ...names]);
+  return { key, server: server.replace(/^\w+:\/\/|\/$/g, ""), ...(type === "local" && { file: String(names[0]) }) };
 }
 
 /** The arguments that select a state, each with the environment variable that can stand in for it. */

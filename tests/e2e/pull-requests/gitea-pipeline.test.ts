@@ -125,7 +125,7 @@ describe.skipIf(!haveGitea)("landform ci on a real Gitea (needs gitea on the PAT
   });
 
   it("keeps values as text and the token to itself, and continues after a kill", async () => {
-    const backend = 'terraform {\n  backend "local" { path = "../terraform.tfstate" }\n}\n';
+    const backend = 'terraform {\n  backend "local" {}\n}\n';
     const { repository, box, ci, comments } = await pipeline("single", { "main.tf": backend });
     const text = "@team fixes #1 <img src=x> ``` --> \\n/close";
     const resources = `resource "terraform_data" "first" {
@@ -139,7 +139,10 @@ resource "terraform_data" "second" {
 `;
     await repository.commit("add", { "main.tf": backend + resources }, { from: "main" });
     const pull = await repository.openPull("add");
-    expect(await ci("add", ["plan", `-pull=${pull}`])).toMatchObject({ code: 0, stderr: "" });
+    const TF_CLI_ARGS_init = "-input=false -backend-config=path=../terraform.tfstate";
+    const plan = (env) => ci("add", ["plan", `-pull=${pull}`], { env });
+    expect((await plan({ TF_CLI_ARGS_plan: "-target=a.b" })).stderr).toContain("TF_CLI_ARGS_plan has -target");
+    expect(await plan({ TF_CLI_ARGS_init })).toMatchObject({ code: 0, stderr: "" });
     const [{ body }] = await comments(pull);
     const render = { Text: body, Mode: "comment", Context: `/${repository.fullName}` };
     const headers = { authorization: `token ${team.token}`, "content-type": "application/json" };
@@ -149,12 +152,12 @@ resource "terraform_data" "second" {
     expect(html).not.toMatch(/<a |<img|landform-record/);
 
     await repository.merge(pull, { style: "squash", deleteBranch: true });
-    const env = { ALSO_THE_TOKEN: `Bearer ${bot.token}` };
+    const env = { TF_CLI_ARGS_init, ALSO_THE_TOKEN: `Bearer ${bot.token}` };
     expect((await ci("main", ["apply", `-pull=${pull}`], { env })).code).toBe(null);
     expect(existsSync(path.join(box.directory, "killed"))).toBe(true);
     expect(box.read("env")).toContain("STATES=");
     expect(box.read("env")).not.toContain(bot.token);
-    expect(await ci("main", ["apply", `-pull=${pull}`])).toMatchObject({ code: 0, stderr: "" });
+    expect(await ci("main", ["apply", `-pull=${pull}`], { env })).toMatchObject({ code: 0, stderr: "" });
     expect((await comments(pull))[0].body).toMatch(/## Applied[\s\S]*continues an earlier apply/);
   });
 });

@@ -26,7 +26,14 @@ module "app" {
 }`;
 const app = (size: string) => `variable "password" {}
 resource "terraform_data" "server" {
-  input = { size = "${size}", login = "admin:\${var.password}" }
+  input = { size = "${size}", login = "admin:\${var.password}", loud = upper(var.password) }
+}
+resource "terraform_data" "derived" { for_each = toset([upper("key-\${var.password}")]) }
+check "size" {
+  assert {
+    condition     = terraform_data.server.input.size == "small"
+    error_message = "Not small."
+  }
 }
 resource "terraform_data" "keyed" { for_each = toset([var.password]) }`;
 const note = (name: string) => `resource "terraform_data" "${name}" {}`;
@@ -139,7 +146,8 @@ describe.skipIf(!havePostgres || !haveGitea)(
       for (const name of ["prod", "test"])
         expect(planned).toContain(`[planned](${server.url}/app/default/${name}/runs/${(await runsOf(name))[0].id})`);
       expect(planned).toContain('"large"');
-      expect(planned).toContain('keyed["(sensitive value 1)"]');
+      expect(planned).toContain('keyed["(sensitive value 2)"]');
+      expect(planned).toContain("Not small.");
       expect(planned).not.toContain("dns");
 
       const merged = await repository.merge(pull, { style: "squash" });
@@ -149,7 +157,7 @@ describe.skipIf(!havePostgres || !haveGitea)(
       await decide("prod", "apply");
       const applied = await commentOn(pull, "Applied", merged);
       expect(await status(merged, `${context}/apply`)).toBe("success");
-      expect(denied + planned + applied).not.toContain(password);
+      expect((denied + planned + applied).toLowerCase()).not.toContain(password);
       expect(JSON.stringify(await server.state(workspaces.test))).toContain("large");
       expect(await runsOf("dns")).toEqual([]);
 

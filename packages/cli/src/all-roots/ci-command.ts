@@ -1,8 +1,9 @@
+import path from "node:path";
 import process from "node:process";
 import { DiagnosticList, escapeLine } from "@landform/diagnostics";
 import { connectForge, forgeFromEnvironment } from "@landform/forge";
 import { type CiRequest, withoutCredentials } from "@landform/forge/review";
-import { defaultRootParallelism, type RootsRun } from "@landform/stacks";
+import { defaultRootParallelism, type RootsRun, rootError } from "@landform/stacks";
 import { mergeEnvironments } from "@landform/system";
 import { environmentArguments } from "../arguments/environment-arguments.js";
 import { type FlagSet, type FlagValues, flag, type OrderedFlag, parseFlags, takeFlags } from "../arguments/flags.js";
@@ -95,11 +96,14 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
         abandon: interrupts.forced,
         lock: true,
         lockTimeoutMs: flags["lock-timeout"],
-        options: parsed.given.has("parallelism") ? { parallelism: flags.parallelism } : {},
+        options: ordered.some(({ name }) => name === "parallelism") ? { parallelism: flags.parallelism } : {},
         rootParallelism: flags["root-parallelism"],
       };
       const view = { context, run, say: context.terminal.out, args: [] };
       const units = { command: runs, args: [], presetVariables: variableOptions(preset).options.length };
+      const backendConfig = preset
+        .filter(({ name }) => name === "backend-config")
+        .map(({ value }) => (value.includes("=") ? value : path.resolve(value)));
       try {
         const request: CiRequest = {
           ...found,
@@ -111,7 +115,7 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
           branch: flags.branch || undefined,
           policies: flags.policy,
           run,
-          openRoots: (own) => openRootsHere({ ...context, env: own }, variables.options, units),
+          openRoots: (own) => openCiRoots({ ...context, env: own }, variables.options, units, backendConfig),
           showPlan: (plan) => showRootsPlan(view, plan, "text"),
           say: (line) => view.say(`${escapeLine(line)}\n`),
         };
@@ -123,8 +127,29 @@ export function ciCommand<Flags extends FlagSet>(definition: CiCommand<Flags>): 
   };
 }
 
-/** The policies and variables that `TF_CLI_ARGS_plan` or `TF_CLI_ARGS_apply` set for a whole pipeline, or why they are invalid. */
+/** Options about output and prompts, and those that ask for what a job does anyway. */
+const withoutEffect =
+  /^--?(?:no-color|compact-warnings|concise|input|auto-approve|detailed-exitcode|json|out|reconfigure|(?:lock|refresh|backend|get)(?:=true)?$)(?:=|$)/;
+
+/** What `TF_CLI_ARGS_init` and the variable of `command` set for a whole pipeline, or why that cannot be honoured. */
 function presetFlags(command: string, { env }: CommandContext): readonly OrderedFlag[] | string {
-  const added = environmentArguments([command], mergeEnvironments(env, { TF_CLI_ARGS: undefined }));
-  return "error" in added ? added.error : takeFlags(added.words, ["policy", "var", "var-file"]).taken;
+  const honoured = { init: ["backend-config"], [command]: ["policy", "var", "var-file", "parallelism"] };
+  const flags: OrderedFlag[] = [];
+  for (const [name, names] of Object.entries(honoured)) {
+    const added = environmentArguments([name], mergeEnvironments(env, { TF_CLI_ARGS: undefined }));
+    if ("error" in added) return added.error;
+    const { taken, rest } = takeFlags(added.words, [...names, "lock-timeout"]);
+    const other = rest.find((word) => word.startsWith("-") && !withoutEffect.test(word));
+    if (other !== undefined)
+      return `TF_CLI_ARGS_${name} has ${other.replace(/=.*/s, "")}, which the ci commands do not support. Unset it for this job.`;
+    flags.push(...taken);
+  }
+  return flags;
+}
+
+async function openCiRoots(...[context, variables, units, backendConfig = []]: Parameters<typeof openRootsHere>) {
+  const opened = await openRootsHere(context, variables, units, backendConfig);
+  if (backendConfig.length === 0 || ![...opened.value.roots.values()].some(({ unit }) => unit)) return opened;
+  const detail = "Terragrunt units do not take -backend-config from TF_CLI_ARGS_init. Move it to remote_state.";
+  return { ...opened, diagnostics: [...opened.diagnostics, rootError("Invalid argument", detail)] };
 }

@@ -159,6 +159,7 @@ export async function openRootsHere(
   context: CommandContext,
   variables: readonly VariableOption[],
   units: { readonly command: string; readonly args: readonly string[]; readonly presetVariables: number },
+  backendConfig: readonly string[] = [],
 ): Promise<WithDiagnostics<RootSet>> {
   const { providers = [], log = context.log, pluginLog, onNotice } = await projectOptions(context);
   return openRoots({
@@ -169,6 +170,7 @@ export async function openRootsHere(
     program: context.program,
     launchDirectory: context.originalDirectory,
     variables,
+    backendConfig,
     offline: units.command === "graph",
     units: {
       ...units,

@@ -131,6 +131,26 @@ describe("applyMerged", () => {
     });
   });
 
+  it("refuses equal changes to another state", async () => {
+    const backend = 'terraform {\n backend "local" { workspace_dir = "STATES/all" }\n}\n';
+    const repo = await merged({ "a/main.tf": backend + object("x", "1") }, { TF_WORKSPACE: "dev" });
+    expect((await repo.apply({ env: { TF_WORKSPACE: "prod" } })).log).toContain("Differs from the review");
+    expect((await repo.apply({ env: { TF_WORKSPACE: "dev" } })).result).toBe(true);
+  });
+
+  it("asks before it undoes an applied commit that has left the branch", async () => {
+    const repo = await merged();
+    await repo.apply();
+    const earlier = repo.tip("main");
+    repo.push("main", root("b", object("y", "1")));
+    await repo.applyByHand();
+    expect((await repo.apply({ at: earlier })).log).toBe("This commit has already been applied.");
+    repo.git(path.join(repo.top, "origin"), "reset", "--hard", earlier);
+    expect((await repo.applyByHand()).result).toBe(true);
+    expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ x: 1 }, {}]);
+    expect((await repo.apply()).log).toBe("This commit has already been applied.");
+  });
+
   it("does not sign an edited record by refusing it", async () => {
     const repo = await merged();
     repo.editComment(repo.comment(1).id, repo.comment(1).body, "stranger");

@@ -6,7 +6,7 @@ import { renderReport } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { judge } from "./apply-gate.js";
 import { type Refusal, refusalParagraphs } from "./approval.js";
-import { applyStatus, type Backlog, newerCommits, readBacklog, supersedingCommit } from "./branch-history.js";
+import { type Backlog, markContinued, newerCommits, readBacklog, supersedingCommit } from "./branch-history.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { withCommittedPolicies } from "./committed-policies.js";
@@ -29,12 +29,13 @@ export interface ApplyMergedRequest extends CiRequest, Pick<RootsReview, "onProg
 export async function applyMerged(request: ApplyMergedRequest): Promise<boolean> {
   const hasSucceeded = await runJob(request, async (job) => {
     const branch = await appliedBranch(job);
-    if ((await applyStatus(job, branch, job.checkout.head))?.state === "success") {
+    const backlog = await readBacklog(job, branch);
+    if (backlog.since === job.checkout.head) {
       job.say("This commit has already been applied.");
       return true;
     }
     if (await isSuperseded(job, branch)) return true;
-    return new MergedApply({ ...request, ...job }, branch, await readBacklog(job, branch)).run();
+    return new MergedApply({ ...request, ...job }, branch, backlog).run();
   });
   return hasSucceeded === true;
 }
@@ -86,6 +87,7 @@ class MergedApply {
     const job = this.#job;
     const { checkout } = job;
     await this.#readReviews();
+    if (this.#backlog.resetTo) job.say("A commit that was applied has left the branch, which can affect every root.");
     const result = await withCommittedPolicies(job, checkout.head, (policies) => this.#apply(policies)).catch(
       (error): undefined => {
         this.#run.report(undefined, [diagnosticOf(error)]);
@@ -118,7 +120,7 @@ class MergedApply {
     if (since !== undefined) await job.checkout.fetch(since);
     // A rebase may have changed these in commits that no job has seen.
     const also = this.#reviews.flatMap(({ record }) => record?.reviewed ?? []).map(({ name }) => name);
-    const planned = await planAffected(job, { since, also, policyCommit: job.checkout.head }, policies, this.#run);
+    const planned = await planAffected(job, { since, also }, policies, this.#run);
     if (planned === undefined) return undefined;
     const { first, replan } = planned;
     const onPlan = async (plan: RootsPlan): Promise<void> => {
@@ -212,8 +214,11 @@ class MergedApply {
       ...withErrors(entries, this.#run),
     };
     const { description } = renderReport(report, forge.commentLimit);
-    await this.#setStatus(state, description);
     const isComplete = state === "success";
+    // After a forced push, every job has to plan all roots until one succeeds.
+    const previous = (isComplete && this.#backlog.resetTo) || this.#backlog.since;
+    if (previous !== undefined && state !== "failure") await markContinued(job, this.#branch, previous);
+    await this.#setStatus(state, description);
     const roots = isComplete ? [] : this.#started;
     for (const { pull, record } of this.#reviews) {
       const apply = roots ? { commit: checkout.head, isComplete, roots: [...roots] } : record?.apply;

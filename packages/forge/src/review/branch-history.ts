@@ -12,16 +12,31 @@ const mostUnseen = 25;
 
 /** What has been merged since the last complete apply. */
 export interface Backlog {
-  /** The commit before that. Undefined if the backlog starts with the first commit. */
+  /** The commit before that. Undefined if the backlog starts with the first commit, or if any root may be out of date. */
   readonly since: string | undefined;
+  /** Set if the commit that was applied after this one has left the branch. */
+  readonly resetTo?: string;
   /** In the order of their merges. */
   readonly pulls: readonly PullRequest[];
 }
 
 /** The latest apply status that our account has set on a commit. */
 export async function applyStatus(job: CiJob, branch: string, commit: string): Promise<Status | undefined> {
-  const [name, account] = [statusName(job, "apply", branch), await job.forge.account()];
-  return (await job.forge.statuses(commit)).find(({ context, author }) => context === name && author === account);
+  return (await progressAt(job, branch, commit)).status;
+}
+
+/** With the commit whose job has continued from this one. */
+async function progressAt(job: CiJob, branch: string, commit: string) {
+  const account = await job.forge.account();
+  const own = (await job.forge.statuses(commit)).filter(({ author }) => author === account);
+  const find = (kind: "apply" | "next") => own.find(({ context }) => context === statusName(job, kind, branch));
+  return { status: find("apply"), next: find("next")?.description.split(" ").at(-1) };
+}
+
+/** Record that this job continues from `commit`. A forced push back to that commit would otherwise look applied. */
+export function markContinued(job: CiJob, branch: string, commit: string): Promise<void> {
+  const [context, description] = [statusName(job, "next", branch), `Continued by ${job.checkout.head}`];
+  return job.forge.setStatus(commit, { context, state: "success", description, url: job.runUrl });
 }
 
 /** The commits that `branch` has after the checkout, newest first. */
@@ -55,7 +70,10 @@ export async function readBacklog(job: CiJob, branch: string): Promise<Backlog> 
   });
   let seen = 1;
   for await (const id of firstParents(job, checkout.head, mostCommits)) {
-    const status = await applyStatus(job, branch, id);
+    const { status, next } = await progressAt(job, branch, id);
+    const isOnBranch = next === undefined || next === id || commits.some((each) => each.id === next);
+    if (!isOnBranch && !(await newerCommits(job, branch)).includes(next))
+      return { ...upTo(commits.length, undefined), resetTo: id };
     if (status?.state === "success") return upTo(commits.length, id);
     if (id === previousCommit) seen = Math.max(seen, commits.length);
     const pulls = await mergedInto(job, branch, id);

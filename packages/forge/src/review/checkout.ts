@@ -67,14 +67,6 @@ export class Checkout {
     ).filter((directory) => !existsSync(path.join(directory, ".git")));
   }
 
-  /** The absolute paths of the files, links and submodules of `commit`. */
-  async filesOf(commit: string): Promise<readonly string[]> {
-    const listed = await this.#git(["ls-tree", "-r", "--name-only", "-z", "--end-of-options", commit]);
-    return outputOf(listed, "read a commit")
-      .split("\0")
-      .flatMap((name) => (name === "" ? [] : path.join(this.top, name)));
-  }
-
   /** Whether one of `paths` differs from `commit`, and matches the pattern on either side. */
   async hasChangeIn(commit: string, paths: readonly string[], pattern: RegExp): Promise<boolean> {
     const whole = ["diff", "--no-color", "--no-ext-diff", "--no-renames", "--unified=100000", "--end-of-options"];

@@ -40,7 +40,11 @@ export interface CiJob extends CiRequest {
 }
 
 /** A status belongs to a commit, which can be proposed or applied to several branches. So each branch has its own. */
-export function statusName({ context, defaultBranch }: CiJob, command: "plan" | "apply", branch: string): string {
+export function statusName(
+  { context, defaultBranch }: CiJob,
+  command: "plan" | "apply" | "next",
+  branch: string,
+): string {
   return `${context}/${command}${branch === defaultBranch ? "" : `@${branch}`}`;
 }
 

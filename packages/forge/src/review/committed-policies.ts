@@ -14,17 +14,20 @@ const standardDirectory = path.join(".landform", "policies");
 const packageFiles =
   /(?:^|\/)(?:package(?:-lock)?\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-[^/]*|bun\.lockb?|\.npmrc|\.yarnrc[^/]*|node_modules)(?:\/|$)/;
 
-/** Run `work` with the policies as `commit` has them, whatever the working tree holds. */
+/**
+ * Run `work` with the policies as `commit` has them, whatever the working tree holds. If they cannot be loaded, `otherwise`
+ * gets the failure, which by default is thrown.
+ */
 export async function withCommittedPolicies<T>(
   job: CiJob,
   commit: string,
   work: (policies: Policies) => Promise<T>,
+  otherwise: (failure: CiFailure) => Promise<T> = (failure) => Promise.reject(failure),
 ): Promise<T> {
   const { checkout, run, env } = job;
   const { top, directory } = checkout;
-  const given = [...new Set(job.policies.map((each) => path.resolve(directory, each)))];
+  const { given, standard } = policyPaths(job);
   const isInside = (file: string): boolean => file === top || file.startsWith(top + path.sep);
-  const standard = ancestors(directory, top).map((each) => path.join(each, standardDirectory));
   const committed: string[] = [];
   for (const file of new Set([...standard, ...given.filter(isInside)])) {
     if (await checkout.has(commit, file)) committed.push(file);
@@ -44,22 +47,38 @@ export async function withCommittedPolicies<T>(
     run.report(undefined, diagnostics, value.withSources());
     if (!hasErrors(diagnostics)) return work(value);
     const detail =
-      "The log shows why. They come from the base branch, and can import installed packages only if the pull request leaves those as they are.";
-    throw new CiFailure("Policies cannot be loaded", detail);
+      "The log shows why. They come from the base branch, and can import installed packages only if the pull request leaves those as they are. Correct the policies or change the packages in a pull request that plans no changes.";
+    return otherwise(new CiFailure("Policies cannot be loaded", detail));
   });
 }
 
+/** The policies of the working tree are those of every job after the merge, so they have to load. */
+export async function checkProposedPolicies(job: CiJob): Promise<void> {
+  const { given, standard } = policyPaths(job);
+  const files = [...new Set([...standard.filter((each) => existsSync(each)), ...given])];
+  if (files.length === 0) return;
+  const { value, diagnostics } = await openPolicies(files, job.env);
+  if (!hasErrors(diagnostics)) return;
+  job.run.report(undefined, diagnostics, value.withSources());
+  const detail = "After the merge, nothing could be applied. The log shows why.";
+  throw new CiFailure("Policies of the pull request cannot be loaded", detail);
+}
+
+function policyPaths({ policies, checkout: { top, directory } }: CiJob) {
+  return {
+    given: [...new Set(policies.map((each) => path.resolve(directory, each)))],
+    standard: ancestors(directory, top).map((each) => path.join(each, standardDirectory)),
+  };
+}
+
 /** Policies that lie beside some of the roots, below the job's directory, would check nothing. */
-export async function checkPolicyPlaces(job: CiJob, commit: string, roots: readonly string[]): Promise<void> {
+export function checkPolicyPlaces(job: CiJob, roots: readonly string[]): void {
   const { directory } = job.checkout;
-  const given = job.policies.map((each) => path.resolve(directory, each));
-  const above = roots.flatMap((root) => ancestors(root, directory).slice(1));
-  const places = new Set(above.map((each) => path.join(each, standardDirectory)));
-  if (places.size === 0) return;
-  const ignored = (await job.checkout.filesOf(commit))
-    .filter((file) => file.includes(standardDirectory))
-    .flatMap((file) => ancestors(file, directory))
-    .find((each) => places.has(each) && !given.includes(each));
+  const { given } = policyPaths(job);
+  const ignored = roots
+    .flatMap((root) => ancestors(root, directory).slice(1))
+    .map((each) => path.join(each, standardDirectory))
+    .find((each) => existsSync(each) && !given.includes(each));
   if (ignored === undefined) return;
   const name = path.relative(directory, ignored);
   const detail = `${name} is not read, because it is below the job's directory. To check all roots with it, move it to ${standardDirectory} or add -policy=${name}. Otherwise give its roots a job of their own.`;

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { affectedRoots, initRoots, type Root, type RootSet, type RootsRun } from "@landform/stacks";
+import { affectedRoots, fetchModules, type Root, type RootSet, type RootsRun } from "@landform/stacks";
 import { CiFailure } from "./ci-failure.js";
 import type { CiJob } from "./ci-job.js";
 
@@ -7,7 +7,7 @@ const pipelineFiles = [".github/workflows", ".gitea/workflows", ".forgejo/workfl
 /** What gives the roots of a job other values. */
 const jobInput = /\bTF_(?:VAR_|WORKSPACE|CLI_ARGS)|\bTG_[A-Z]|\s["']?--?var(?:-file)?[= ]/;
 
-/** Like `affectedRoots`, but also for changes to the pipeline, and to files that only a downloaded module reads. */
+/** Like `affectedRoots`, but also for changes to the pipeline, to built files, and to what only a downloaded module reads. */
 export async function findAffected(
   { checkout, say }: CiJob,
   set: RootSet,
@@ -19,15 +19,23 @@ export async function findAffected(
   if (hasNewInputs) say("A pipeline that sets variables has changed, which can affect every root.");
   const start = hasNewInputs ? [...set.roots.keys()] : also;
   const affected = await affectedRoots(set, since, start, run);
-  const { names = [], uninstalled = [] } = affected ?? {};
-  const unclear = uninstalled.filter((name) => !names.includes(name));
-  if (unclear.length === 0) return affected;
-  say(`Fetching the modules of ${unclear.length} roots, to see whether they read the changed files`);
-  const quiet = { ...run, report() {} };
-  await initRoots(set, { names: unclear }, { onlyIfNeeded: true }, quiet);
-  const { names: readers = [], uninstalled: failed = [] } = (await affectedRoots(set, since, [], quiet)) ?? {};
-  const more = unclear.filter((name) => readers.includes(name) || failed.includes(name));
+  const { names = [], uninstalled = [], withBuiltFiles = [] } = affected ?? {};
+  const built = withBuiltFiles.filter((name) => !names.includes(name));
+  if (built.length > 0) say(`These read files that Git ignores, which may have changed too: ${built.join(", ")}`);
+  const unclear = uninstalled.filter((name) => !names.includes(name) && !built.includes(name));
+  if (unclear.length > 0)
+    say(`Fetching the modules of ${unclear.length} roots, to see whether they read the changed files`);
+  const more = [...built, ...(await readersAmong(unclear, set, since, { ...run, report() {} }))];
   return more.length === 0 ? affected : affectedRoots(set, since, [...start, ...more], run);
+}
+
+/** Those of the roots whose downloaded modules read a changed file, or cannot be fetched. */
+async function readersAmong(names: readonly string[], set: RootSet, since: string | undefined, run: RootsRun) {
+  if (names.length === 0) return [];
+  await fetchModules(set, { names }, run);
+  const found = await affectedRoots(set, since, [], run);
+  const readers = new Set([found?.names ?? names, found?.uninstalled ?? [], found?.withBuiltFiles ?? []].flat());
+  return names.filter((name) => readers.has(name));
 }
 
 export function directoryOf({ unit, options }: Root): string {

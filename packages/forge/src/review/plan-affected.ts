@@ -11,10 +11,11 @@ import {
   selectRoots,
 } from "@landform/stacks";
 import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
-import { isOfPolicy } from "../stored/stored-plan.js";
+import { isFinding, isOfCheckBlock } from "../stored/stored-plan.js";
 import type { CiJob } from "./ci-job.js";
 import { checkPolicyPlaces } from "./committed-policies.js";
 import { checkSubmodules, directoryOf, findAffected } from "./find-affected.js";
+import { checkStatesLast } from "./root-state.js";
 
 /** A run that also keeps the errors that it reports, by root, for the comment. */
 export interface RecordingRun extends RootsRun {
@@ -35,10 +36,8 @@ export interface Scope {
   readonly since?: string | undefined;
   /** Further roots, if they exist. */
   readonly also?: readonly string[];
-  /** Plan the other roots if some cannot be initialized or loaded. */
-  readonly skipsBroken?: boolean;
-  /** The commit that the policies come from, if there are any to check. */
-  readonly policyCommit?: string;
+  /** Nothing will be applied, so the other roots are planned if some cannot be initialized or loaded. */
+  readonly isDriftCheck?: boolean;
 }
 
 export interface AffectedPlan {
@@ -51,7 +50,7 @@ export interface AffectedPlan {
 /** Find, initialize and plan the roots that a change affects, with their dependents. Undefined after errors. */
 export async function planAffected(
   job: CiJob,
-  { since, also = [], skipsBroken = false, policyCommit }: Scope,
+  { since, also = [], isDriftCheck = false }: Scope,
   policies: Policies,
   run: RecordingRun,
 ): Promise<AffectedPlan | undefined> {
@@ -64,14 +63,17 @@ export async function planAffected(
   job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
   await checkSubmodules(job, roots);
-  if (policyCommit !== undefined) await checkPolicyPlaces(job, policyCommit, roots.map(directoryOf));
+  if (!isDriftCheck) checkPolicyPlaces(job, roots.map(directoryOf));
   await initRoots(set, { names }, { onlyIfNeeded: true }, run);
-  const linked = await (skipsBroken
+  const linked = await (isDriftCheck
     ? selectUsable(set, names, run)
     : run.errors.size === 0 && selectRoots(set, { names }, run));
   if (!linked) return undefined;
-  const replan: AffectedPlan["replan"] = (selected, applied) =>
-    planRoots({ ...linked, selected, removed }, { policies, applied }, run);
+  const replan: AffectedPlan["replan"] = async (selected, applied) => {
+    const plan = await planRoots({ ...linked, selected, removed }, { policies, applied }, run);
+    if (!isDriftCheck) await checkStatesLast(job, plan);
+    return plan;
+  };
   return { first: await replan(linked.selected, []), unread, replan };
 }
 
@@ -83,7 +85,11 @@ async function selectUsable(set: RootSet, names: readonly string[], run: Recordi
 /** An entry for each root of a plan, and for each that has been removed. Only the HTML page needs `withGraph`. */
 export async function entriesOf(plan: RootsPlan, withGraph = false): Promise<readonly ReportEntry[]> {
   const roots = new Map(plan.roots.map((root) => [root.name, root]));
-  return (await reviewedRoots(plan, withGraph)).map(({ name, notes, findings, details }) => ({
+  const withChecks = plan.roots.map((root) => ({
+    ...root,
+    findings: [...new Set([...root.findings, ...(root.warnings ?? []).filter(isOfCheckBlock)])],
+  }));
+  return (await reviewedRoots({ ...plan, roots: withChecks }, withGraph)).map(({ name, notes, findings, details }) => ({
     name,
     outcome: outcomeOf(roots.get(name)),
     plan: details,
@@ -121,5 +127,5 @@ export function withErrors(
 
 /** A provider or a program can print the job's secrets. CI systems mask those in the log, but nowhere else. */
 function withoutQuotes(diagnostic: Diagnostic): Diagnostic {
-  return isOfPolicy(diagnostic) ? diagnostic : { ...diagnostic, detail: "The job's log has the details." };
+  return isFinding(diagnostic) ? diagnostic : { ...diagnostic, detail: "The job's log has the details." };
 }

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { object, reads, repository, root } from "./testdata/repository.js";
@@ -36,6 +36,36 @@ describe("planPull", () => {
     expect(repo.status("pull-1")).toBe("failure");
   });
 
+  it("fails a pull request that breaks the policies, and passes one that only corrects them", async () => {
+    const file = ".landform/policies/p.ts";
+    const repo = repository({ ...root("a"), [file]: policy("true") });
+    expect((await repo.plan(repo.open({ [file]: "{{" }))).log).toContain(
+      "Policies of the pull request cannot be loaded",
+    );
+    expect(repo.status("pull-1")).toBe("failure");
+    repo.merge(1);
+    const corrected = { [file]: policy("false") };
+    expect((await repo.plan(repo.open({ ...corrected, ...root("a", object("x", "1")) }))).result).toBe(false);
+    expect((await repo.plan(repo.open(corrected))).result).toBe(true);
+  });
+
+  it("shows a failed check block, without failing", async () => {
+    const repo = repository(root("a"));
+    const check = 'check "c" {\n assert {\n condition = local.n > 1\n error_message = "Too few."\n}\n}';
+    expect((await repo.plan(repo.open(root("a", "locals { n = 1 }", check)))).result).toBe(true);
+    expect(repo.comment(1).body).toMatch(/Check block assertion failed[\s\S]*Too few/);
+  });
+
+  it("plans the roots that read what an earlier step has built", async () => {
+    const files = { ...root("a", object("x", 'file("${path.module}/../build/app")')), ...root("b") };
+    const repo = repository({ ...files, ".gitignore": "build\n" });
+    const prepare = (clone) => {
+      mkdirSync(path.join(clone, "build"));
+      writeFileSync(path.join(clone, "build/app"), "2");
+    };
+    expect((await repo.plan(repo.open({ "src/app.js": "2" }), { prepare })).log).toContain("Planning 1 of 2 roots: a");
+  });
+
   it("keeps the statuses of one commit apart by base branch", async () => {
     const repo = repository(root("a"));
     repo.open({});
@@ -48,11 +78,11 @@ describe("planPull", () => {
   });
 
   it("plans what the pipeline's variables and a downloaded module read", async () => {
-    const module = repository({ "main.tf": object("x", 'file("${path.root}/../data.txt")') });
+    const module = repository({ "main.tf": object("x", 'file("${path.root}/../b/data.md")') });
     const call = `module "m" { source = "git::file://${module.top}/origin" }`;
     const workflow = (value) => ({ ".github/workflows/a.yml": `env:\n  TF_VAR_a: |\n    ${value}\n` });
-    const repo = repository({ ...root("a", call), ...root("b"), "data.txt": "1", ...workflow(1) });
-    expect((await repo.plan(repo.open({ "data.txt": "2" }))).log).toContain("Planning 1 of 2 roots: a");
+    const repo = repository({ ...root("a", call), ...root("b"), "b/data.md": "1", ...workflow(1) });
+    expect((await repo.plan(repo.open({ "b/data.md": "2" }))).log).toContain("Planning 2 of 2 roots");
     expect((await repo.plan(repo.open({ "other.txt": "2" }))).log).toContain("Planning 0 of 2 roots");
     expect((await repo.plan(repo.open(workflow(2)))).log).toContain("Planning 2 of 2 roots");
   });
@@ -123,6 +153,7 @@ describe("planPull", () => {
       isSilent: true,
     },
     { problem: "Policies would be ignored", base: { "a/.landform/policies/p.ts": policy("true") } },
+    { problem: "State would be lost", files: { "a/main.tf": object("x", "1") } },
     { problem: "may not comment", forge: { mayComment: false } },
     { problem: "Review key is needed", forge: { account: "gitea-actions", knowsEditors: false } },
     {

@@ -1,12 +1,13 @@
 import type { Diagnostic } from "@landform/diagnostics";
 import { markdownCode as code, renderHtml } from "@landform/plan-view/review";
+import { noPolicies, type Policies } from "@landform/project";
 import { isUnplanned } from "@landform/stacks";
 import type { PullRequest, StatusState } from "../forge.js";
 import { type RenderedReport, reviewedOf } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
-import { withCommittedPolicies } from "./committed-policies.js";
+import { checkProposedPolicies, withCommittedPolicies } from "./committed-policies.js";
 import { recordRoot } from "./compare-changes.js";
 import { entriesOf, planAffected, type RecordingRun, recordingRun, withErrors } from "./plan-affected.js";
 import { type RecordContent, renderComment, writeComment } from "./recorded-comment.js";
@@ -84,7 +85,7 @@ interface Planned {
 
 /** Plan what the base branch would be after the merge, with the policies that it has now. */
 async function planMerged(job: CiJob, pull: PullRequest, run: RecordingRun, withGraph: boolean): Promise<Planned> {
-  const { checkout, forge, key } = job;
+  const { checkout, forge } = job;
   if (pull.fromFork) {
     const detail =
       "A plan runs its code with this job's credentials. Review the code, push it to a branch of this repository, and open a pull request from there.";
@@ -96,23 +97,39 @@ async function planMerged(job: CiJob, pull: PullRequest, run: RecordingRun, with
     throw new CiFailure("Checkout has uncommitted changes", detail);
   }
   const base = await forge.branchHead(pull.baseBranch);
-  return checkout.whileMerged(base, () =>
-    withCommittedPolicies(job, base, async (policies) => {
-      const { first: plan, unread = [] } =
-        (await planAffected(job, { since: base, policyCommit: base }, policies, run)) ?? {};
-      if (plan === undefined) return { entries: [] };
-      await job.showPlan(plan);
-      const entries = await entriesOf(plan, withGraph);
-      if (plan.roots.some(isUnplanned)) return { entries, unread };
-      const roots = await changesOf(plan);
-      const withSecrets = roots.filter(({ hasSecrets }) => hasSecrets).map(({ name }) => name);
-      if (key.secret === undefined && withSecrets.length > 0)
-        run.report(undefined, [
-          keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic,
-        ]);
-      return { entries, unread, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
-    }),
-  );
+  const plan = (policies: Policies): Promise<Planned> => planSince(job, base, policies, run, withGraph);
+  // Policies that cannot be loaded must not block the pull request that corrects them.
+  const planUnchecked = async (failure: CiFailure): Promise<Planned> => {
+    const planned = await plan(noPolicies);
+    if (planned.content?.reviewed?.length !== 0) throw failure;
+    job.say("The base branch's policies cannot be loaded, but there are no changes for them to check.");
+    return planned;
+  };
+  return checkout.whileMerged(base, async () => {
+    const planned = await withCommittedPolicies(job, base, plan, planUnchecked);
+    await checkProposedPolicies(job).catch((error) => run.report(undefined, [diagnosticOf(error)]));
+    return planned;
+  });
+}
+
+async function planSince(
+  job: CiJob,
+  since: string,
+  policies: Policies,
+  run: RecordingRun,
+  withGraph: boolean,
+): Promise<Planned> {
+  const { key } = job;
+  const { first: plan, unread = [] } = (await planAffected(job, { since }, policies, run)) ?? {};
+  if (plan === undefined) return { entries: [] };
+  await job.showPlan(plan);
+  const entries = await entriesOf(plan, withGraph);
+  if (plan.roots.some(isUnplanned)) return { entries, unread };
+  const roots = await changesOf(plan);
+  const withSecrets = roots.filter(({ hasSecrets }) => hasSecrets).map(({ name }) => name);
+  if (key.secret === undefined && withSecrets.length > 0)
+    run.report(undefined, [keyNeeded(`The plan has secrets, in ${withSecrets.slice(0, 10).join(", ")}.`).diagnostic]);
+  return { entries, unread, content: { reviewed: roots.map((root) => recordRoot(root, key)) } };
 }
 
 function keyNeeded(reason: string): CiFailure {

@@ -27,7 +27,7 @@ async function checkDrift(job: CiJob): Promise<DriftResult> {
   };
   if (await isOutdated()) return "failed";
   const run = recordingRun(job.run);
-  const plan = (await planAffected(job, { skipsBroken: true }, noPolicies, run))?.first;
+  const plan = (await planAffected(job, { isDriftCheck: true }, noPolicies, run))?.first;
   if (plan) await job.showPlan(plan);
   if (run.signal.aborted || (await isOutdated())) return "failed";
   const hasFailed = plan === undefined || run.errors.size > 0 || plan.roots.some(isUnplanned);

@@ -13,6 +13,7 @@ import {
 import { type PlanToReview, planSchemas, planSecrets } from "@landform/project";
 import { markSensitive } from "@landform/schema";
 import { hasChanges, isUnfinished, keyMasker, type RootPlan, type RootsPlan } from "@landform/stacks";
+import { locationOf } from "./root-state.js";
 import { differenceText, valueText } from "./value-text.js";
 
 /** What the plan of a root does, in the form in which plans are compared. It holds secrets. */
@@ -47,7 +48,10 @@ export async function changesOf({ roots }: RootsPlan): Promise<readonly RootChan
   const found: RootChanges[] = [];
   for (const root of changing) {
     const hasSecrets = root.shown !== undefined && (await holdsSecrets(root.shown, root));
-    found.push({ name: root.name, hasSecrets, isUnfinished: isUnfinished(root), changes: changesIn(root) });
+    // Equal changes to another workspace or bucket are not the same. The query of an address can hold a secret.
+    const state = (await locationOf(root))?.key.replace(/\?.*/, "") ?? "";
+    const changes = changesIn(root).map((change) => ({ ...change, text: JSON.stringify([state, change.text]) }));
+    found.push({ name: root.name, hasSecrets, isUnfinished: isUnfinished(root), changes });
   }
   return found;
 }

@@ -1,13 +1,13 @@
 import { invariant } from "@landform/diagnostics";
 import { formatJson } from "@landform/json-output";
 import { createSecretMasker, type Plan } from "@landform/plan";
-import { loadReviewViews } from "@landform/project";
-import { createKeyMask, maskedKeys, maskerOfKeys, maskKeys, withoutKeys } from "@landform/stacks";
+import { loadReviewViews, type Project } from "@landform/project";
+import { createKeyMask, keyBlocksOf, maskedKeys, maskerOfKeys, maskKeys, withoutKeys } from "@landform/stacks";
 import { type Diagnostic, LandformError } from "landform";
 import { contentOf, failedPlans, LandformPlan } from "landform/internal";
 import { recordRoot } from "../review/compare-changes.js";
 import { changesOfPlan } from "../review/root-changes.js";
-import { isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
+import { isFinding, isOfPolicy, type StoredChanges, type StoredReview } from "./stored-plan.js";
 
 // More people read a pull request than a run's log, so a review hides more: also the instance keys that hold a secret.
 
@@ -22,8 +22,8 @@ export async function storePlan(
   const content = contentOf(plan);
   invariant(content !== undefined, "a plan has its content");
   const { reviewedPlan } = await loadReviewViews();
-  const options = { secrets, findings: plan.warnings.filter(isOfPolicy) };
-  const keys = maskedKeys(content.plan, createKeyMask(secrets));
+  const options = { secrets, findings: plan.warnings.filter(isFinding) };
+  const keys = maskedKeys(content.plan, createKeyMask(secrets, secretKeyBlocks(content.project)));
   const { notes, findings, details } = withoutKeys(await reviewedPlan(content, options), keys);
   invariant(details !== undefined, "the review of a plan has its details");
   const { resource_changes = [], resource_drift, output_changes = {}, action_invocations } = details.document;
@@ -41,6 +41,14 @@ export async function storePlan(
     },
   };
   return { review, changes: digestsOf(content.plan) };
+}
+
+/** The blocks whose instance keys are derived from a secret variable. */
+function secretKeyBlocks({ root, otherStates }: Pick<Project, "root" | "otherStates">) {
+  const links = [...(otherStates?.secrets()?.variables ?? [])].map(
+    (variable) => ({ kind: "variable", variable, root: "", output: variable, secretOutputs: [variable] }) as const,
+  );
+  return keyBlocksOf(root, links);
 }
 
 function digestsOf(plan: Plan): StoredChanges {

@@ -50,6 +50,15 @@ export async function detailsOf(plan: NonNullable<StoredReview["plan"]>): Promis
   };
 }
 
+export function isOfCheckBlock({ severity, extra }: Diagnostic): boolean {
+  return severity === "warning" && extra?.kind === "check" && extra.objectKind === "check";
+}
+
+/** Its text has been written for reviewers, so a comment shows all of it. */
+export function isFinding(diagnostic: Diagnostic): boolean {
+  return isOfPolicy(diagnostic) || isOfCheckBlock(diagnostic);
+}
+
 export function isOfPolicy({ extra }: Diagnostic): boolean {
   return extra?.kind === "policy";
 }

@@ -8,7 +8,7 @@ import { isProviderSourceError, parseProviderSource } from "@landform/addrs";
 import { type Backend, defaultWorkspace } from "@landform/backends";
 import { type Dialect, nameOf } from "@landform/dialect";
 import { type EmbeddedProvider, loadCliConfig } from "@landform/installer";
-import { currentWorkspace, unitFileIn } from "@landform/project";
+import { concealingVariables, currentWorkspace, unitFileIn } from "@landform/project";
 import { mergeEnvironments } from "@landform/system";
 import { Call } from "./call.js";
 import { dialectOf } from "./dialect-of.js";
@@ -40,6 +40,7 @@ const openKeys: readonly (keyof OpenOptions)[] = [
   "onOutput",
   "outputFormat",
   "secrets",
+  "secretVariables",
   "log",
   "pluginLog",
   "tracer",
@@ -116,6 +117,7 @@ async function resolve(call: Call, options: OpenOptions): Promise<RunnerSettings
     ...(backend && { backend }),
     ...(program && { program }),
     ...(log && { log }),
+    ...(options.secretVariables?.length && { otherStates: concealingVariables(options.secretVariables) }),
     ...(options.pluginLog && { pluginLog: options.pluginLog }),
   };
   return { options, project, memory, isTemporary, base };

@@ -56,6 +56,8 @@ export interface OpenOptions extends CallOptions, PolicyOptions {
   readonly outputFormat?: "text" | "json" | undefined;
   /** Texts to mask in events, diagnostics and all that `onOutput` receives, although the configuration does not mark them. */
   readonly secrets?: readonly string[] | undefined;
+  /** Root variables whose values, and all that is derived from them, are hidden from people. States and JSON do not change. */
+  readonly secretVariables?: readonly string[] | undefined;
   /** Receives the debug log. */
   readonly log?: Log | undefined;
   /** Receives the debug log of the providers that are programs. */

@@ -40,7 +40,7 @@ export async function saveMarks(
   outcome: Pick<AppliedState, "plan" | "hasFailed">,
 ): Promise<void> {
   const { stored } = session.manager;
-  if (otherStates === undefined || stored === undefined || abandon?.aborted) return;
+  if (otherStates?.marks === undefined || stored === undefined || abandon?.aborted) return;
   const warnings = await session.saveMarks(otherStates.marks.afterApply({ ...outcome, root, stored }));
   if (warnings.length > 0) hooks.report(warnings, "apply");
 }

@@ -142,7 +142,7 @@ export class StateSession {
     const readProblems = await session.#read();
     if (hasErrors(readProblems))
       return { value: undefined, diagnostics: [...readProblems, ...(await session.close())] };
-    project.otherStates?.marks.onRead(session.#marks, session.manager.stored);
+    project.otherStates?.marks?.onRead(session.#marks, session.manager.stored);
     return {
       value: session,
       diagnostics: [...encryption.diagnostics, ...opening, ...lockProblems, ...notices.splice(0), ...readProblems],
@@ -301,7 +301,7 @@ export class StateSession {
       if (mismatch.length > 0) return mismatch;
     }
     this.#hasSideObjects = batches.kind === "done";
-    if (project.otherStates) await this.#readMarks(listed.kind === "done" ? listed.value : []);
+    if (project.otherStates?.marks) await this.#readMarks(listed.kind === "done" ? listed.value : []);
     const status = target === undefined ? "none" : journalStatus(target, project.dialect);
     if (status === "active") this.#unreadJournal = status;
     if (options.recovers === false) return problems;

@@ -9,7 +9,7 @@ type ShownProject = Pick<Project, "root" | "dialect" | "otherStates">;
 
 /** `state` for display, with the sensitive marks that the dialect's release has lost. It must never be saved. */
 export function shownState(stored: State, { root, dialect, otherStates }: ShownProject, schemas: SchemaCatalog): State {
-  const state = otherStates?.marks.hide(stored) ?? stored;
+  const state = otherStates?.marks?.hide(stored) ?? stored;
   const received = otherStates?.secrets();
   const parts = concealedParts(root, dialect, {
     received,
@@ -38,7 +38,7 @@ export function withConcealedOutputs(
 ): State["outputs"] {
   const parts = concealedParts(root, dialect, { received: otherStates?.secrets() });
   return mapValues(outputs, (output, name) =>
-    parts?.hasOutput(name) || otherStates?.marks.hasOutput(name) ? { ...output, concealed: true } : output,
+    parts?.hasOutput(name) || otherStates?.marks?.hasOutput(name) ? { ...output, concealed: true } : output,
   );
 }
 

@@ -38,6 +38,7 @@ export async function executeTask(root: string, task: Task, channel: WorkerChann
       workspace: task.workspace,
       backend: workerBackend(channel, task),
       secrets,
+      secretVariables: task.secretVariables,
       onOutput: channel.log,
       outputFormat: task.outputFormat,
     };

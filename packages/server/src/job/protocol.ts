@@ -64,6 +64,8 @@ export interface Task {
   readonly env: Readonly<Record<string, string>>;
   /** The values of sensitive variables. */
   readonly secrets: readonly string[];
+  /** The input variables that they set, if a pull request may show the plan. */
+  readonly secretVariables?: readonly string[];
   readonly policies: readonly { readonly name: string; readonly source: string }[];
   readonly cliConfig: string;
   /** The directory of the worker's provider cache, if it has one. */

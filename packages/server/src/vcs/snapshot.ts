@@ -24,6 +24,8 @@ interface Packed {
   readonly index: FileIndex;
   /** Of each file and link, by path. */
   readonly digests: ReadonlyMap<string, string>;
+  /** The files that only point to their content in Git LFS. */
+  readonly pointers: readonly string[];
 }
 
 export async function takeSnapshot(forge: Forge, id: string): Promise<Snapshot> {
@@ -69,7 +71,7 @@ export async function mergeSnapshots(
 /** `snapshot`, or a refusal if the workspace may read a file that it does not have as the commit or the merge would. */
 export function usableBy(workspace: Pick<Workspace, "notes" | "workingDirectory">, snapshot: Snapshot): Snapshot {
   if (snapshot.kind === "refused") return snapshot;
-  const { commit, index, missing, conflicts } = snapshot;
+  const { commit, index, missing, pointers, conflicts } = snapshot;
   const triggers = { ...triggersOf(workspace), "file-triggers-enabled": true };
   const reads = (file: string): boolean => isAffected(triggers, { files: [file], index, values: [] });
   const refuse = (reason: string): Snapshot => ({ commit, kind: "refused", reason });
@@ -77,6 +79,11 @@ export function usableBy(workspace: Pick<Workspace, "notes" | "workingDirectory"
   if (absent !== undefined)
     return refuse(
       `the forge's archive lacks ${JSON.stringify(absent)}, which is a submodule or is marked export-ignore. Call a module by its Git address, remove the mark, or set trigger-patterns if the workspace does not read it`,
+    );
+  const pointer = pointers.find(reads);
+  if (pointer !== undefined)
+    return refuse(
+      `the forge's archive has only a Git LFS pointer for ${JSON.stringify(pointer)}. Commit the file without LFS, or set trigger-patterns if the workspace does not read it`,
     );
   const conflict = conflicts.find(reads);
   return conflict === undefined
@@ -106,9 +113,12 @@ async function* belowTop(archive: Buffer): AsyncGenerator<ArchiveEntry> {
   }
 }
 
+const lfsPointer = /^version https:\/\/git-lfs\.github\.com\/spec\/v1\r?\noid /;
+
 async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): Promise<Packed> {
   const index = new FileIndex();
   const digests = new Map<string, string>();
+  const pointers: string[] = [];
   const output = tar.pack();
   const packed = buffer(output.pipe(createGzip()));
   const add = (header: tar.Headers, content: Buffer = Buffer.alloc(0)): Promise<unknown> =>
@@ -123,6 +133,7 @@ async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): Promise
     }
     const [content, mode] = [await contentOf(name, entry.content), entry.isExecutable ? 0o755 : 0o644];
     index.addFile(name, content);
+    if (lfsPointer.test(content.toString("latin1", 0, 100))) pointers.push(name);
     digests.set(name, `${mode} ${createHash("sha256").update(content).digest("base64")}`);
     return add({ name, mode }, content);
   };
@@ -134,7 +145,7 @@ async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): Promise
   const archive = await packed;
   // A link that stayed inside the forge's archive may still leave its top directory.
   await checkArchive(archive);
-  return { archive, index, digests };
+  return { archive, index, digests, pointers };
 }
 
 /** Each file is in memory for a moment. */

@@ -104,6 +104,12 @@ describe("the files of a run", () => {
     expect(reasonFor("a", await mergeSnapshots(head, base, ofHead, undefined))).toContain("Update the branch");
   });
 
+  it("are refused if one that the workspace reads is in Git LFS", async () => {
+    const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${"0".repeat(64)}\nsize 9\n`;
+    const given = await snapshot({ "a/main.tf": "", "a/app.zip": pointer, "b/main.tf": "" });
+    expect([reasonFor("a", given), reasonFor("b", given)]).toEqual([expect.stringContaining("Git LFS"), undefined]);
+  });
+
   it("are refused if the archive lacks one that the workspace reads", async () => {
     const given = await snapshot({ "a/main.tf": call("../vendor/m/net"), "b/main.tf": "" }, [
       "vendor/m",

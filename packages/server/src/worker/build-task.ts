@@ -44,6 +44,8 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
   const planArguments = readCliArguments(env, "plan");
   // A client could not render the second plan that the log of an interrupted apply has.
   const isStructured = workspace.hasStructuredLogs && !run.options.needsTextLog && ["plan", "apply"].includes(action);
+  // A variable may have been marked as sensitive since the run was created.
+  const sensitive = [...own, ...present].filter(({ isSensitive }) => isSensitive);
   return {
     action,
     isUnlocked: workspace.lockRunId !== run.id,
@@ -58,12 +60,8 @@ export async function buildTask(store: Store, claim: Claim, settings: WorkerSett
     outputFormat: isStructured ? "json" : "text",
     variables,
     env: { TFE_HOSTNAME: host, ...env, ...runVariables({ run, workspace, project, ingress }) },
-    secrets: [
-      token,
-      ...identities.map((each) => each.token),
-      // A variable may have been marked as sensitive since the run was created.
-      ...new Set([...own, ...present].filter(({ isSensitive }) => isSensitive).flatMap(secretsIn)),
-    ],
+    secrets: [token, ...identities.map((each) => each.token), ...new Set(sensitive.flatMap(secretsIn))],
+    ...(ingress && { secretVariables: sensitive.flatMap(inputsSetBy) }),
     policies: run.kind === "drift" ? [] : await listPolicies(store, workspace.organization),
     cliConfig: settings.cliConfig,
     credentials: { [host]: { token } },
@@ -91,6 +89,13 @@ async function issueRunToken(
   const expiresAt = new Date(Date.now() + jobTimeoutMs);
   const { secret } = await issueToken(store, { ...grant, name: run.id, runId: run.id, expiresAt });
   return secret;
+}
+
+function inputsSetBy({ category, key, value }: Variable): readonly string[] {
+  if (category === "terraform") return [key];
+  if (key.startsWith("TF_VAR_")) return [key.slice("TF_VAR_".length)];
+  const { variables = [] } = readCliArguments({ [key]: value }, "plan");
+  return variables.flatMap((each) => (typeof each === "string" ? [] : [each.name]));
 }
 
 /** A plan shows the values of `-var` flags, and the strings of an expression, one by one. */

@@ -11,6 +11,8 @@ export interface GitChanges {
   /** Uncommitted and untracked ones included. A submodule or a link to a directory counts as one file. */
   readonly files: readonly string[];
   readonly deleted: readonly string[];
+  /** The files and directories that Git ignores, except those of a run. Whether they differ is not known. */
+  readonly ignored: readonly string[];
   /** Write the revision's files below `base` that match `patterns` into the empty `directory`, and return their `base`. */
   readonly checkOut: (patterns: readonly string[], directory: string) => Promise<string>;
 }
@@ -20,6 +22,7 @@ export class GitFailure extends Error {}
 
 /** Files that a run writes, in case Git does not ignore them. */
 const workingFiles = /(?:^|\/)(?:\.terraform\/|\.terragrunt-cache\/|[^/]*\.tfstate[^/]*(?:\/|$))/;
+const installedFiles = /(?:^|\/)(?:node_modules\/|\.terraform\.lock\.hcl$)/;
 
 type Git = (args: readonly string[], options?: { env?: Environment; input?: string }) => Promise<string>;
 
@@ -41,8 +44,9 @@ export async function gitChanges(directory: string, revision: string, env: Envir
   const [, from = revision, dots, to = ""] = /^(.*?)(\.\.\.?)(.*)$/.exec(revision) ?? [];
   const ends = ["--end-of-options", from || "HEAD", to || "HEAD"];
   const start = dots === "..." ? (await git(["merge-base", ...ends])).trim() : from || "HEAD";
-  const [untracked, ...differences] = await Promise.all([
+  const [untracked, ignored, ...differences] = await Promise.all([
     git(["ls-files", "--others", "--exclude-standard", "--full-name", "-z", "--", ":/"]),
+    git(["ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "--full-name", "-z", "--", ":/"]),
     difference(git, [start]),
     ...(to === "" ? [] : [difference(git, [start, to])]),
   ]);
@@ -53,6 +57,10 @@ export async function gitChanges(directory: string, revision: string, env: Envir
     top,
     files: [...new Set([...tracked.map(({ name }) => name), ...added].map((name) => path.resolve(top, name)))],
     deleted: tracked.flatMap(({ status, name }) => (status === "D" ? path.resolve(top, name) : [])),
+    ignored: ignored
+      .split("\0")
+      .filter((name) => name !== "" && !workingFiles.test(name) && !installedFiles.test(name))
+      .map((name) => path.resolve(top, name)),
     async checkOut(patterns, target) {
       // An index of our own leaves the repository as it is.
       const own = { GIT_INDEX_FILE: path.join(target, "index"), GIT_LFS_SKIP_SMUDGE: "1" };

@@ -30,11 +30,11 @@ export async function readsOf(root: Root, tree: FileTree): Promise<Reads> {
 }
 
 /** The variable files and backend files that are named for a root, and those that its settings are computed from. */
-export function settingsFiles({ options, settings }: Root): readonly string[] {
+export function settingsFiles({ options, settings, backendConfig = [] }: Root): readonly string[] {
   const variables = (options.variables ?? []).flatMap((each) =>
     each.kind === "file" && !each.content ? path.resolve(each.path) : [],
   );
-  return [...variables, ...(settings.filesRead ?? [])];
+  return [...variables, ...(settings.filesRead ?? []), ...backendConfig.filter((each) => path.isAbsolute(each))];
 }
 
 async function addConfigurationReads(
