@@ -1,3 +1,4 @@
+import { sep } from "node:path";
 import { escapeRegExp } from "@landform/diagnostics";
 
 export interface IgnoreRule {
@@ -11,11 +12,12 @@ const defaultRules = [".terraform/", "!.terraform/modules/", ".git/"];
 /**
  * The default exclusions, followed by the lines of a `.terraformignore` file. Unlike in Git, each path is matched by
  * itself, so only a pattern that ends in `/` covers the contents of a directory, and only a leading `/` anchors one.
- * Throws a `SyntaxError` for an invalid character range.
+ * On Windows a backslash separates directories, and escapes nothing. Throws a `SyntaxError` for an invalid character range.
  */
-export function parseIgnoreRules(text: string): readonly IgnoreRule[] {
+export function parseIgnoreRules(text: string, separator: string = sep): readonly IgnoreRule[] {
   const lines = text
     .normalize()
+    .replaceAll(separator, "/")
     .split("\n")
     .map((line) => line.trim());
   return [...defaultRules, ...lines.filter((line) => line !== "" && !line.startsWith("#"))].map(parseRule);
