@@ -24,7 +24,12 @@ export interface FoundRoots {
 
 /** Find the root modules at or below the absolute path `base`. */
 export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner, diags: DiagnosticSink): FoundRoots {
-  const isExcluded = (name: string): boolean => file.exclude.some((pattern) => isAtOrBelow(name, pattern));
+  const unusedExclusions = new Set(file.exclude);
+  const isExcluded = (name: string): boolean => {
+    const patterns = file.exclude.filter((pattern) => isAtOrBelow(name, pattern));
+    for (const pattern of patterns) unusedExclusions.delete(pattern);
+    return patterns.length > 0;
+  };
   const hidden: string[] = [];
   const isSkipped = (name: string): boolean => {
     const isHidden = name !== "." && path.posix.basename(name).startsWith(".");
@@ -42,6 +47,7 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
     .map((directory) => ({ ...directory, ...scanner.scan(path.join(base, directory.name), directory.entries) }))
     .filter(({ hasConfiguration, hasTerragruntFile }) => hasConfiguration || hasTerragruntFile);
   const names = modules.map(({ name }) => name);
+  for (const pattern of unusedExclusions) checkLetterCase(pattern, names, diags);
   if (file.roots !== undefined) return { paths: listed(file.roots, names, diags), directories };
   const hasStep = (name: string, pattern: RegExp): boolean => name.split("/").some((step) => pattern.test(step));
   const real = modules.filter(({ name }) => !hasStep(name, samples));
@@ -61,6 +67,14 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
   };
   const paths = modules.filter(isRoot).map(({ name }) => name);
   return { paths: paths.sort(compareStrings), directories };
+}
+
+/** An exclusion may name what is gone. One in another letter case looks right on Windows and macOS, but excludes nothing. */
+function checkLetterCase(pattern: string, names: readonly string[], diags: DiagnosticSink): void {
+  const meant = names.find((name) => isAtOrBelow(name.toLowerCase(), pattern.toLowerCase()));
+  if (meant === undefined) return;
+  const detail = `"${pattern}" in ${rootsFileName} does not exclude ${meant}, because the letter case differs. Correct or remove it.`;
+  diags.add(rootError("Root not found", detail));
 }
 
 /** A test for being one of `directories`, also in another letter case where the file system ignores that. */

@@ -131,6 +131,28 @@ output "heredoc" {
     );
   });
 
+  it("keeps workspaces and modules apart whose names differ only in letter case", () => {
+    const box = windows.directory("letter case", {
+      "one/main.tf": "",
+      "two/main.tf": "",
+      "terraform.tfstate.d/dev/terraform.tfstate": "",
+    });
+    const call = (name, source) => `module "${name}" { source = ${hcl(`${box.name}\\${source}`)} }\n`;
+    const refusal = (what) => ({
+      code: 1,
+      output: expect.stringContaining(`${what} names differ only in letter case`),
+    });
+    expect(box.start(["workspace", "new", "DEV"])).toEqual(refusal("Workspace"));
+    box.write("main.tf", call("VPC", "one") + call("vpc", "two"));
+    expect(box.start(["get"])).toEqual(refusal("Module"));
+    // The directory of a renamed call no longer holds the code that its old record names.
+    const earlier = { Key: "VPC", Source: "earlier", Dir: ".terraform/modules/VPC" };
+    box.write(".terraform/modules/modules.json", hcl({ Modules: [earlier] }));
+    box.write("main.tf", call("vpc", "two"));
+    box.landform(["get"]);
+    expect(JSON.parse(box.read(".terraform/modules/modules.json")).Modules.map(({ Key }) => Key)).toEqual(["", "vpc"]);
+  });
+
   it("runs local-exec through cmd.exe", () => {
     const box = windows.directory("exec", {
       "sub dir/say.cmd": "@echo batch %1\n",

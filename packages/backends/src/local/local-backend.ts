@@ -4,7 +4,7 @@ import { asString, attributeOf, compareStrings, string, type Value } from "@land
 import { codeOf, type Diagnostic, fileProblem, type Log, type WithDiagnostics } from "@landform/diagnostics";
 import { makeDirectory } from "@landform/diagnostics/node";
 import type { StateStore } from "@landform/state";
-import { located } from "@landform/system";
+import { located, storedName } from "@landform/system";
 import { type Backend, type BackendType, defaultWorkspace } from "../backend.js";
 import { type LocalStatePaths, LocalStateStore } from "./local-state-store.js";
 
@@ -60,6 +60,8 @@ export class LocalBackend implements Backend {
   }
 
   async open(workspace: string): Promise<WithDiagnostics<StateStore | undefined>> {
+    const stored = workspace === defaultWorkspace ? workspace : storedName(this.#workspaceDirectory, workspace);
+    if (stored !== workspace) return { value: undefined, diagnostics: [sharedDirectory(workspace, stored)] };
     try {
       if (workspace !== defaultWorkspace) await makeDirectory(join(this.#workspaceDirectory, workspace));
     } catch (error) {
@@ -144,6 +146,11 @@ export const localBackendType: BackendType = {
 function textOf(config: Value, name: string): string | undefined {
   const value = attributeOf(config, name);
   return value?.kind === "known" ? asString(value) : undefined;
+}
+
+function sharedDirectory(workspace: string, other: string): Diagnostic {
+  const detail = `This file system ignores letter case, so workspace "${workspace}" would use the state of workspace "${other}". Select "${other}", or choose another name.`;
+  return { severity: "error", summary: "Workspace names differ only in letter case", detail };
 }
 
 function isMissing(error: unknown): boolean {

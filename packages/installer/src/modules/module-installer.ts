@@ -1,10 +1,10 @@
 import path from "node:path";
 import { formatModuleSource, type Module, type ModuleSource, parseVersion, satisfies } from "@landform/addrs";
 import type { ResolvedModule } from "@landform/config";
-import type { DiagnosticSink } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticSink } from "@landform/diagnostics";
 import type { Dialect } from "@landform/dialect";
 import { isValidIdentifier } from "@landform/hcl";
-import { joinablePath } from "@landform/system";
+import { comparablePath, joinablePath } from "@landform/system";
 import { installLocalModule } from "./install-local-module.js";
 import { installRegistryModule } from "./install-registry-module.js";
 import { installRemoteModule, isDirectory } from "./install-remote-module.js";
@@ -34,6 +34,8 @@ export class ModuleInstaller {
   readonly #sourcesByKey = new Map<string, ModuleSource>();
   /** Keys of modules that are installed anew; then those that they call are, too. */
   readonly #replaced = new Set<string>();
+  /** The key of the call that has each package directory, by the directory's comparable name. */
+  readonly #packageOwners = new Map<string, string>();
   readonly #events: OrderedModuleEvents;
   #isComplete = true;
   #hasFailed = false;
@@ -45,7 +47,9 @@ export class ModuleInstaller {
 
   /** What is installed now. Modules that nobody calls any more stay recorded, as the reference tools have it. */
   get records(): readonly ModuleRecord[] {
-    const before = [...this.#options.installed].filter(([key]) => key !== "" && !this.#isReplaced(key));
+    const before = [...this.#options.installed].filter(
+      ([key]) => key !== "" && !this.#isReplaced(key) && this.#ownerOf(key) === key,
+    );
     return [...new Map([...before, ...this.#records]).values()];
   }
 
@@ -73,6 +77,15 @@ export class ModuleInstaller {
     if (call.sourceAddress === undefined || !isValidIdentifier(call.name)) return undefined;
     const key = callPath.join(".");
     this.#sourcesByKey.set(key, call.sourceAddress);
+    if (call.sourceAddress.kind !== "local") {
+      const owner = this.#ownerOf(key);
+      if (owner !== key) {
+        diags.add(sharedDirectory(request, owner));
+        this.#hasFailed = true;
+        return undefined;
+      }
+      this.#packageOwners.set(comparablePath(key), key);
+    }
     const record = this.#stillGood(request, call.sourceAddress);
     if (record !== undefined && (await isDirectory(record.directory))) {
       this.#records.set(key, record);
@@ -105,6 +118,11 @@ export class ModuleInstaller {
     return undefined;
   }
 
+  /** Where the file system ignores letter case, another call may have the directory that is named after `key`. */
+  #ownerOf(key: string): string {
+    return this.#packageOwners.get(comparablePath(key)) ?? key;
+  }
+
   #isReplaced(key: string): boolean {
     return this.#replaced.has(key) || (key.includes(".") && this.#isReplaced(key.slice(0, key.lastIndexOf("."))));
   }
@@ -134,6 +152,11 @@ export class ModuleInstaller {
       ? installRegistryModule(source, installation, sources)
       : installRemoteModule(source, installation, sources);
   }
+}
+
+function sharedDirectory({ path: callPath, call }: ModuleInstallRequest, other: string): Diagnostic {
+  const detail = `This file system ignores letter case, so the modules "${callPath.join(".")}" and "${other}" would be installed in one directory. Rename one of them, and add a "moved" block for it.`;
+  return { severity: "error", summary: "Module names differ only in letter case", detail, subject: call.range };
 }
 
 function resolvedAs({ directory, version }: ResolvedModule): ResolvedModule {

@@ -269,6 +269,7 @@ describe("openAll", { timeout: 120_000 }, () => {
     ['a declares no output "gone"', { "b/v.tf": 'variable "v" {}', "landform.roots.hcl": wiring("gone") }],
     ["Unsupported attribute", { "a/main.tf": 'output "other" { value = 1 }' }],
     ['There is no root "z"', { "landform.roots.hcl": 'root "a" { depends_on = ["z"] }' }],
+    ["does not exclude c, because the letter case differs", { "landform.roots.hcl": 'exclude = ["gone", "C"]' }],
     ["must be a list of strings", { "landform.roots.hcl": 'exclude = "a"' }],
   ])("reports %s", async (message, files) => {
     await expect(setUp({ ...chain, ...files }).then(({ roots }) => roots.plan())).rejects.toThrow(message);
