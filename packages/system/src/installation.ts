@@ -2,10 +2,21 @@ import path from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 import { type Diagnostic, fileProblem, isRecord } from "@landform/diagnostics";
+import type { Environment } from "./environment.js";
+import { findProgram } from "./programs/find-program.js";
 
 /** Whether this process is landform's single executable, so that `process.execPath` is the command itself. */
 export function isSingleExecutable(): boolean {
   return executable() !== undefined;
+}
+
+/**
+ * The program that runs JavaScript files: this one or, for the executable, the Node in the `PATH` of `env`. Without one,
+ * a path that cannot exist, because packages read it when they load and seldom start it.
+ */
+export function nodeProgram(env: Environment): string {
+  if (!isSingleExecutable()) return process.execPath;
+  return findProgram("node", { env }) ?? path.join(process.execPath, "node");
 }
 
 /**

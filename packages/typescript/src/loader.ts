@@ -53,6 +53,8 @@ export interface LoaderOptions {
   readonly mainFiles?: readonly string[];
   /** What the code reads as `process.env`. Its changes reach the process only if this is `process.env` itself. */
   readonly env?: Environment;
+  /** With `awaitsBackgroundWork`: what the code reads as `process.execPath`. Starting it is a failure if it does not exist. */
+  readonly execPath?: string;
   /** What the code gets as the global of this name, in place of Node's, which rejects proxies. */
   readonly structuredClone?: (value: unknown) => unknown;
   /** Makes the user's files and packages of components perform their operations through the result. */
@@ -135,6 +137,7 @@ async function createModuleSystem(
     cacheDirectory,
     env,
     enforcesAssertions,
+    execPath,
     mainFiles = [],
     observer,
     operations,
@@ -146,7 +149,7 @@ async function createModuleSystem(
 ): Promise<ModuleSystem> {
   const compiler = new Compiler((await import("jiti")).createJiti, cacheDirectory);
   const dryRun = blockEffect && new DryRun(blockEffect);
-  const process = userProcess(env, work, (): string | undefined => modules.mainFile, dryRun?.output);
+  const process = userProcess({ env, execPath }, work, (): string | undefined => modules.mainFile, dryRun?.output);
   const console = dryRun?.globals.console ?? errorConsole;
   const runtime = {
     checkTimeLimit,

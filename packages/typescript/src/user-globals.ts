@@ -28,11 +28,14 @@ export function assertingConsole(base: Console, work: BackgroundWork): Console {
 }
 
 /**
- * `process` with the variables of `env`, and with `mainFile` as the script that was started. With `work`, exiting,
+ * `process` with its own `env` and `execPath`, and with `mainFile` as the script that was started. With `work`, exiting,
  * changing the directory or setting a failing exit code fails that. `output` replaces the standard streams.
  */
 export function userProcess(
-  env: Environment | undefined,
+  {
+    env,
+    execPath = process.execPath,
+  }: { readonly env: Environment | undefined; readonly execPath: string | undefined },
   work: BackgroundWork | undefined,
   mainFile: () => string | undefined,
   output?: Writable,
@@ -43,9 +46,10 @@ export function userProcess(
     work.fail(error);
     throw error;
   };
-  const argv = [...process.argv];
+  const argv = [execPath, ...process.argv.slice(1)];
   const own: Record<PropertyKey, unknown> = {
     env: ownEnvironment(env ?? process.env),
+    execPath,
     get argv(): string[] {
       const script = mainFile();
       if (script !== undefined) argv[1] = path.normalize(script);

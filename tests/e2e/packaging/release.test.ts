@@ -72,6 +72,20 @@ describe.skipIf(!canRelease)("a release (slow: needs CI to be set, unzip, and a 
     expect(readdirSync(home)).toEqual([]);
   });
 
+  it("gives a configuration the Node in the PATH as process.execPath, or fails when it starts a missing one", async () => {
+    const files = {
+      "child.cjs": 'if (process.send) process.send("forked", () => process.disconnect()); else console.log("spawned");',
+      "main.tf.ts": `
+        import { fork, spawnSync } from "node:child_process";
+        import { output } from "landform/config";
+        output("a", String(spawnSync(process.execPath, ["child.cjs"]).stdout).trim());
+        output("b", await new Promise((resolve) => fork("child.cjs").on("message", resolve)));`,
+    };
+    const withNode = newUser(command, files, { PATH: path.dirname(process.execPath) });
+    expect(await withNode.run("plan")).toMatch(/a = "spawned"\s+\+ b = "forked"/);
+    expect(await newUser(command, files).run("plan", 1)).toMatch(/Put\s+node\s+on\s+the\s+PATH/);
+  });
+
   it("unpacks its library without a home directory, restores a missing file, and reports when it cannot", async () => {
     const temporary = path.join(scratch, "temporary");
     mkdirSync(temporary);

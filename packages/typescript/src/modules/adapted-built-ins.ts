@@ -1,4 +1,5 @@
 // Node's modules as a program gets them, where the originals would escape its environment or its end.
+import { existsSync } from "node:fs";
 import { Duplex } from "node:stream";
 import { promisify } from "node:util";
 import { isRecord } from "@landform/diagnostics";
@@ -7,10 +8,14 @@ import type { FileChanges } from "../file-changes.js";
 
 type Adapt = (args: readonly unknown[]) => readonly unknown[];
 
-/** `env` is the program's `process.env`. */
-export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, env: object): object {
+type OwnProcess = Pick<NodeJS.Process, "env" | "execPath">;
+
+/** `own` is the program's `process`. */
+export function adaptBuiltIn(id: string, exports: object, work: BackgroundWork, own: OwnProcess): object {
   if (id === "node:child_process")
-    return adapted(exports, /^(?:exec|fork|spawn)/, (original) => withArguments(original, withEnvironment(env)));
+    return adapted(exports, /^(?:exec|fork|spawn)/, (original, name) =>
+      withArguments(original, asChildOf(own, name === "fork", work)),
+    );
   // Their requests run in the thread pool, and async hooks do not report when those end.
   if (id !== "node:crypto" && id !== "node:dns" && id !== "node:zlib") return exports;
   const awaited = adapted(exports, /^(?!create)[a-z]/, (original) => awaitingCallback(original, work));
@@ -30,10 +35,10 @@ export function withWatchedFiles(id: string, exports: object, changes: FileChang
 type Original = (...args: unknown[]) => unknown;
 
 /** A copy of `exports` in which the functions with these names are replaced. */
-export function adapted(exports: object, names: RegExp, adapt: (original: Original) => object): object {
+export function adapted(exports: object, names: RegExp, adapt: (original: Original, name: string) => object): object {
   const members = Object.entries(Object.getOwnPropertyDescriptors(exports)).map(([name, member]) => {
     const isAdapted = typeof member.value === "function" && names.test(name);
-    return [name, isAdapted ? { ...member, value: adapt(member.value) } : member];
+    return [name, isAdapted ? { ...member, value: adapt(member.value, name) } : member];
   });
   return Object.defineProperties({}, Object.fromEntries(members));
 }
@@ -45,14 +50,20 @@ function withArguments(original: Original, adapt: Adapt): object {
 }
 
 /** For `(command, arguments?, options?, callback?)`. */
-function withEnvironment(env: object): Adapt {
+function asChildOf(own: OwnProcess, isFork: boolean, work: BackgroundWork): Adapt {
   return ([command, ...rest]) => {
-    const options = rest.find((value) => isRecord(value) && !Array.isArray(value));
+    const options = Object(rest.find((value) => isRecord(value) && !Array.isArray(value)));
+    const program: unknown = isFork ? (options.execPath ?? own.execPath) : command;
+    if (String(program).includes(own.execPath) && !existsSync(own.execPath)) {
+      const error = new Error("This starts Node, which the landform executable cannot do. Put node on the PATH.");
+      work.fail(error);
+      throw error;
+    }
     const callbacks = rest.filter((value) => typeof value === "function");
     return [
       command,
       ...rest.filter(Array.isArray),
-      { ...Object(options), env: Object(options).env ?? env },
+      { ...options, env: options.env ?? own.env, ...(isFork && { execPath: program }) },
       ...callbacks,
     ];
   };

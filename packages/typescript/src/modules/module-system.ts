@@ -238,7 +238,7 @@ export class ModuleSystem {
     if (work === undefined) return nativeRequire(id);
     if (id !== "node:module") {
       const exports = withWatchedFiles(id, nativeRequire(id), this.#options.fileChanges);
-      const adapted = adaptBuiltIn(id, exports, work, process.env);
+      const adapted = adaptBuiltIn(id, exports, work, process);
       return this.#remember(id, this.#options.dryRun?.builtIn(id, adapted) ?? adapted);
     }
     const ownRequire = (file: string | URL): object =>
