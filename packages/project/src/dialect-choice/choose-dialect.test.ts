@@ -108,6 +108,7 @@ describe("the order of the rules", () => {
     ["the variable", pinned, { env: { LANDFORM_DIALECT: "tofu" }, program: "terraform" }, "tofu 1.12.6"],
     ["an unknown name", {}, { asked: "terraform-1.4" }, "Unknown dialect"],
     ["a command with a release", pinned, { program: "terraform-1.15" }, "terraform 1.15.5"],
+    ["a command in capitals", pinned, { program: "Terraform-1.15.EXE" }, "terraform 1.15.5"],
     ["a command's own pin", pinned, { program: "tofu" }, "tofu 1.8.3"],
     ["a pin before the lock file", { ...pinned, ...lock("opentofu.org") }, {}, "terraform 1.9.8?"],
     ["a pin against the lock file", { ".terraform-version": "1.9.8", ...lock("opentofu.org") }, {}, "terraform 1.9.8"],

@@ -50,7 +50,8 @@ export async function chooseDialect(options: ChooseDialectOptions): Promise<Dial
   const { asked, program = "", directory, env, memory } = options;
   if (asked) return byName(asked, "it was asked for");
   if (env.LANDFORM_DIALECT && asked === undefined) return byName(env.LANDFORM_DIALECT, "LANDFORM_DIALECT names it");
-  const command = program.replace(/\.(exe|cmd)$/, "");
+  // Windows and macOS find a program in any letter case, and report the name as it was typed.
+  const command = program.toLowerCase().replace(/\.(exe|cmd)$/, "");
   const named = dialectNamed(command);
   const byCommand = `the command is named ${command}`;
   if (named !== undefined && command !== named.name) return byName(command, byCommand);
