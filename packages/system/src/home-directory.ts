@@ -14,3 +14,9 @@ export function homeDirectory(env: Environment = {}): string | undefined {
     return undefined;
   }
 }
+
+/** Where the vendors' tools keep a user's files. On Windows they ignore `HOME`, which Git Bash may point at another drive. */
+export function profileDirectory(env: Environment, platform = process.platform): string | undefined {
+  if (platform !== "win32") return homeDirectory(env);
+  return environmentVariable(env, "USERPROFILE", platform) || homeDirectory();
+}

@@ -6,10 +6,11 @@ export { type OutputFile, openOutput, writeToDescriptor } from "./files/open-out
 export { readWhole } from "./files/read-whole.js";
 export { type ReplaceOptions, replaceFile } from "./files/replace-file.js";
 export { writeInPlace } from "./files/write-in-place.js";
-export { homeDirectory } from "./home-directory.js";
+export { homeDirectory, profileDirectory } from "./home-directory.js";
 export { installationProblems, installationUrl, isSingleExecutable, nodeProgram } from "./installation.js";
 export { comparablePath, resolveAsStored, storedName } from "./letter-case.js";
 export { located } from "./located.js";
+export { normalizeNames } from "./normalize-names.js";
 export { findProgram, lookUpProgram } from "./programs/find-program.js";
 export { ignoreHangup } from "./programs/hangup.js";
 export type { ProgramExit } from "./programs/program-exit.js";

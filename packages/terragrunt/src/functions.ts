@@ -169,7 +169,8 @@ function relative({ scope }: Caller, from: string, to: string): string {
 function environmentVariable({ scope }: Caller, name: string, fallback?: string): Result {
   if (name === "") return { problem: "the name is empty" };
   const { env } = scope.evaluation;
-  const value = Object.hasOwn(env, name) ? env[name] : undefined;
+  // Terragrunt wants the exact name on Windows too, where `process.env` ignores letter case.
+  const value = Object.keys(env).includes(name) ? env[name] : undefined;
   return value ?? fallback ?? { problem: `the environment variable ${name} is not set` };
 }
 

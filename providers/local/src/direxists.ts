@@ -4,6 +4,7 @@ import { argumentError } from "@landform/cty";
 import { quoted } from "@landform/diagnostics";
 import { defineFunction, parameter, types } from "@landform/provider-sdk";
 import { fileErrorText, isNotFound } from "@landform/provider-sdk/go-text";
+import { normalizeNames } from "@landform/system";
 
 /** `direxists`; relative paths start at `directory`. */
 export function defineDirExists(directory: string) {
@@ -15,7 +16,7 @@ export function defineDirExists(directory: string) {
     returns: types.bool,
     async call([path]) {
       try {
-        if ((await stat(resolve(directory, path))).isDirectory()) return true;
+        if ((await stat(resolve(directory, normalizeNames(path)))).isDirectory()) return true;
         return argumentError(0, `${quoted(path)} was found, but is not a directory`);
       } catch (thrown) {
         if (isNotFound(thrown)) return false;

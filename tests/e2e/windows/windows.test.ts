@@ -103,7 +103,7 @@ output "modules" { value = [${Object.keys(sources).map((name) => `module.${name}
 output "paths" { value = [path.cwd, basename(path.cwd), path.root, abspath(path.root), dirname("a/b/c")] }
 output "sets" { value = [fileset("files", "**"), fileset(".\\files", "deep\\*.txt"), fileset(abspath("files"), "*")] }
 output "texts" {
-  value = [file("files\\one.txt"), file(abspath("FILES/one.txt")), templatefile("files\\deep\\two.txt", { x = var.stage })]
+  value = [file("files.\\one.txt. "), file(abspath("FILES/one.txt")), templatefile("files\\deep\\two.txt", { x = var.stage })]
 }
 output "heredoc" {
   value = <<-END
@@ -294,13 +294,14 @@ ${rest}
 }
 inputs = { key = path_relative_to_include() }
 `,
-      "live/dev/net/terragrunt.hcl": unit("inputs = { text = basename(get_terragrunt_dir()) }"),
+      "live/dev/net/terragrunt.hcl": unit('inputs = { text = get_env("stage", basename(get_terragrunt_dir())) }'),
       "live/dev/app/terragrunt.hcl": unit(
         'dependency "net" { config_path = "..\\\\NET" }\ninputs = { text = dependency.net.outputs.text }',
       ),
     });
     expect(box.landform(["-chdir=live", ...apply, "-all"])).toContain("hook ran");
     expect(outputsIn(box.read("live/.states/dev/app.tfstate"))).toEqual({ text: "dev\\app: dev\\net: net" });
+    box.landform(["-chdir=live\\dev\\net", "plan", "-detailed-exitcode"], { STAGE: "other" });
     expect(box.landform(["-chdir=live\\dev\\app", "output", "-raw", "text"])).toContain("dev\\app: dev\\net: net");
   });
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -83,6 +83,16 @@ describe("connectionSettings", () => {
     const passwordOf = (user: string) => connectionSettings(`host=h user=${user}`, { HOME })[0].password();
     expect(passwordOf("u")).toBe("a:b");
     expect(() => passwordOf("v")).toThrow('asks for the password of user "v", and none is set');
+  });
+
+  it("finds the user and the client certificate through the variables of Windows", () => {
+    const USERPROFILE = mkdtempSync(path.join(tmpdir(), "landform-profile-"));
+    onTestFinished(() => rmSync(USERPROFILE, { recursive: true }));
+    mkdirSync(path.join(USERPROFILE, ".postgresql"));
+    writeFileSync(path.join(USERPROFILE, ".postgresql", "postgresql.crt"), "certificate");
+    expect(connectionSettings("host=h", { USERPROFILE, USERNAME: "u" })).toMatchObject([
+      { user: "u", ssl: { cert: "certificate" } },
+    ]);
   });
 
   const file = import.meta.filename;

@@ -65,11 +65,11 @@ export function connectionSettings(text: string, env: Environment): readonly Con
   const word: Lookup = (name) => given.get(name) || env[variables[name]] || "";
   const host = word("host") || "localhost";
   const port = wholeNumber("port", word("port") || "5432");
-  const user = word("user") || (env.USER ?? "");
+  const user = word("user") || (env.USER ?? env.USERNAME ?? "");
   const database = given.get("dbname") || word("database") || word("dbname") || user;
   const options = [word("options"), ...serverOptions(given)].filter((option) => option !== "").join(" ");
   const application = word("application_name") || word("fallback_application_name");
-  const home = env.HOME || env.USERPROFILE;
+  const home = homeOf(env);
   const passfile = word("passfile") || (home && path.join(home, ".pgpass"));
   const storedPassword = (): string => {
     const wanted = [host.startsWith("/") ? "localhost" : host, String(port), database, user];
@@ -91,6 +91,10 @@ export function connectionSettings(text: string, env: Environment): readonly Con
     ssl,
     connectionTimeoutMillis: 1000 * wholeNumber("connect_timeout", word("connect_timeout") || "30"),
   }));
+}
+
+function homeOf(env: Environment): string | undefined {
+  return env.HOME || env.USERPROFILE;
 }
 
 function wholeNumber(name: string, text: string): number {
@@ -126,7 +130,8 @@ function tlsChoices(word: Lookup, env: Environment): readonly ClientConfig["ssl"
   throw new Error(`pq: unsupported sslmode "${mode}"; use disable, allow, prefer, require, verify-ca or verify-full`);
 }
 
-function tlsOptions(mode: string, word: Lookup, { HOME }: Environment): ClientConfig["ssl"] {
+function tlsOptions(mode: string, word: Lookup, env: Environment): ClientConfig["ssl"] {
+  const home = homeOf(env);
   const isInline = word("sslinline") === "true";
   const read = (name: "sslcert" | "sslkey" | "sslrootcert", value: string): string => {
     if (isInline) return value;
@@ -135,7 +140,7 @@ function tlsOptions(mode: string, word: Lookup, { HOME }: Environment): ClientCo
     return readFileSync(value, "utf8");
   };
   const usual = (name: string): string => {
-    const file = HOME && !isInline ? path.join(HOME, ".postgresql", name) : "";
+    const file = home && !isInline ? path.join(home, ".postgresql", name) : "";
     return existsSync(file) ? file : "";
   };
   const root = word("sslrootcert");

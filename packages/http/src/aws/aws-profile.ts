@@ -1,5 +1,5 @@
 import path from "node:path";
-import { type Environment, homeDirectory, located } from "@landform/system";
+import { type Environment, homeDirectory, located, profileDirectory } from "@landform/system";
 import type { AwsFiles } from "./aws-settings.js";
 import type { AwsCredentials } from "./aws-signature.js";
 
@@ -17,13 +17,14 @@ export interface SharedConfig {
 export async function loadSharedConfig(env: Environment, files: AwsFiles, directory?: string): Promise<SharedConfig> {
   const { loadSharedConfigFiles } = await import("@smithy/core/config");
   const home = homeDirectory(env);
+  const profile = profileDirectory(env);
   const expand = (file: string) =>
     file.replace(
-      /^~(?=\/)|\$\{?(\w+)\}?/g,
+      /^~(?=[/\\])|\$\{?(\w+)\}?/g,
       (_, variable?: string) => (variable === undefined ? home : env[variable]) ?? "",
     );
   const choose = (given: readonly string[] | undefined, named: string | undefined, name: string) =>
-    given ?? (named ? [named] : home === undefined ? [] : [path.join(home, ".aws", name)]);
+    given ?? (named ? [named] : profile === undefined ? [] : [path.join(profile, ".aws", name)]);
   const config = choose(files.config, env.AWS_CONFIG_FILE, "config");
   const credentials = choose(files.credentials, env.AWS_SHARED_CREDENTIALS_FILE, "credentials");
   const sources = [...config, ...credentials].map((file) => located(directory, expand(file)));

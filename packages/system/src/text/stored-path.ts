@@ -1,4 +1,5 @@
 import { readdirSync } from "node:fs";
+import { normalizeNames } from "../normalize-names.js";
 
 const replacement = "\ufffd";
 
@@ -7,7 +8,7 @@ const replacement = "\ufffd";
  * bytes, so such a name is looked up in its directory to get the bytes back.
  */
 export function storedPath(path: string): string | Buffer {
-  if (!path.includes(replacement)) return path;
+  if (!path.includes(replacement)) return normalizeNames(path);
   let found = Buffer.alloc(0);
   for (const [index, name] of path.split("/").entries()) {
     const directory = index === 0 ? found : Buffer.concat([found, Buffer.from("/")]);
