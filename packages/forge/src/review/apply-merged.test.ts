@@ -145,10 +145,14 @@ describe("applyMerged", () => {
     repo.push("main", root("b", object("y", "1")));
     await repo.applyByHand();
     expect((await repo.apply({ at: earlier })).log).toBe("This commit has already been applied.");
-    repo.git(path.join(repo.top, "origin"), "reset", "--hard", earlier);
+    const later = repo.tip("main");
+    const reset = (commit) => repo.git(path.join(repo.top, "origin"), "reset", "--hard", commit);
+    reset(earlier);
     expect((await repo.applyByHand()).result).toBe(true);
     expect([repo.inputs("a"), repo.inputs("b")]).toEqual([{ x: 1 }, {}]);
     expect((await repo.apply()).log).toBe("This commit has already been applied.");
+    reset(later);
+    expect((await repo.apply()).log).toContain("Not reviewed: `terraform_data.y` in `b`");
   });
 
   it("does not sign an edited record by refusing it", async () => {

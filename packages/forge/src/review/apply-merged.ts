@@ -6,7 +6,14 @@ import { renderReport } from "../report/render-report.js";
 import type { Report, ReportEntry } from "../report/report.js";
 import { judge } from "./apply-gate.js";
 import { type Refusal, refusalParagraphs } from "./approval.js";
-import { type Backlog, markContinued, newerCommits, readBacklog, supersedingCommit } from "./branch-history.js";
+import {
+  type Backlog,
+  markContinued,
+  markReset,
+  newerCommits,
+  readBacklog,
+  supersedingCommit,
+} from "./branch-history.js";
 import { CiFailure, diagnosticOf } from "./ci-failure.js";
 import { type CiJob, type CiRequest, runJob, statusName } from "./ci-job.js";
 import { withCommittedPolicies } from "./committed-policies.js";
@@ -215,9 +222,10 @@ class MergedApply {
     };
     const { description } = renderReport(report, forge.commentLimit);
     const isComplete = state === "success";
+    const { since, resetTo } = this.#backlog;
+    if (since !== undefined && state !== "failure") await markContinued(job, this.#branch, since);
     // After a forced push, every job has to plan all roots until one succeeds.
-    const previous = (isComplete && this.#backlog.resetTo) || this.#backlog.since;
-    if (previous !== undefined && state !== "failure") await markContinued(job, this.#branch, previous);
+    if (resetTo !== undefined && isComplete) await markReset(job, this.#branch, resetTo);
     await this.#setStatus(state, description);
     const roots = isComplete ? [] : this.#started;
     for (const { pull, record } of this.#reviews) {

@@ -39,6 +39,13 @@ export function markContinued(job: CiJob, branch: string, commit: string): Promi
   return job.forge.setStatus(commit, { context, state: "success", description, url: job.runUrl });
 }
 
+/** After a forced push back to `commit`, the job also continues from the last commit that was dropped, which may return. */
+export async function markReset(job: CiJob, branch: string, commit: string): Promise<void> {
+  const seen = new Set([commit]);
+  for (const each of seen) seen.add((await progressAt(job, branch, each)).next ?? each);
+  for (const each of new Set([[...seen].at(-1) ?? commit, commit])) await markContinued(job, branch, each);
+}
+
 /** The commits that `branch` has after the checkout, newest first. */
 export async function newerCommits(job: CiJob, branch: string): Promise<readonly string[]> {
   const { forge, checkout } = job;

@@ -67,6 +67,14 @@ export class Checkout {
     ).filter((directory) => !existsSync(path.join(directory, ".git")));
   }
 
+  /** The absolute paths of the files that are kept in Git LFS. */
+  async largeFiles(): Promise<readonly string[]> {
+    const listed = await this.#git(["ls-files", "-z", "--", ":(attr:filter=lfs)"]);
+    return outputOf(listed, "list the files")
+      .split("\0")
+      .flatMap((name) => (name === "" ? [] : path.join(this.top, name)));
+  }
+
   /** Whether one of `paths` differs from `commit`, and matches the pattern on either side. */
   async hasChangeIn(commit: string, paths: readonly string[], pattern: RegExp): Promise<boolean> {
     const whole = ["diff", "--no-color", "--no-ext-diff", "--no-renames", "--unified=100000", "--end-of-options"];

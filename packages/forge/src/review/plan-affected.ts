@@ -14,7 +14,7 @@ import type { Report, ReportEntry, ReportOutcome } from "../report/report.js";
 import { isFinding, isOfCheckBlock } from "../stored/stored-plan.js";
 import type { CiJob } from "./ci-job.js";
 import { checkPolicyPlaces } from "./committed-policies.js";
-import { checkSubmodules, directoryOf, findAffected } from "./find-affected.js";
+import { checkLargeFiles, checkSubmodules, directoryOf, findAffected } from "./find-affected.js";
 import { checkStatesLast } from "./root-state.js";
 
 /** A run that also keeps the errors that it reports, by root, for the comment. */
@@ -63,6 +63,7 @@ export async function planAffected(
   job.say(`Planning ${names.length} of ${set.roots.size} roots${names.length === 0 ? "" : `: ${names.join(", ")}`}`);
   const roots = names.flatMap((name) => set.roots.get(name) ?? []);
   await checkSubmodules(job, roots);
+  await checkLargeFiles(job, roots);
   if (!isDriftCheck) checkPolicyPlaces(job, roots.map(directoryOf));
   await initRoots(set, { names }, { onlyIfNeeded: true }, run);
   const linked = await (isDriftCheck

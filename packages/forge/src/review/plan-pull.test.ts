@@ -154,6 +154,13 @@ describe("planPull", () => {
     },
     { problem: "Policies would be ignored", base: { "a/.landform/policies/p.ts": policy("true") } },
     { problem: "State would be lost", files: { "a/main.tf": object("x", "1") } },
+    {
+      problem: "Git LFS file is not checked out",
+      base: {
+        ".gitattributes": "*.zip filter=lfs\n",
+        "a/app.zip": "version https://git-lfs.github.com/spec/v1\noid sha256:0\n",
+      },
+    },
     { problem: "may not comment", forge: { mayComment: false } },
     { problem: "Review key is needed", forge: { account: "gitea-actions", knowsEditors: false } },
     {

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
-import { type Commit, FileIndex, type Forge } from "@landform/forge";
+import { type Commit, FileIndex, type Forge, isLfsPointer } from "@landform/forge";
 import tar from "tar-stream";
 import { type ArchiveEntry, ArchiveError, checkArchive, readArchiveEntries } from "../archive/read-archive.js";
 import { formatSize, limits } from "../limits.js";
@@ -113,8 +113,6 @@ async function* belowTop(archive: Buffer): AsyncGenerator<ArchiveEntry> {
   }
 }
 
-const lfsPointer = /^version https:\/\/git-lfs\.github\.com\/spec\/v1\r?\noid /;
-
 async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): Promise<Packed> {
   const index = new FileIndex();
   const digests = new Map<string, string>();
@@ -133,7 +131,7 @@ async function pack(...sources: readonly AsyncIterable<ArchiveEntry>[]): Promise
     }
     const [content, mode] = [await contentOf(name, entry.content), entry.isExecutable ? 0o755 : 0o644];
     index.addFile(name, content);
-    if (lfsPointer.test(content.toString("latin1", 0, 100))) pointers.push(name);
+    if (isLfsPointer(content)) pointers.push(name);
     digests.set(name, `${mode} ${createHash("sha256").update(content).digest("base64")}`);
     return add({ name, mode }, content);
   };

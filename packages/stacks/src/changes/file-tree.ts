@@ -16,13 +16,19 @@ const neverSearched = /^(?:\.git|\.terraform|\.terragrunt-cache|node_modules)$/;
 /** The directories and links on the disk. Each directory is listed once, however many roots ask. */
 export class FileTree {
   readonly #listings = new Map<string, ReadonlyMap<string, Dirent>>();
+  readonly #parents = new Map<string, FollowedPath>();
   readonly #links = new Map<string, readonly string[]>();
 
   /** Follow an absolute path as the system would, which resolves `..` after the link before it. */
   follow(file: string): FollowedPath {
-    const links: string[] = [];
-    let target = rootOf(file);
-    const steps = stepsOf(file);
+    const [parent, last] = [path.dirname(file), path.basename(file)];
+    if (parent === file) return { target: rootOf(file), links: [] };
+    // Each root asks for many files in the directories above it.
+    const start = this.#parents.get(parent) ?? this.follow(parent);
+    this.#parents.set(parent, start);
+    const links = [...start.links];
+    let { target } = start;
+    const steps = [last];
     for (let step = steps.pop(); step !== undefined; step = steps.pop()) {
       // Git reports a name as it is stored, in whatever letter case a configuration has it.
       const name = this.entriesOf(target).has(step) ? step : storedName(target, step);
