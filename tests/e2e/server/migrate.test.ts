@@ -146,8 +146,38 @@ describe.skipIf(!havePostgres)(`landform migrate (${withoutPostgres})`, () => {
     await server.api("POST", `/workspaces/${heir}/actions/lock`, { reason: "frozen" });
     const repeated = await migrateBetween("a", "b", 1);
     expect(repeated).toContain("workspace renamed: its state has the lineage of old");
-    expect(repeated).toContain("workspace heir: its lock on HOST (frozen) is not copied");
+    expect(repeated).toContain("workspace heir: it is now locked until its lock on HOST (frozen) has ended");
     expect(await server.api("GET", "/organizations/b/workspaces")).toHaveLength(2);
+  });
+
+  it("locks a workspace while its original is locked or it lacks a secret, unless its team has moved", async () => {
+    await create("/organizations", { name: "e" });
+    const [frozen, gains, moved] = await Promise.all(
+      ["frozen", "gains", "moved"].map((name) => create("/organizations/e/workspaces", { name })),
+    );
+    const copies = () => server.api("GET", "/organizations/f/workspaces");
+    const locks = async () => (await copies()).map(({ attributes }) => attributes.locked);
+    const addSecret = (id: string) => create(`/workspaces/${id}/vars`, { key: "password", sensitive: true });
+    await server.api("POST", `/workspaces/${frozen}/actions/lock`, { reason: "audit" });
+    expect(await migrateBetween("e", "f", 0)).toContain("frozen: it stays locked until its lock on HOST (audit)");
+    expect(await locks()).toEqual([true, false, false]);
+    const [newFrozen, newGains, newMoved] = await copies();
+    expect(newFrozen.attributes["locked-reason"]).toContain("(audit)");
+
+    await push(newMoved.id, 1);
+    await push(gains, 1);
+    for (const id of [gains, moved]) await addSecret(id);
+    await server.api("POST", `/workspaces/${moved}/actions/lock`);
+    const repeated = await migrateBetween("e", "f", 0);
+    expect(repeated).toContain("Copied workspace gains: 1 state version");
+    expect(repeated).toContain("gains: it is now locked until its variables are complete");
+    expect(repeated).toContain("moved: its lock on HOST is not copied, because it is in use");
+    expect(await locks()).toEqual([true, true, false]);
+
+    await server.api("POST", `/workspaces/${frozen}/actions/unlock`);
+    await addSecret(newGains.id);
+    await migrateBetween("e", "f", 0);
+    expect(await locks()).toEqual([false, false, false]);
   });
 
   it("reports what has changed on either side, and gives no right back", async () => {

@@ -3,19 +3,25 @@ import { memberAt, parseDocument } from "../../json-document.js";
 import { type ApiResource, textOf } from "../json-api.js";
 import { type Copy, CopyError, type Side } from "./side.js";
 
-/**
- * The versions that the target lacks, oldest first. They are only ever added after the one that the target has now, so a
- * state that has been written there is never replaced.
- */
-export async function missingVersions(copy: Copy, name: string, targetId: string): Promise<readonly ApiResource[]> {
+interface Comparison {
+  /** The versions that the target lacks, oldest first. */
+  readonly missing: readonly ApiResource[];
+  /** A state has been written on the target since it was copied. */
+  readonly isAhead: boolean;
+}
+
+/** Versions are only ever added after the one that the target has now, so a state that has been written there is never replaced. */
+export async function compareStates(copy: Copy, name: string, targetId: string): Promise<Comparison> {
   const { source, target } = copy;
   const history = await historyOf(source, name);
   const current = await target.find(`workspaces/${targetId}/current-state-version`);
   const [newest] = history;
-  if (current === undefined || newest === undefined) return history.toReversed();
+  if (current === undefined || newest === undefined)
+    return { missing: history.toReversed(), isAhead: current !== undefined };
   const index = await indexIn(source, history, current, await contentOf(target, current));
-  if (index >= 0) return history.slice(0, index).reverse();
-  if ((await indexIn(target, await historyOf(target, name), newest, await contentOf(source, newest))) >= 0) return [];
+  if (index >= 0) return { missing: history.slice(0, index).reverse(), isAhead: false };
+  if ((await indexIn(target, await historyOf(target, name), newest, await contentOf(source, newest))) >= 0)
+    return { missing: [], isAhead: true };
   throw new CopyError(
     `both servers have written a state that the other lacks, so nothing was replaced. Compare the two with "state pull", and push the right one`,
   );

@@ -1,8 +1,7 @@
-import { memberAt } from "../../json-document.js";
 import { type ApiResource, textOf } from "../json-api.js";
 import { projectOf } from "./copy-projects.js";
-import { appendVersions, lineageOf, missingVersions } from "./copy-states.js";
-import { copyVariables } from "./copy-variables.js";
+import { lineageOf } from "./copy-states.js";
+import { lockCopy } from "./locks.js";
 import { bindingLinks, bindingsOf, executionModeOf, ownExecutionMode, type Settings } from "./settings.js";
 import { attributesOf, type Copy, CopyError, linkedIds, type Side } from "./side.js";
 import { type Twins, twinsOf } from "./twins.js";
@@ -35,9 +34,6 @@ const leftBehind = {
 
 /** A version, or a pessimistic constraint, that admits only releases before 1.5. */
 const beforeFirstDialect = /^(=|~>)? *(0\.|1\.[0-4]\.)/;
-
-/** A repeated copy knows its own lock by this. */
-const lockReason = "landform migrate: the copy is incomplete, or sensitive variables are missing";
 
 /** Create the workspaces that the target lacks, locked and empty. `organization` is the source's. */
 export async function copyWorkspaces(
@@ -110,11 +106,6 @@ async function namesByLineage(side: Side, workspaces: readonly ApiResource[]): P
   return names;
 }
 
-/** Whether the target's workspace still has the lock under which it was created, so that nobody has used it. */
-export function isUnfinished({ attributes }: ApiResource): boolean {
-  return attributes.locked === true && attributes["locked-reason"] === lockReason;
-}
-
 function settingsOf(from: ApiResource, organization: ApiResource): Settings {
   const names = hasPlainPatterns(from) ? [...settings, "trigger-patterns"] : settings;
   const given = Object.entries(attributesOf(from, names)).filter(([, value]) => String(value) !== "");
@@ -152,9 +143,9 @@ async function createWorkspace(
       ...bindingLinks(await bindingsOf(copy.source, `workspaces/${from.id}`)),
     },
   );
-  await copy.target.post(`workspaces/${created.id}/actions/lock`, { reason: lockReason });
+  const locked = await lockCopy(copy, from, created, "first");
   for (const loss of lossesOf(from)) copy.onTask(`workspace ${textOf(from, "name")}: on ${copy.target.host}, ${loss}`);
-  return { ...created, attributes: { ...created.attributes, locked: true, "locked-reason": lockReason } };
+  return locked;
 }
 
 function lossesOf(from: ApiResource): ReadonlySet<string> {
@@ -166,50 +157,4 @@ function lossesOf(from: ApiResource): ReadonlySet<string> {
   if (executionModeOf(from) === "remote" && beforeFirstDialect.test(version))
     losses.push(`it cannot run until you raise its terraform-version from ${version} to 1.5 or later`);
   return new Set(losses);
-}
-
-/** What is reported in every copy for as long as it holds. */
-function openTasks({ source, target }: Copy, from: ApiResource, to: ApiResource): readonly string[] {
-  const tasks: string[] = [];
-  const [repository, branch] = ["identifier", "branch"]
-    .map((name) => memberAt(from.attributes, "vcs-repo", name))
-    .map((text) => (typeof text === "string" ? text : ""));
-  if (repository && !to.attributes["vcs-repo"])
-    tasks.push(
-      `connect it to the repository ${repository}${branch ? `, branch ${branch}` : ""}. Until then commits start no runs on ${target.host}`,
-    );
-  if (from.attributes.locked !== true) return tasks;
-  const reason = textOf(from, "locked-reason");
-  if (memberAt(from.relationships, "locked-by", "data", "type") === "runs")
-    tasks.push(`it is locked on ${source.host}. Repeat the copy when that run has ended`);
-  else
-    tasks.push(
-      `its lock on ${source.host}${reason && ` (${reason})`} is not copied. Repeat the copy if the holder writes a state, and lock it on ${target.host} if it must stay locked`,
-    );
-  return tasks;
-}
-
-/**
- * Add the variables and the states. A new workspace stays locked until it has all of them, because an apply would
- * otherwise use an old state, or a variable's default in place of a secret. `isReady` is false if its sets lack something.
- */
-export async function fillWorkspace(copy: Copy, from: ApiResource, to: ApiResource, isReady: boolean): Promise<void> {
-  const { target } = copy;
-  const [name, path] = [textOf(from, "name"), `workspaces/${to.id}`];
-  const owner = `workspace ${name}`;
-  const hasVariables = await copyVariables(copy, owner, { from: `workspaces/${from.id}/vars`, to: `${path}/vars` });
-  const isIncomplete = isUnfinished(to);
-  const needsLock = !isIncomplete && (await missingVersions(copy, name, to.id)).length > 0;
-  if (needsLock && to.attributes.locked === true)
-    throw new CopyError(`it is locked on ${target.host}, so its newer states were not copied`);
-  if (needsLock) await target.post(`${path}/actions/lock`, { reason: lockReason });
-  for (const task of openTasks(copy, from, to)) copy.onTask(`${owner}: ${task}`);
-  if (!isIncomplete && !needsLock) return;
-  // Again, because only the lock keeps the answer true.
-  const versions = await missingVersions(copy, name, to.id);
-  await appendVersions(copy, to.id, versions);
-  if (versions.length > 0) copy.onChange(`${owner}: ${versions.length} state version${versions.length > 1 ? "s" : ""}`);
-  if (isIncomplete && !(hasVariables && isReady))
-    copy.onTask(`${owner}: it stays locked until its variables are complete and you repeat the copy, or unlock it`);
-  else await target.post(`${path}/actions/unlock`);
 }
