@@ -85,8 +85,11 @@ describe.skipIf(!havePostgres)(`what an organization manages (${withoutPostgres}
       onTestFinished(() => server.api("DELETE", `/varsets/${set}`));
       for (const key of keys) await create(`/varsets/${set}/relationships/vars`, { key, value: name });
       if (use) await server.api("POST", `/varsets/${set}/relationships/${use[0]}`, idList(use[1]));
+      return set;
     };
-    await addSet("global", { global: true }, "abcdefg");
+    const global = await addSet("global", { global: true }, "abcdefg");
+    const removal = server.api("DELETE", `/varsets/${global}/relationships/workspaces`, idList(workspace.id));
+    await expect(removal).rejects.toThrow("422");
     await addSet("project", {}, "bcdefg", ["projects", project]);
     await addSet("y-workspace", {}, "cdefg", ["workspaces", workspace.id]);
     await addSet("z-workspace", {}, "cdefg", ["workspaces", workspace.id]);

@@ -91,6 +91,11 @@ export const variableSetRoutes: readonly Route[] = [
       return sendNothing(request);
     }),
     route(`DELETE ${path}/relationships/${name}`, toChange, inVariableSet, async (request) => {
+      if (request.set.isGlobal)
+        throw new RequestError(
+          422,
+          `${request.set.name} is global, so it applies to all ${name}. Turn that off first.`,
+        );
       await removeUses(request.database, request.set, column, await readDocument(request, linkedIds));
       return sendNothing(request);
     }),

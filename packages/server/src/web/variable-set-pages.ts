@@ -51,7 +51,7 @@ export const variableSetPages: readonly Route[] = [
       <div class="row">${switchField("Sensitive: only runs can read it", "sensitive")}${switchField("An expression", "hcl")}</div>`;
     const body = html`<h1>${set.name}</h1>${table(["Name", "Value", "Kind", ""], rows, "The set has no variables.")}
       ${isManager && apiForm(request, `POST ${path}`, { heading: "New variable", button: "Add" }, fields)}
-      ${isManager && (await useSection(request, set))}
+      ${isManager && !set.isGlobal && (await useSection(request, set))}
       ${isManager && apiForm(request, `PATCH /varsets/${set.id}`, { heading: "Settings", button: "Save" }, settingsFields(set))}`;
     return sendOrganizationTab(request, "Variable sets", body);
   }),
@@ -78,7 +78,7 @@ async function useSection(request: AuthenticatedRequest, set: VariableSet): Prom
     ...projects.filter(({ id }) => set.projectIds.includes(id)).map((each) => rowOf("project", each)),
     ...workspaces.filter((workspace) => may(token, "see", { workspace })).map((each) => rowOf("workspace", each)),
   ];
-  return html`<h2>Applied to</h2>${table(["Name", "Kind", ""], rows, set.isGlobal ? "All workspaces." : "Nothing yet.")}
+  return html`<h2>Applied to</h2>${table(["Name", "Kind", ""], rows, "Nothing yet.")}
     ${apiForm(request, `POST ${path}/projects`, { heading: "Apply to a project", button: "Apply" }, linkField("Project", projects))}
     ${apiForm(request, `POST ${path}/workspaces`, { heading: "Apply to a workspace", button: "Apply" }, workspaceField(set.organization))}`;
 }
