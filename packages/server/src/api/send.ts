@@ -3,12 +3,13 @@ import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { noteResult } from "../http/audit-trail.js";
 import { pageRequest } from "../http/input.js";
 import type { AuthenticatedRequest, IncomingRequest } from "../http/route.js";
+import { formatExactly } from "../store/exact-numbers.js";
 import type { Page } from "../store/pages.js";
 import { withIncluded } from "./included.js";
 import type { Resource } from "./resource.js";
 
 function sendDocument({ http }: IncomingRequest, document: object, status: ContentfulStatusCode = 200): Response {
-  return http.body(JSON.stringify(document), status, { "Content-Type": "application/vnd.api+json" });
+  return http.body(formatExactly(document), status, { "Content-Type": "application/vnd.api+json" });
 }
 
 export async function send(

@@ -1,7 +1,8 @@
 import type { AuthenticatedRequest } from "../http/route.js";
 import { signedUrl } from "../http/signed-urls.js";
 import { withPrefix } from "../ids.js";
-import { inspectState, type StateOutput } from "../store/state-file.js";
+import { isLongNumber } from "../store/exact-numbers.js";
+import { outputsOfState, type StateOutput } from "../store/state-file.js";
 import { readState, type StateVersion } from "../store/state-versions.js";
 import { link, type Resource } from "./resource.js";
 
@@ -43,7 +44,7 @@ export async function outputResources(
 ): Promise<readonly Resource[]> {
   const content = await readState(database, versionId);
   if (content === undefined || versionId === null) return [];
-  return Object.entries(inspectState(content).outputs).map(([name, output]) => ({
+  return Object.entries(outputsOfState(content)).map(([name, output]) => ({
     type,
     id: `${withPrefix("wsout", versionId)}-${Buffer.from(name).toString("hex")}`,
     attributes: {
@@ -58,5 +59,6 @@ export async function outputResources(
 }
 
 function kindOf({ value }: StateOutput): string {
+  if (isLongNumber(value)) return "number";
   return Array.isArray(value) ? "array" : typeof value;
 }

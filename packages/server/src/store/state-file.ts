@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { RequestError } from "../errors.js";
+import { parseExactly } from "./exact-numbers.js";
 
 const output = z.object({ value: z.unknown(), type: z.unknown().optional(), sensitive: z.boolean().default(false) });
 
@@ -19,7 +20,6 @@ export interface StateFacts {
   readonly serial: number;
   readonly lineage: string;
   readonly isEncrypted: boolean;
-  readonly outputs: Readonly<Record<string, StateOutput>>;
   /** An encrypted state counts as one object, so that its workspace is not taken for empty. */
   readonly resourceCount: number;
 }
@@ -28,10 +28,15 @@ export function inspectState(content: Buffer): StateFacts {
   const { data } = stateFile.safeParse(parseJson(content));
   if (data === undefined)
     throw new RequestError(422, "This is not a state file. Upload the JSON that `state pull` prints.");
-  const { serial, lineage, outputs, resources } = data;
+  const { serial, lineage, resources } = data;
   const isEncrypted = data.encrypted_data !== undefined;
   const objects = (resources ?? []).flatMap(({ mode, instances }) => (mode === "managed" ? (instances ?? []) : []));
-  return { serial, lineage, isEncrypted, outputs: outputs ?? {}, resourceCount: isEncrypted ? 1 : objects.length };
+  return { serial, lineage, isEncrypted, resourceCount: isEncrypted ? 1 : objects.length };
+}
+
+/** Of a state that `inspectState` has accepted. Format the values with `formatExactly`. */
+export function outputsOfState(content: Buffer): Readonly<Record<string, StateOutput>> {
+  return stateFile.pick({ outputs: true }).parse(parseExactly(content.toString())).outputs ?? {};
 }
 
 /** The tool whose registry a state's providers come from, if they come from either. */
