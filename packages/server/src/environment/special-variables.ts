@@ -29,8 +29,15 @@ export function runVariables(run: RunFacts): Readonly<Record<string, string>> {
   );
 }
 
+/** Those of an environment that `runVariables` has set. */
+export function runVariablesIn(env: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(env).filter(([name]) => factNames.test(name)));
+}
+
+const factNames = new RegExp(`^(TF_VAR_)?(${Object.keys(facts).join("|")})$`);
+
 const refusals: readonly (readonly [names: RegExp, reason: string])[] = [
-  [new RegExp(`^(TF_VAR_)?(${Object.keys(facts).join("|")})$`), "the server sets it for each run"],
+  [factNames, "the server sets it for each run"],
   [/^TF_WORKSPACE$/, "a run always uses its own workspace"],
   [/^(TF_DATA_DIR|LANDFORM_(REMOTE_JOURNAL|LOCK_LEASE|BACKEND_TIMEOUT))$/, "the worker sets it for each run"],
   [/^TF_LOG_PATH$/, "debug output goes to the run's log"],

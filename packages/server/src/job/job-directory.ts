@@ -7,6 +7,7 @@ import { chooseDialect, dialectNamed, nameOfDialect } from "landform/dialects";
 import { packDirectory } from "../archive/pack-directory.js";
 import { unpackArchive } from "../archive/unpack-archive.js";
 import { type DialectName, pinnedDialect } from "../dialect-names.js";
+import { runVariablesIn } from "../environment/special-variables.js";
 import type { Task, TaskVariable } from "./protocol.js";
 import type { WorkerChannel } from "./worker-channel.js";
 
@@ -24,12 +25,16 @@ interface Inputs {
   /** Nobody asked for the dialect. */
   readonly isInferred?: boolean;
   readonly workingDirectory: string;
+  /** The workspace may be renamed or moved while the plan waits. Version 1 lacks these two. */
+  readonly workspace?: string;
+  readonly runVariables?: Task["env"];
   /** Paths start at `work`. Version 1 has only paths. */
   readonly variableFiles: NonNullable<OpenOptions["variableFiles"]>;
 }
 
 export type PreparedProject = Pick<OpenOptions, "dialect" | "variableFiles" | "policies" | "env"> & {
   readonly directory: string;
+  readonly workspace: string;
 };
 
 /** Fill the empty directory `root`, and return the options that open the project in it. */
@@ -46,10 +51,11 @@ export async function prepareDirectory(root: string, task: Task, channel: Worker
   const directory = path.join(work, "configuration", inputs.workingDirectory);
   return {
     directory,
+    workspace: inputs.workspace ?? task.workspace,
     dialect: inferred ? { ...inferred, isInferred: true } : inputs.dialect,
     variableFiles: inputs.variableFiles.map((each) => (typeof each === "string" ? path.resolve(work, each) : each)),
     policies: await Promise.all(policies),
-    env: { ...task.env, ...cliConfigFiles(task.env, directory), ...recoverySettings },
+    env: { ...task.env, ...inputs.runVariables, ...cliConfigFiles(task.env, directory), ...recoverySettings },
   };
 }
 
@@ -76,7 +82,7 @@ function cliConfigFiles(env: Task["env"], directory: string): Readonly<Record<st
 
 async function prepareWork(
   work: string,
-  { workingDirectory, variables, options, cliArguments, env }: Task,
+  { workspace, workingDirectory, variables, options, cliArguments, env }: Task,
   archive: Buffer,
 ): Promise<void> {
   const directory = path.join(work, "configuration", workingDirectory);
@@ -95,7 +101,14 @@ async function prepareWork(
   );
   const variableFiles = [...filesOf("workspace"), ...flags, ...filesOf("run"), ...filesOf("priority")];
   const dialect = withRelease(await dialectOfRun(options, env, directory, path.join(work, "configuration")), options);
-  const inputs: Inputs = { version: 2, ...dialect, workingDirectory, variableFiles };
+  const inputs: Inputs = {
+    version: 2,
+    ...dialect,
+    workingDirectory,
+    workspace,
+    runVariables: runVariablesIn(env),
+    variableFiles,
+  };
   await writeBelow(work, "inputs.json", JSON.stringify(inputs));
 }
 
