@@ -106,6 +106,7 @@ const table = `
   apply  workspace     POST /app/:organization/:workspace/runs/:run
   apply  workspace     POST /workspaces/:workspace/actions/lock
   apply  workspace     POST /workspaces/:workspace/actions/unlock
+  apply  workspace     POST /app/:organization/:workspace/unlock
   apply  workspace     POST /workspaces/:workspace/state-versions
   apply  workspace     PATCH /workspaces/:workspace/state-versions
   apply  workspace     PUT /signed/state-uploads/:version/:ticket

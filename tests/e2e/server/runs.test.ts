@@ -304,6 +304,40 @@ describe.skipIf(!havePostgres)(`runs on the server (${withoutPostgres})`, () => 
       `/state-versions?filter[organization][name]=default&filter[workspace][name]=${workspace.name}`,
     );
     expect(history.map(({ attributes }) => attributes.serial)).toEqual([4, 3, 1]);
+    const outputs = await server.send("GET", `/api/v2${base}/current-state-version-outputs`, { token: server.token });
+    expect(outputs.text).toContain('"value":10000000000000000001,"sensitive":false,"type":"number"');
+  });
+
+  it("lets the holder of a lock release it with the token of a later login", async () => {
+    const { id, name } = await server.workspace();
+    const act = (action: string, token: string) => server.api("POST", `/workspaces/${id}/actions/${action}`, {}, token);
+    const [own, other] = [await server.createToken("apply"), await server.createToken("apply")];
+    const logIn = () => server.api("POST", "/account/tokens", resource(), own);
+    const earlier = await logIn();
+    await act("lock", earlier.attributes.token);
+    await server.api("DELETE", `/tokens/${earlier.id}`);
+    await expect(act("unlock", other)).rejects.toThrow("locked by User apply");
+    const pageOf = async (token: string) =>
+      (await server.send("GET", `/app/default/${name}`, { headers: { Cookie: await server.signIn(token) } })).text;
+    expect(await pageOf(own)).toContain(`${name}/unlock`);
+    expect(await pageOf(other)).not.toContain(`${name}/unlock`);
+    expect((await act("unlock", (await logIn()).attributes.token)).attributes.locked).toBe(false);
+  });
+
+  it("applies a plan with the names that it was made under", async () => {
+    const workspace = await server.workspace({ name: "before" });
+    const run = await server.startRun(
+      workspace,
+      `variable "TFC_WORKSPACE_NAME" {}
+      ${item("a", exec("echo in $TFC_WORKSPACE_SLUG"))}
+      output "names" { value = [terraform.workspace, var.TFC_WORKSPACE_NAME, terraform_data.a.output] }`,
+    );
+    expect((await server.settled(run)).status).toBe("planned");
+    await server.api("PATCH", `/workspaces/${workspace.id}`, resource({ name: "after" }));
+    await server.api("POST", `/runs/${run}/actions/apply`);
+    expect((await server.settled(run)).status).toBe("applied");
+    expect(await server.log(run, "apply")).toContain("in default/before");
+    expect((await server.state(workspace)).outputs.names.value).toEqual(["before", "before", null]);
   });
 
   it("lists workspaces by page, by a part of the name and by tag", async () => {

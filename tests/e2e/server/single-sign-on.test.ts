@@ -145,6 +145,14 @@ describe.skipIf(!havePostgres || !haveBrowser)("single sign-on (skipped without 
     expect(await statusOf(`/runs/${run}`)).toBe(200);
   });
 
+  it("lets a person release on the page the lock of their terminal", async () => {
+    const { id, name } = await server.workspace();
+    await server.api("POST", `/workspaces/${id}/actions/lock`, {}, token);
+    await tab.page.goto(`${server.url}/app/default/${name}`);
+    await follow('button:text-is("Unlock")');
+    expect((await server.api("GET", `/workspaces/${id}`)).attributes.locked).toBe(false);
+  });
+
   it("changes the rights of a person's tokens with their groups, and ends them with the account", async () => {
     const workspaces = ["app", "network"].map((name) => `/organizations/default/workspaces/${name}`);
     const statuses = () => Promise.all(workspaces.map(statusOf));

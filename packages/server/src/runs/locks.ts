@@ -1,7 +1,7 @@
-import type { Transaction } from "../database/database.js";
+import type { Store, Transaction } from "../database/database.js";
 import { RequestError } from "../errors.js";
 import { unfinishedRuns } from "../store/runs.js";
-import { findToken, type Token } from "../store/tokens.js";
+import { findToken, holderId, type Token } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 
 export const unlocked = { lockHolder: null, lockTokenId: null, lockRunId: null, lockReason: "" } as const;
@@ -17,7 +17,13 @@ export async function lockWorkspace(
   return updateWorkspace(transaction, workspace, { lockHolder: token.name, lockTokenId: token.id, lockReason: reason });
 }
 
-/** Release the lock of `token`, or with `force` that of any token. A run's lock ends only with the run. */
+/** A lock belongs to a person or a team, so it outlasts the token of one login. */
+export async function holdsLock(store: Store, { lockTokenId }: Workspace, { id }: Token): Promise<boolean> {
+  if (lockTokenId === null) return false;
+  return lockTokenId === id || (await holderId(store, lockTokenId)) === (await holderId(store, id));
+}
+
+/** Release the lock of the token's holder, or with `force` anybody's. A run's lock ends only with the run. */
 export async function unlockWorkspace(
   transaction: Transaction,
   id: string,
@@ -30,7 +36,7 @@ export async function unlockWorkspace(
   // Clients take any 409 from force-unlock for a workspace that is not locked.
   if (force && lockRunId !== null)
     throw new RequestError(422, `The workspace is locked by ${lockRunId}. Cancel or discard that run instead.`);
-  if (!force && lockTokenId !== token.id) {
+  if (!force && !(await holdsLock(transaction, workspace, token))) {
     const holder = lockTokenId === null ? undefined : await findToken(transaction, lockTokenId);
     throw lockedError(workspace, holder?.teamId ? "Team" : "User");
   }

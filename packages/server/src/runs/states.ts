@@ -15,7 +15,7 @@ import {
 import type { Token } from "../store/tokens.js";
 import { updateWorkspace, type Workspace, workspaceForUpdate } from "../store/workspaces.js";
 import { RunChange } from "./change-run.js";
-import { lockedError } from "./locks.js";
+import { holdsLock, lockedError } from "./locks.js";
 
 /** Make `state` the current state. The transaction must have locked the workspace's row. */
 export async function replaceState(
@@ -42,7 +42,7 @@ export async function checkClientWrite(
 ): Promise<Workspace> {
   const workspace = await workspaceForUpdate(transaction, next.workspaceId);
   if (workspace.lockHolder === null) throw new RequestError(409, "Lock the workspace before you write its state.");
-  if (workspace.lockTokenId !== token.id) throw lockedError(workspace);
+  if (!(await holdsLock(transaction, workspace, token))) throw lockedError(workspace);
   const current = await findStateVersion(transaction, workspace.stateVersionId);
   if (current === undefined || next.isForced || next.md5 === current.md5) return workspace;
   if (next.lineage !== "" && next.lineage !== current.lineage)
@@ -59,6 +59,7 @@ export async function checkClientWrite(
 export function restoreState(database: Database, token: Token, earlier: StateVersion): Promise<StateVersion> {
   return database.transaction(async (transaction) => {
     const workspace = await workspaceForUpdate(transaction, earlier.workspaceId);
+    // Not `holdsLock`: a person's page must not replace the state under an apply in their terminal.
     if (workspace.lockHolder !== null && workspace.lockTokenId !== token.id) throw lockedError(workspace);
     const current = await findStateVersion(transaction, workspace.stateVersionId);
     const content = await readState(transaction, earlier.id);

@@ -131,6 +131,16 @@ export async function holderName(store: Store, id: string): Promise<string | und
   return (await store.query.selectFrom("tokens").select("name").where("id", "=", id).executeTakeFirst())?.name;
 }
 
+/**
+ * What a token shares with the others of its holder: the ID of its person or team, or else of the token that it is a copy
+ * of. Also of a token that has ended.
+ */
+export async function holderId(store: Store, id: string): Promise<string> {
+  const { personId, teamId, parentId } =
+    (await store.query.selectFrom("tokens").select(selected).where("id", "=", id).executeTakeFirst()) ?? {};
+  return personId ?? teamId ?? (parentId ? holderId(store, parentId) : id);
+}
+
 /** The tokens that `viewer` may revoke. */
 export function listTokens(store: Store, viewer: Token): Promise<readonly TokenRecord[]> {
   return managedTokens(store, viewer).select(selected).orderBy("name").orderBy("createdAt").execute();

@@ -1,6 +1,7 @@
 import { html } from "hono/html";
 import type { InWorkspace } from "../http/finders.js";
 import type { AuthenticatedRequest } from "../http/route.js";
+import { holdsLock } from "../runs/locks.js";
 import { runPath } from "../runs/notify.js";
 import { may } from "../security/access.js";
 import { driftBadge, trailTo, workspacePath } from "./describe.js";
@@ -21,11 +22,7 @@ const tabs = {
 } as const;
 
 /** One tab of a workspace, below its name, drift and lock. */
-export function sendTab(
-  request: WorkspacePageRequest,
-  tab: keyof typeof tabs,
-  content: Html,
-): Response | Promise<Response> {
+export async function sendTab(request: WorkspacePageRequest, tab: keyof typeof tabs, content: Html): Promise<Response> {
   const { workspace, token } = request;
   const { name, description, resourceCount, appliedRunId } = workspace;
   const path = workspacePath(workspace);
@@ -35,7 +32,7 @@ export function sendTab(
       <div><h1>${name}</h1><p class="muted">${description && `${description} · `}${resourceCount} ${resourceCount === 1 ? "object" : "objects"}</p></div>
       <div class="row"><span>${driftBadge(workspace)}</span>${canCheck && postButton(`${path}/check-drift`, "Check for drift")}</div>
     </div>
-    ${lockNotice(request)}
+    ${await lockNotice(request)}
     <nav class="tabs">${shown.map(([text, [suffix]]) => html`<a href="${path}${suffix}" aria-current="${text === tab ? "page" : "false"}">${text}</a>`)}</nav>
     ${content}`;
   return sendPage(request, { title: name, trail: trailTo(workspace), body });
@@ -46,14 +43,16 @@ export function backTo({ http, workspace }: WorkspacePageRequest, tab: keyof typ
   return http.redirect(workspacePath(workspace) + tabs[tab][0], 303);
 }
 
-function lockNotice({ workspace, token }: WorkspacePageRequest): Html | false {
+async function lockNotice({ database, workspace, token }: WorkspacePageRequest): Promise<Html | false> {
   const { lockHolder, lockRunId, lockReason } = workspace;
   if (lockRunId !== null)
     return html`<p class="notice busy"><span><a href="${runPath(workspace, lockRunId)}">A run</a> holds the lock. Later applies wait for it.</span></p>`;
   const question = "Unlock only if the holder has stopped. Otherwise two runs can change the same objects.";
-  const button =
-    may(token, "admin", { workspace }) &&
-    postButton(`${workspacePath(workspace)}/force-unlock`, "Force unlock", question);
+  const path = workspacePath(workspace);
+  const isOwn = may(token, "lock", { workspace }) && (await holdsLock(database, workspace, token));
+  const button = isOwn
+    ? postButton(`${path}/unlock`, "Unlock", question)
+    : may(token, "admin", { workspace }) && postButton(`${path}/force-unlock`, "Force unlock", question);
   return (
     lockHolder !== null &&
     html`<div class="notice attention"><span>Locked by ${lockHolder}${lockReason && `: ${lockReason}`}</span>${button}</div>`

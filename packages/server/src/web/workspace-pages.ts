@@ -26,12 +26,8 @@ export const workspacePages: readonly Route[] = [
     );
     return http.redirect(runPath(workspace, run.id), 303);
   }),
-  route(`POST ${base}/force-unlock`, "admin", inWorkspace, async (request) => {
-    await request.database.transaction((transaction) =>
-      unlockWorkspace(transaction, request.workspace.id, request.token, true),
-    );
-    return backTo(request, "Runs");
-  }),
+  route(`POST ${base}/unlock`, "lock", inWorkspace, (request) => unlock(request, false)),
+  route(`POST ${base}/force-unlock`, "admin", inWorkspace, (request) => unlock(request, true)),
   route(`GET ${base}/states`, "read-state-history", inWorkspace, async (request) => {
     const page = await listStateVersions(request.database, request.workspace.id, pageRequest(request));
     const rows = page.items.map((version) => versionRow(request, version));
@@ -62,6 +58,12 @@ export const aliasPages: readonly Route[] = [
     http.redirect(runPath(workspace, run.id)),
   ),
 ];
+
+async function unlock(request: WorkspacePageRequest, force: boolean): Promise<Response> {
+  const { database, workspace, token } = request;
+  await database.transaction((transaction) => unlockWorkspace(transaction, workspace.id, token, force));
+  return backTo(request, "Runs");
+}
 
 async function showRuns(request: WorkspacePageRequest): Promise<Response> {
   const { database, workspace } = request;
