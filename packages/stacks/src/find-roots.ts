@@ -5,7 +5,7 @@ import { DiagnosticList, type DiagnosticSink, fileProblem, groupBy } from "@land
 import type { ModuleScanner } from "./module-scanner.js";
 import { isAtOrBelow, matchesPattern } from "./path-patterns.js";
 import { rootError } from "./root.js";
-import { splitLabel } from "./root-instances.js";
+import { letterCaseError, splitLabel } from "./root-instances.js";
 import { type RootsFile, rootsFileName } from "./roots-file.js";
 
 const neverSearched = /^(?:\.git|\.terraform|\.terragrunt-cache|node_modules|terraform\.tfstate\.d)$/;
@@ -72,9 +72,7 @@ export function findRoots(base: string, file: RootsFile, scanner: ModuleScanner,
 /** An exclusion may name what is gone. One in another letter case looks right on Windows and macOS, but excludes nothing. */
 function checkLetterCase(pattern: string, names: readonly string[], diags: DiagnosticSink): void {
   const meant = names.find((name) => isAtOrBelow(name.toLowerCase(), pattern.toLowerCase()));
-  if (meant === undefined) return;
-  const detail = `"${pattern}" in ${rootsFileName} does not exclude ${meant}, because the letter case differs. Correct or remove it.`;
-  diags.add(rootError("Root not found", detail));
+  if (meant !== undefined) diags.add(letterCaseError(pattern, meant));
 }
 
 /** A test for being one of `directories`, also in another letter case where the file system ignores that. */

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { asMap, asString, objectValue, stringValue, type Value } from "@landform/cty";
-import type { DiagnosticSink, SourceRange } from "@landform/diagnostics";
+import type { Diagnostic, DiagnosticSink, SourceRange } from "@landform/diagnostics";
 import { type Attribute, formatValue, isValidIdentifier, type Scope } from "@landform/hcl";
 import { isWorkspaceName } from "@landform/project";
 import { isKeyed, isTrue, knownValue, membersOf, textOf, textsOf } from "./literal-values.js";
@@ -21,14 +21,30 @@ export function expandRoots(
 ): readonly RootInstance[] {
   const directories = new Set(paths);
   const blocksOf = indexBlocks(file.blocks, directories);
-  const roots = paths
-    .flatMap((directory) => instancesIn(base, directory, blocksOf(directory), file, diags))
-    .filter((root) => !file.exclude.some((pattern) => matchesRoot(root, pattern, isAtOrBelow)));
+  const all = paths.flatMap((directory) => instancesIn(base, directory, blocksOf(directory), file, diags));
+  const roots = all.filter((root) => !file.exclude.some((pattern) => matchesRoot(root, pattern, isAtOrBelow)));
+  for (const pattern of file.exclude.filter((each) => each.includes("@"))) checkLetterCase(pattern, all, diags);
   for (const { name, settings } of roots.filter((root) => root.settings.instance && directories.has(root.name)))
     diags.add(
       rootError("Invalid instance name", `${name} is also the path of a root. Rename one of them.`, settings.range),
     );
   return roots;
+}
+
+/** Report an exclusion that matches no instance as it is written, but one in another letter case. */
+function checkLetterCase(pattern: string, roots: readonly RootInstance[], diags: DiagnosticSink): void {
+  if (roots.some((root) => matchesRoot(root, pattern, isAtOrBelow))) return;
+  const meant = roots.find(({ name, settings: { instance } }) => {
+    if (instance === undefined) return false;
+    const lowered = { name: name.toLowerCase(), settings: { instance: instance.toLowerCase() } };
+    return matchesRoot(lowered, pattern.toLowerCase(), isAtOrBelow);
+  });
+  if (meant !== undefined) diags.add(letterCaseError(pattern, meant.name));
+}
+
+export function letterCaseError(pattern: string, meant: string): Diagnostic {
+  const detail = `"${pattern}" in ${rootsFileName} does not exclude ${meant}, because the letter case differs. Correct or remove it.`;
+  return rootError("Root not found", detail);
 }
 
 interface PlacedBlock extends RootBlock {

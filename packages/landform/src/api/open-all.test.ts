@@ -270,6 +270,10 @@ describe("openAll", { timeout: 120_000 }, () => {
     ["Unsupported attribute", { "a/main.tf": 'output "other" { value = 1 }' }],
     ['There is no root "z"', { "landform.roots.hcl": 'root "a" { depends_on = ["z"] }' }],
     ["does not exclude c, because the letter case differs", { "landform.roots.hcl": 'exclude = ["gone", "C"]' }],
+    ...["@OLD", "C@old"].map((pattern) => [
+      `"${pattern}" in landform.roots.hcl does not exclude c@old`,
+      { "landform.roots.hcl": `exclude = ["@gone", "${pattern}"]\nroot "c" { for_each = ["old", "new"] }` },
+    ]),
     ["must be a list of strings", { "landform.roots.hcl": 'exclude = "a"' }],
   ])("reports %s", async (message, files) => {
     await expect(setUp({ ...chain, ...files }).then(({ roots }) => roots.plan())).rejects.toThrow(message);
