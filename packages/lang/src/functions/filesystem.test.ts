@@ -105,6 +105,30 @@ describe("fileset in OpenTofu", () => {
   });
 });
 
+describe("fileset where the file system ignores letter case", () => {
+  const exact = filesOf({ "readme.md": "", "docs/a.md": "", "docs/sub/b.md": "" });
+  const files = {
+    ...exact,
+    kindOf: (path) => exact.kindOf(path.toLowerCase()),
+    list: (path) => exact.list(path.toLowerCase()),
+  };
+  // The rules of doublestar 1.1.5 and 4.10.0, which the two tools use, as they ran on Windows under wine.
+  it.each([
+    ["DOCS/*", "DOCS/a.md", "DOCS/a.md"],
+    ["*/A.md", "docs/A.md", ""],
+    ["*/SUB/*", "docs/SUB/b.md", ""],
+    ["**/README.md", "", ""],
+    ["{README,readme}.md", "readme.md", "README.md readme.md"],
+    ["*/{a,A}.md", "docs/a.md", "docs/A.md docs/a.md"],
+    ["{docs,x}/A.md", "docs/A.md", ""],
+    ["{DOCS,x}/{A,y}.md", "", "DOCS/A.md"],
+  ])("%s", (pattern, terraform, tofu) => {
+    const expression = `join(" ", fileset(".", "${pattern}"))`;
+    expect(evaluated(expression, { files })).toBe(`"${terraform}"`);
+    expect(evaluated(expression, { dialect: "tofu", files })).toBe(`"${tofu}"`);
+  });
+});
+
 it("names UTF-16, and a way to read it", () => {
   const files = filesOf({ wide: Uint8Array.of(255, 254, 97, 0) });
   expect(evaluated('file("wide")', { files })).toContain("not valid UTF-8 but UTF-16");

@@ -5,7 +5,8 @@ import { type FileAccess, isFileProblem } from "./file-access.js";
 
 /** A step of a pattern between slashes. */
 type Segment =
-  | { readonly kind: "literal"; readonly name: string }
+  /** With `isListed`, the directory must list exactly this name, also where the file system ignores letter case. */
+  | { readonly kind: "literal"; readonly name: string; readonly isListed: boolean }
   | { readonly kind: "wildcard"; readonly regexp: RegExp }
   | { readonly kind: "anyDepth" }
   /** What must come before the mistake is noticed; undefined behind a wildcard, also of another step, where it never is. */
@@ -24,7 +25,7 @@ export function findMatches(pattern: string, files: FileAccess, dialect: Dialect
   const matches = new Set<string>();
   const mistakes = new Set<Segment>();
   for (const alternative of alternatives) {
-    const segments = parseSegments(alternative.replace(/^\//, ""), dialect);
+    const segments = parseSegments(alternative, pattern, dialect);
     if (segments === undefined) return undefined;
     // Two slashes start the name of a share on Windows.
     const [root = ""] = /^\/*/.exec(alternative) ?? [];
@@ -50,8 +51,10 @@ function walk(search: Search, directory: string, position: number): void {
   const isLast = position === segments.length - 1;
   if (segment.kind === "literal") {
     const path = directory + segment.name;
-    if (!isLast) walk(search, `${path}/`, position + 1);
-    else if (!isFileProblem(files.kindOf(path))) matches.add(path);
+    if ((isLast || segment.isListed) && isFileProblem(files.kindOf(path))) return;
+    if (segment.isListed && !files.list(directory || ".").some(({ name }) => name === segment.name)) return;
+    if (isLast) matches.add(path);
+    else walk(search, `${path}/`, position + 1);
     return;
   }
   if (segment.kind === "anyDepth" && !isLast) walk(search, directory, position + 1);
@@ -165,12 +168,32 @@ function classEnd(pattern: string, start: number): number | undefined {
   return position < pattern.length ? position : undefined;
 }
 
-function parseSegments(pattern: string, dialect: Dialect): readonly Segment[] | undefined {
+/**
+ * For each of the `count` steps of an alternative of `pattern`, whether a plain name there is compared with a directory's
+ * entries and not just opened. Terraform compares names from braces and the one after `**`. OpenTofu compares all names
+ * behind the first special character, except those from braces.
+ */
+function listedSteps(pattern: string, count: number, dialect: Dialect): readonly boolean[] {
+  const written = pattern.replaceAll(/\{[^{}]*\}/g, "{}").split("/");
+  const firstSpecial = written.findIndex((step) => /[*?[{]/.test(step));
+  const firstBraces = written.findIndex((step) => step.includes("{"));
+  return Array.from({ length: count }, (_, index) => {
+    // A choice with slashes has added steps.
+    const at = index < firstBraces ? index : Math.max(firstBraces, index + written.length - count);
+    const hasBraces = /[{}]/.test(written[at] ?? "");
+    if (toolOf(dialect) !== "tofu") return hasBraces || written[at - 1] === "**";
+    return firstSpecial >= 0 && at > firstSpecial && !hasBraces;
+  });
+}
+
+function parseSegments(alternative: string, pattern: string, dialect: Dialect): readonly Segment[] | undefined {
   const segments: Segment[] = [];
-  for (const step of pattern.split("/")) {
+  const steps = alternative.split("/");
+  const listed = listedSteps(pattern, steps.length, dialect);
+  for (const [index, step] of steps.entries()) {
     if (step === "") continue;
     const isRepeated = step === "**" && segments.at(-1)?.kind === "anyDepth" && toolOf(dialect) !== "tofu";
-    const segment = parseSegment(isRepeated ? "*" : step, dialect);
+    const segment = parseSegment(isRepeated ? "*" : step, listed[index] === true, dialect);
     if (segment === undefined && toolOf(dialect) === "tofu") return undefined;
     const isNoticed = !segments.some(({ kind }) => kind === "wildcard");
     segments.push(segment ?? { kind: "malformed", start: isNoticed ? beforeMistake(step) : undefined });
@@ -183,10 +206,10 @@ function beforeMistake(step: string): string | undefined {
   return /[*?]/.test(step.charAt(start.length)) ? undefined : start;
 }
 
-function parseSegment(step: string, dialect: Dialect): Segment | undefined {
+function parseSegment(step: string, isListed: boolean, dialect: Dialect): Segment | undefined {
   if (step === "**") return { kind: "anyDepth" };
   if (toolOf(dialect) !== "tofu" && findOutside(step, 0, "{") !== step.length) return undefined;
-  if (!/[*?[\\]/.test(step)) return { kind: "literal", name: step };
+  if (!/[*?[\\]/.test(step)) return { kind: "literal", name: step, isListed: isListed && !/^\.\.?$/.test(step) };
   let source = "";
   for (let position = 0; position < step.length; position++) {
     const character = step.charAt(position);
