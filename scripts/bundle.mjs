@@ -62,7 +62,7 @@ export function bundleLibrary(root, outdir) {
     input: Object.fromEntries(libraryEntries(root)),
     // Bundled CommonJS libraries mention it; ssh2 only does so for a program on Windows that is not shipped.
     transform: { ...common.transform, define: { __dirname: "import.meta.dirname" } },
-    plugins: [...common.plugins, toolsFromLibrary, minifiedThirdParties, webCryptoOnly, bufferAlloc],
+    plugins: [...common.plugins, toolsFromLibrary, minifiedThirdParties, webCryptoOnly, bufferAlloc, awsHome],
     output: {
       dir: path.join(outdir, "lib"),
       format: "esm",
@@ -129,7 +129,7 @@ function bundleVendor(vendor, specifiers, { root, outdir }) {
     preserveEntrySignatures: "strict",
     // DBOS has logs and traces of its own, which we leave off.
     external: [...optionalPackages, ...(vendor === "dbos" ? [/^winston/, vendors.opentelemetry] : [])],
-    plugins: [otherBundles],
+    plugins: [otherBundles, awsHome],
     // These libraries read the names of their classes, to name errors and commands.
     output: { ...commonJs, dir: outdir, chunkFileNames: `vendor.${vendor}.[name].cjs`, keepNames: true },
   });
@@ -213,5 +213,20 @@ const bufferAlloc = {
   transform: {
     filter: { id: /\/seek-bzip\/lib\/\w+\.js$/ },
     handler: (code) => ({ code: code.replaceAll("new Buffer(", "Buffer.alloc("), map: null }),
+  },
+};
+
+/**
+ * On Windows the AWS CLI and the SDK for Go keep single sign-on tokens below `USERPROFILE`. This SDK prefers `HOME`, and has no
+ * option for it.
+ */
+const awsHome = {
+  name: "aws-home",
+  transform: {
+    filter: { id: /@smithy[/\\]/, code: "const getHomeDir =" },
+    handler(code, id) {
+      if (!code.includes("if (HOME)")) this.error(`${id} no longer chooses the home directory in the known way`);
+      return { code: code.replace("if (HOME)", 'if (HOME && process.platform !== "win32")'), map: null };
+    },
   },
 };

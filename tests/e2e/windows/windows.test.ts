@@ -153,6 +153,19 @@ output "heredoc" {
     expect(JSON.parse(box.read(".terraform/modules/modules.json")).Modules.map(({ Key }) => Key)).toEqual(["", "vpc"]);
   });
 
+  it("looks for an AWS single sign-on token below USERPROFILE, whatever HOME is", () => {
+    const portal = "https://portal.test";
+    const token = `.aws/sso/cache/${createHash("sha1").update(portal).digest("hex")}.json`;
+    const box = windows.directory("sign-on", {
+      "main.tf": 'terraform {\n  backend "s3" {\n    bucket = "b"\n    key = "k"\n    region = "us-east-1"\n  }\n}\n',
+      config: `[default]\nsso_start_url = ${portal}\nsso_region = us-east-1\nsso_account_id = 1\nsso_role_name = r\n`,
+      [token]: hcl({ accessToken: "old", expiresAt: "2020-01-01T00:00:00Z" }),
+      // Wine sets both variables itself.
+      "env.cjs": 'Object.assign(process.env, { USERPROFILE: __dirname, HOME: "C:/other", AWS_CONFIG_FILE: "config" });',
+    });
+    expect(box.node("-r", "./env.cjs", windows.command[1], "init", "-no-color").output).toMatch(/has\s+expired/);
+  });
+
   it("runs local-exec through cmd.exe", () => {
     const box = windows.directory("exec", {
       "sub dir/say.cmd": "@echo batch %1\n",
